@@ -69,3 +69,12 @@ function sorted(value: unknown): unknown {
   for (const key of Object.keys(value).sort(byBytes)) if (value[key] !== undefined) copy[key] = sorted(value[key])
   return copy
 }
+
+/** Undefined if the text is not JSON. */
+export function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}

@@ -1,8 +1,10 @@
 // Strategic merge patches: merge patches that know which lists are merged by key, and which directives steer that
 // ($patch, $retainKeys, $setElementOrder, $deleteFromPrimitiveList). Like apimachinery/pkg/util/strategicpatch.
+
 import { Draft } from './draft.ts'
 import { elementKind, isInOrder, normalizeElementOrder, partition } from './element-order.ts'
 import { goFormat } from './go-format.ts'
+import { isObject } from './json-value.ts'
 import { PatchError } from './patch-error.ts'
 import type { FieldSchema, TypeSchema, TypeTable } from './schema.ts'
 import { typeSchema } from './schema.ts'
@@ -22,7 +24,7 @@ const badSetOrder = () => new PatchError('invalid patch format of setElementOrde
 
 /** Applies a patch to an object of the type; parts that do not change are shared. Throws a PatchError. */
 export function applyStrategicMergePatch(original: Plain, patch: unknown, table: TypeTable, type: string): Plain {
-  if (!isMap(patch)) throw new PatchError('invalid JSON document', 'bad-request')
+  if (!isObject(patch)) throw new PatchError('invalid JSON document', 'bad-request')
   return mergeMap(original, patch, patchSchema(table, type))
 }
 
@@ -82,7 +84,7 @@ function mergeField(draft: Draft, key: string, value: unknown, isDeleteList: boo
     if (!isDeleteList) setWithoutDirectives(draft, key, value)
     return
   }
-  if (isMap(before) && isMap(value)) {
+  if (isObject(before) && isObject(value)) {
     const { field, inner } = lookupField(schema, key)
     draft.set(key, field?.isReplaced ? value : mergeMap(before, value, inner))
   } else if (Array.isArray(before) && Array.isArray(value)) {
@@ -164,7 +166,7 @@ function applyElementOrder(
 function checkOrder(patchList: readonly unknown[], order: readonly unknown[], mergeKey: string): void {
   if (patchList.length === 0 || order.length === 0) return
   const keyOf = (value: unknown) => (mergeKey === '' ? value : mergeValue(value, mergeKey))
-  const rest = patchList.filter((one) => !(isMap(one) && one[directiveKey] !== undefined))
+  const rest = patchList.filter((one) => !(isObject(one) && one[directiveKey] !== undefined))
   let next = 0
   for (const one of order) if (next < rest.length && keyOf(rest[next]) === keyOf(one)) next++
   if (next < rest.length) {
@@ -240,7 +242,7 @@ function applyListDirectives(
 
 /** The value of an element's merge key; to have none is an error. */
 export function mergeValue(element: unknown, mergeKey: string): unknown {
-  if (!isMap(element)) throw badType('map[string]interface {}', element)
+  if (!isObject(element)) throw badType('map[string]interface {}', element)
   if (element[mergeKey] === undefined) {
     throw new PatchError(`map: ${goFormat(element)} does not contain declared merge key: ${mergeKey}`)
   }
@@ -278,7 +280,7 @@ function removeDirectives(value: unknown): unknown {
     const same = kept.every((one, i) => one === value[i] && one !== undefined)
     return same ? value : kept.filter((one) => one !== undefined)
   }
-  if (!isMap(value)) return value
+  if (!isObject(value)) return value
   if (value[directiveKey] !== undefined) return undefined
   const draft = new Draft(value)
   for (const [key, one] of Object.entries(value)) {
@@ -295,17 +297,13 @@ export function withoutNulls(value: unknown): unknown {
     const kept = value.map(withoutNulls)
     return kept.every((one, i) => one === value[i]) ? value : kept
   }
-  if (!isMap(value)) return value
+  if (!isObject(value)) return value
   const draft = new Draft(value)
   for (const [key, one] of Object.entries(value)) {
     if (one === null) draft.delete(key)
     else draft.set(key, withoutNulls(one))
   }
   return draft.finish()
-}
-
-export function isMap(value: unknown): value is Plain {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
 export function kindOf(value: unknown): 'map' | 'list' | 'string' | 'number' | 'boolean' | 'null' {

@@ -42,7 +42,7 @@ async function askApiServer(
     path,
     headers,
     handshake,
-    ...(body === '' ? {} : { body: parsed(body) }),
+    ...(body === '' ? {} : { body: parseBody(body) }),
   }
   const stream = host.network.open<KubeApi>(
     'kube-api',
@@ -75,7 +75,7 @@ function asMethod(method: string): KubeApiRequest['method'] {
   return methods.includes(method) ? (method as KubeApiRequest['method']) : 'GET'
 }
 
-function parsed(body: string): unknown {
+export function parseBody(body: string): unknown {
   try {
     return JSON.parse(body)
   } catch {

@@ -1,5 +1,6 @@
 // Parses the YAML files that components read from disk. A small parser handles the plain YAML that kubeadm writes; the
 // full parser is loaded lazily for anything else.
+import { parseJson } from '../apimachinery/json-value.ts'
 import { parsePlainYaml } from '../apimachinery/plain-yaml.ts'
 import type { Host } from '../simulation/host.ts'
 
@@ -16,10 +17,3 @@ export async function readYaml(host: Host, text: string): Promise<unknown> {
 /**
  * JSON is valid YAML and parses much faster. Returns undefined on failure, since flow-style YAML also starts with `{`.
  */
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
-}

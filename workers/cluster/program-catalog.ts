@@ -28,16 +28,12 @@ import { toolPrograms } from '../os/tools/catalog.ts'
 import type { Host, Program } from '../simulation/host.ts'
 import { addOnPrograms } from './add-on-programs.ts'
 import { networkPrograms } from './network-programs.ts'
-import { runtimePrograms } from './runtime-programs.ts'
+import { lazy, runtimePrograms } from './runtime-programs.ts'
 import { setupPrograms } from './setup-programs.ts'
 
 /** An older etcd, unpacked in the laptop's home directory: it still has the v2 API. */
 const oldEtcd = '3.4.23'
 export const oldEtcdDirectory = `etcd-v${oldEtcd}-linux-amd64`
-
-function lazy(load: () => Promise<Program>): Program {
-  return async (host) => (await host.load(load))(host)
-}
 
 /** A node daemon prints its version on request. Only one instance can run. */
 function daemon(name: string, program: Program, version: (host: Host) => string): Program {

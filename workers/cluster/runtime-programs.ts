@@ -2,7 +2,7 @@
 import { containerd } from '../runtime/containerd/main.ts'
 import type { Program } from '../simulation/host.ts'
 
-function lazy(load: () => Promise<Program>): Program {
+export function lazy(load: () => Promise<Program>): Program {
   return async (host) => (await host.load(load))(host)
 }
 

@@ -1,4 +1,5 @@
 // The behavior that a user defines for a stand-in, in a pod's annotations or in the labels of a registered image.
+import { parseJson } from '../apimachinery/json-value.ts'
 import { integerValue, milliValue, parseQuantity } from '../apimachinery/quantity.ts'
 import { parseCallTarget } from './call-target.ts'
 import { parseDuration } from './flags/pflag.ts'
@@ -97,14 +98,6 @@ function list(field: 'logs' | 'tags', expected: string, item: RegExp): Setting {
 
 function isTextList(value: unknown): value is string[] {
   return Array.isArray(value) && value.every((one) => typeof one === 'string')
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
 }
 
 /** One that refers to a variable can be checked only in its container. */

@@ -1,9 +1,8 @@
 // An image as a manifest and blobs, for registries and archives. Like the OCI image specification.
 // Unlike OCI: the layers of a public image are empty, and the configuration names the image whose model supplies their files.
-import { at, isObject, listAt, stringAt } from '../apimachinery/json-value.ts'
+import { at, isObject, listAt, parseJson, stringAt } from '../apimachinery/json-value.ts'
 import type { BaseImage, HistoryEntry, ImageConfig, ImageLayer, StoredImage } from '../protocols/containerd.ts'
 import { digestOf, unpackLayer } from './layer.ts'
-import { parseJson } from './parse-json.ts'
 
 const ociTypes = {
   manifest: 'application/vnd.oci.image.manifest.v1+json',

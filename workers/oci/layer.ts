@@ -1,11 +1,10 @@
 // The layers that a build or a commit adds to an image: tar archives with whiteouts, as in the OCI image specification.
 import { byteLength } from '../apimachinery/bytes-in-text.ts'
-import { at } from '../apimachinery/json-value.ts'
+import { at, parseJson } from '../apimachinery/json-value.ts'
 import { sha256 } from '../lib/hash.ts'
 import { readTar, type TarEntry, writeTar } from '../lib/tar.ts'
 import { absolutePath } from '../os/fs/path.ts'
 import type { ImageFile, ImageLayer } from '../protocols/containerd.ts'
-import { parseJson } from './parse-json.ts'
 
 /** Unlike OCI: trailing zero bytes are not stored. This entry has their number for each file. */
 const sparseIndex = '.wheelhouse-sparse.json'

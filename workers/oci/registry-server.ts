@@ -1,13 +1,12 @@
 // The OCI distribution API on a directory, for the `registry` image and for pushes to the simulated internet.
 // Unlike distribution: a blob is uploaded in one request, its digest is not verified, and the directory has a simpler layout.
-import { at, listAt, stringAt } from '../apimachinery/json-value.ts'
+import { at, listAt, parseJson, stringAt } from '../apimachinery/json-value.ts'
 import { attempt, ErrnoError } from '../os/fs/errno.ts'
 import type { FileSystem } from '../os/fs/file-system.ts'
 import { dirname } from '../os/fs/path.ts'
 import type { HttpRequest, HttpResponse } from '../protocols/http.ts'
 import { isDigest } from './image-format.ts'
 import { digestOf } from './layer.ts'
-import { parseJson } from './parse-json.ts'
 
 export type RegistryStorage = { readonly fs: FileSystem; readonly root: string; readonly allowsDelete: boolean }
 

@@ -1,12 +1,11 @@
 // Image archives for `save`, `load` and `ctr images export|import`.
 
 import { formatImageReference, parseImageReference } from '../apimachinery/image-reference.ts'
-import { at, listAt, stringAt } from '../apimachinery/json-value.ts'
+import { at, listAt, parseJson, stringAt } from '../apimachinery/json-value.ts'
 import { notSupported } from '../apimachinery/not-supported.ts'
 import { readTar, writeTar } from '../lib/tar.ts'
 import { configBlob, layersOf, manifestBlob, mediaTypesOf, parseImage } from '../oci/image-format.ts'
 import { digestOf } from '../oci/layer.ts'
-import { parseJson } from '../oci/parse-json.ts'
 import { Failure } from '../os/admin/command.ts'
 import { attempt, ErrnoError } from '../os/fs/errno.ts'
 import { readInput } from '../os/read-input.ts'

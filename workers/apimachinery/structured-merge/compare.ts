@@ -1,6 +1,8 @@
 // Which fields of an object a write has set and which it has removed. What old and new object share by reference is not
 // looked at. Like structured-merge-diff/typed/compare.go.
+
 import { sameJson } from '../deep-equal.ts'
+import { isObject } from '../json-value.ts'
 import { emptySet, type FieldSet, fieldSet, leafSet } from './field-set.ts'
 import { deducedMap, emptyStruct, type ListType, type MapType, type MergeType } from './merge-type.ts'
 import { fieldElement, keyElement, valueElement } from './path-element.ts'
@@ -29,7 +31,7 @@ export function compare(type: MergeType, before: unknown, after: unknown): Diffe
     case 'list':
       return type.relationship === 'atomic' ? compareLeaf(before, after) : compareLists(type, before, after)
     case 'deduced':
-      return isMap(before) && isMap(after) ? compareMaps(deducedMap, before, after) : compareLeaf(before, after)
+      return isObject(before) && isObject(after) ? compareMaps(deducedMap, before, after) : compareLeaf(before, after)
   }
 }
 
@@ -137,13 +139,13 @@ export function itemsByElement(type: ListType, list: readonly unknown[]): Map<st
 }
 
 export function itemElement(type: ListType, item: unknown): string | undefined {
-  if (type.relationship === 'map') return isMap(item) ? keyElement(type.keys, item) : undefined
+  if (type.relationship === 'map') return isObject(item) ? keyElement(type.keys, item) : undefined
   return typeof item === 'object' || item === undefined ? undefined : valueElement(item)
 }
 
 /** The path of a value and all below it: what is set when there was nothing before, or removed with it. */
 export function everyPath(type: MergeType, value: unknown): FieldSet {
-  if (type.kind === 'deduced') return isMap(value) ? everyPath(deducedMap, value) : leafSet
+  if (type.kind === 'deduced') return isObject(value) ? everyPath(deducedMap, value) : leafSet
   if (type.kind === 'map' && !type.isAtomic) {
     const children = new Map<string, FieldSet>()
     for (const [key, one] of Object.entries(mapOrEmpty(value))) {
@@ -161,12 +163,8 @@ export function everyPath(type: MergeType, value: unknown): FieldSet {
   return leafSet
 }
 
-export function isMap(value: unknown): value is Plain {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
-}
-
 export function mapOrEmpty(value: unknown): Plain {
-  return isMap(value) ? value : emptyStruct
+  return isObject(value) ? value : emptyStruct
 }
 
 export function listOrEmpty(value: unknown): readonly unknown[] {

@@ -1,6 +1,7 @@
 // The fields that a configuration names, and objects without some of their fields.
 // Like structured-merge-diff/typed/tofieldset.go and remove.go.
-import { isMap, itemElement, itemsByElement, listOrEmpty, mapOrEmpty } from './compare.ts'
+import { isObject } from '../json-value.ts'
+import { itemElement, itemsByElement, listOrEmpty, mapOrEmpty } from './compare.ts'
 import { type FieldSet, fieldSet, leafSet } from './field-set.ts'
 import { deducedMap, deducedType, type ListType, type MapType, type MergeType } from './merge-type.ts'
 import { fieldElement } from './path-element.ts'
@@ -15,7 +16,7 @@ export function fieldSetOf(type: MergeType, value: unknown): FieldSet {
     case 'list':
       return type.relationship === 'atomic' ? leafSet : setOfList(type, listOrEmpty(value))
     case 'deduced':
-      return isMap(value) ? setOfMap(deducedMap, value) : leafSet
+      return isObject(value) ? setOfMap(deducedMap, value) : leafSet
   }
 }
 
@@ -25,7 +26,7 @@ function setOfMap(type: MapType, map: Readonly<Record<string, unknown>>): FieldS
     if (value === undefined) continue
     const field = type.fields.get(key)
     const set = fieldSetOf(field?.type ?? type.element ?? deducedType, value)
-    const isItself = field === undefined || value === null || (isMap(value) && Object.keys(value).length === 0)
+    const isItself = field === undefined || value === null || (isObject(value) && Object.keys(value).length === 0)
     children.set(fieldElement(key), isItself ? set.union(leafSet) : set)
   }
   return fieldSet(false, children)
@@ -49,7 +50,7 @@ export function removeFields(type: MergeType, value: unknown, set: FieldSet): un
     case 'list':
       return removeFromList(type, value, set)
     case 'deduced':
-      return isMap(value) ? removeFromMap(deducedMap, value, set) : value
+      return isObject(value) ? removeFromMap(deducedMap, value, set) : value
   }
 }
 

@@ -1,12 +1,13 @@
 // Whether two new objects set the same fields, whatever these hold: then one answer does for both.
+
 import { sameJson } from '../deep-equal.ts'
-import { isMap } from './compare.ts'
+import { isObject } from '../json-value.ts'
 
 /** False where it takes a closer look. */
 export function isMadeAlike(one: unknown, other: unknown): boolean {
   if (one === other) return true
   // The elements of some lists are fields too; and what a field holds that nobody has set may be written as well.
-  if (!isMap(one) || !isMap(other)) return isFilled(one) ? isFilled(other) : sameJson(one, other)
+  if (!isObject(one) || !isObject(other)) return isFilled(one) ? isFilled(other) : sameJson(one, other)
   let more = 0
   for (const key in one) {
     if (!Object.hasOwn(other, key) || !isMadeAlike(one[key], other[key])) return false

@@ -1,7 +1,9 @@
 // Lays a configuration over an object: what the configuration says is taken, what it does not say stays. Nothing is
 // removed, and what need not change is shared. Like structured-merge-diff/typed/merge.go.
+
 import { sameJson } from '../deep-equal.ts'
-import { isMap, itemElement, listOrEmpty, mapOrEmpty } from './compare.ts'
+import { isObject } from '../json-value.ts'
+import { itemElement, listOrEmpty, mapOrEmpty } from './compare.ts'
 import { deducedMap, deducedType, type ListType, type MapType, type MergeType } from './merge-type.ts'
 
 /** Both must have been checked by typeErrors; an undefined one is absent. */
@@ -16,7 +18,7 @@ export function merge(type: MergeType, live: unknown, config: unknown): unknown 
     case 'list':
       return type.relationship === 'atomic' ? kept(live, config) : mergeLists(type, live, config)
     case 'deduced':
-      return isMap(live) && isMap(config) ? mergeMaps(deducedMap, live, config) : kept(live, config)
+      return isObject(live) && isObject(config) ? mergeMaps(deducedMap, live, config) : kept(live, config)
   }
 }
 

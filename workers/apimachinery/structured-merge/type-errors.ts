@@ -1,7 +1,9 @@
 // What is wrong with a configuration before it is merged: fields that the type does not have, values of another type, and
 // list elements that cannot be told apart. Like structured-merge-diff/typed/validate.go, in its words.
+
 import { goFormat } from '../go-format.ts'
-import { isMap, itemElement } from './compare.ts'
+import { isObject } from '../json-value.ts'
+import { itemElement } from './compare.ts'
 import type { ListType, MapType, MergeType } from './merge-type.ts'
 import { fieldElement, pathText } from './path-element.ts'
 
@@ -32,7 +34,7 @@ function check(type: MergeType, value: unknown, place: Place, errors: TypeError[
     case 'scalar':
       return checkScalar(type.of, value, fail)
     case 'map':
-      return isMap(value)
+      return isObject(value)
         ? checkMap(type, value, place, errors, depth)
         : void fail(`expected map, got ${goPointer(value)}`)
     case 'list':
@@ -94,7 +96,7 @@ function itemProblem(type: ListType, item: unknown): string {
     return "associative list without keys has an element that's a map type"
   }
   if (item === null) return 'associative list with keys may not have a null element'
-  if (!isMap(item)) return 'associative list with keys may not have non-map elements'
+  if (!isObject(item)) return 'associative list with keys may not have non-map elements'
   const keys = type.keys.map(({ name }) => JSON.stringify(name)).join(' ')
   return `associative list with keys has an element that omits all key fields [${keys}] (and doesn't have default values for any key fields)`
 }
@@ -114,7 +116,7 @@ function goPointer(value: unknown): string {
 /** As Go's source would write the value. */
 function goSyntax(value: unknown): string {
   if (Array.isArray(value)) return `[]interface {}{${value.map(goSyntax).join(', ')}}`
-  if (!isMap(value)) return value === null ? 'interface {}(nil)' : JSON.stringify(value)
+  if (!isObject(value)) return value === null ? 'interface {}(nil)' : JSON.stringify(value)
   const entries = Object.entries(value).map(([key, one]) => `${JSON.stringify(key)}:${goSyntax(one)}`)
   return `map[string]interface {}{${entries.sort().join(', ')}}`
 }

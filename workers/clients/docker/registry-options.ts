@@ -1,10 +1,9 @@
 // A client's registry credentials, and Podman's registries.conf.
 import { parse, TomlError } from 'smol-toml'
 import { encodeBase64 } from '../../apimachinery/base64.ts'
-import { at, isObject, type JsonObject, listAt, stringAt } from '../../apimachinery/json-value.ts'
+import { at, isObject, type JsonObject, listAt, parseJson, stringAt } from '../../apimachinery/json-value.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
 import { credentialsFor } from '../../oci/docker-config.ts'
-import { parseJson } from '../../oci/parse-json.ts'
 import type { RegistryOptions } from '../../protocols/containerd.ts'
 import { ClientError } from '../../runtime-client/connection.ts'
 import type { Client } from './client.ts'

@@ -1,5 +1,6 @@
 // The values of an object at the ends of their paths, named as the API server names them: `spec.containers[name="web"].image`.
-import { isMap, itemsByElement } from '../../apimachinery/structured-merge/compare.ts'
+import { isObject } from '../../apimachinery/json-value.ts'
+import { itemsByElement } from '../../apimachinery/structured-merge/compare.ts'
 import {
   deducedMap,
   deducedType,
@@ -24,7 +25,7 @@ export function leavesOf(type: MergeType, value: object): ReadonlyMap<string, Le
 function collect(type: MergeType, value: unknown, path: readonly string[], found: Map<string, Leaf>): void {
   if (value === undefined || value === null) return
   const map = type.kind === 'deduced' ? deducedMap : type
-  if (isMap(value) && map.kind === 'map' && !map.isAtomic) {
+  if (isObject(value) && map.kind === 'map' && !map.isAtomic) {
     for (const [key, one] of Object.entries(value))
       collect(map.fields.get(key)?.type ?? map.element ?? deducedType, one, [...path, fieldElement(key)], found)
     return
@@ -39,7 +40,7 @@ function collect(type: MergeType, value: unknown, path: readonly string[], found
 /** What tells the items of a list apart stands in their path already. */
 function collectItem(type: ListType, item: unknown, path: readonly string[], found: Map<string, Leaf>): void {
   const keys = new Set(type.keys.map(({ name }) => name))
-  const others = isMap(item) ? Object.entries(item).filter(([key]) => !keys.has(key)) : []
+  const others = isObject(item) ? Object.entries(item).filter(([key]) => !keys.has(key)) : []
   if (others.length > 0) collect(type.element, Object.fromEntries(others), path, found)
   else found.set(pathText(path).slice(1), { path, text: inlineYaml(item) })
 }

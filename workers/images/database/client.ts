@@ -1,5 +1,5 @@
 // What the database clients share.
-import { parseJson } from '../../oci/parse-json.ts'
+import { parseJson } from '../../apimachinery/json-value.ts'
 import { lookUp } from '../../os/net/name-lookup.ts'
 import type { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Tcp } from '../../protocols/http.ts'

@@ -1,7 +1,7 @@
 // What the database servers share. Accounts are written to the data directory when it is initialized, so a password that
 // changes in the environment later has no effect, as in the real images.
+import { parseJson } from '../../apimachinery/json-value.ts'
 import { notSupported } from '../../apimachinery/not-supported.ts'
-import { parseJson } from '../../oci/parse-json.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import type { Host, Listener, Server } from '../../simulation/host.ts'

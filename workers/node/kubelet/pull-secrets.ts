@@ -1,10 +1,9 @@
 // The registry credentials of a pod. Like getPullSecretsForPod in pkg/kubelet/kubelet_pods.go.
 import { decodeBase64 } from '../../apimachinery/base64.ts'
-import { at } from '../../apimachinery/json-value.ts'
+import { at, parseJson } from '../../apimachinery/json-value.ts'
 import type { Pod, Secret } from '../../apis/core/types.ts'
 import { secrets } from '../../apis/resources.ts'
 import { credentialsFor } from '../../oci/docker-config.ts'
-import { parseJson } from '../../oci/parse-json.ts'
 import type { PodEvents } from './pod/pod-events.ts'
 import { NotSyncedError, type WatchedObjects } from './watched-objects.ts'
 

@@ -1,7 +1,9 @@
 // Like ValidateLimitRange in pkg/apis/core/validation.
+
 import { duplicate, type FieldError, forbidden, invalid, required } from '../../../apimachinery/field-error.ts'
 import { qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
 import { milliValue } from '../../../apimachinery/quantity.ts'
+import { isOvercommitAllowed } from '../pod/resource-validation.ts'
 import { validateContainerResourceName, validateResourceName } from '../quota-resources.ts'
 import { unitsOf } from '../resource-amounts.ts'
 import type { LimitRangeItem } from '../types.ts'
@@ -87,8 +89,4 @@ function validateRatio(ratio: string, min: string | undefined, max: string | und
   const most = milliValue(max) / milliValue(min)
   if (milliValue(ratio) / 1000 <= most) return errors
   return [...errors, invalid(path, ratio, `ratio ${ratio} is greater than max/min = ${most.toFixed(6)}`)]
-}
-
-function isOvercommitAllowed(name: string): boolean {
-  return !name.startsWith('hugepages-') && (!name.includes('/') || name.includes('kubernetes.io/'))
 }

@@ -30,7 +30,7 @@ export function validateResources(
 }
 
 /** Only cpu, memory and ephemeral storage may be promised twice. */
-function isOvercommitAllowed(name: string): boolean {
+export function isOvercommitAllowed(name: string): boolean {
   return !name.startsWith('hugepages-') && (!name.includes('/') || name.includes('kubernetes.io/'))
 }
 

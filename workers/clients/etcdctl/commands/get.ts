@@ -6,7 +6,7 @@ import type { Flags } from '../../../lib/cobra/flag-set.ts'
 import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
 import type { RangeRequest, RangeSort } from '../../../protocols/etcd.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
-import { exitCodes } from '../cobrautl/exit-codes.ts'
+import { exitCodes, failArguments } from '../cobrautl/exit-codes.ts'
 import type { Release } from '../release.ts'
 import { prefixEnd } from '../values.ts'
 
@@ -65,13 +65,13 @@ async function run(context: Context): Promise<undefined> {
 export function rangeRequest(args: readonly string[], flags: Flags): RangeRequest {
   const [first, end] = args
   const [isPrefix, isFrom] = [flags.bool('prefix'), flags.bool('from-key')]
-  if (first === undefined) bad('get command needs one argument as key and an optional argument as range_end')
-  if (isPrefix && isFrom) bad('`--prefix` and `--from-key` cannot be set at the same time, choose one')
+  if (first === undefined) failArguments('get command needs one argument as key and an optional argument as range_end')
+  if (isPrefix && isFrom) failArguments('`--prefix` and `--from-key` cannot be set at the same time, choose one')
   if (flags.bool('keys-only') && flags.bool('count-only'))
-    bad('`--keys-only` and `--count-only` cannot be set at the same time, choose one')
+    failArguments('`--keys-only` and `--count-only` cannot be set at the same time, choose one')
   const isSerializable = isSerializableFlag(flags.string('consistency'))
   if (end !== undefined && (isPrefix || isFrom))
-    bad('too many arguments, only accept one argument when `--prefix` or `--from-key` is set')
+    failArguments('too many arguments, only accept one argument when `--prefix` or `--from-key` is set')
   const sort = sortOf(flags)
   return {
     type: 'range',
@@ -103,10 +103,6 @@ export function isSerializableFlag(consistency: string): boolean {
   if (consistency !== 's' && consistency !== 'l')
     throw new Failure(exitCodes.feature, `unknown consistency flag ${goQuote(consistency)}`)
   return consistency === 's'
-}
-
-function bad(message: string): never {
-  throw new Failure(exitCodes.arguments, message)
 }
 
 function positive(name: string, value: number): Record<string, number> {

@@ -4,7 +4,7 @@ import { goQuote } from '../../../apimachinery/go-string.ts'
 import { Failure } from '../../../lib/cobra/exit.ts'
 import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
-import { exitCodes } from '../cobrautl/exit-codes.ts'
+import { exitCodes, failArguments } from '../cobrautl/exit-codes.ts'
 import { parseInteger } from '../numbers.ts'
 import type { Release } from '../release.ts'
 import { isSerializableFlag } from './get.ts'
@@ -57,17 +57,13 @@ export function memberCommand({ minor }: Release): Command {
   }
 }
 
-function bad(message: string): never {
-  throw new Failure(exitCodes.arguments, message)
-}
-
 async function add(context: Context): Promise<undefined> {
   const { args, flags, out } = context
   const [name] = args
-  if (name === undefined) bad('member name not provided')
+  if (name === undefined) failArguments('member name not provided')
   if (args.length > 1) {
     const urls = args.filter((arg) => arg.toLowerCase().startsWith('http'))
-    bad(`too many arguments${urls.map((url) => `, did you mean --peer-urls=${url}`).join('')}`)
+    failArguments(`too many arguments${urls.map((url) => `, did you mean --peer-urls=${url}`).join('')}`)
   }
   const given = urlsOf(context)
   const client = await context.client()
@@ -117,7 +113,7 @@ async function list(context: Context): Promise<undefined> {
 
 function urlsOf({ flags }: Context): string[] {
   const text = flags.string('peer-urls')
-  if (text === '') bad('member peer urls not provided')
+  if (text === '') failArguments('member peer urls not provided')
   return text.split(',')
 }
 
@@ -137,7 +133,7 @@ function checkUrls(urls: readonly string[]): void {
 
 /** 16 hexadecimal digits. */
 function memberId({ args }: Context): string {
-  if (args.length !== 1) bad('member ID is not provided')
+  if (args.length !== 1) failArguments('member ID is not provided')
   const id = parseInteger(
     args[0] ?? '',
     16,

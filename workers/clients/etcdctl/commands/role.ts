@@ -1,10 +1,9 @@
 // etcdctl role. Like etcdctl/ctlv3/command/role_command.go.
 
-import { Failure } from '../../../lib/cobra/exit.ts'
 import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
 import type { Permission } from '../../../protocols/etcd.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
-import { exitCodes } from '../cobrautl/exit-codes.ts'
+import { failArguments } from '../cobrautl/exit-codes.ts'
 import { prefixEnd } from '../values.ts'
 
 const rangeFlags = (verb: string, permission: string): readonly FlagSpec[] => [
@@ -40,10 +39,6 @@ export const roleCommand: Command = {
   ],
 }
 
-function bad(message: string): never {
-  throw new Failure(exitCodes.arguments, message)
-}
-
 async function add(context: Context): Promise<undefined> {
   const name = onlyName(context, 'add')
   const client = await context.client()
@@ -66,7 +61,7 @@ async function get(context: Context): Promise<undefined> {
 }
 
 async function list(context: Context): Promise<undefined> {
-  if (context.args.length > 0) bad('role list command requires no arguments')
+  if (context.args.length > 0) failArguments('role list command requires no arguments')
   const client = await context.client()
   const { header, result } = await client.call({ type: 'role-list' })
   context.printer().roleList(header, result.roles)
@@ -75,9 +70,10 @@ async function list(context: Context): Promise<undefined> {
 async function grant(context: Context): Promise<undefined> {
   const [name = '', asked = '', ...keys] = context.args
   if (context.args.length < 3)
-    bad('role grant command requires role name, permission type, and key [endkey] as its argument')
+    failArguments('role grant command requires role name, permission type, and key [endkey] as its argument')
   const type = asked.toLowerCase()
-  if (type !== 'read' && type !== 'write' && type !== 'readwrite') return bad(`invalid permission type: ${asked}`)
+  if (type !== 'read' && type !== 'write' && type !== 'readwrite')
+    return failArguments(`invalid permission type: ${asked}`)
   const permission: Permission = { type, ...rangeOf(context, keys) }
   const client = await context.client()
   const { header } = await client.call({ type: 'role-grant-permission', name, permission })
@@ -86,7 +82,8 @@ async function grant(context: Context): Promise<undefined> {
 
 async function revoke(context: Context): Promise<undefined> {
   const [name = '', ...keys] = context.args
-  if (context.args.length < 2) bad('role revoke-permission command requires role name and key [endkey] as its argument')
+  if (context.args.length < 2)
+    failArguments('role revoke-permission command requires role name and key [endkey] as its argument')
   const range = rangeOf(context, keys)
   const client = await context.client()
   const { header } = await client.call({ type: 'role-revoke-permission', name, ...range })
@@ -98,18 +95,18 @@ async function revoke(context: Context): Promise<undefined> {
 }
 
 function onlyName({ args }: Context, command: string): string {
-  if (args.length !== 1) bad(`role ${command} command requires role name as its argument`)
+  if (args.length !== 1) failArguments(`role ${command} command requires role name as its argument`)
   return args[0] ?? ''
 }
 
 /** Like permRange: an empty key with --prefix or --from-key means every key. */
 function rangeOf({ flags }: Context, [key = '', end]: readonly string[]): { key: string; rangeEnd?: string } {
   const [isPrefix, isFrom] = [flags.bool('prefix'), flags.bool('from-key')]
-  if (isPrefix && isFrom) bad('--from-key and --prefix flags are mutually exclusive')
+  if (isPrefix && isFrom) failArguments('--from-key and --prefix flags are mutually exclusive')
   if (key === '') return isPrefix || isFrom ? { key: '\0', rangeEnd: '\0' } : { key: '\0' }
   if (end !== undefined) {
-    if (isPrefix) bad('unexpected endkey argument with --prefix flag')
-    if (isFrom) bad('unexpected endkey argument with --from-key flag')
+    if (isPrefix) failArguments('unexpected endkey argument with --prefix flag')
+    if (isFrom) failArguments('unexpected endkey argument with --from-key flag')
     return { key, rangeEnd: end }
   }
   if (isPrefix) return { key, rangeEnd: prefixEnd(key) }

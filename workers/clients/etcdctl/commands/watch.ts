@@ -9,7 +9,7 @@ import type { EtcdWatchResponse } from '../../../protocols/etcd.ts'
 import { runChild } from '../child-process.ts'
 import type { Client } from '../client/client.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
-import { exitCodes } from '../cobrautl/exit-codes.ts'
+import { exitCodes, failArguments } from '../cobrautl/exit-codes.ts'
 import type { Release } from '../release.ts'
 import { prefixEnd } from '../values.ts'
 import { argify } from './txn.ts'
@@ -52,7 +52,7 @@ async function run(context: Context): Promise<never> {
   const { host } = context
   const [envKey, envEnd] = [host.env['ETCDCTL_WATCH_KEY'] ?? '', host.env['ETCDCTL_WATCH_RANGE_END'] ?? '']
   if (envKey === '' && envEnd !== '')
-    bad(`ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END=${goQuote(envEnd)}`)
+    failArguments(`ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END=${goQuote(envEnd)}`)
   const given = envKey === '' ? [] : envEnd === '' ? [envKey] : [envKey, envEnd]
   if (context.flags.bool('interactive')) return interact(context, given)
   const watched = watchedByLine(context, given)
@@ -61,21 +61,17 @@ async function run(context: Context): Promise<never> {
   throw new Failure(exitCodes.interrupted, 'watch is canceled by the server')
 }
 
-function bad(message: string): never {
-  throw new Failure(exitCodes.arguments, message)
-}
-
 /** The words after `--` are a command; a key of the environment comes in place of one on the line. */
 function watchedByLine({ words, args, flags: given }: Context, fromEnvironment: readonly string[]): Watched {
   const raw = words.slice(words.indexOf('watch') + 1)
   const dashes = raw.indexOf('--')
-  if (dashes >= 0 && dashes === raw.length - 1) bad(badSeparator)
+  if (dashes >= 0 && dashes === raw.length - 1) failArguments(badSeparator)
   const command = dashes < 0 ? [] : raw.slice(dashes + 1)
   const typed = dashes < 0 ? args : args.slice(0, args.length - command.length)
-  if (fromEnvironment.length > 0 && typed.length > 0) bad(badConflict)
+  if (fromEnvironment.length > 0 && typed.length > 0) failArguments(badConflict)
   const keys = [...fromEnvironment, ...typed]
-  if (keys.length === 0) bad(badNumber)
-  if (keys.length === 2 && given.bool('prefix')) bad('`range_end` and `--prefix` are mutually exclusive')
+  if (keys.length === 0) failArguments(badNumber)
+  if (keys.length === 2 && given.bool('prefix')) failArguments('`range_end` and `--prefix` are mutually exclusive')
   return { keys, command, flags: given }
 }
 
@@ -106,17 +102,17 @@ async function interact(context: Context, fromEnvironment: readonly string[]): P
 
 function watchedByTyping(words: readonly string[], release: Release, fromEnvironment: readonly string[]): Watched {
   const dashes = words.indexOf('--')
-  if (dashes >= 0 && dashes === words.length - 1) bad(badSeparator)
+  if (dashes >= 0 && dashes === words.length - 1) failArguments(badSeparator)
   const typed = new Flags(release.minor < 5 ? flags : [...flags, progressFlag])
   try {
     const args = typed.parse(dashes < 0 ? words : words.slice(0, dashes))
-    if (fromEnvironment.length > 0 && args.length > 0) bad(badConflict)
+    if (fromEnvironment.length > 0 && args.length > 0) failArguments(badConflict)
     const keys = [...fromEnvironment, ...args]
-    if (keys.length === 0) bad(badNumber)
+    if (keys.length === 0) failArguments(badNumber)
     return { keys, command: dashes < 0 ? [] : words.slice(dashes + 1), flags: typed }
   } catch (error) {
     if (!(error instanceof FlagError)) throw error
-    return bad(error.message)
+    return failArguments(error.message)
   }
 }
 

@@ -1,6 +1,7 @@
 // kubectl api-resources and api-versions: what the server serves. Like kubectl/pkg/cmd/apiresources.
 
 import type { JsonObject } from '../../../apimachinery/json-value.ts'
+import { byBytes } from '../../../apimachinery/json-value.ts'
 import { alignRows, tableColumns } from '../../../apimachinery/tab-writer.ts'
 import type { FlagSpec } from '../../../lib/flags/pflag.ts'
 import type { Command } from '../command.ts'
@@ -47,7 +48,7 @@ export const apiResources: Command = {
     const sorted = [...found].sort(
       sortBy === ''
         ? byGroup
-        : (a, b) => compare(sortBy === 'kind' ? a.kind : a.plural, sortBy === 'kind' ? b.kind : b.plural),
+        : (a, b) => byBytes(sortBy === 'kind' ? a.kind : a.plural, sortBy === 'kind' ? b.kind : b.plural),
     )
     if (['json', 'yaml', 'kyaml'].includes(output))
       return context.out(objectPrinter(context, true)?.(resourceList(sorted), '') ?? '')
@@ -107,9 +108,5 @@ function resourceList(resources: readonly ApiResource[]): JsonObject {
 }
 
 function byGroup(a: ApiResource, b: ApiResource): number {
-  return compare(a.group, b.group) || compare(a.plural, b.plural)
-}
-
-function compare(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0
+  return byBytes(a.group, b.group) || byBytes(a.plural, b.plural)
 }

@@ -1,5 +1,6 @@
 // kubectl proxy: the API server over plain HTTP on the laptop, as the current user. Like kubectl/pkg/cmd/proxy.
 // Not simulated: watches, static files and filters of paths.
+import { parseBody } from '../../../client-go/https-text.ts'
 import type { Http } from '../../../protocols/http.ts'
 import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
@@ -48,7 +49,7 @@ export const proxy: Command = {
         const { method, path, body, headers } = exchange.request
         if (!methods.has(method)) return exchange.respond({ status: 405, headers: {}, body: 'Method Not Allowed\n' })
         const answer = await client.raw(method as KubeApiRequest['method'], path, {
-          ...(body === '' ? {} : { body: parsed(body) }),
+          ...(body === '' ? {} : { body: parseBody(body) }),
           ...(headers['content-type'] ? { contentType: headers['content-type'] } : {}),
         })
         const text = typeof answer.body === 'string' ? answer.body : `${JSON.stringify(answer.body, null, 2)}\n`
@@ -65,12 +66,4 @@ export const proxy: Command = {
     context.out(`Starting to serve on ${address}:${port}\n`)
     await host.signal().wait()
   },
-}
-
-function parsed(body: string): unknown {
-  try {
-    return JSON.parse(body)
-  } catch {
-    return body
-  }
 }

@@ -11,7 +11,7 @@ import type {
 import type { PriorityClass } from '../../../apis/scheduling/types.ts'
 import { ApiError } from '../../../client-go/rest-client.ts'
 import { formatLabels } from '../printers/table-printer.ts'
-import { DescribeWriter, longTime } from './describe-writer.ts'
+import { byKey, DescribeWriter, longTime } from './describe-writer.ts'
 import { type DescribeContext, eventsOf, referenceTo, writeEvents } from './describer.ts'
 import { writeLimitRanges, writeQuotas } from './policy.ts'
 
@@ -118,8 +118,4 @@ export async function describePriorityClass(context: DescribeContext, object: Pr
   writer.line(0, `Annotations:\t${formatLabels(object.metadata.annotations)}`)
   writeEvents(writer, events, context.client.host.clock.unixMs())
   return writer.toString()
-}
-
-function byKey([a]: readonly [string, string], [b]: readonly [string, string]): number {
-  return a < b ? -1 : a > b ? 1 : 0
 }

@@ -69,7 +69,7 @@ function shorten(text: string): string {
   return text.length > maxAnnotation - 2 ? `${text.slice(0, maxAnnotation - 2)}...` : text
 }
 
-function byKey([a]: readonly [string, string], [b]: readonly [string, string]): number {
+export function byKey([a]: readonly [string, string], [b]: readonly [string, string]): number {
   return a < b ? -1 : a > b ? 1 : 0
 }
 

@@ -1,5 +1,6 @@
 // The v2 store: a tree of directories and values with times to live, each change of which has an index. Every member that has
 // applied the same entries has the same tree. Like etcdserver/api/v2store/store.go of etcd 3.4.
+import { basename } from '../../../os/fs/path.ts'
 import { concerns, EventHistory, type V2Action, type V2Event, type V2NodeView } from './event.ts'
 import type { V2Proposal } from './proposal.ts'
 import { type V2Error, v2Error } from './v2-error.ts'
@@ -49,7 +50,7 @@ export class V2Store {
 
   #restore(from: SavedNode, parent: Node | undefined): Node {
     const node: Node = { ...from, parent, children: from.children ? new Map() : undefined }
-    for (const child of from.children ?? []) node.children?.set(nameOf(child.path), this.#restore(child, node))
+    for (const child of from.children ?? []) node.children?.set(basename(child.path), this.#restore(child, node))
     if (node.expiresAtMs > 0) this.#mortal.add(node)
     return node
   }
@@ -189,7 +190,7 @@ export class V2Store {
     this.#index++
     const index = this.#index
     const node: Node = dir ? directory(path, parent, index, expiresAtMs) : leaf(path, parent, value, index, expiresAtMs)
-    parent.children?.set(nameOf(path), node)
+    parent.children?.set(basename(path), node)
     if (expiresAtMs > 0) this.#mortal.add(node)
     return this.#tell(action, view(node, nowMs, 'none', false), prevNode)
   }
@@ -205,7 +206,7 @@ export class V2Store {
   }
 
   #detach(node: Node): void {
-    node.parent?.children?.delete(nameOf(node.path))
+    node.parent?.children?.delete(basename(node.path))
     const forget = (one: Node): void => {
       this.#mortal.delete(one)
       for (const child of one.children?.values() ?? []) forget(child)
@@ -264,10 +265,6 @@ function directory(path: string, parent: Node | undefined, index: number, expire
 
 function leaf(path: string, parent: Node, value: string, index: number, expiresAtMs: number): Node {
   return { path, parent, children: undefined, value, createdIndex: index, modifiedIndex: index, expiresAtMs }
-}
-
-function nameOf(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1)
 }
 
 function saved({ parent: _, children, ...rest }: Node): SavedNode {

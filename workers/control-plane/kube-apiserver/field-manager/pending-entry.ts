@@ -1,6 +1,7 @@
 // A managedFields entry whose field set is computed when it is first read. Thousands of pods and Events are written per
 // minute, and their entries are rarely read. An entry retains at most `mostSteps` pending writes.
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
+import { isObject } from '../../../apimachinery/json-value.ts'
 import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
 import { compare, type Difference } from '../../../apimachinery/structured-merge/compare.ts'
 import {
@@ -171,7 +172,7 @@ export function creationStep(endpoint: Endpoint, sent: Plain): Step | undefined 
     const value = sent[field]
     const isPlain =
       field === 'metadata'
-        ? isStruct(value) && isSomething(value['generateName'])
+        ? isObject(value) && isSomething(value['generateName'])
         : !ignoredFields.has(field) && isPlainChange(type.fields.get(field)?.type, undefined, value)
     if (!isPlain) continue
     const step = { endpoint, field: '', before: emptyStruct, after: sent }
@@ -202,7 +203,7 @@ export function updateStep(endpoint: Endpoint, live: Plain, sent: Plain): Step |
   const [before, after] = [live[field], sent[field]]
   for (const name in live) if (live[name] !== undefined && sent[name] === undefined) return undefined
   const of = endpoint.type.fields.get(field)?.type
-  if (of?.kind !== 'map' || of.isAtomic || !isStruct(before) || !isStruct(after)) return undefined
+  if (of?.kind !== 'map' || of.isAtomic || !isObject(before) || !isObject(after)) return undefined
   return isPlainChange(of, before, after) ? { endpoint, field, before, after } : undefined
 }
 
@@ -210,9 +211,9 @@ export function updateStep(endpoint: Endpoint, live: Plain, sent: Plain): Step |
 function isPlainChange(type: MergeType | undefined, before: unknown, after: unknown): boolean {
   if (before === after || type === undefined || !isSomething(after)) return false
   if (isLeaf(type)) return before === undefined || !sameJson(before, after)
-  if (type.kind === 'map' && isStruct(after)) {
+  if (type.kind === 'map' && isObject(after)) {
     if (before === undefined) return Object.values(after).some(isSomething)
-    if (!isStruct(before)) return false
+    if (!isObject(before)) return false
     for (const name in after) if (isPlainChange(type.fields.get(name)?.type, before[name], after[name])) return true
     return false
   }
@@ -225,7 +226,7 @@ function someElementChanges(type: ListType, before: readonly unknown[], after: r
   for (let i = 0; i < after.length && i < before.length; i++) {
     const [left, right] = [before[i], after[i]]
     if (left === right) continue
-    if (!isStruct(left) || !isStruct(right) || type.keys.some(({ name }) => left[name] !== right[name])) return false
+    if (!isObject(left) || !isObject(right) || type.keys.some(({ name }) => left[name] !== right[name])) return false
     if (isPlainChange(type.element, left, right)) return true
   }
   return false
@@ -235,8 +236,4 @@ function someElementChanges(type: ListType, before: readonly unknown[], after: r
 function isSomething(value: unknown): boolean {
   if (typeof value !== 'object') return Boolean(value)
   return value !== null && (!Array.isArray(value) || value.length > 0)
-}
-
-function isStruct(value: unknown): value is Plain {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

@@ -1,6 +1,7 @@
 // The values that the API server stores in etcd. A value is normally an object, but text written with etcdctl is
 // accepted if it is an object's JSON. Unlike upstream, whose cache would fail and restart, lists and watches skip a
 // value that is not an object.
+import { parseJson } from '../../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 
 /** Encrypts values on their way to etcd. Like storage/value.Transformer. */
@@ -26,15 +27,7 @@ export const identity: Transformer = {
 
 /** Returns undefined if the value is not an API object. */
 export function storedObject(value: unknown): KubeObject | undefined {
-  const object = typeof value === 'string' ? parsed(value) : value
+  const object = typeof value === 'string' ? parseJson(value) : value
   const { metadata } = (object ?? {}) as { readonly metadata?: { readonly name?: unknown } | null }
   return typeof metadata?.name === 'string' ? (object as KubeObject) : undefined
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
 }

@@ -1,5 +1,6 @@
 // The resource pools that a node can reach, put together from their slices. Like GatherPools in
 // dynamic-resource-allocation/structured.
+import { byBytes } from '../../../apimachinery/json-value.ts'
 import { matchesTerm, nodeTerm, type SelectableNode } from '../../../apis/core/node-selector.ts'
 import type { NodeSelector } from '../../../apis/core/types.ts'
 import type { CounterSet, Device, ResourceSlice } from '../../../apis/resource/types.ts'
@@ -46,7 +47,7 @@ export function poolsOf(node: SelectableNode, slices: readonly ResourceSlice[]):
     if (pool) pools.push(pool)
   }
   const rank = ({ devices }: Pool) => Number(devices.some(({ device }) => device.bindingConditions !== undefined))
-  return pools.sort((a, b) => rank(a) - rank(b) || compare(a.driver, b.driver) || compare(a.name, b.name))
+  return pools.sort((a, b) => rank(a) - rank(b) || byBytes(a.driver, b.driver) || byBytes(a.name, b.name))
 }
 
 function concerns({ spec }: ResourceSlice, node: SelectableNode): boolean {
@@ -92,7 +93,7 @@ function poolOf(own: readonly ResourceSlice[], slices: readonly ResourceSlice[])
 }
 
 function devicesOf(slices: readonly ResourceSlice[], pool: Pick<Pool, 'driver' | 'name'>): PoolDevice[] {
-  const sorted = [...slices].sort((a, b) => compare(a.metadata.name, b.metadata.name))
+  const sorted = [...slices].sort((a, b) => byBytes(a.metadata.name, b.metadata.name))
   return sorted.flatMap((slice) =>
     (slice.spec.devices ?? []).map((device) => ({
       id: idOf(pool.driver, pool.name, device.name),
@@ -112,8 +113,4 @@ function hasItsCounters({ consumesCounters = [] }: Device, sets: ReadonlyMap<str
     const known = sets.get(counterSet)?.counters
     return known !== undefined && Object.keys(counters).every((name) => Object.hasOwn(known, name))
   })
-}
-
-function compare(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0
 }

@@ -3,6 +3,7 @@
 
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { interned } from '../../../apimachinery/interned.ts'
+import { formatTime } from '../../../apimachinery/time.ts'
 import type {
   Container,
   ContainerState,
@@ -193,7 +194,7 @@ function readiness(
 function stateOf(input: ContainerStatusInput, container: Container, run: RuntimeContainer): ContainerState {
   switch (run.state) {
     case 'CONTAINER_RUNNING':
-      return interned({ running: { startedAt: timestampOf(run.startedAtMs) } })
+      return interned({ running: { startedAt: formatTime(run.startedAtMs) } })
     case 'CONTAINER_CREATED':
       return { waiting: {} }
     default:
@@ -206,8 +207,8 @@ function terminatedState(run: RuntimeContainer, message: string): ContainerState
     exitCode: run.exitCode,
     reason: run.reason,
     ...(message === '' ? {} : { message }),
-    startedAt: timestampOf(run.startedAtMs),
-    finishedAt: timestampOf(run.finishedAtMs),
+    startedAt: formatTime(run.startedAtMs),
+    finishedAt: formatTime(run.finishedAtMs),
     containerID: containerIdOf(run),
   }
 }
@@ -226,9 +227,4 @@ function volumeMounts(container: Container): { volumeMounts?: VolumeMountStatus[
       ),
     ),
   }
-}
-
-/** Whole seconds, as the API writes times. */
-export function timestampOf(unixMs: number): string {
-  return `${new Date(unixMs).toISOString().slice(0, 19)}Z`
 }

@@ -2,8 +2,8 @@
 // containerd does), and unpacks them. Errors read as containerd 2's.
 
 import { formatImageReference, parseImageReference } from '../../../apimachinery/image-reference.ts'
+import { parseJson } from '../../../apimachinery/json-value.ts'
 import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { parseJson } from '../../../oci/parse-json.ts'
 import type { ImageConfig, ImageLayer, RegistryOptions, StoredImage } from '../../../protocols/containerd.ts'
 import type { HttpResponse } from '../../../protocols/http.ts'
 import type { Host } from '../../../simulation/host.ts'

@@ -1,9 +1,8 @@
 // Pushes and logins. Errors read as Docker's.
 import { type ImageReference, parseImageReference } from '../../../apimachinery/image-reference.ts'
-import { stringAt } from '../../../apimachinery/json-value.ts'
+import { parseJson, stringAt } from '../../../apimachinery/json-value.ts'
 import { configBlob, layersOf, manifestBlob, mediaTypesOf } from '../../../oci/image-format.ts'
 import { digestOf } from '../../../oci/layer.ts'
-import { parseJson } from '../../../oci/parse-json.ts'
 import type { ImageLayer, PushResult, RegistryOptions, StoredImage } from '../../../protocols/containerd.ts'
 import type { HttpResponse } from '../../../protocols/http.ts'
 import { statusText } from '../../../protocols/http-status.ts'
