@@ -1,3 +1,5 @@
+// The worker methods for a standby; see docs/recovery.md.
+
 import type { Recording } from './recording.ts'
 
 /** Makes a worker a standby, which replays a run ahead of a rewind. */

@@ -1,3 +1,5 @@
+// The errors that the simulated network reports to programs.
+
 export type NetworkErrorCode =
   | 'refused'
   | 'reset'

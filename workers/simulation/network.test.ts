@@ -18,7 +18,7 @@ function world() {
   return { simulation, machine, client: machine('client', '10.0.0.1'), server: machine('server', '10.0.0.2') }
 }
 
-/** Answers a request for n with the numbers up to n, one every 10 ms. */
+/** Responds to a request for n with the numbers up to n, one every 10 ms. */
 const counting: Program = async (host) => {
   host.network.listen<Count>('count', 80, (exchange) => {
     exchange.respond('counting')

@@ -1,7 +1,7 @@
 // A process: the lifetime of a running program, and the listeners, connections and children that it owns.
 //
-// Every callback and wakeup goes through `enter` or `resume`, which do nothing once the process is dead. A dead program
-// therefore never resumes, and its `finally` blocks do not run.
+// Callbacks and wakeups are dropped once the process is dead. A dead program therefore never resumes, and its `finally`
+// blocks do not run.
 
 import type { Disk } from '../os/fs/disk.ts'
 import type { FileSystem } from '../os/fs/file-system.ts'

@@ -94,7 +94,7 @@ const pod = (uid: string, resourceVersion: number, verb: Write['verb'] = 'modifi
   manager: '',
 })
 
-/** A trace that was told these writes 10 ms after its beginning. */
+/** A trace that recorded these writes 10 ms after its start. */
 async function tracePods(...writes: readonly Write[]) {
   const agenda = new Agenda(settle)
   const trace = new Trace(agenda)

@@ -1,3 +1,5 @@
+// The app view: an application's workloads, Services and entry points, and the links between them.
+
 import type { ObjectName } from './object-name.ts'
 import type { PodSummary } from './pod-summary.ts'
 

@@ -1,3 +1,5 @@
+// The apply view: the latest three-way merge of an object, and a preview of the next one.
+
 import type { MergeView } from '../merge.ts'
 
 /** Both merges are absent if the object was never applied. */

@@ -1,3 +1,5 @@
+// The node view: a machine's runtime, pods, proxy rules and heartbeat.
+
 import type { MachineView } from '../views.ts'
 import type { PodSummary } from './pod-summary.ts'
 

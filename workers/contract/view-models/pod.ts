@@ -1,3 +1,5 @@
+// The pod view: a pod's containers, with their probes, restarts and volumes.
+
 import type { PodSummary } from './pod-summary.ts'
 
 export type ProbeModel = {

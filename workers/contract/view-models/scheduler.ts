@@ -1,3 +1,5 @@
+// The scheduler view: one pod's latest scheduling attempt, node by node.
+
 import type { SchedulingFix } from '../scheduling.ts'
 import type { PodSummary } from './pod-summary.ts'
 

@@ -1,3 +1,5 @@
+// The storage view: a claim, its pods and its volume, and where the data is.
+
 import type { ObjectName } from './object-name.ts'
 import type { PodSummary } from './pod-summary.ts'
 

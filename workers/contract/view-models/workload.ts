@@ -1,3 +1,5 @@
+// The workload view: a workload's pods by revision, and its controllers' recent decisions.
+
 import type { ObjectName } from './object-name.ts'
 import type { PodSummary } from './pod-summary.ts'
 

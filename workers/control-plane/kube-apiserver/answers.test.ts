@@ -1,4 +1,4 @@
-// What requests that are out of the ordinary are answered: one line a request.
+// The responses to unusual requests, one line per request.
 import { expect, it } from 'vitest'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import { pods } from '../../apis/resources.ts'
@@ -124,7 +124,7 @@ it('the server notes since when a request for a certificate is approved, and a v
     const approved = await write('PATCH', `${requests}/a/approval`, approval)
     const noted = { type: 'Approved', status: 'True', lastUpdateTime: time, lastTransitionTime: time }
     expect(approved.status).toEqual({ conditions: [noted] })
-    // Who writes the status may leave out what is not theirs to change.
+    // A status write may omit the fields that it cannot change.
     expect((await write('PATCH', `${requests}/a/status`, approval)).status).toEqual(approved.status)
 
     const volumes = '/api/v1/persistentvolumes'

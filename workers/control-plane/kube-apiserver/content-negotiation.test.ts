@@ -20,7 +20,7 @@ it('takes YAML and answers it to whom prefers it', async () => {
     expect((await post(client, 'application/yaml', yaml)).status).toBe(201)
     const { headers, body } = await get(client, 'application/yaml', `${path}/y1`)
     expect(headers['content-type']).toBe('application/yaml')
-    // A bare `on` is a boolean to Go's reader, and its name as a key.
+    // Go's YAML parser reads a bare `on` as a boolean, which becomes the key "true".
     expect(body).toMatch(/^apiVersion: v1\ndata:\n {2}a: "1"\n {2}"true": "yes"\nkind: ConfigMap\nmetadata:\n/)
     expect((await get(client, 'application/yaml', `${path}/none`)).body).toMatch(/^apiVersion: v1\ncode: 404\n/)
     const preferred = await get(client, 'application/json;q=0.5,application/yaml', `${path}/y1`)
@@ -36,7 +36,7 @@ it('names protobuf as the form of an answer where that is accepted alone', async
     const protobuf = 'application/vnd.kubernetes.protobuf'
     const list = await get(client, protobuf)
     expect(list).toMatchObject({ headers: { 'content-type': protobuf }, body: { kind: 'ConfigMapList' } })
-    // A Table has no form in protobuf, what is said next is taken.
+    // A Table has no protobuf encoding, so the next accepted type is used.
     const table = await get(client, `${protobuf};as=Table;v=v1;g=meta.k8s.io,application/json`)
     expect(table).toMatchObject({ headers: { 'content-type': 'application/json' }, body: { kind: 'ConfigMapList' } })
     const refused = await get(client, `${protobuf};as=Table;v=v1;g=meta.k8s.io`)
@@ -64,7 +64,7 @@ it('finds fields that come twice in JSON as Go does, strictly or with a warning'
     )
     const ignored = await post(client, json, twice('d2'), '?fieldValidation=Ignore')
     expect([ignored.status, ignored.headers['warning']]).toEqual([201, undefined])
-    // Nobody looks into what is unknown.
+    // The decoder does not descend into unknown fields.
     const within = await post(client, json, '{"bogus":{"a":1,"a":2},"metadata":{"name":"d3"}}')
     expect(within.headers['warning']).toBe('299 - "unknown field \\"bogus\\""')
   })

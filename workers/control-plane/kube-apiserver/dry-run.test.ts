@@ -55,7 +55,7 @@ const writes: readonly (readonly [
     { apiVersion: 'v1', kind: 'Binding', metadata: { name: 'p' }, target: { kind: 'Node', name: 'n' } },
     201,
   ],
-  // What is wrong is refused as it would be.
+  // An invalid request is rejected as it would be without a dry run.
   ['POST', configMaps, json, configMap, 409],
   ['PUT', `${configMaps}/none`, json, { ...configMap, metadata: { name: 'none' } }, 404],
   ['PUT', `${configMaps}/m`, json, { ...configMap, metadata: { name: 'm', resourceVersion: '1' } }, 409],

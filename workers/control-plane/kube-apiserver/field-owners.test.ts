@@ -1,4 +1,4 @@
-// Random appliers and updaters against a model that knows nothing but leaves, their values and their owners.
+// Random applies and updates, compared with a model that has only leaf fields, their values and their owners.
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Kind } from '../../apis/define-kind.ts'
@@ -11,7 +11,7 @@ import { StatusError } from './status-error.ts'
 type Json = Readonly<Record<string, unknown>>
 type Env = { readonly name: string; readonly value?: string }
 type Container = { readonly name: string; readonly image?: string; readonly env?: readonly Env[] }
-/** As much of a Deployment as the test writes. */
+/** The part of a Deployment that the test writes. */
 type Content = {
   readonly labels: Readonly<Record<string, string>>
   readonly finalizers: readonly string[]
@@ -90,7 +90,7 @@ function leavesOf({ labels, finalizers, containers }: Content): Map<string, stri
   return leaves
 }
 
-/** What there is and whose it is. */
+/** The leaf fields and their owners. */
 class Model {
   readonly leaves = new Map<string, { value: string; owners: Set<string> }>()
 
@@ -114,7 +114,7 @@ class Model {
     }
   }
 
-  /** An element goes with all that is in it, whoever has changed that, once nobody says that it shall be there. */
+  /** An element that no applier lists any longer is removed with all its fields, even those that others changed. */
   #remove(path: string): void {
     this.leaves.delete(path)
     const element = / f:name$/.test(path) ? path.replace(/ f:name$/, ' ') : undefined

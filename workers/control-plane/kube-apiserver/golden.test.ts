@@ -1,4 +1,4 @@
-// The answers of a recorded Kubernetes 1.36.2, exchange by exchange.
+// The responses of a recorded Kubernetes 1.36.2, exchange by exchange.
 import { describe, expect, it } from 'vitest'
 import { configMaps, namespaces } from '../../apis/resources.ts'
 import type { RestClient } from '../../client-go/rest-client.ts'
@@ -59,7 +59,7 @@ describe('kube-apiserver answers as the recorded one', () => {
         await make(client, 'vec', `l${n}`, { metadata, data: { a: '1' } })
       }
     }
-    // While it was recorded, one more came between.
+    // Another object was created here during the recording.
     await replay(recordedExchanges('list'), prepare, { 27: (client) => make(client, 'vec', 'watched', {}) })
   })
 

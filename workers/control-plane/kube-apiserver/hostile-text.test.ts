@@ -25,7 +25,7 @@ type Send = (
   body?: string,
 ) => Promise<Answer>
 
-/** Afterwards the server serves as before, and has not panicked over anything. */
+/** Afterwards, the server must still serve requests and must not have panicked. */
 async function hostile(body: (send: Send, client: RestClient, host: Host) => Promise<void>): Promise<void> {
   const world = await ApiWorld.ready()
   await world.as('mallory', async (client, host) => {
@@ -40,7 +40,7 @@ async function hostile(body: (send: Send, client: RestClient, host: Host) => Pro
   expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false)
 }
 
-/** Each of the texts as a body of each sort of write; returns what was answered. */
+/** Sends each text as the body of each type of write, and returns the responses. */
 async function everywhere(send: Send, texts: readonly string[]): Promise<Answer[]> {
   const answers: Answer[] = []
   for (const text of texts) {
@@ -115,7 +115,7 @@ it('lists of a million elements, and texts of three million letters', () =>
       }
   }))
 
-/** Each another one: what comes twice is kept once. */
+/** All distinct, because duplicates are removed. */
 const owners = (count: number, more: string) => Array.from({ length: count }, (_, i) => `{"uid":"${i}"${more}}`).join()
 
 it('a list in which every element is wrong: the first ten thousand errors are told', () =>

@@ -33,7 +33,7 @@ beforeAll(async () => {
   for (const kind of kinds) await kind.open?.()
 })
 
-/** The value with one of its parts gone, or something else. */
+/** The value with one of its parts removed or replaced. */
 function mutated(value: unknown, random: Random): unknown {
   if (typeof value !== 'object' || value === null || random.chance(0.25)) return random.pick(wrong)
   if (Array.isArray(value)) {
@@ -59,7 +59,7 @@ it.each(kinds.map((kind) => [`${apiVersionOf(kind)} ${kind.kind}`, kind] as cons
       if (!kind.isVirtual) await collection.send('POST', '', plain)
       const at = `/${plain.metadata.name}`
       const faults: string[] = []
-      // A fault of the server is an error of Collection's.
+      // Collection throws on a server panic.
       const send = (...request: Parameters<Collection['send']>) =>
         collection.send(...request).catch((error: Error) => faults.push(error.message.slice(0, 1000)))
       for (let i = 0; i < objectsOfAKind; i++) {

@@ -110,11 +110,11 @@ describe.each(stored.map((kind) => [`${apiVersionOf(kind)} ${kind.kind}`, kind] 
         if (isNoFault(made.body)) continue
         const first = made.body as NamedObject
         expect(asJson(first)).toEqual(config)
-        // Who has nothing to say owns nothing.
+        // An empty configuration owns nothing.
         if (first.metadata['managedFields'] === undefined) continue
         const again = (await apply('one', config)).body as NamedObject
         expect(again.metadata['resourceVersion']).toEqual(first.metadata['resourceVersion'])
-        // Another who wants the same shares it; one who wants something else is told of the conflict.
+        // A second manager with the same values shares the fields. One with different values gets a conflict.
         expect(asJson((await apply('two', config)).body as NamedObject)).toEqual(config)
         const { labels } = config.metadata as { labels?: Json }
         const changed = { ...config, metadata: { ...config.metadata, labels: { ...labels, app: 'other' } } }
@@ -133,7 +133,7 @@ function plainJson<T>(value: T): T {
   return JSON.parse(JSON.stringify(value)) as T
 }
 
-/** The status of what the server itself looks after goes on by itself, and with it the version. */
+/** The server updates the status of these kinds by itself, which also changes their resourceVersion. */
 function settled(object: NamedObject): NamedObject {
   return ['APIService', 'CustomResourceDefinition'].includes(String(object['kind'])) ? asJson(object) : object
 }
@@ -144,7 +144,7 @@ function yamlOf(object: NamedObject): string {
   return printYaml(wished(object)).replace(/^metadata:$/m, version)
 }
 
-/** What an update makes of the object with the other's fields, or with its labels and annotations alone. */
+/** The result of updating the object with the other's fields, or with only its labels and annotations. */
 async function reachable(collection: Collection, at: string, created: NamedObject, other: NamedObject) {
   const { labels, annotations } = other.metadata
   const metadata = { ...created.metadata, ...(labels ? { labels } : {}), ...(annotations ? { annotations } : {}) }
@@ -159,7 +159,7 @@ async function reachable(collection: Collection, at: string, created: NamedObjec
   return undefined
 }
 
-/** Lists' elements that have not got what tells them apart are no more to be told apart here than by the server. */
+/** List elements without their merge key cannot be matched here, just as on the server. */
 function strategicPatch(created: NamedObject, wish: NamedObject, { schema }: Kind): Json {
   try {
     return twoWayPatch(created, wish, completeOpenapi[schema])

@@ -40,7 +40,7 @@ describe('what the domains of a topology have', () => {
       else if (action === 2) cache.removeNode(name)
       else if (action < 12) cache.setPod(podInfo(pod(`p${random.below(60)}`, random.pick(['web', 'db']), name)))
       else cache.removePod(`p${random.below(60)}`)
-      // Now and then so rarely that more has changed than is remembered.
+      // In the middle, read so rarely that the change log overflows.
       if (i < 2000 && i % 7 > 0) continue
       if (i >= 2000 && i < 7900) continue
       expect(Object.fromEntries(counts.pods)).toEqual(counted(cache))

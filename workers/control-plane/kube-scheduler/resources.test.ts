@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Pod } from '../../apis/core/types.ts'
 import { takenByPod, wasResized } from './resources.ts'
 
-/** A container that has some CPU and is to have other. */
+/** A container whose CPU request is being resized. */
 function pod(wanted: string, given: string, reason?: string): Pod {
   const container = (cpu: string) => ({ name: 'c', resources: { requests: { cpu } } })
   return {

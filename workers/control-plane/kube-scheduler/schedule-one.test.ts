@@ -29,7 +29,7 @@ function schedulerFor(nodes: readonly Node[], spread?: SpreadSelector, seed = 1)
 
 const web: SpreadSelector = { key: 'app=web', matches: (labels) => labels['app'] === 'web' }
 
-/** Schedules pods one after the other and tells how many each node got. */
+/** Schedules pods in sequence, and returns how many each node got. */
 function place(scheduler: Scheduler, count: number): Record<string, number> {
   const counts: Record<string, number> = {}
   for (let i = 0; i < count; i++) {

@@ -5,7 +5,7 @@ import type { Recording } from '../../contract/recording.ts'
 import { settle } from '../../simulation/testing/settle.ts'
 import { Playground } from '../playground.ts'
 
-/** Folds frames as the page does: what it is told last of each thing. */
+/** Folds frames as the page does, keeping the latest state of each item. */
 class Page {
   readonly #known = new Map<string, unknown>()
   nowMs = 0
@@ -29,7 +29,7 @@ class Page {
     }
   }
 
-  /** Everything that is shown, in an order that does not hang on how it was told. */
+  /** Everything that is shown, in an order that does not depend on the order of updates. */
   get shown(): unknown {
     return [...this.#known].sort(([a], [b]) => (a < b ? -1 : 1))
   }
@@ -56,7 +56,7 @@ const recording: Recording = {
   untilMs: 0,
 }
 
-/** A playground whose wall clock goes `tickMs` on every time that it is looked at. */
+/** A playground whose wall clock advances by `tickMs` on every read. */
 async function open(run: Recording, tickMs = 0.01) {
   const page = new Page()
   let wallMs = 0
@@ -97,7 +97,7 @@ describe('what the page shows of a moment', () => {
       expect(await whole.playground.seek(atMs)).toBe(atMs)
       expect(whole.page.shown).toEqual(shown)
     }
-    // And forwards again over what was recorded, to the present.
+    // Seek forward again through the history, to the present.
     for (const atMs of [upMs + 1_500, upMs + 10_700, upMs + 40_000]) {
       await whole.playground.seek(atMs)
       const replayed = await open({ ...recording, inputs: inputsBy(atMs), untilMs: atMs })

@@ -32,7 +32,7 @@ const observationMs = 180_000
 /** Runs until the pods of every namespace have stopped changing, and their liveness probes have had time to fail. */
 export async function settle(run: LiveRun): Promise<void> {
   const application = new Application(run.simulation, '*')
-  // A CronJob's pods come and go for ever.
+  // A CronJob's pods come and go forever.
   const isScheduled = (pod: Pod): boolean =>
     /^Job\/.*-\d{8}$/.test(`${controllerOf(pod)?.kind}/${controllerOf(pod)?.name}`)
   const pods = (): readonly Pod[] => application.pods().filter((pod) => !isScheduled(pod))

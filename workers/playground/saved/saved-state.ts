@@ -1,3 +1,5 @@
+// The state that a checkpoint holds.
+
 import type { MachineState } from '../../cluster/checkpoint/machine-state.ts'
 import type { Fault, TrafficFault } from '../../contract/fault.ts'
 import type { RecordedInput } from '../../contract/recording.ts'

@@ -1,3 +1,5 @@
+// Diagnoses a failed request, by combining what its client saw with what the trace shows.
+
 import type { RequestFailure } from '../../contract/traffic.ts'
 import type { Sighting } from './request-tracker.ts'
 

@@ -1,3 +1,5 @@
+// Finds the Services, Ingresses and Gateways to which a view can send traffic.
+
 import { listAt, stringAt } from '../../apimachinery/json-value.ts'
 import { fromLabels, matchesSelector } from '../../apimachinery/label-selector.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'

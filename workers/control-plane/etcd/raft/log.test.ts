@@ -9,7 +9,7 @@ const entry = (term: number, index: number): Entry => entryAt({ type: 'EntryNorm
 const run = (from: number, ...terms: number[]) => terms.map((term, at) => entry(term, from + at))
 const idsOf = (entries: readonly Entry[] | undefined) => entries?.map(({ term, index }) => `${term}/${index}`)
 
-/** The first terms are on the disk, the others not yet. */
+/** The first terms are persisted, and the others are unstable. */
 function logOf(stable: readonly number[], unstable: readonly number[] = [], maxApplying = Number.POSITIVE_INFINITY) {
   const lines: string[] = []
   const line = (text: string) => void lines.push(text)

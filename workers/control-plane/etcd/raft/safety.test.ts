@@ -1,4 +1,4 @@
-// What Raft promises, under any order, loss and repetition of messages, and whenever members stop and start again.
+// Raft's safety properties, under arbitrary reordering, loss and duplication of messages, and member restarts.
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Random } from '../../../simulation/random.ts'
@@ -6,7 +6,7 @@ import type { ConfChangeSingle } from './conf-change.ts'
 import type { Entry } from './message.ts'
 import { firstIndex, TestGroup, type TestMember } from './testing/test-group.ts'
 
-/** What happens next: `what` is its kind, `who` and `which` choose among what there is. */
+/** One random action. `what` selects its type, and `who` and `which` select its targets. */
 type Action = { readonly what: number; readonly who: number; readonly which: number }
 
 describe('a group in any weather', () => {
@@ -34,7 +34,7 @@ describe('a group in any weather', () => {
     })
 })
 
-/** Enough has to happen for the promises to mean something. What fails is shrunk to the fewest steps of its dice. */
+/** Also checks that enough happens for the properties to be meaningful. A failure is shrunk to the fewest actions. */
 function expectPromises(begin: (random: Random) => Story): void {
   let [committed, leaders] = [0, 0]
   fc.assert(
@@ -58,7 +58,7 @@ class Story {
   readonly #group: TestGroup
   readonly #changesGroup: boolean
   readonly #leaderOf = new Map<number, number>()
-  /** By term and index: what the entry carries and the term of the one before it. */
+  /** By term and index: the entry's data, and the term of the entry before it. */
   readonly #entries = new Map<string, { readonly data: unknown; readonly previousTerm: number }>()
   readonly #committed = new Map<number, { readonly term: number; readonly data: unknown; readonly seenIn: number }>()
   #proposals = 0
@@ -76,7 +76,7 @@ class Story {
     return this.#leaderOf.size
   }
 
-  /** Somebody leads, and all who belong to the group have applied the same. */
+  /** Whether there is a leader, and all members have applied the same entries. */
   get isInAgreement(): boolean {
     const leader = this.#leader
     const group = leader?.node.status().group
@@ -107,12 +107,12 @@ class Story {
     this.#check(member)
   }
 
-  /** The weather is fair again: nothing is lost, and sooner or later somebody is elected who has all that is needed. */
+  /** Stops injecting faults, so that a member with all committed entries is eventually elected. */
   settle(): void {
     const { members } = this.#group
     for (let round = 0; round < 40 || (round < 2000 && !this.isInAgreement); round++) {
       for (const { node } of members) {
-        // A snapshot that was lost is told of, as by a transport.
+        // Report a lost snapshot, as a transport would.
         for (const [id, { state }] of node.status().progress)
           if (state === 'StateSnapshot') node.reportSnapshot(id, true)
         node.tick()
@@ -133,7 +133,7 @@ class Story {
     if (which % 4 !== 2) messages.push(...member.processApply())
   }
 
-  /** Any message that is on its way, not only the oldest. */
+  /** Delivers any message in flight, not only the oldest. */
   #deliver(which: number): void {
     const { messages } = this.#group
     const [message] = messages.splice(which % Math.max(messages.length, 1), 1)
@@ -154,7 +154,7 @@ class Story {
     else node.reportUnreachable((which % this.#group.members.length) + 1)
   }
 
-  /** 1 and 2 always stay voters: a group without any would be an application's fault. */
+  /** 1 and 2 always stay voters, since removing all voters would be an application error. */
   #changeGroup(which: number): void {
     const types = ['ConfChangeAddNode', 'ConfChangeRemoveNode', 'ConfChangeAddLearnerNode'] as const
     const single = (seed: number): ConfChangeSingle => ({
@@ -175,7 +175,7 @@ class Story {
     if (member.node.raft.role === 'StateLeader') this.#checkLeader(member)
   }
 
-  /** Two logs that have an entry of the same term at the same place are the same up to there. */
+  /** Log Matching: two logs with the same term at an index are identical up to that index. */
   #checkLog({ node }: TestMember): void {
     const { log } = node.raft
     for (const { term, index, data } of log.slice(log.firstIndex, log.lastIndex + 1, Number.POSITIVE_INFINITY) ?? []) {
@@ -186,7 +186,7 @@ class Story {
     }
   }
 
-  /** All apply the same entries in the same order, none left out. */
+  /** State Machine Safety: all members apply the same entries in the same order, without gaps. */
   #checkApplied({ id, node, applied }: TestMember): void {
     let expected = firstIndex
     for (const { term, index, data } of applied as readonly Entry[]) {
@@ -198,7 +198,7 @@ class Story {
     }
   }
 
-  /** A term has one leader, and it has all that was committed before its term. */
+  /** Election Safety and Leader Completeness: a term has one leader, which has all earlier committed entries. */
   #checkLeader({ id, node }: TestMember): void {
     const { term, log } = node.raft
     const leader = this.#leaderOf.get(term) ?? id

@@ -1,4 +1,4 @@
-// What admission adds to objects and what it refuses, in the words of a recorded 1.36.2.
+// What admission adds to objects and what it rejects, with the messages of a recorded 1.36.2.
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Node, Pod, ResourceQuota } from '../../../apis/core/types.ts'

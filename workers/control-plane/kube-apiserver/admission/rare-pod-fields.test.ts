@@ -21,7 +21,7 @@ it.each([
     'hostnameOverride: Forbidden: may not be specified when hostNetwork is true',
   ],
 ])('the very first template with %j is held to the rules', async (spec, error) => {
-  // Rules that an earlier test has brought in would stay.
+  // Rules that an earlier test loaded would otherwise stay loaded.
   vi.resetModules()
   const { ApiWorld, podNamed } = await import('../testing/api-world.ts')
   const world = await ApiWorld.ready()

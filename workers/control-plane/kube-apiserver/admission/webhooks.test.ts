@@ -1,4 +1,4 @@
-// Policies and webhooks, with the manifests and words of a recorded 1.36.2.
+// Policies and webhooks, with the manifests and messages of a recorded 1.36.2.
 import { describe, expect, it } from 'vitest'
 import { encodeBase64 } from '../../../apimachinery/base64.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'

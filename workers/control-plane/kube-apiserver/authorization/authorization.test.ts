@@ -1,4 +1,4 @@
-// Who may do what, by the words of the API server. Texts and the default policy are those of a recorded 1.36.2.
+// Authorization decisions and their messages. The texts and the default policy are those of a recorded 1.36.2.
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '../../../apimachinery/object.ts'
@@ -38,7 +38,7 @@ describe('RBAC', () => {
       })
       const byName = (list: readonly KubeObject[]) =>
         Object.fromEntries(list.map((one) => [`${one.kind} ${one.metadata.namespace ?? ''} ${one.metadata.name}`, one]))
-      // In which order an aggregated role has its parts depends on when they were written.
+      // The order of an aggregated role's rules depends on when its parts were written.
       expect(byName(withSortedRules(shown))).toEqual(byName(withSortedRules(recorded)))
     })
   })

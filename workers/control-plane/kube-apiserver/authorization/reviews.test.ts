@@ -1,4 +1,4 @@
-// Who somebody is and what he may do, by the answers of the API server.
+// Token, access and rules reviews, tested through the API server's responses.
 import { describe, expect, it } from 'vitest'
 import { encodeBase64 } from '../../../apimachinery/base64.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
@@ -97,7 +97,7 @@ describe('access reviews', () => {
       const status = await ask(client, 'authorization.k8s.io', 'selfsubjectrulesreviews', {
         spec: { namespace: 'discovery' },
       })
-      // As recorded, but for the order of bindings.
+      // As recorded, except for the order of bindings.
       expect(status).toEqual({
         resourceRules: [
           { verbs: ['*'], apiGroups: ['*'], resources: ['*'] },

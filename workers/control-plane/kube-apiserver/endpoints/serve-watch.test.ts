@@ -89,7 +89,7 @@ describe('a watch', () => {
       await host.clock.sleep(500)
       await client.create(pods, 'default', podNamed('a'))
       await host.clock.sleep(1_500)
-      // Soon after it comes how far the kind is by then.
+      // A bookmark with the current resourceVersion follows soon after.
       expect(seen.map(({ type }) => type)).toEqual(['BOOKMARK', 'ADDED', 'BOOKMARK'])
       expect(seen[0]?.object).toEqual({
         kind: 'Pod',

@@ -15,7 +15,7 @@ const pod = (status: object, managedFields?: ManagedFields) =>
     status,
   }) as unknown as KubeObject
 
-/** What a kubelet tells one after the other, and who owns what after each, at once and put off. */
+/** A sequence of kubelet status updates. The owners after each are computed both eagerly and lazily. */
 const reports = [
   {},
   { phase: 'Pending', conditions: [{ type: 'Ready', status: 'False', reason: 'Waits' }] },

@@ -153,7 +153,7 @@ describe('server-side apply', () => {
       await send('PATCH', `${path}?fieldManager=a`, configMap('shared', { both: '1', mine: '1' }), applyType)
       const second = await send('PATCH', `${path}?fieldManager=b`, configMap('shared', { both: '1' }), applyType)
       expect(owners(second)).toEqual(['b Apply', 'a Apply'])
-      // It has changed nothing but who owns what: that has no time.
+      // An apply that changes only ownership records no timestamp.
       expect(second.body.metadata.managedFields?.[0]).not.toHaveProperty('time')
       const third = await send('PATCH', `${path}?fieldManager=a`, configMap('shared', { other: '1' }), applyType)
       expect(third.body).toHaveProperty('data', { both: '1', other: '1' })

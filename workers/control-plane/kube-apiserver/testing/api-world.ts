@@ -23,7 +23,7 @@ export class ApiWorld {
     this.simulation = new Simulation({ seed, settle })
     const programs: Readonly<Record<string, Program>> = { etcd, 'kube-apiserver': kubeApiserver }
     this.machine = this.simulation.addMachine(spec, new Map(Object.entries(programs)))
-    // A member alone elects itself when nobody has been heard for so long.
+    // A single member elects itself after this election timeout.
     const args = ['--heartbeat-interval=1', '--election-timeout=10']
     installService(this.machine, { name: 'etcd', executable: 'etcd', args, restartMs: 1000 })
     installService(this.machine, {
@@ -35,7 +35,7 @@ export class ApiWorld {
     this.machine.powerOn()
   }
 
-  /** A world that has its namespaces, and in `default` the account that the controllers would make there. */
+  /** A world with its namespaces, and with the `default` service account that the controllers would create. */
   static async ready(seed = 1): Promise<ApiWorld> {
     const world = new ApiWorld(seed)
     await world.pass(100)
@@ -52,7 +52,7 @@ export class ApiWorld {
     await this.simulation.run(this.simulation.agenda.nowMs + ms)
   }
 
-  /** Runs `body` as a client named `name`, who may do everything, and lets `ms` pass meanwhile. */
+  /** Runs `body` as an administrator's client named `name`, and lets `ms` pass meanwhile. */
   as(name: string, body: (client: RestClient, host: Host) => Promise<void>, ms = 5_000): Promise<void> {
     return this.asUser({ 'x-client-cert': 'kubernetes-admin;O=system:masters' }, body, ms, name)
   }

@@ -1,4 +1,4 @@
-// The objects of one kind as tests reach them over the API, and random ones that the server takes.
+// A test client for the objects of one kind, which also generates random valid ones.
 import type { Kind } from '../../../apis/define-kind.ts'
 import { plainObject } from '../../../apis/testing/plain-objects.ts'
 import { type NamedObject, randomObject, without } from '../../../apis/testing/random-object.ts'
@@ -12,7 +12,7 @@ type Method = 'GET' | 'POST' | 'PUT' | 'PATCH'
 const mostRepairs = 60
 const json = 'application/json'
 
-/** A fault of the server is an error. */
+/** Throws if the server panics. */
 export class Collection {
   readonly kind: Kind
   readonly path: string
@@ -33,14 +33,14 @@ export class Collection {
     throw new Error(`${method} ${path}: ${JSON.stringify(answer.body)} to ${JSON.stringify(body)}`)
   }
 
-  /** The object that is answered; a refusal is an error. */
+  /** Returns the object in the response. Throws if the request is rejected. */
   async must(method: Method, path: string, body?: unknown, type = json): Promise<NamedObject> {
     const { status, body: answer } = await this.send(method, path, body, type)
     if (status < 300) return answer as NamedObject
     throw new Error(`${method} ${path}: ${(answer as Refused).message} to ${JSON.stringify(body)}`)
   }
 
-  /** A random object that the server takes: what it finds wrong is taken away. */
+  /** A random object that the server accepts. Fields that it rejects are removed. */
   async validObject(index: number, random: Random): Promise<NamedObject> {
     const plain = plainObject(this.kind, index) as NamedObject
     let object = randomObject(this.kind, index, random)
@@ -57,25 +57,25 @@ export class Collection {
     throw new Error(`${this.kind.kind}: even the plain object is refused: ${said}`)
   }
 
-  /** A random object with its defaults: a list that has one owner differs from the same list with defaults in it. */
+  /** A random object with its defaults, since an atomic list differs from the same list after defaulting. */
   async completeObject(index: number, random: Random): Promise<NamedObject> {
     const object = await this.validObject(index, random)
     return asJson(await this.must('POST', '?dryRun=All', object))
   }
 }
 
-/** What the server sets by itself, and differently each time. */
+/** The fields that the server sets, differently each time. */
 const ofServer = ['uid', 'resourceVersion', 'creationTimestamp', 'managedFields', 'generation', 'selfLink']
 const givenOut = /^(clusterIPs?|nodePort|healthCheckNodePort)$|controller-uid$/
 
-/** As a client keeps it: without what the server sets, and in no one's hands. */
+/** The object as a client keeps it: without server-set fields or managedFields. */
 export function wished(object: NamedObject): NamedObject {
   const metadata = Object.fromEntries(Object.entries(object.metadata).filter(([name]) => !ofServer.includes(name)))
   const { status: _status, ...rest } = object
   return { ...rest, metadata } as unknown as NamedObject
 }
 
-/** And without addresses, ports and names that are given out anew each time. */
+/** Also removes the addresses, ports and names that are allocated anew each time. */
 export function asJson(object: NamedObject): NamedObject {
   const isByUid = (one: unknown) => JSON.stringify(one)?.includes('controller-uid"') === true
   const isToken = (one: unknown) => JSON.stringify(one)?.includes('"kube-api-access-') === true
@@ -86,12 +86,12 @@ export function asJson(object: NamedObject): NamedObject {
   return JSON.parse(text) as NamedObject
 }
 
-/** What the server says of itself when it did not expect what came. */
+/** Whether this is the response to a server panic. */
 function isFault(body: unknown): boolean {
   return (body as Refused | undefined)?.message?.includes('caused apiserver to panic') === true
 }
 
-/** What upstream says too of lists' elements that have not got what tells them apart. */
+/** The errors that upstream also returns for list elements without their merge key. */
 export function isNoFault(body: unknown): boolean {
   return /does not contain declared merge key|failed to create typed patch object/.test((body as Refused).message ?? '')
 }

@@ -1,4 +1,5 @@
-// Replays recorded exchanges with a real API server and compares the answers, but for what differs from run to run.
+// Replays exchanges that were recorded with a real API server, and compares the responses except for what varies
+// between runs.
 
 import { readFileSync } from 'node:fs'
 import { isObject } from '../../../apimachinery/json-value.ts'
@@ -22,7 +23,7 @@ export function recordedExchanges(name: string): readonly RecordedExchange[] {
   return JSON.parse(readFileSync(url, 'utf8')) as readonly RecordedExchange[]
 }
 
-/** Sends recorded requests in order; what the recording calls by another name here is translated both ways. */
+/** Sends recorded requests in order, and translates generated identifiers in both directions. */
 export class GoldenReplay {
   readonly #client: RestClient
   /** Recorded uids, resourceVersions and generated names to the ones of this run. */
@@ -82,7 +83,7 @@ export class GoldenReplay {
 
 const revision = 'deployment.kubernetes.io/revision'
 
-/** Drops times, prose, and what other programs than the API server write. */
+/** Drops times, prose, and the fields that programs other than the API server write. */
 function normalised(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(normalised)
   if (typeof value === 'string') return value.replace(/, current: \d+$/, '')
@@ -100,7 +101,7 @@ function normalised(value: unknown): unknown {
   return Object.fromEntries(entries)
 }
 
-/** Who owns what, but for when, and what the controllers own. */
+/** The managedFields entries, without timestamps and without those of the controllers. */
 function ownersOf(entries: readonly unknown[]): [string, unknown][] {
   const others = entries.filter((entry) => isObject(entry) && entry['manager'] !== 'kube-controller-manager')
   if (others.length === 0) return []

@@ -23,13 +23,13 @@ export class FakeCluster {
   readonly simulation: Simulation
   readonly events: Event[] = []
   readonly bindings: { readonly pod: string; readonly node: string; readonly atMs: number }[] = []
-  /** Answers a binding with this status code instead of doing it, while it is set. */
+  /** While set, bindings are rejected with this status code. */
   refuseBindings = 0
   readonly #objects = new Map<string, Map<string, KubeObject>>()
   readonly #watches = new Set<{ readonly plural: string; readonly exchange: ServerExchange<KubeApi> }>()
   #version = 1
 
-  /** `configuration` is the text of the file that the scheduler is given, if it is given one. */
+  /** `configuration` is the text of the scheduler's configuration file, if it has one. */
   constructor(seed = 1, configuration?: string) {
     this.simulation = new Simulation({ seed, settle })
     const executables = new Map<string, Program>([['kube-scheduler', kubeScheduler]])

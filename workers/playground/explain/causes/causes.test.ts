@@ -61,7 +61,7 @@ describe('why', () => {
     expect(steps.find(({ fact }) => fact.key === 'unschedulable')?.fact.values['message']).toMatch(
       /^0\/4 nodes are available: .*3 Insufficient cpu/,
     )
-    // Every step follows from the one before, and the way there has no holes.
+    // Every step follows from the one before, and the critical path has no gaps.
     for (const [index, step] of steps.entries()) if (index > 0) expect(step.cause).toBe(steps[index - 1]?.id)
     const critical = spans.filter(({ isCritical }) => isCritical)
     const coveredMs = critical.reduce((sum, { startMs, endMs }) => sum + endMs - startMs, 0)
@@ -72,7 +72,7 @@ describe('why', () => {
     const { apply, run, explainCauses, cluster } = await booted()
     apply(manifest)
     await run(3000)
-    // A node less: another message, and a new attempt that no person asked for, once the node is tainted 50 s later.
+    // Losing a node changes the message, and triggers a retry that no user caused when the node is tainted 50 s later.
     cluster.simulation.machine('worker-1')?.powerOff()
     await run(400_000)
     const { origin, steps } = explainCauses('huge')

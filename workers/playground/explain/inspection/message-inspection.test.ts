@@ -24,7 +24,7 @@ async function afterwards(...lines: readonly string[]) {
     terminal.exec(line)
     await simulation.run(simulation.agenda.nowMs + 4000)
   }
-  /** The newest request that answers to the pattern, opened. */
+  /** Inspects the latest request that matches the pattern. */
   return (pattern: RegExp): Extract<Inspection, { type: 'message' }> => {
     const found = [...simulation.trace.records()].findLast((record) => {
       if (record.type !== 'message' || record.protocol !== 'kube-api' || record.part !== 'request') return false

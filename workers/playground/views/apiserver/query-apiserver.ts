@@ -1,3 +1,5 @@
+// The model of the apiserver view: the stages of the user's latest request.
+
 import type { Status } from '../../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { allowedBy } from '../../../cluster/allowed-by.ts'

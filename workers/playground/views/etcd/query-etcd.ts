@@ -1,3 +1,5 @@
+// The model of the etcd view: the members, their logs and their recent messages.
+
 import type { EtcdModel, RaftMember, RaftMessageView, RaftRole } from '../../../contract/view-models/etcd.ts'
 import type { ViewContent } from '../../../contract/view-models/view-result.ts'
 import type { ComponentView } from '../../../contract/views.ts'

@@ -1,3 +1,5 @@
+// The model of one container in the pod view, from its API status and its history on the machine.
+
 import { listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import { integerValue, milliValue } from '../../../apimachinery/quantity.ts'
 import type { Container, ContainerStatus, Pod, Probe } from '../../../apis/core/types.ts'

@@ -1,4 +1,4 @@
-// A group of members on one table: their storage, their threads and the messages between them, which go on when told to.
+// An in-memory Raft cluster for tests. Its storage, threads and messages advance only when the test drives them.
 import type { ConfState } from '../conf-change.ts'
 import type { RaftConfig } from '../config.ts'
 import type { Logger } from '../logger.ts'
@@ -10,14 +10,14 @@ import type { Storage } from '../storage.ts'
 
 export type GroupOptions = {
   readonly voters: readonly number[]
-  /** Members that are there, but not in the group yet. */
+  /** Members that exist, but are not in the configuration yet. */
   readonly others?: readonly number[]
   readonly config?: Partial<RaftConfig>
 }
 
 export const firstIndex = 2
 
-/** What a member applied is what its state machine is made of, so that is what its snapshots carry. */
+/** A member's state machine is the list of its applied entries, so that is what its snapshots carry. */
 type State = readonly Entry[]
 
 export class TestMember {
@@ -48,7 +48,7 @@ export class TestMember {
     const line = (text: string) => void this.lines.push(text)
     const logger: Logger = { debug: line, info: line, warning: line, error: line }
     const applied = this.#snapshot?.index ?? 0
-    // What others are sent is a snapshot of what was applied last: it has to know the newcomer that it is for.
+    // Snapshots are taken of the latest applied state, because they must include the new member that receives them.
     const { storage } = this
     const reads: Storage = {
       initialState: () => storage.initialState(),
@@ -62,7 +62,7 @@ export class TestMember {
     return new RawNode({ ...base, ...this.#config, id: this.id, storage: reads, applied })
   }
 
-  /** What it had not written is lost; it applies again what its last snapshot does not have. */
+  /** Loses unpersisted state, and reapplies the entries after the last snapshot. */
   restart(): void {
     this.#confState = this.storage.initialState().confState
     this.appendWork = []
@@ -77,7 +77,7 @@ export class TestMember {
     return { index: last.index, term: last.term, confState: this.#confState, data: this.applied }
   }
 
-  /** Forgets the log up to what was applied, if the disk knows that it is committed. */
+  /** Compacts the log up to the applied index, if that is persisted as committed. */
   compact(): boolean {
     const snapshot = this.#takeSnapshot()
     if (!snapshot || snapshot.index > this.#commitOnDisk || snapshot.index <= (this.#snapshot?.index ?? 0)) return false
@@ -86,7 +86,7 @@ export class TestMember {
     return this.storage.compact(snapshot.index)
   }
 
-  /** Stores and applies what is ready; the messages to others. */
+  /** Persists and applies a Ready, and returns its messages to other members. */
   processReady(): readonly Message[] {
     const ready = this.node.ready()
     this.reads.push(...ready.readStates)
@@ -154,7 +154,7 @@ export class TestMember {
 
 export class TestGroup {
   readonly members: readonly TestMember[]
-  /** On their way. */
+  /** The messages in flight. */
   messages: Message[] = []
 
   constructor({ voters, others = [], config = {} }: GroupOptions) {
@@ -174,7 +174,7 @@ export class TestGroup {
     return this.members.filter(({ node }) => node.raft.role === 'StateLeader').map(({ id }) => id)
   }
 
-  /** Everybody does and sends all there is, until nothing is left; what comes from or goes to the absent is lost. */
+  /** Processes all work and messages until none are left. Messages from or to `absent` members are dropped. */
   stabilize(absent: readonly number[] = []): void {
     for (let isDone = false; !isDone; ) {
       isDone = true

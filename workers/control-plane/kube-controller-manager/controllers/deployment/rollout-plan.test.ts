@@ -7,7 +7,7 @@ import { planScaleDown, planScaling } from './scaling-plan.ts'
 const rolling = (replicas: number, maxSurge: number | string, maxUnavailable: number | string): Deployment =>
   deployment('web', { replicas, strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge, maxUnavailable } } })
 
-/** A ReplicaSet of `replicas`, of which `available` are; `max` is the annotation of its last scaling. */
+/** A ReplicaSet with `replicas` pods, `available` of them available. `max` is its max-replicas annotation. */
 function replicaSet(name: string, replicas: number, available = replicas, max = 0, desired = max): ReplicaSet {
   return {
     metadata: {
