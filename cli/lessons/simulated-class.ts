@@ -5,9 +5,8 @@ import { lessonWork } from '../../lesson/homework/lesson-work.ts'
 import { readLesson } from '../../lesson/read-lesson.ts'
 import type { Lesson } from '../../workers/contract/lesson.ts'
 import { SimulatedLearner } from '../../workers/lessons/simulated-learner.ts'
-import { packagePath } from '../package-path.ts'
 import { lessonsIn, readLessonDirectory } from './lesson-directory.ts'
-import { builtInLessons, nodePlatform } from './test-directory.ts'
+import { nodePlatform } from './test-directory.ts'
 
 /** Each list names pages. Everywhere else the student answers correctly and follows the solution. */
 export type Habits = {
@@ -23,7 +22,7 @@ export type Habits = {
 }
 
 export function builtInLesson(id: string, seed: number): Lesson {
-  const { directory = id } = lessonsIn(builtInLessons).find((one) => one.id === id) ?? {}
+  const { directory = id } = lessonsIn('public/lessons').find((one) => one.id === id) ?? {}
   return readLesson(id, readLessonDirectory(directory), seed)
 }
 
@@ -69,7 +68,7 @@ export async function simulateWork(lesson: Lesson, habits?: Habits): Promise<Les
 }
 
 export function handInOf(student: string, lessons: readonly LessonWork[], assignment?: string): HandIn {
-  const { version: release } = JSON.parse(readFileSync(packagePath('package.json'), 'utf8')) as { version: string }
+  const { version: release } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string }
   return { format: handInFormat, version: 1, release, student, savedAt: '2026-03-02T09:30:00Z', assignment, lessons }
 }
 

@@ -21,15 +21,15 @@ export function lessonWork({ source, task, lesson, attempt, branches, taskScore 
   const runs = attemptRuns(attempt, branches)
   const isSameRevision = (attempt.revision ?? 1) === lesson.revision
   const steps = openedPages(attempt).map((page): StepReport => {
-    const { verify, quizzes = [] } = lesson.pages[page] ?? {}
+    const content = lesson.pages[page]
     // Only the checks of an earlier revision are known, and not its questions.
     const isDone = isSameRevision ? isSolved(lesson, attempt, page) : attempt.passed.includes(page)
     return {
       page,
-      score: task !== undefined && verify ? taskScore : Number(isDone),
+      score: task !== undefined && content?.verify ? taskScore : Number(isDone),
       prediction: attempt.predictions?.[page],
       // Releases before 0.4.0 kept only the last answer.
-      firstAnswers: quizzes.map((_, at) => attempt.firstAnswers?.[`${page}.${at}`] ?? []),
+      firstAnswers: (content?.quizzes ?? []).map((_, at) => attempt.firstAnswers?.[`${page}.${at}`] ?? []),
       hints: attempt.hints[page] ?? 0,
       usedShowMe: attempt.shown?.includes(page) ?? false,
       retries: attempt.retries?.[page] ?? 0,
