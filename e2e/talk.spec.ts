@@ -7,6 +7,8 @@ import { violationsOf } from './axe.ts'
 import { expectSlide, illegible, talk } from './talk.ts'
 import { chooseMenuItem, expect, test } from './visit.ts'
 
+/** The second one types behind ssh. */
+const sample = ['first-pod', 'containerd']
 const lessons = lessonsIn('public/lessons')
   .map(({ id, directory }) => readLesson(id, readLessonDirectory(directory), 1))
   .filter(isTeaching)
@@ -27,7 +29,7 @@ const now = (page: Page): Promise<number> => page.evaluate(() => Math.round(wind
 
 for (const lesson of lessons)
   test(`PageDown alone presents ${lesson.id}, legibly at 1080p`, {
-    tag: lesson.id === 'first-pod' ? [] : '@soak',
+    tag: sample.includes(lesson.id) ? [] : '@soak',
   }, async ({ page, troubles: _ }) => {
     test.setTimeout(600_000)
     await page.goto(`?lesson=${lesson.id}&talk`)

@@ -16,7 +16,3 @@ export function afterTypedAhead<T>(terminal: TerminalId, send: () => Promise<T>)
   const commands = waiting.get(terminal)
   return commands ? new Promise<void>((resume) => commands.push(resume)).then(send) : send()
 }
-
-export function hasTypedAhead(): boolean {
-  return waiting.size > 0
-}

@@ -1,7 +1,6 @@
 // Runs a page's solution through the engine's Show me, and ends the run: by waiting for it, or by running ahead.
-import { interrupt, keepRun, pause, play, seek } from '../../../bridge/commands.ts'
+import { interrupt, onInput, pause, play, seek } from '../../../bridge/commands.ts'
 import { onNewTerminalOutput } from '../../../bridge/terminal-output.ts'
-import { hasTypedAhead } from '../../../bridge/typed-ahead.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { type LoggedCommand, logOutput } from '../../../state/command-log.ts'
 import { useCommandRequests } from '../../../state/command-request.ts'
@@ -17,22 +16,34 @@ const pollMs = 80
 const limitMs = { command: 330_000, watch: 15_000, check: 120_000, unchecked: 15_000 }
 const watches = /^\s*watch |\s(-w|--watch|--follow|port-forward|proxy)\b|\b(logs|tail|journalctl)\s(.*\s)?-f/
 
+/** A line is on its way to the shell. The terminal sends the next one as soon as it sees a prompt. */
+let isLineInFlight = false
+
 export function sleep(ms: number = pollMs): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms))
 }
 
 /** Adds the terminal's output to the run that is in progress. Returns the function that stops it. */
 export function logRuns(): () => void {
-  return onNewTerminalOutput((output) => {
+  const stopSending = onInput(({ type }) => {
+    isLineInFlight ||= type === 'exec' || type === 'stdin'
+  })
+  const stopLogging = onNewTerminalOutput((output) => {
+    if (output.event?.type === 'exec' || output.event?.type === 'stdin') isLineInFlight = false
     const page = usePlayer.getState().attempt?.page ?? 0
     const run = useTalk.getState().runs[page]
     // A worker that replays prints the whole run again.
     if (run && run.toMs === undefined && usePlayer.getState().activity !== 'setting-up')
       changeRun(page, { ...run, log: logOutput(run.log, output) })
   })
+  return () => {
+    stopSending()
+    stopLogging()
+  }
 }
 
 export async function startRun(page: number): Promise<void> {
+  isLineInFlight = false
   changeRun(page, { fromMs: currentCluster().headMs, speed: usePlayback.getState().speed, log: [] })
   await showSolution()
 }
@@ -52,11 +63,11 @@ export async function watchRun(index: number, hasCheck: boolean, isCurrent: () =
 export async function finishRun(page: number, hasCheck: boolean): Promise<void> {
   await pause()
   await seek(currentCluster().headMs)
-  let [line, sinceMs] = ['', 0]
+  let [line, sinceMs] = ['', currentCluster().headMs]
   while (!(await areCommandsDone(page))) {
     const { headMs } = currentCluster()
     const running = runningCommand(page)
-    if (running?.line !== line) [line, sinceMs] = [running?.line ?? '', headMs]
+    if (running && running.line !== line) [line, sinceMs] = [running.line, headMs]
     const isOverdue = headMs - sinceMs > (watches.test(line) ? limitMs.watch : limitMs.command)
     if (isOverdue) await interrupt(running?.terminal)
     await seek(headMs + Math.min(5000, 100 + (headMs - sinceMs) / 2))
@@ -76,13 +87,12 @@ function hasPassed(page: number): boolean {
   return usePlayer.getState().attempt?.passed.includes(page) ?? false
 }
 
-/** Looks twice, because the next line may be on its way to the worker. */
+/** Looks twice, because a prompt may be followed by the next line. */
 async function areCommandsDone(page: number): Promise<boolean> {
   // The terminal's code may still be loading.
   while (useCommandRequests.getState().waiting.length > 0 && runOf(page)) await sleep()
-  const isIdle = (): boolean => !hasTypedAhead() && runningCommand(page) === undefined
+  const isIdle = (): boolean => !isLineInFlight && runningCommand(page) === undefined
   if (!isIdle()) return false
-  await keepRun()
   await sleep()
   return isIdle()
 }
