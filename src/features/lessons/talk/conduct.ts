@@ -2,7 +2,7 @@
 // moment in the run's history. One loop does everything in order, so keys can come at any speed.
 import { type Slide, talkSlides } from '../../../../lesson/talk/slides.ts'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
-import { lessonApi, pause, play, seek, setSpeed } from '../../../bridge/commands.ts'
+import { lessonApi, pause, play, recording, seek, setSpeed } from '../../../bridge/commands.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { typeInTerminal } from '../../../state/command-request.ts'
 import { useFutures } from '../../../state/futures.ts'
@@ -86,11 +86,12 @@ class Conductor {
     const slide = this.#slides[index]
     const page = slide && this.#lesson.pages[slide.page]
     if (!slide || !page) return
+    const hadStarted = useTalk.getState().runs[slide.page] !== undefined
     await this.#catchUp(index, isCurrent)
     if (!isCurrent() || slide.type === 'recap') return
     const { runs, times } = useTalk.getState()
     const run = runs[slide.page]
-    if (run && slide.type === 'run') return this.#showRun(index, slide.page, run, isCurrent)
+    if (run && slide.type === 'run') return this.#showRun(index, slide.page, run, hadStarted, isCurrent)
     if (run?.momentMs !== undefined && slide.type === 'event') {
       const { momentMs } = run
       return this.#replay(index, slide.page, { ...run, fromMs: momentMs - leadInMs, toMs: momentMs }, isCurrent)
@@ -108,12 +109,18 @@ class Conductor {
     if (this.isActive) useTalk.setState((talk) => ({ times: { ...talk.times, [index]: leftMs } }))
   }
 
-  async #showRun(index: number, page: number, run: TalkRun, isCurrent: () => boolean): Promise<void> {
+  async #showRun(
+    index: number,
+    page: number,
+    run: TalkRun,
+    hadStarted: boolean,
+    isCurrent: () => boolean,
+  ): Promise<void> {
     const { toMs } = run
     if (toMs !== undefined) return this.#replay(index, page, { ...run, toMs }, isCurrent)
     this.#report('running')
     // The talk may have gone back before the run had ended.
-    if (usePlayback.getState().isPast) await this.#seek(page, run.fromMs)
+    if (hadStarted && usePlayback.getState().isPast) await this.#seek(page, run.fromMs)
     else this.#arrange(page)
     return watchRun(page, this.#lesson.pages[page]?.verify !== undefined, isCurrent)
   }
@@ -194,7 +201,9 @@ class Conductor {
     await pause()
     const isAbandoned = this.#isAbandoned(page, atMs)
     this.#arrange(page, isAbandoned ? atMs : undefined)
-    if (!isAbandoned) await seek(Math.min(atMs, currentCluster().headMs))
+    if (isAbandoned) return
+    // The page's frames may lag behind the worker's present.
+    await seek(atMs < currentCluster().headMs ? atMs : Math.min(atMs, (await recording()).untilMs))
   }
 
   #arrange(index: number, branchAtMs?: number): void {

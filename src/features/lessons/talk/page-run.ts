@@ -1,5 +1,5 @@
 // Runs a page's solution through the engine's Show me, and ends the run: by waiting for it, or by running ahead.
-import { interrupt, onInput, pause, play, seek } from '../../../bridge/commands.ts'
+import { interrupt, onInput, pause, play, recording, seek } from '../../../bridge/commands.ts'
 import { onNewTerminalOutput } from '../../../bridge/terminal-output.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { type LoggedCommand, logOutput } from '../../../state/command-log.ts'
@@ -62,25 +62,26 @@ export async function watchRun(index: number, hasCheck: boolean, isCurrent: () =
 /** Runs ahead to the end of the run, and stops there. */
 export async function finishRun(page: number, hasCheck: boolean): Promise<void> {
   await pause()
-  await seek(currentCluster().headMs)
-  let [line, sinceMs] = ['', currentCluster().headMs]
+  // The page's frames lag behind the worker. A seek to their time would show the past, where no command can start.
+  let headMs = await seek((await recording()).untilMs)
+  let [line, sinceMs] = ['', headMs]
   while (!(await areCommandsDone(page))) {
-    const { headMs } = currentCluster()
     const running = runningCommand(page)
     if (running && running.line !== line) [line, sinceMs] = [running.line, headMs]
     const isOverdue = headMs - sinceMs > (watches.test(line) ? limitMs.watch : limitMs.command)
     if (isOverdue) await interrupt(running?.terminal)
-    await seek(headMs + Math.min(5000, 100 + (headMs - sinceMs) / 2))
+    headMs = await seek(headMs + Math.min(5000, 100 + (headMs - sinceMs) / 2))
     // A program that ignores Ctrl-C must not stop the talk.
     if (headMs - sinceMs > 2 * limitMs.command) break
   }
-  if (!hasCheck) await seek(Math.max(currentCluster().headMs, (runOf(page)?.fromMs ?? 0) + limitMs.unchecked))
+  if (!hasCheck) await seek(Math.max(headMs, (runOf(page)?.fromMs ?? 0) + limitMs.unchecked))
   for (const patience of ['wait', limitMs.check, 'wait'] as const)
     if (hasCheck && !hasPassed(page)) await check(patience)
   await pause()
+  const { untilMs: toMs } = await recording()
   const momentMs = usePlayer.getState().lesson?.pages[page]?.moment && (await momentOf(page))
   const run = runOf(page)
-  if (run) changeRun(page, { ...run, momentMs, toMs: currentCluster().headMs })
+  if (run) changeRun(page, { ...run, momentMs, toMs })
 }
 
 function hasPassed(page: number): boolean {
