@@ -45,7 +45,7 @@ const isView = (name: string): boolean => viewable.some((one) => one === name) |
 const rules: Readonly<Record<string, Rule>> = {
   view: [[...new Set([...viewable, ...viewSyntax])].join(', '), (value) => value.split(/[\s,]+/).every(isView)],
   traffic: ['service/NAME, ingress/NAME, gateway/NAME', (value) => parseTrafficTarget(value) !== undefined],
-  src: ['#w2:…', (value) => /#w\d+:[^&#\s]+$/.test(value)],
+  src: ['#w1:…', (value) => /#w\d+:[^&#\s]+$/.test(value)],
   manifest: url,
   poster: url,
   from: time,
