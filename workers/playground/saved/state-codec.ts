@@ -1,4 +1,4 @@
-// A checkpoint's state as lines of `[tag, value]`. docs/saved-runs.md describes them.
+// A checkpoint's state as lines of `[tag, value]`. docs/recording-format.md describes them.
 
 import { fail, flagAt, numberAt, recordAt } from '../../../recording/fields.ts'
 import { isRemovable } from '../../../recording/machine-rules.ts'
