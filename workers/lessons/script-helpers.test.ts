@@ -26,6 +26,7 @@ const lesson = {
   cluster: { preset: 'single', workers: 1, login: 'control-plane', needsSsh: true, user: 'candidate' },
   variables: { NS: 'shop' },
   assets: [],
+  exams: ['cka'],
   pages: [{ setUp: [{ name: 'setup.sh', text: setUp }], verify: { text: 'unchanged a; same_files b' } }],
 } as unknown as Lesson
 

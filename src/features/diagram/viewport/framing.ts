@@ -7,7 +7,7 @@ type Frame = Point & { readonly zoom: number }
 
 const margin = 6
 /** The most important kind of target comes last. */
-const priorities = ['component', 'machine', 'object']
+const priorities = ['component', 'machine', 'kubectl', 'object']
 
 /** Centers the layout, or aligns it with the top left corner where it overflows. */
 export function fitted({ bounds, zoom, cropTop }: Layout, pane: Size): Frame {
@@ -21,11 +21,11 @@ export function fitted({ bounds, zoom, cropTop }: Layout, pane: Size): Frame {
 
 /**
  * Pans just far enough to show the items with these keys. If they do not all fit, objects win over components.
- * kubectl wins over both, because a step that names it is about the command, whose object may not exist yet.
+ * kubectl wins over other components, because a step that names it is about the command, whose object may not exist yet.
  */
 export function including(items: readonly Selectable[], keys: readonly string[], view: Frame, pane: Size): Frame {
   const priority = ({ key }: Selectable): number =>
-    key.endsWith('/kubectl') ? priorities.length : priorities.indexOf(key.slice(0, key.indexOf(':')))
+    priorities.indexOf(key.endsWith('/kubectl') ? 'kubectl' : key.slice(0, key.indexOf(':')))
   return keys
     .flatMap((key) => items.find((item) => item.key === key) ?? [])
     .sort((a, b) => priority(a) - priority(b))
