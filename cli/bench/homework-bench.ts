@@ -19,7 +19,8 @@ export async function* measureHomework(only: string | undefined): AsyncGenerator
   if (only !== undefined && only !== 'homework') return
   const lesson = builtInLesson('first-pod', 1)
   const works: LessonWork[] = []
-  for (let student = 0; student < simulatedStudents; student++) works.push(await simulateWork(lesson, habitsOf(student)))
+  for (let student = 0; student < simulatedStudents; student++)
+    works.push(await simulateWork(lesson, habitsOf(student)))
   const measure = async (fileCount: number): Promise<{ tableMs: number; verifyMs: number }> => {
     const files = Array.from({ length: fileCount / simulatedStudents }, () => works)
       .flat()

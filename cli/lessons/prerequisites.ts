@@ -7,7 +7,7 @@ import type { Lesson, LessonPage } from '../../workers/contract/lesson.ts'
 
 /** `Pod` for `pod`, `pods` and `po`. */
 const kindsByResource = new Map(
-  kinds.flatMap(({ kind, plural, shortNames = [] }) =>
+  kinds.flatMap(({ kind, plural, shortNames }) =>
     [kind.toLowerCase(), plural, ...shortNames].map((name) => [name, kind] as const),
   ),
 )
