@@ -82,7 +82,7 @@ export const workerGroups = [
   oneFile('laptop', laptop),
   oneFile('workload', workload),
   // kubectl loads the types of all lazy kinds together.
-  { name: 'late-types', test: /types-table\.ts$/ },
+  { name: 'lazy-types', test: /types-table\.ts$/ },
   { name: familyOf, debugName: 'families', includeDependenciesRecursively: false },
 ]
 

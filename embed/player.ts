@@ -17,7 +17,7 @@ export function offerPlayer(perform: Perform): void {
     pinned = event.origin
     port?.close()
     port = offered
-    port.onmessage = ({ data }) => void answer(offered, data, perform)
+    port.onmessage = ({ data }) => void respond(offered, data, perform)
     reportHeight()
   })
   let width = innerWidth
@@ -40,7 +40,7 @@ export function tell(happening: Happening): void {
   port?.postMessage(happening)
 }
 
-async function answer(to: MessagePort, data: unknown, perform: Perform): Promise<void> {
+async function respond(to: MessagePort, data: unknown, perform: Perform): Promise<void> {
   const call = callOf(data)
   if (!call) return
   const { id, verb, args } = call

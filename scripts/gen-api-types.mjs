@@ -37,8 +37,8 @@ const roots = [
   'meta.v1.DeleteOptions',
 ]
 
-/** Late kinds and their folders: what only they need of the schema table lies there, to come with their door. */
-const lateRoots = {
+/** Lazy kinds and their directories. Types that only such a kind needs are written there, and load with its implementation. */
+const lazyRoots = {
   'core.v1.PodTemplate': 'core/pod-template',
   'core.v1.Secret': 'core/secret',
   'core.v1.ComponentStatus': 'core/component-status',
@@ -225,15 +225,15 @@ function fieldsOf(name) {
 }
 const early = new Set()
 for (const root of roots) visit(root, early)
-/** Per folder of a late kind, the types that are not in the first table. Two of them may have some in common. */
-const late = new Map(
-  Object.entries(lateRoots).map(([root, folder]) => {
+/** Per folder of a lazy kind, the types that are not in the first table. Two of them may have some in common. */
+const lazy = new Map(
+  Object.entries(lazyRoots).map(([root, folder]) => {
     const found = new Set()
     visit(root, found)
     return [folder, [...found].filter((name) => !early.has(name))]
   }),
 )
-for (const root of [...roots, ...Object.keys(lateRoots)])
+for (const root of [...roots, ...Object.keys(lazyRoots)])
   if (!wanted.has(root)) throw new Error(`no facts about ${root}`)
 
 // --- types
@@ -338,7 +338,7 @@ writeFileSync(
 
 /**
  * Every API type by \`group.version.Name\`, each field in a short notation: a type, then marks after bars. Types that only
- * late kinds have come with their doors (late-kind.ts); complete-openapi.ts has them all.
+ * lazy kinds have come with their doors (late-kind.ts); complete-openapi.ts has them all.
  * Types: s string, i int32, l int64, d double, b boolean, q quantity, x int-or-string, t time, T micro time, y bytes
  * (base64), o free-form object, j anything, or the name of another type; \`[\` before it makes a list, \`{\` a map.
  * Marks: R required, e=A,B enum, m=key merged by strategic merge patch (no key: a set of scalars), r retainKeys,
@@ -353,7 +353,7 @@ ${rowsOf(early).join('\n')}
 `,
 )
 const camel = (folder) => folder.replace(/\W+(\w)/g, (_, letter) => letter.toUpperCase())
-for (const [folder, names] of late) {
+for (const [folder, names] of lazy) {
   mkdirSync(new URL(`../workers/apis/${folder}/`, import.meta.url), { recursive: true })
   writeFileSync(
     new URL(`../workers/apis/${folder}/types-table.ts`, import.meta.url),
@@ -369,16 +369,16 @@ ${rowsOf(names).join('\n')}
 writeFileSync(
   new URL('../workers/apis/complete-openapi.ts', import.meta.url),
   `// Written by scripts/gen-api-types.mjs from the facts of Kubernetes ${version}.
-${[...late.keys()]
+${[...lazy.keys()]
   .sort()
   .map((folder) => `import { ${camel(folder)}Types } from './${folder}/types-table.ts'`)
   .join('\n')}
 import { openapi } from './openapi.ts'
 
-/** Every API type, those of late kinds too: for kubectl, which knows them without asking. */
+/** Every API type, those of lazy kinds too: for kubectl, which knows them without asking. */
 export const completeOpenapi: typeof openapi = {
   ...openapi,
-${[...late.keys()].map((folder) => `  ...${camel(folder)}Types,`).join('\n')}
+${[...lazy.keys()].map((folder) => `  ...${camel(folder)}Types,`).join('\n')}
 }
 `,
 )

@@ -69,19 +69,19 @@ class LoneServer {
   }
 
   send(request: KubeApiRequest): Promise<KubeApiResponse> {
-    return this.all([request]).then(([answer]) => answer as KubeApiResponse)
+    return this.all([request]).then(([response]) => response as KubeApiResponse)
   }
 
   /** Sends requests one after the other, a hundred at a time, and resolves when all are answered. */
   async all(requests: readonly KubeApiRequest[]): Promise<KubeApiResponse[]> {
-    const answers: KubeApiResponse[] = []
+    const responses: KubeApiResponse[] = []
     let sent = 0
     const next = () => {
       const request = requests[sent++]
       if (!request) return
       const asked = { ...request, headers: { ...identity, ...request.headers } }
-      const answered = (answer: KubeApiResponse) => {
-        answers.push(answer)
+      const answered = (response: KubeApiResponse) => {
+        responses.push(response)
         next()
       }
       const failed = (error: Error) => answered({ status: 503, headers: {}, body: error.message })
@@ -89,10 +89,10 @@ class LoneServer {
     }
     for (let i = 0; i < 100; i++) next()
     const { agenda } = this.simulation
-    await this.simulation.run(agenda.nowMs + 3_600_000, () => answers.length >= requests.length)
-    const refused = answers.find(({ status }) => status >= 300)
-    if (refused || answers.length < requests.length) throw new Error(`refused: ${JSON.stringify(refused?.body)}`)
-    return answers
+    await this.simulation.run(agenda.nowMs + 3_600_000, () => responses.length >= requests.length)
+    const refused = responses.find(({ status }) => status >= 300)
+    if (refused || responses.length < requests.length) throw new Error(`refused: ${JSON.stringify(refused?.body)}`)
+    return responses
   }
 
   watch(path: string, onEvent: () => void): void {

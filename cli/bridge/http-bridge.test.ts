@@ -146,8 +146,8 @@ describe('a command over SPDY, which kubectl spoke before 1.31', () => {
   it('is heard when all streams are there, reads what is typed, and says how it ended', async () => {
     const client = new SpdyClient()
     const query = 'container=c&command=wc&command=-c&stdin=true&stdout=true&stderr=true'
-    const [answer, socket] = await upgradeToSpdy(`p/exec?${query}`, 'v4.channel.k8s.io, v3.channel.k8s.io')
-    expect([answer.statusCode, answer.headers['x-stream-protocol-version']]).toEqual([101, 'v4.channel.k8s.io'])
+    const [response, socket] = await upgradeToSpdy(`p/exec?${query}`, 'v4.channel.k8s.io, v3.channel.k8s.io')
+    expect([response.statusCode, response.headers['x-stream-protocol-version']]).toEqual([101, 'v4.channel.k8s.io'])
     let heard = ''
     socket?.on('data', (bytes: Buffer) => (heard += bytes.toString('latin1')))
     const closed = new Promise((done) => socket?.on('close', done))
@@ -160,8 +160,8 @@ describe('a command over SPDY, which kubectl spoke before 1.31', () => {
   })
 
   it('is refused in plain HTTP when there is no such container', async () => {
-    const [answer] = await upgradeToSpdy('p/exec?container=d&command=ls&stdout=true', 'v4.channel.k8s.io')
-    expect(answer.statusCode).toBe(400)
+    const [response] = await upgradeToSpdy('p/exec?container=d&command=ls&stdout=true', 'v4.channel.k8s.io')
+    expect(response.statusCode).toBe(400)
   })
 })
 
@@ -181,8 +181,8 @@ describe('a port of a pod', () => {
 
   it('is reached over SPDY too, which Headlamp speaks', async () => {
     const client = new SpdyClient()
-    const [answer, socket] = await upgradeToSpdy('p/portforward?ports=80', 'portforward.k8s.io')
-    expect([answer.statusCode, answer.headers['x-stream-protocol-version']]).toEqual([101, 'portforward.k8s.io'])
+    const [response, socket] = await upgradeToSpdy('p/portforward?ports=80', 'portforward.k8s.io')
+    expect([response.statusCode, response.headers['x-stream-protocol-version']]).toEqual([101, 'portforward.k8s.io'])
     let heard = ''
     socket?.on('data', (bytes: Buffer) => (heard += bytes.toString('latin1')))
     socket?.write(await client.open(1, { streamtype: 'error', port: '80', requestid: '0' }))
@@ -193,8 +193,8 @@ describe('a port of a pod', () => {
   })
 
   it('is refused in plain HTTP when there is no such pod', async () => {
-    const [answer, socket] = await upgradeToSpdy('nobody/portforward?ports=80', 'portforward.k8s.io')
-    expect([answer.statusCode, socket]).toEqual([404, undefined])
+    const [response, socket] = await upgradeToSpdy('nobody/portforward?ports=80', 'portforward.k8s.io')
+    expect([response.statusCode, socket]).toEqual([404, undefined])
   })
 })
 
@@ -204,8 +204,8 @@ function upgradeToSpdy(endpoint: string, version: string): Promise<[IncomingMess
   const headers = { connection: 'Upgrade', upgrade: 'SPDY/3.1', 'x-stream-protocol-version': version }
   return new Promise((answered, failed) => {
     const asked = request({ port: cluster.port, method: 'POST', path, headers })
-    asked.on('upgrade', (answer, socket) => answered([answer, socket]))
-    asked.on('response', (answer) => answered([answer.resume()]))
+    asked.on('upgrade', (response, socket) => answered([response, socket]))
+    asked.on('response', (response) => answered([response.resume()]))
     asked.on('error', failed)
     asked.end()
   })
@@ -216,7 +216,7 @@ describe('hostile input over the bridge', () => {
     const deep = `${'{"a":'.repeat(100)}1${'}'.repeat(100)}`
     const bottomless = '['.repeat(50_000)
     const patch = { 'content-type': 'application/merge-patch+json' }
-    const answers = [
+    const responses = [
       await statusOf('POST', configMaps, `{"x":"${'y'.repeat(3 * 1024 * 1024)}"}`),
       await statusOf('POST', configMaps, deep),
       await statusOf('POST', configMaps, bottomless),
@@ -230,8 +230,8 @@ describe('hostile input over the bridge', () => {
         'content-type': 'application/vnd.kubernetes.protobuf',
       }),
     ]
-    expect(answers.filter(([status]) => status < 400 || status > 422)).toEqual([])
-    expect(answers[0]).toEqual([413, 'RequestEntityTooLarge'])
+    expect(responses.filter(([status]) => status < 400 || status > 422)).toEqual([])
+    expect(responses[0]).toEqual([413, 'RequestEntityTooLarge'])
     // Whose fault it is that a version is none, upstream does not say of a watch.
     expect(await statusOf('GET', `${configMaps}?watch=true&resourceVersion=abc`)).toEqual([500, ''])
     // A path that leads nowhere is the one thing that upstream answers in plain text.

@@ -7,11 +7,11 @@ import type { OutsideRequest } from '../../workers/contract/recording.ts'
 import { isStream } from '../../workers/playground/outside-client.ts'
 import type { KubeApiResponse } from '../../workers/protocols/kube-api.ts'
 import { AccessPolicy } from './access-policy.ts'
-import { bytesOfEvent, outgoingHeaders, wishesOf, writeAnswer } from './answers.ts'
 import type { Gateway } from './gateway.ts'
 import { decodeProtobuf, ProtobufError, UnknownKindError } from './protobuf.ts'
 import { protobufType } from './protobuf-types.ts'
-import { refusal, type Status } from './refusal.ts'
+import { rejection, type Status } from './rejection.ts'
+import { bytesOfEvent, outgoingHeaders, wishesOf, writeResponse } from './responses.ts'
 import { maxUnreadBytes } from './upgrade.ts'
 import { acceptUpgrades } from './web-sockets.ts'
 
@@ -26,7 +26,7 @@ const maxNesting = 1000
 const plain = { takesGzip: false, isForPeople: false }
 const openapiV2Type = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf'
 /** What is asked for by that name is answered by another: an at sign is nothing that a media type may have. */
-const openapiV2Answer = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf'
+const openapiV2ContentType = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf'
 
 /** Headers between two programs and no farther, and the one by which the simulation knows a client certificate. */
 const ownHeaders = new Set([
@@ -44,7 +44,7 @@ const ownHeaders = new Set([
 export function httpBridge(world: Gateway, identify: Identify, policy: AccessPolicy = new AccessPolicy()): Server {
   const server = createServer({ keepAlive: true }, (incoming, outgoing) => {
     const denial = policy.denial(incoming.headers)
-    if (denial !== undefined) refuse(outgoing, refusal(403, 'Forbidden', denial))
+    if (denial !== undefined) refuse(outgoing, rejection(403, 'Forbidden', denial))
     else if (!handleCors(incoming, outgoing)) void serve(world, identify, incoming, outgoing)
   })
   server.on('clientError', (_error, socket) => {
@@ -96,15 +96,15 @@ async function readBody(incoming: IncomingMessage): Promise<Buffer | undefined> 
 }
 
 function requestOf(incoming: IncomingMessage, identify: Identify, bytes: Buffer | undefined): OutsideRequest | Status {
-  if (!bytes) return refusal(413, 'RequestEntityTooLarge', `Request entity too large: limit is ${maxBodyBytes}`)
+  if (!bytes) return rejection(413, 'RequestEntityTooLarge', `Request entity too large: limit is ${maxBodyBytes}`)
   const headers = headersOf(incoming, identify)
   const { method = 'GET', url: path = '/' } = incoming
   // Over plain HTTP an image in a foreign page sends no header that names the page, so a mere GET must not run a command.
-  if (isSessionPath(path)) return refusal(400, 'BadRequest', 'Upgrade request required')
+  if (isSessionPath(path)) return rejection(400, 'BadRequest', 'Upgrade request required')
   if (bytes.length === 0) return { method, path, headers }
   if (!(headers['content-type'] ?? '').startsWith(protobufType)) {
     const body = bytes.toString('utf8')
-    if (isTooDeep(body)) return refusal(400, 'BadRequest', `the object is nested more than ${maxNesting} levels deep`)
+    if (isTooDeep(body)) return rejection(400, 'BadRequest', `the object is nested more than ${maxNesting} levels deep`)
     return { method, path, headers, body }
   }
   try {
@@ -114,7 +114,7 @@ function requestOf(incoming: IncomingMessage, identify: Identify, bytes: Buffer 
     if (!(error instanceof ProtobufError)) throw error
     // What the API server does not serve it refuses by its path.
     if (error instanceof UnknownKindError) return { method, path, headers }
-    return refusal(400, 'BadRequest', error.message)
+    return rejection(400, 'BadRequest', error.message)
   }
 }
 
@@ -154,7 +154,7 @@ function isTooDeep(text: string): boolean {
 function forward(world: Gateway, request: OutsideRequest, encodings: string, outgoing: ServerResponse): void {
   const { path } = request
   if (path.startsWith('/openapi/v2') && (request.headers['accept'] ?? '').startsWith(openapiV2Type))
-    return answerOpenapiV2(outgoing)
+    return serveOpenapiV2(outgoing)
   const streams = isStream(path)
   const wishes = wishesOf(request, encodings)
   let streamType: string | undefined
@@ -164,7 +164,7 @@ function forward(world: Gateway, request: OutsideRequest, encodings: string, out
         streamType = response.headers['content-type']
         return openStream(outgoing, response)
       }
-      writeAnswer(outgoing, response, path, wishes)
+      writeResponse(outgoing, response, path, wishes)
       if (streams) world.hangUp(id)
     },
     onEvent(event) {
@@ -174,7 +174,7 @@ function forward(world: Gateway, request: OutsideRequest, encodings: string, out
     },
     onEnd(error) {
       if (outgoing.headersSent || outgoing.destroyed) outgoing.end()
-      else refuse(outgoing, refusal(503, 'ServiceUnavailable', error?.message ?? 'unexpected EOF'))
+      else refuse(outgoing, rejection(503, 'ServiceUnavailable', error?.message ?? 'unexpected EOF'))
     },
   })
   outgoing.on('close', () => {
@@ -186,10 +186,10 @@ function forward(world: Gateway, request: OutsideRequest, encodings: string, out
  * kubectl before 1.33 asks for the old document, in a protobuf form of its own, when it does not find a kind in the new
  * ones, and goes on when it is not there either: the document says nothing but what it is.
  */
-function answerOpenapiV2(outgoing: ServerResponse): void {
+function serveOpenapiV2(outgoing: ServerResponse): void {
   const info = new BinaryWriter().tag(1, WireType.LengthDelimited).string('Kubernetes').finish()
   const document = new BinaryWriter().tag(1, WireType.LengthDelimited).string('2.0').tag(2, WireType.LengthDelimited)
-  outgoing.writeHead(200, { 'content-type': openapiV2Answer }).end(document.bytes(info).finish())
+  outgoing.writeHead(200, { 'content-type': openapiV2ContentType }).end(document.bytes(info).finish())
 }
 
 function openStream(outgoing: ServerResponse, { status, headers, body }: KubeApiResponse): void {
@@ -199,5 +199,5 @@ function openStream(outgoing: ServerResponse, { status, headers, body }: KubeApi
 }
 
 function refuse(outgoing: ServerResponse, status: Status): void {
-  writeAnswer(outgoing, { status: status.code, headers: {}, body: status }, '', plain)
+  writeResponse(outgoing, { status: status.code, headers: {}, body: status }, '', plain)
 }

@@ -3,7 +3,7 @@
 import type { IncomingMessage } from 'node:http'
 import { CommandStreams } from './command-streams.ts'
 import { servePortForward } from './port-forward.ts'
-import { refusal } from './refusal.ts'
+import { rejection } from './rejection.ts'
 import { maxUnreadBytes, type Upgrade } from './upgrade.ts'
 
 const spdy = 'SPDY/3.1'
@@ -34,8 +34,8 @@ export function openSpdy({ world, incoming, socket, head, headers, refuse }: Upg
       onResponse(response) {
         if (response.status >= 300) return refuse(response)
         isOpen = true
-        const answer = ['101 Switching Protocols', 'Connection: Upgrade', `Upgrade: ${spdy}`]
-        socket.write(`HTTP/1.1 ${answer.join('\r\n')}\r\nX-Stream-Protocol-Version: ${version}\r\n\r\n`)
+        const reply = ['101 Switching Protocols', 'Connection: Upgrade', `Upgrade: ${spdy}`]
+        socket.write(`HTTP/1.1 ${reply.join('\r\n')}\r\nX-Stream-Protocol-Version: ${version}\r\n\r\n`)
         if (!isForwarding) command = new CommandStreams(world, id, path, client)
         const streams = command ?? servePortForward(world, client, path, headers)
         socket.on('data', (bytes: Buffer) => streams.receive(bytes))
@@ -48,7 +48,7 @@ export function openSpdy({ world, incoming, socket, head, headers, refuse }: Upg
       onEnd(error) {
         if (command && !error) command.finish()
         else if (isOpen) socket.end()
-        else if (error) refuse({ status: 503, body: refusal(503, 'ServiceUnavailable', error.message) })
+        else if (error) refuse({ status: 503, body: rejection(503, 'ServiceUnavailable', error.message) })
       },
     },
   )

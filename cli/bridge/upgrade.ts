@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream'
 import type { KubeApiResponse } from '../../workers/protocols/kube-api.ts'
 import type { Gateway } from './gateway.ts'
 
-export type PlainAnswer = Pick<KubeApiResponse, 'status' | 'body'>
+export type PlainResponse = Pick<KubeApiResponse, 'status' | 'body'>
 
 export type Upgrade = {
   readonly world: Gateway
@@ -13,7 +13,7 @@ export type Upgrade = {
   readonly head: Buffer
   readonly headers: Readonly<Record<string, string>>
   /** Answers in plain HTTP instead. */
-  refuse(answer: PlainAnswer): void
+  refuse(response: PlainResponse): void
 }
 
 /** Who leaves so much unread is hung up on. */

@@ -4,7 +4,7 @@ import type { WebSocket, WebSocketServer } from 'ws'
 import { isStream } from '../../workers/playground/outside-client.ts'
 import type { StreamChunk, WatchEvent } from '../../workers/protocols/kube-api.ts'
 import { bytesOfText } from './bytes-as-text.ts'
-import { refusal } from './refusal.ts'
+import { rejection } from './rejection.ts'
 import { maxUnreadBytes, type Upgrade } from './upgrade.ts'
 
 const base64 = 'base64.binary.k8s.io'
@@ -49,7 +49,7 @@ export function follow({ world, sockets, incoming, socket, head, headers, protoc
     onEnd(error) {
       over = true
       if (client) client.close(error ? 1011 : 1000)
-      else if (error) refuse({ status: 503, body: refusal(503, 'ServiceUnavailable', error.message) })
+      else if (error) refuse({ status: 503, body: rejection(503, 'ServiceUnavailable', error.message) })
     },
   })
   socket.on('close', () => world.hangUp(id))

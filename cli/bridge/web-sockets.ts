@@ -9,10 +9,10 @@ import type { AccessPolicy } from './access-policy.ts'
 import { bytesOfText } from './bytes-as-text.ts'
 import type { Gateway } from './gateway.ts'
 import { portForwardProtocol, servePortForward } from './port-forward.ts'
-import { refusal } from './refusal.ts'
+import { rejection } from './rejection.ts'
 import { RemoteCommand } from './remote-command.ts'
 import { openSpdy, spdyVersion } from './spdy-upgrade.ts'
-import { maxUnreadBytes, type PlainAnswer, type Upgrade } from './upgrade.ts'
+import { maxUnreadBytes, type PlainResponse, type Upgrade } from './upgrade.ts'
 import { canBeFollowed, follow } from './watch-sockets.ts'
 
 const channels = { stdin: 0, stdout: 1, stderr: 2, error: 3, resize: 4, close: 255 } as const
@@ -39,11 +39,11 @@ export function acceptUpgrades(
   server.on('upgrade', (incoming: IncomingMessage, socket: Duplex, head: Buffer) => {
     socket.on('error', () => socket.destroy())
     const denial = policy.denial(incoming.headers)
-    if (denial !== undefined) return answer(socket, { status: 403, body: refusal(403, 'Forbidden', denial) })
+    if (denial !== undefined) return respond(socket, { status: 403, body: rejection(403, 'Forbidden', denial) })
     const offered = String(incoming.headers['sec-websocket-protocol'] ?? '').split(/, */)
     const protocol = protocols.find((one) => offered.includes(one))
     const isWebSocket = String(incoming.headers.upgrade).toLowerCase() === 'websocket'
-    const refuse = (response: PlainAnswer) => answer(socket, response)
+    const refuse = (response: PlainResponse) => respond(socket, response)
     const upgrade = { world, sockets, incoming, socket, head, headers: headersOf(incoming), refuse }
     if (isWebSocket && protocol === undefined && canBeFollowed(incoming.url ?? '')) return followOver(upgrade, offered)
     const version = spdyVersion(incoming)
@@ -66,7 +66,7 @@ function followOver(upgrade: SocketUpgrade, offered: readonly string[]): void {
 
 /** kubectl tries SPDY when a WebSocket was refused: it gets the API server's reason for that, if there is one. */
 function refuseUpgrade({ world, incoming, headers, refuse }: Upgrade): void {
-  const reason = refusal(400, 'BadRequest', `the supported subprotocols are ${protocols.join(', ')}`)
+  const reason = rejection(400, 'BadRequest', `the supported subprotocols are ${protocols.join(', ')}`)
   const request = { method: incoming.method ?? 'GET', path: incoming.url ?? '/', headers }
   const id = world.send(request, {
     onResponse(response) {
@@ -75,7 +75,7 @@ function refuseUpgrade({ world, incoming, headers, refuse }: Upgrade): void {
     },
     onEvent: () => {},
     onEnd(error) {
-      if (error) refuse({ status: 503, body: refusal(503, 'ServiceUnavailable', error.message) })
+      if (error) refuse({ status: 503, body: rejection(503, 'ServiceUnavailable', error.message) })
     },
   })
 }
@@ -115,7 +115,7 @@ function openSession({ world, sockets, incoming, socket, head, headers, refuse }
     onEnd(error) {
       over = true
       if (client) client.close(error ? 1011 : 1000)
-      else if (error) refuse({ status: 503, body: refusal(503, 'ServiceUnavailable', error.message) })
+      else if (error) refuse({ status: 503, body: rejection(503, 'ServiceUnavailable', error.message) })
     },
   })
   socket.on('close', () => world.hangUp(id))
@@ -152,7 +152,7 @@ function bytesOf(data: RawData): Buffer {
 }
 
 /** In plain HTTP, and for the last time. */
-function answer(socket: Duplex, { status, body }: PlainAnswer): void {
+function respond(socket: Duplex, { status, body }: PlainResponse): void {
   const text = typeof body === 'string' ? body : JSON.stringify(body)
   const length = Buffer.byteLength(text)
   const head = `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nContent-Type: application/json\r\nContent-Length: ${length}\r\nConnection: close`

@@ -54,8 +54,8 @@ export class ApiClient {
     const exchange: Exchange = { response: undefined, events, ended: false, close: () => process.kill() }
     const process = this.#machine.start('curl', async (host) => {
       host.network.open<KubeApi>('kube-api', this.#server, request, {
-        onResponse: (answer) => {
-          exchange.response = answer
+        onResponse: (response) => {
+          exchange.response = response
         },
         onEvent: (event) => events.push(event),
         onEnd: () => {

@@ -67,7 +67,7 @@ class FakeRuntime {
         )
         return
       case 'StopContainer':
-        this.#host.clock.after(stopMs, () => exchange.respond(this.#answer(request)))
+        this.#host.clock.after(stopMs, () => exchange.respond(this.#handle(request)))
         return
       case 'RemovePodSandbox':
         this.#host.clock.after(this.#host.random.between(...removalMs), () =>
@@ -78,13 +78,13 @@ class FakeRuntime {
         exchange.respond({ type: 'OK' })
         return exchange.end()
       case 'Exec':
-        return exchange.respond(refusal('Unimplemented', 'nothing runs in this container'))
+        return exchange.respond(rejection('Unimplemented', 'nothing runs in this container'))
       default:
-        return exchange.respond(this.#answer(request))
+        return exchange.respond(this.#handle(request))
     }
   }
 
-  #answer(request: CriRequest): CriResponse {
+  #handle(request: CriRequest): CriResponse {
     switch (request.type) {
       case 'Version':
         return { type: 'Version', runtimeName: 'containerd', runtimeVersion: '1.7.24' }
@@ -104,15 +104,15 @@ class FakeRuntime {
       case 'CreateContainer':
         return this.#create(request.sandboxId, request.config)
       default:
-        return this.#answerForContainer(request)
+        return this.#handleContainerRequest(request)
     }
   }
 
-  #answerForContainer(request: CriRequest): CriResponse {
+  #handleContainerRequest(request: CriRequest): CriResponse {
     switch (request.type) {
       case 'ContainerStatus': {
         const container = this.#find(request.containerId)?.container
-        return container ? { type: 'ContainerStatus', container } : refusal('NotFound', 'no such container')
+        return container ? { type: 'ContainerStatus', container } : rejection('NotFound', 'no such container')
       }
       case 'StartContainer':
         return this.#start(request.containerId)
@@ -133,7 +133,7 @@ class FakeRuntime {
         this.#images.delete(tagged(request.image))
         return { type: 'OK' }
       default:
-        return refusal('Unimplemented', `unknown method ${request.type}`)
+        return rejection('Unimplemented', `unknown method ${request.type}`)
     }
   }
 
@@ -177,7 +177,7 @@ class FakeRuntime {
 
   #create(sandboxId: string, config: ContainerConfig): CriResponse {
     const sandbox = this.#sandboxes.get(sandboxId)
-    if (!sandbox) return refusal('NotFound', 'no such sandbox')
+    if (!sandbox) return rejection('NotFound', 'no such sandbox')
     const id = this.#host.random.hex(64)
     const container: Container = {
       id,
@@ -199,7 +199,7 @@ class FakeRuntime {
 
   #start(id: string): CriResponse {
     const found = this.#find(id)
-    if (!found) return refusal('NotFound', 'no such container')
+    if (!found) return rejection('NotFound', 'no such container')
     const { sandbox, container } = found
     const startedAtMs = this.#host.clock.unixMs()
     sandbox.containers.set(id, { ...container, state: 'CONTAINER_RUNNING', startedAtMs })
@@ -233,7 +233,7 @@ class FakeRuntime {
 
   #exec(id: string): CriResponse {
     const container = this.#find(id)?.container
-    if (!container) return refusal('NotFound', 'no such container')
+    if (!container) return rejection('NotFound', 'no such container')
     const ageMs = this.#host.clock.unixMs() - container.startedAtMs
     const failure = execFailure(environment(container, 'ORACLE_EXEC'), ageMs)
     if (failure === undefined) return { type: 'ExecSync', stdout: '', stderr: '', exitCode: 0 }
@@ -243,7 +243,7 @@ class FakeRuntime {
   #pull(image: string): CriResponse {
     if (missing.test(image)) {
       const reference = `failed to resolve reference "${image}": ${image}: not found`
-      return refusal('NotFound', `failed to pull and unpack image "${image}": ${reference}`)
+      return rejection('NotFound', `failed to pull and unpack image "${image}": ${reference}`)
     }
     const id = tagged(image)
     this.#images.set(id, { id, repoTags: [id], repoDigests: [], sizeBytes: imageBytes })
@@ -313,6 +313,6 @@ function tagged(image: string): string {
   return /[:@][^/]*$/.test(image) ? image : `${image}:latest`
 }
 
-function refusal(code: string, message: string): CriResponse {
+function rejection(code: string, message: string): CriResponse {
   return { type: 'error', code, message }
 }

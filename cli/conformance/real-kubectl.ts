@@ -33,7 +33,7 @@ export async function replayInSandbox(
   folder: string,
   path: string,
   only: string | undefined,
-  told: (family: string, result: FileResult) => void,
+  onResult: (family: string, result: FileResult) => void,
 ): Promise<Summary[]> {
   const kubectl = resolve(path)
   const sessions = recordedFiles(folder, 'kubectl-server').filter(({ name }) => only === undefined || name === only)
@@ -50,8 +50,8 @@ export async function replayInSandbox(
     const ours: Observed[] = []
     await replayServerSession(name, text, (observed) => ours.push(observed))
     const same = compareRuns(name, real, ours, adapt)
-    told('real kubectl, recorded', recorded)
-    told('real kubectl, ours', same)
+    onResult('real kubectl, recorded', recorded)
+    onResult('real kubectl, ours', same)
     against.recorded.push(recorded)
     against.ours.push(same)
   }

@@ -4,8 +4,8 @@
 type Fields = Readonly<Record<string, unknown>>
 
 /** Whether a recorded answer shows a workload that is not what it is to be yet. */
-export function isMoving(answer: unknown): boolean {
-  return workloadsIn(answer).some((workload) => {
+export function isMoving(response: unknown): boolean {
+  return workloadsIn(response).some((workload) => {
     const [spec, status] = [fieldsOf(workload, 'spec'), fieldsOf(workload, 'status')]
     const wanted = Number(spec['replicas'] ?? 0)
     const counts = ['replicas', 'readyReplicas', 'availableReplicas'].map((name) => Number(status[name] ?? 0))
@@ -15,10 +15,10 @@ export function isMoving(answer: unknown): boolean {
 }
 
 /** The answer without what depends on the pace. */
-export function withoutProgress(answer: unknown): unknown {
-  if (Array.isArray(answer)) return answer.map(withoutProgress)
-  if (typeof answer !== 'object' || answer === null) return answer
-  const fields = answer as Fields
+export function withoutProgress(response: unknown): unknown {
+  if (Array.isArray(response)) return response.map(withoutProgress)
+  if (typeof response !== 'object' || response === null) return response
+  const fields = response as Fields
   if (!isWorkload(fields))
     return Object.fromEntries(Object.entries(fields).map(([key, one]) => [key, withoutProgress(one)]))
   const { status: _, ...rest } = fields
@@ -36,9 +36,9 @@ export function withoutProgress(answer: unknown): unknown {
  * In how many steps a ReplicaSet was scaled depends on the pace too, wherever it is shown; and nodes carry the marks of
  * the managers of sessions before.
  */
-export function withoutHistory(url: string, answer: unknown): unknown {
-  if (url.includes('/replicasets')) return without(answer, new Set(['generation', 'observedGeneration']))
-  return url.startsWith('/api/v1/nodes') ? without(answer, new Set(['managedFields'])) : answer
+export function withoutHistory(url: string, response: unknown): unknown {
+  if (url.includes('/replicasets')) return without(response, new Set(['generation', 'observedGeneration']))
+  return url.startsWith('/api/v1/nodes') ? without(response, new Set(['managedFields'])) : response
 }
 
 function without(value: unknown, names: ReadonlySet<string>): unknown {
@@ -52,9 +52,9 @@ function withoutStatus(managed: unknown): unknown {
   return Array.isArray(managed) ? managed.filter((entry: Fields) => entry['subresource'] !== 'status') : managed
 }
 
-function workloadsIn(answer: unknown): Fields[] {
-  if (typeof answer !== 'object' || answer === null) return []
-  const fields = answer as Fields
+function workloadsIn(response: unknown): Fields[] {
+  if (typeof response !== 'object' || response === null) return []
+  const fields = response as Fields
   if (isWorkload(fields)) return [fields]
   const inside = [fields['object'], ...(Array.isArray(fields['items']) ? (fields['items'] as unknown[]) : [])]
   return inside.flatMap((one) => (one === undefined ? [] : workloadsIn(one)))

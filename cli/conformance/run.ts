@@ -15,7 +15,7 @@ export async function runFamily(
   folder: string,
   family: string,
   file?: string,
-  told: (result: FileResult) => void = () => {},
+  onResult: (result: FileResult) => void = () => {},
 ): Promise<FamilyResult> {
   const load = families[family]
   if (!load) throw new Error(`there is no family ${family}: ${Object.keys(families).join(', ')}`)
@@ -25,7 +25,7 @@ export async function runFamily(
     if (file !== undefined && name !== file) continue
     const result = await replay(name, text)
     files.push(result)
-    told(result)
+    onResult(result)
   }
   return sumOf(family, files)
 }

@@ -36,9 +36,9 @@ export function perform(cluster: Cluster, action: Action): void {
   const { simulation } = cluster
   simulation.input(action.type, action, () => {
     if (action.type === 'kubectl') return kubectl(cluster, action)
-    const mend = strike(cluster, action)
+    const restore = strike(cluster, action)
     const { agenda } = simulation
-    if (mend && 'forMs' in action) agenda.schedule(agenda.nowMs + action.forMs, mend, 0)
+    if (restore && 'forMs' in action) agenda.schedule(agenda.nowMs + action.forMs, restore, 0)
   })
 }
 
@@ -102,7 +102,7 @@ function strike(cluster: Cluster, fault: Fault): (() => void) | undefined {
 }
 
 /** Ends every fault at once: power, links, clocks and disks are as they were, and nobody types any more. */
-export function mendAll({ simulation }: Cluster): void {
+export function restoreAll({ simulation }: Cluster): void {
   simulation.input('mend', '', () => {
     simulation.machine('laptop')?.crash('kubectl')
     for (const machine of simulation.machines) {

@@ -135,10 +135,10 @@ function endpointsLeft(services: readonly Service[], slices: readonly EndpointSl
         slice.metadata.namespace === metadata.namespace &&
         slice.metadata.labels?.['kubernetes.io/service-name'] === metadata.name,
     )
-    const told = ofService.flatMap(({ endpoints }) =>
+    const published = ofService.flatMap(({ endpoints }) =>
       (endpoints ?? []).filter(({ conditions }) => conditions?.ready).flatMap(({ addresses }) => addresses),
     )
-    const [want, has] = [wanted.sort().join(), told.sort().join()]
+    const [want, has] = [wanted.sort().join(), published.sort().join()]
     return want === has ? [] : [`Service ${metadata.namespace}/${metadata.name} should lead to [${want}]: [${has}]`]
   })
 }

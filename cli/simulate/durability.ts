@@ -59,11 +59,11 @@ export class Durability {
       if (record.part === 'request') {
         const key = writtenKey(record.payload as EtcdRequest)
         if (key !== undefined) this.#asked.set(record.exchange, key)
-      } else if (record.part === 'response') this.#answer(record.exchange, record.payload as EtcdResponse)
+      } else if (record.part === 'response') this.#recordResponse(record.exchange, record.payload as EtcdResponse)
     }
   }
 
-  #answer(exchange: number, { header, result }: EtcdResponse): void {
+  #recordResponse(exchange: number, { header, result }: EtcdResponse): void {
     const key = this.#asked.get(exchange)
     if (result.type !== 'txn' || key === undefined) return
     this.#asked.delete(exchange)

@@ -6,7 +6,7 @@ import { Cluster } from '../../workers/cluster/cluster.ts'
 import { etcdMachines } from '../../workers/cluster/kubeadm-files.ts'
 import type { Program } from '../../workers/simulation/host.ts'
 import { settle } from '../settle.ts'
-import { mendAll, perform } from './action.ts'
+import { perform, restoreAll } from './action.ts'
 import { Auditor } from './auditor.ts'
 import { whatIsLeft } from './convergence.ts'
 import { Durability } from './durability.ts'
@@ -65,7 +65,7 @@ export async function runPlan(plan: Plan, options: RunOptions): Promise<RunResul
   const actions = await disturb(cluster, plan, options, () => violations.length > 0)
   if (violations.length > 0) return result(actions, undefined, [])
   const beganMs = simulation.agenda.nowMs
-  mendAll(cluster)
+  restoreAll(cluster)
   const left = await heal(cluster, plan, running, durability, () => violations.length > 0)
   return result(actions, left.length === 0 ? simulation.agenda.nowMs - beganMs - restMs : undefined, left)
 }

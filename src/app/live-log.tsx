@@ -2,11 +2,11 @@ import { type ReactNode, useEffect } from 'react'
 import type { WalkthroughStep } from '../../workers/contract/walkthrough.ts'
 import { startNarrator } from '../bridge/narrator.ts'
 import { followWalkthrough } from '../bridge/walkthrough.ts'
-import { useLateText } from '../i18n/late-text.ts'
+import { useLazyText } from '../i18n/lazy-text.ts'
 import { useText } from '../i18n/text.ts'
 import { useNarration } from '../state/narration.ts'
 import { usePreferences } from '../state/preferences.ts'
-import { sentenceOf } from '../state/telling.ts'
+import { sentenceOf } from '../state/visible-steps.ts'
 import { useWalkthrough } from '../state/walkthrough.ts'
 
 /** Tells screen readers politely what happened lately: the same sentences that the diagram shows, a few at a time. */
@@ -25,12 +25,12 @@ export function LiveLog() {
 }
 
 function StepSentence({ step }: { readonly step: WalkthroughStep }): ReactNode {
-  const text = useLateText('steps')
+  const text = useLazyText('steps')
   return text && <p>{text.sentences[step.key].text(step.values)}</p>
 }
 
 function Sentences() {
-  const facts = useLateText('facts')
+  const facts = useLazyText('facts')
   const steps = useNarration((narration) => narration.steps)
   const depth = usePreferences((preferences) => preferences.depth)
   return facts && steps.map((step) => <p key={step.id}>{sentenceOf(step, depth, facts)}</p>)

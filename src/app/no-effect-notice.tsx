@@ -1,6 +1,6 @@
 import { Info, X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { useLateText } from '../i18n/late-text.ts'
+import { useLazyText } from '../i18n/lazy-text.ts'
 import { useText } from '../i18n/text.ts'
 import { useNoEffect } from '../state/no-effect.ts'
 import { IconButton } from '../ui/icon-button.tsx'
@@ -9,7 +9,7 @@ import './no-effect-notice.css'
 /** Names the valid settings that components and containers skipped. */
 export function NoEffectNotice(): ReactNode {
   const app = useText('app')
-  const text = useLateText('noEffect')
+  const text = useLazyText('noEffect')
   const { settings } = useNoEffect()
   if (!text) return null
   const subjects = [...new Set(settings.map(({ subject }) => subject))]

@@ -47,10 +47,10 @@ function reportUsedFiles(): void {
 
 /** The picture comes before the keeping of files. */
 function tellWhenBusy(registration: ServiceWorkerRegistration): void {
-  let toldAtMs = 0
+  let reportedAtMs = 0
   onFrame(() => {
-    if (!isBusy() || performance.now() - toldAtMs < tellBusyEveryMs) return
-    toldAtMs = performance.now()
+    if (!isBusy() || performance.now() - reportedAtMs < tellBusyEveryMs) return
+    reportedAtMs = performance.now()
     registration.installing?.postMessage('busy')
   })
 }

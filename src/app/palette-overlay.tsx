@@ -1,12 +1,12 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { useExampleActions } from '../features/manifest-editor/use-example-actions.ts'
 import { Palette } from '../features/palette/palette.tsx'
-import { loadLateText } from '../i18n/late-text.ts'
+import { loadLazyText } from '../i18n/lazy-text.ts'
 import { currentLanguage } from '../i18n/text.ts'
 
 /** Waits for the examples: until they are listed, typing the name of one would run it as a command. */
 export async function loadPalette(): Promise<{ default: typeof PaletteOverlay }> {
-  await loadLateText('examples', currentLanguage()).catch(() => undefined)
+  await loadLazyText('examples', currentLanguage()).catch(() => undefined)
   return { default: PaletteOverlay }
 }
 

@@ -6,7 +6,7 @@ import { isExamTask, newCopyOf, takeSession } from '../features/sessions/keep-se
 import { openRun, preserveOriginal, settleOn } from '../features/sessions/open-run.ts'
 import { loadSession } from '../features/sessions/session-store.ts'
 import { unpackRun } from '../features/share/run-link.ts'
-import { restoreFutures } from '../state/futures.ts'
+import { restoreBranches } from '../state/branches.ts'
 import { examKey } from '../state/lesson.ts'
 import { readLocal } from '../state/local-json.ts'
 import { readPageView } from '../state/page-view.ts'
@@ -30,7 +30,7 @@ export async function runOfSession(id: string, left: LeftRun, unsavedName = ''):
   if (isTakenByOtherTab && isExamTask(id))
     return (await runOfSession(currentExamSession() ?? id, { headMs: 0 })) ?? runOfSession(id, { headMs: 0 })
   takeSession(isTakenByOtherTab ? newCopyOf(id) : id, name, session?.head)
-  if (session) restoreFutures(session.futures)
+  if (session) restoreBranches(session.futures)
   const { hash: _, ...run } = recording
   return {
     // Time has passed since it was kept: the hash is of an earlier moment then.

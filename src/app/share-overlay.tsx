@@ -4,7 +4,7 @@ import { pictureText } from '../features/picture/text.ts'
 import { saveRun } from '../features/sessions/save-run.ts'
 import { EmbedPanel, focusedViews } from '../features/share/embed-panel.tsx'
 import { ShareDialog, type ShareTab } from '../features/share/share-dialog.tsx'
-import { useLateText } from '../i18n/late-text.ts'
+import { useLazyText } from '../i18n/lazy-text.ts'
 import { useBundledText } from '../i18n/use-bundled-text.ts'
 import { useSession } from '../state/session.ts'
 import type { OverlayProps } from './overlay-props.ts'
@@ -15,7 +15,7 @@ export function PictureOverlay(props: OverlayProps) {
 
 export function ShareOverlay({ onClose, initialTab = 'link' }: OverlayProps & { readonly initialTab?: string }) {
   const picture = useBundledText(pictureText)
-  const text = useLateText('embed')
+  const text = useLazyText('embed')
   // Ways to share beside the link: one entry each.
   const more: readonly ShareTab[] = text
     ? [

@@ -65,10 +65,10 @@ async function act<T>(sent: Input, send: (cluster: ClusterApi) => Promise<T>): P
     await preparing
   }
   if (isOpening()) await opened()
-  const answer = send(api())
+  const response = send(api())
   void connected?.keep(sent).catch(() => undefined)
   for (const listener of inputListeners) listener(sent)
-  return answer
+  return response
 }
 
 function isOpening(): boolean {

@@ -1,22 +1,22 @@
 // Going back and on from there in another way: the run up to that moment is had again in a fresh worker, and what it had
 // become is kept as another future.
 import type { Recording, Replayed } from '../../workers/contract/recording.ts'
+import { type Branch, leaveBranch, restoreBranches, swapBranch, useBranches } from '../state/branches.ts'
 import { currentCluster } from '../state/cluster-store.ts'
 import { useConnection } from '../state/connection.ts'
-import { type Future, leaveFuture, restoreFutures, swapFuture, useFutures } from '../state/futures.ts'
 import { outcome, play, recording, seek, startOver } from './commands.ts'
 import { WorkerStoppedError } from './guarded-link.ts'
 
 /** Goes on from the moment that is shown, as if nothing had happened later. */
 export async function continueFromHere(atMs: number = currentCluster().nowMs): Promise<void> {
   const [whole, before, end] = await Promise.all([recording(), recording(atMs), outcome()])
-  await switchBranch(whole, before, () => leaveFuture({ recording: whole, outcome: end, partedAtMs: atMs }, 'forked'))
+  await switchBranch(whole, before, () => leaveBranch({ recording: whole, outcome: end, partedAtMs: atMs }, 'forked'))
 }
 
 /** Opens `run`, which continues this run from `partedAtMs`, as a new branch. */
 export async function openAsBranch(run: Recording, partedAtMs: number): Promise<void> {
   const [whole, end] = await Promise.all([recording(), outcome()])
-  await switchBranch(whole, run, () => leaveFuture({ recording: whole, outcome: end, partedAtMs }, 'forked'))
+  await switchBranch(whole, run, () => leaveBranch({ recording: whole, outcome: end, partedAtMs }, 'forked'))
 }
 
 /** Opens `run` in place of the current branch, which is dropped. */
@@ -37,7 +37,7 @@ export async function undoLast(): Promise<boolean> {
   const last = whole.inputs[index]
   if (!last) return false
   const left = { recording: whole, outcome: await outcome(), partedAtMs: last.atMs }
-  await switchBranch(whole, without(whole, index, last.atMs), () => leaveFuture(left, 'undone'))
+  await switchBranch(whole, without(whole, index, last.atMs), () => leaveBranch(left, 'undone'))
   return true
 }
 
@@ -48,9 +48,9 @@ export function lastUndoable({ inputs }: Recording): number {
 }
 
 /** Takes up another future where it was left; the run in hand is kept in its place. */
-export async function returnTo({ name, recording: run }: Future): Promise<Replayed | undefined> {
+export async function returnTo({ name, recording: run }: Branch): Promise<Replayed | undefined> {
   const [whole, end] = await Promise.all([recording(), outcome()])
-  return switchBranch(whole, run, () => swapFuture(name, { recording: whole, outcome: end }))
+  return switchBranch(whole, run, () => swapBranch(name, { recording: whole, outcome: end }))
 }
 
 /**
@@ -58,13 +58,13 @@ export async function returnTo({ name, recording: run }: Future): Promise<Replay
  * so that the action that needed the new branch does not run on the old one.
  */
 async function switchBranch(from: Recording, to: Recording, updateBranches: () => void): Promise<Replayed | undefined> {
-  const branches = useFutures.getState()
+  const branches = useBranches.getState()
   const { nowMs, headMs } = currentCluster()
   updateBranches()
   const replayed = await startOver(to, true)
   const { connection } = useConnection.getState()
   if (connection.phase !== 'failed' || connection.why !== 'canceled') return replayed
-  restoreFutures(branches)
+  restoreBranches(branches)
   if ((await startOver(from, true)) && nowMs < headMs) await seek(nowMs)
   throw new WorkerStoppedError()
 }

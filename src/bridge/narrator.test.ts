@@ -31,7 +31,7 @@ function show(change: Partial<Frame>): void {
   const headMs = change.nowMs ?? 0
   followCluster({ ...emptyFrame(), number: ++number, headMs, rate: 1, playing: true, seed: 1, booted: true, ...change })
 }
-const told = () => useNarration.getState().steps.map(({ id }) => id)
+const narrated = () => useNarration.getState().steps.map(({ id }) => id)
 
 let stop = () => {}
 beforeEach(() => {
@@ -46,20 +46,20 @@ afterEach(() => stop())
 
 it('a sentence stays when time is stopped to read it, however fast it went', async () => {
   show({ nowMs: 30_000, rate: 10, speed: 10, trace: [line(1, 29_900)] })
-  await vi.waitFor(() => expect(told()).toEqual([1]))
+  await vi.waitFor(() => expect(narrated()).toEqual([1]))
   show({ nowMs: 40_000, rate: 0, playing: false })
-  expect(told()).toEqual([1])
+  expect(narrated()).toEqual([1])
 })
 
 it('nothing is told of what happened long before the moment that is looked at', async () => {
   show({ nowMs: 60_000, rate: 0, playing: false, trace: [line(1, 34_000)] })
   await new Promise((resolve) => setTimeout(resolve, 20))
-  expect(told()).toEqual([])
+  expect(narrated()).toEqual([])
 })
 
 it('what was told is over when the cluster runs ahead', async () => {
   show({ nowMs: 30_000, trace: [line(1, 29_900)] })
-  await vi.waitFor(() => expect(told()).toEqual([1]))
+  await vi.waitFor(() => expect(narrated()).toEqual([1]))
   show({ nowMs: 90_000, goalMs: 3_600_000 })
-  expect(told()).toEqual([])
+  expect(narrated()).toEqual([])
 })

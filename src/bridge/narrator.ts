@@ -7,7 +7,7 @@ import { fallSilent, narrate, useNarration } from '../state/narration.ts'
 import { usePlayback } from '../state/playback.ts'
 import { usePreferences } from '../state/preferences.ts'
 import { useStepKind } from '../state/step-goal.ts'
-import { isTold } from '../state/telling.ts'
+import { isVisibleStep } from '../state/visible-steps.ts'
 import { useWalkthrough } from '../state/walkthrough.ts'
 import { describeRecord } from './commands.ts'
 
@@ -30,7 +30,7 @@ export function startNarrator(): () => void {
     lastId = currentCluster().trace.at(-1)?.id ?? lastId
     for (const line of lines.slice(0, mostAsked)) {
       const step = await describeRecord(line.id)
-      if (!step || !isTold(step, usePreferences.getState().depth) || isCoveredByList(step)) continue
+      if (!step || !isVisibleStep(step, usePreferences.getState().depth) || isCoveredByList(step)) continue
       // Another moment may be shown by now.
       if (!isPresent(step, currentCluster())) return
       narrate(step)

@@ -2,15 +2,15 @@ import { CircleHelp } from 'lucide-react'
 import { lazy, type ReactNode, useEffect, useState } from 'react'
 import type { CauseStep } from '../../workers/contract/causes.ts'
 import { followWalkthrough } from '../bridge/walkthrough.ts'
-import { useLateText } from '../i18n/late-text.ts'
+import { useLazyText } from '../i18n/lazy-text.ts'
 import { useIsOmitted, useLesson } from '../state/lesson.ts'
 import { useNarration } from '../state/narration.ts'
 import { usePlayback } from '../state/playback.ts'
 import { usePreferences } from '../state/preferences.ts'
 import { askWhy } from '../state/selection.ts'
 import { useStepKind } from '../state/step-goal.ts'
-import { sentenceOf } from '../state/telling.ts'
 import { useTour } from '../state/tour.ts'
+import { sentenceOf } from '../state/visible-steps.ts'
 import { useWalkthrough } from '../state/walkthrough.ts'
 import { showPanel } from '../state/workspace.ts'
 import { IconButton } from '../ui/icon-button.tsx'
@@ -76,7 +76,7 @@ export function Caption({ isEmbedded = false, idle = null, sinceMs = 0, onFirstL
 
 function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingForNext: boolean }): ReactNode {
   const { isEmbedded, isWaitingForNext } = props
-  const text = useLateText('steps')
+  const text = useLazyText('steps')
   const { view, notice } = useWalkthrough()
   const isLesson = useLesson(({ mode }) => mode !== 'none')
   const omitsTaints = useIsOmitted('taints')
@@ -124,8 +124,8 @@ function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingFo
 }
 
 function EventCaption({ event, isEmbedded }: { readonly event: CauseStep; readonly isEmbedded: boolean }): ReactNode {
-  const text = useLateText('steps')
-  const facts = useLateText('facts')
+  const text = useLazyText('steps')
+  const facts = useLazyText('facts')
   const depth = usePreferences((preferences) => preferences.depth)
   const outage = useWalkthrough(({ view }) => view.outages[0])
   if (!text || !facts) return null

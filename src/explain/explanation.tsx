@@ -3,7 +3,7 @@ import { lazy, type ReactNode, useEffect } from 'react'
 import type { Target } from '../../workers/contract/target.ts'
 import { chaos } from '../bridge/commands.ts'
 import { followWalkthrough, resumeCluster } from '../bridge/walkthrough.ts'
-import { type LateMessages, useLateText } from '../i18n/late-text.ts'
+import { type LazyMessages, useLazyText } from '../i18n/lazy-text.ts'
 import { useCluster } from '../state/cluster-store.ts'
 import { runInTerminal } from '../state/command-request.ts'
 import { installationOf } from '../state/installation.ts'
@@ -23,7 +23,7 @@ import './explanation.css'
 
 const SetupGuide = lazy(async () => ({ default: (await import('./setup/setup-guide.tsx')).SetupGuide }))
 
-type Text = LateMessages['explanation']
+type Text = LazyMessages['explanation']
 type Entry = { readonly what: string; readonly without: string }
 type Props = {
   readonly target: Target
@@ -34,8 +34,8 @@ type Props = {
 /** What a component, node or object is, what it talks to and does, what breaks without it, and a command to run. */
 export function Explanation({ target, isReadOnly = false }: Props): ReactNode {
   useEffect(followWalkthrough, [])
-  const text = useLateText('explanation')
-  const glossary = useLateText('glossary')
+  const text = useLazyText('explanation')
+  const glossary = useLazyText('glossary')
   const cluster = useCluster((mirror) => mirror)
   const { outages } = useNodeOutages()
   const subject = subjectOf(target, cluster)
@@ -115,7 +115,7 @@ async function perform(action: Experiment['action']): Promise<void> {
   else await chaos(action)
 }
 
-function entryOf(subject: Subject, glossary: LateMessages['glossary'], text: Text): Entry | undefined {
+function entryOf(subject: Subject, glossary: LazyMessages['glossary'], text: Text): Entry | undefined {
   const components = new Map<string, Entry>(Object.entries(glossary.components))
   if (subject.type === 'component') return components.get(subject.component.name)
   if (subject.type === 'node')

@@ -1,7 +1,7 @@
 import * as Popover from 'radix-ui/popover'
 import { type ReactNode, useEffect, useMemo } from 'react'
 import { pause, play } from '../bridge/commands.ts'
-import { useLateText } from '../i18n/late-text.ts'
+import { useLazyText } from '../i18n/lazy-text.ts'
 import { usePlayback } from '../state/playback.ts'
 import { openOverlay } from '../state/workspace.ts'
 import { Button } from '../ui/button.tsx'
@@ -16,7 +16,7 @@ type Props = {
 
 /** A sentence whose Kubernetes terms open their definitions. */
 export function GlossaryText({ children, isEmbedded = false }: Props): ReactNode {
-  const glossary = useLateText('glossary')
+  const glossary = useLazyText('glossary')
   const pieces = useMemo(() => glossary && findTerms(children, allTerms(glossary)), [children, glossary])
   if (!pieces) return children
   // A line can break after any button, so punctuation and Korean particles are kept with their term.
@@ -47,7 +47,7 @@ export function GlossaryText({ children, isEmbedded = false }: Props): ReactNode
 }
 
 function Definition({ term, isEmbedded }: { readonly term: Term; readonly isEmbedded: boolean }): ReactNode {
-  const text = useLateText('steps')
+  const text = useLazyText('steps')
   // The next caption would take the definition away.
   useEffect(() => {
     if (!usePlayback.getState().playing) return undefined

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import type { Moment, MomentType } from '../../workers/contract/moment.ts'
 import { josa } from '../i18n/ko/josa.ts'
 import { kindName } from '../i18n/ko/kind-name.ts'
-import { useLateText } from '../i18n/late-text.ts'
+import { useLazyText } from '../i18n/lazy-text.ts'
 import { type BundledTexts, useBundledText } from '../i18n/use-bundled-text.ts'
 
 const moments: Readonly<Record<MomentType, (subject: string) => string>> = {
@@ -37,7 +37,7 @@ export const momentText: BundledTexts<typeof en> = {
 /** Names the event around which a lesson has slowed down. */
 export function MomentCaption({ moment: { type, subject } }: { readonly moment: Moment }): ReactNode {
   const text = useBundledText(momentText)
-  const label = useLateText('steps')?.caption
+  const label = useLazyText('steps')?.caption
   return (
     <section className="caption" aria-label={label}>
       <Snail className="caption-icon" aria-hidden="true" />

@@ -2,7 +2,7 @@ import { FastForward } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { NodeOutage } from '../../workers/contract/walkthrough.ts'
 import { moveWalkthrough } from '../bridge/walkthrough.ts'
-import { useLateText } from '../i18n/late-text.ts'
+import { useLazyText } from '../i18n/lazy-text.ts'
 import { useCluster } from '../state/cluster-store.ts'
 import { timeText } from '../state/time-text.ts'
 import { Button } from '../ui/button.tsx'
@@ -13,7 +13,7 @@ type Props = { readonly outage: NodeOutage }
 
 /** The machine's real state beside what the API says. */
 export function OutageComparison({ outage }: Props): ReactNode {
-  const text = useLateText('steps')?.outage
+  const text = useLazyText('steps')?.outage
   const { node } = outage
   const actual = useCluster((cluster) => runningPodCount(cluster, node))
   const reported = useCluster((cluster) => podsOn(cluster, node).filter(({ pod }) => pod?.status === 'Running').length)
@@ -43,7 +43,7 @@ export function OutageComparison({ outage }: Props): ReactNode {
 
 /** The countdown to the control plane's next reaction, on a button that goes there. */
 export function SkipWait({ outage: { node, next } }: Props): ReactNode {
-  const text = useLateText('steps')?.outage
+  const text = useLazyText('steps')?.outage
   const seconds = useCluster(({ nowMs }) => Math.ceil(((next?.atMs ?? nowMs) - nowMs) / 1000))
   if (!text || !next || seconds <= 0) return null
   return (

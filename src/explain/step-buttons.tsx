@@ -2,7 +2,7 @@ import { ChevronLeft, ChevronRight, Play } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { play } from '../bridge/commands.ts'
 import { moveWalkthrough, resumeCluster } from '../bridge/walkthrough.ts'
-import { useLateText } from '../i18n/late-text.ts'
+import { useLazyText } from '../i18n/lazy-text.ts'
 import { usePlayback } from '../state/playback.ts'
 import { useWalkthrough } from '../state/walkthrough.ts'
 import { Button } from '../ui/button.tsx'
@@ -10,7 +10,7 @@ import './caption.css'
 
 /** Back and Next. After the last step, Next lets the cluster run again. `aria-disabled` keeps the keyboard focus. */
 export function StepButtons({ isEmbedded = false }: { readonly isEmbedded?: boolean }): ReactNode {
-  const text = useLateText('steps')
+  const text = useLazyText('steps')
   const { current, isStarting } = useWalkthrough(({ view }) => view)
   const isPlaying = usePlayback(({ playing }) => playing)
   if (!text) return null

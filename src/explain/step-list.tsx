@@ -1,7 +1,7 @@
 import { History } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { followWalkthrough, moveWalkthrough } from '../bridge/walkthrough.ts'
-import { useLateText } from '../i18n/late-text.ts'
+import { useLazyText } from '../i18n/lazy-text.ts'
 import { useWalkthrough } from '../state/walkthrough.ts'
 import { classNames } from '../ui/class-names.ts'
 import { Menu } from '../ui/menu.tsx'
@@ -17,7 +17,7 @@ const problem =
 /** The numbered steps of the current walkthrough. Choosing one shows the cluster at that moment. */
 export function StepList({ isEmbedded = false }: { readonly isEmbedded?: boolean }): ReactNode {
   useEffect(followWalkthrough, [])
-  const text = useLateText('steps')
+  const text = useLazyText('steps')
   const { view, notice } = useWalkthrough()
   const { current, lists, outages } = view
   if (!text) return null

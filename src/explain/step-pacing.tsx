@@ -3,7 +3,7 @@ import { FastForward, Hand } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { create } from 'zustand'
 import { moveWalkthrough, pause, play, setSpeed } from '../bridge/commands.ts'
-import { useLateText } from '../i18n/late-text.ts'
+import { useLazyText } from '../i18n/lazy-text.ts'
 import { useLesson } from '../state/lesson.ts'
 import { readLocal, writeLocal } from '../state/local-json.ts'
 import { usePlayback } from '../state/playback.ts'
@@ -25,7 +25,7 @@ type Props = { readonly sentence: string; readonly isEmbedded: boolean }
 
 /** Holds the step for as long as `sentence` takes to read, with a countdown bar and a button to stop the countdown. */
 export function StepPacing({ sentence, isEmbedded }: Props): ReactNode {
-  const text = useLateText('steps')
+  const text = useLazyText('steps')
   const current = useWalkthrough(({ view }) => view.current)
   const isPlaying = usePlayback(({ playing }) => playing)
   const isAuto = usePlayback(({ speed }) => speed === 'story')

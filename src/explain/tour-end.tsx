@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { useLateText } from '../i18n/late-text.ts'
+import { useLazyText } from '../i18n/lazy-text.ts'
 import { useTour } from '../state/tour.ts'
 import { Button } from '../ui/button.tsx'
 import { focusIfLost } from '../ui/focus-if-lost.ts'
@@ -8,7 +8,7 @@ import { IconButton } from '../ui/icon-button.tsx'
 
 /** After the walkthrough that the tour's last stop has started. */
 export function TourEnd({ onFirstLesson }: { readonly onFirstLesson: () => void }): ReactNode {
-  const text = useLateText('tour')
+  const text = useLazyText('tour')
   if (!text) return null
   return (
     <section className="caption" aria-label={text.title}>

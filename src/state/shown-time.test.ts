@@ -17,24 +17,24 @@ const showFrame = (number: number, nowMs: number) =>
 
 test('all that counts with virtual time is told by one timer, which ends with the last of them', () => {
   showFrame(1, 1000)
-  const told: string[] = []
-  const stops = ['clock', 'playhead'].map((name) => onShownTime((nowMs) => told.push(`${name} ${nowMs}`)))
-  expect(told.splice(0)).toEqual(['clock 1000', 'playhead 1000'])
+  const reported: string[] = []
+  const stops = ['clock', 'playhead'].map((name) => onShownTime((nowMs) => reported.push(`${name} ${nowMs}`)))
+  expect(reported.splice(0)).toEqual(['clock 1000', 'playhead 1000'])
   expect(vi.getTimerCount()).toBe(1)
   showFrame(1, 2000)
   vi.advanceTimersByTime(100)
-  expect(told).toEqual(['clock 2000', 'playhead 2000'])
+  expect(reported).toEqual(['clock 2000', 'playhead 2000'])
   for (const stop of stops) stop()
   expect(vi.getTimerCount()).toBe(0)
 })
 
 test('nobody is told anything while virtual time stands still', () => {
   showFrame(1, 1000)
-  const told: number[] = []
-  const stop = onShownTime((nowMs) => told.push(nowMs))
+  const reported: number[] = []
+  const stop = onShownTime((nowMs) => reported.push(nowMs))
   vi.advanceTimersByTime(100)
-  told.length = 0
+  reported.length = 0
   vi.advanceTimersByTime(5000)
-  expect(told).toEqual([])
+  expect(reported).toEqual([])
   stop()
 })

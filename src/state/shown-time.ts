@@ -6,7 +6,7 @@ const everyMs = 100
 
 const listeners = new Set<(nowMs: number, beat: number) => void>()
 let timer: ReturnType<typeof setInterval> | undefined
-let toldMs = Number.NaN
+let reportedMs = Number.NaN
 let beat = 0
 
 /**
@@ -27,8 +27,8 @@ export function onShownTime(listener: (nowMs: number, beat: number) => void): ()
 
 function tell(): void {
   const nowMs = shownMs()
-  if (nowMs === toldMs) return
-  toldMs = nowMs
+  if (nowMs === reportedMs) return
+  reportedMs = nowMs
   beat += 1
   for (const listener of listeners) listener(nowMs, beat)
 }

@@ -342,7 +342,7 @@ function syntaxError(
   const line = lines.linePos(multiline && !list ? multiline.pos[1] : first.pos[0]).line
   let start = line - 1
   while (start > 0 && !text.startsWith('---', lines.lineStarts[start - 1])) start--
-  const told = line - start + (words.lineAfter ? 1 : 0) - (words.byParser ? 1 : 0)
-  const place = told > (words.byParser ? 0 : 1) ? `line ${told}: ` : ''
+  const reportedLine = line - start + (words.lineAfter ? 1 : 0) - (words.byParser ? 1 : 0)
+  const place = reportedLine > (words.byParser ? 0 : 1) ? `line ${reportedLine}: ` : ''
   return { line, message: `error converting YAML to JSON: yaml: ${place}${words.text}` }
 }

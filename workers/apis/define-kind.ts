@@ -102,7 +102,7 @@ export type Conversion = {
 }
 
 /** What it takes to write objects of a kind, and to show them in tables. */
-export type KindDoor<T> = {
+export type KindImplementation<T> = {
   /** Fills in defaults. Returns the object itself when there is nothing to fill in. `stored` has them already. */
   defaults(object: T, stored?: T): T
   readonly strategy: Strategy<T>
@@ -120,8 +120,8 @@ export type KindDoor<T> = {
 }
 
 export type Kind<T extends KubeObject = KubeObject> = KindNames &
-  KindDoor<T> & {
-    /** The field that watches are indexed by, so that a kubelet's watch does not see every pod. Not for late kinds. */
+  KindImplementation<T> & {
+    /** The field that watches are indexed by, so that a kubelet's watch does not see every pod. Not for lazy kinds. */
     readonly watchIndex?: string
     /** What is told of an object's row in a table beside its cells. */
     readonly rowConditions?: (object: T) => readonly TableRowCondition[] | undefined
@@ -131,9 +131,9 @@ export type Kind<T extends KubeObject = KubeObject> = KindNames &
     readonly custom?: CustomType
     /** Brings in the rules of what may change, which have to be there before an update; absent: they are. */
     readonly openForUpdate?: () => Promise<unknown>
-    /** Only late kinds have it: brings in the door, which cannot be used before; see late-kind.ts. */
-    readonly open?: () => Promise<KindDoor<KubeObject>>
-    /** Of a late kind: whether its door is there. */
+    /** Only lazy kinds have it: brings in the door, which cannot be used before; see late-kind.ts. */
+    readonly open?: () => Promise<KindImplementation<KubeObject>>
+    /** Of a lazy kind: whether its door is there. */
     readonly isOpen?: boolean
   }
 

@@ -6,7 +6,7 @@ import { completeOpenapi } from './complete-openapi.ts'
 import { decode } from './decode.ts'
 import type { KindNames } from './define-kind.ts'
 import { findKind, findKindOf, kinds } from './kinds.ts'
-import { type LateDoor, lateKind } from './late-kind.ts'
+import { type LazyImplementation, lazyKind } from './lazy-kind.ts'
 import { openapi } from './openapi.ts'
 
 const serverObjects: readonly (KubeObject & { apiVersion: string; kind: string })[] = JSON.parse(
@@ -46,8 +46,12 @@ test('kubectl knows the types that the API server has once all kinds are open', 
 
 test('a kind cannot be written before it is open', async () => {
   const names = { ...(findKindOf('batch/v1', 'Job') as KindNames) }
-  const door = { types: {}, columns: [], defaults: (object: KubeObject) => object } as unknown as LateDoor
-  const kind = lateKind(names, async () => ({ door }))
+  const implementation = {
+    types: {},
+    columns: [],
+    defaults: (object: KubeObject) => object,
+  } as unknown as LazyImplementation
+  const kind = lazyKind(names, async () => ({ implementation }))
   expect(kind.plural).toBe('jobs')
   expect(() => kind.strategy).toThrow('the kind Job is not open')
   await kind.open?.()

@@ -2,8 +2,8 @@
 // scripts/gen-api-types.mjs.
 //
 // A kind that the cluster writes while it boots has one file, its door: `kind.ts` calls defineKind. Every other kind is
-// late, so that the cluster loads quickly: `names.ts` calls lateKind with what discovery tells, and `kind.ts` exports the
-// `door` that is fetched when the first one is written or shown. apis/batch/job/ is the example to follow.
+// late, so that the cluster loads quickly: `names.ts` calls lazyKind with what discovery tells, and `kind.ts` exports the
+// `implementation` that is fetched when the first one is written or shown. apis/batch/job/ is the example to follow.
 
 import { parseApiVersion } from '../apimachinery/object.ts'
 import { mutatingAdmissionPolicyKind } from './admissionregistration/mutating-admission-policy/names.ts'

@@ -1,12 +1,12 @@
 // Kinds whose objects lie in etcd as those of another kind, in another version or group: what the other kind does, this
 // one does too, after conversion.
 import type { KubeObject } from '../apimachinery/object.ts'
-import type { Conversion, KindDoor, Strategy } from './define-kind.ts'
+import type { Conversion, KindImplementation, Strategy } from './define-kind.ts'
 
-type Door = Pick<KindDoor<KubeObject>, 'strategy' | 'status' | 'columns' | 'conversion'>
+type Implementation = Pick<KindImplementation<KubeObject>, 'strategy' | 'status' | 'columns' | 'conversion'>
 
 /** The door to objects that are stored as `stored` has them. */
-export function servedVersion(stored: Door, conversion: Conversion): Door {
+export function servedVersion(stored: Implementation, conversion: Conversion): Implementation {
   const { status } = stored
   return {
     strategy: convertedStrategy(stored.strategy, conversion),

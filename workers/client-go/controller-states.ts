@@ -12,7 +12,7 @@ export class ControllerStates {
   readonly #queues = new Map<string, WorkQueue | undefined>()
   #leader = ''
   #isDue = false
-  #toldMs = Number.NEGATIVE_INFINITY
+  #reportedMs = Number.NEGATIVE_INFINITY
 
   constructor(host: Host) {
     this.#host = host
@@ -30,7 +30,7 @@ export class ControllerStates {
   tell(): void {
     if (this.#isDue) return
     const { clock } = this.#host
-    const waitMs = this.#toldMs + statePeriodMs - clock.nowMs()
+    const waitMs = this.#reportedMs + statePeriodMs - clock.nowMs()
     if (waitMs <= 0) return this.#write()
     this.#isDue = true
     clock.after(waitMs, () => {
@@ -40,7 +40,7 @@ export class ControllerStates {
   }
 
   #write(): void {
-    this.#toldMs = this.#host.clock.nowMs()
+    this.#reportedMs = this.#host.clock.nowMs()
     const states: Record<string, { depth: number; inHand: string }> = {}
     for (const [name, queue] of this.#queues) {
       const [inHand = ''] = queue?.inHand ?? []

@@ -49,9 +49,9 @@ async function askApiServer(
     address,
     request,
     {
-      onResponse: (answer) => {
-        response = answer
-        if (answer.body !== undefined) over.notify()
+      onResponse: (reply) => {
+        response = reply
+        if (reply.body !== undefined) over.notify()
       },
       onEvent: (event) => onText('text' in event ? event.text : `${JSON.stringify(event)}\n`),
       onEnd: (error) => {

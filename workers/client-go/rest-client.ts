@@ -251,14 +251,14 @@ export class RestClient {
     const { cause: theirs } = host
     host.cause = cause
     const { timeoutMs } = this.#config
-    const answer = host.network.call<KubeApi>(
+    const response = host.network.call<KubeApi>(
       'kube-api',
       this.#address,
       this.#request(method, path, body, headers),
       timeoutMs === undefined ? {} : { timeoutMs },
     )
     host.cause = theirs
-    return checkHandshake(await answer)
+    return checkHandshake(await response)
   }
 
   /** An error as client-go prints it: network errors start with the request. */

@@ -73,10 +73,10 @@ function hostsFile({ machines }: Topology): string {
 
 /** Where clients find an API server: at the load balancer, if there is one. `192.168.1.10:6443`. */
 export const apiServerAddress = memoize(({ machines }: Topology): string => {
-  const door =
+  const implementation =
     machines.find(({ role }) => role === 'load-balancer') ?? machines.find(({ role }) => role === 'control-plane')
-  if (!door) throw new Error('the topology has no control-plane machine')
-  return localServer(door)
+  if (!implementation) throw new Error('the topology has no control-plane machine')
+  return localServer(implementation)
 })
 
 /** What runs on a control-plane machine speaks to the API server beside it. */

@@ -9,6 +9,7 @@ import type { Frame } from './frame.ts'
 import type { ImportPlan } from './import-plan.ts'
 import type { Inspection } from './inspection.ts'
 import type { MachineDetails, MachineQuery } from './machine-details.ts'
+import type { ObjectDetails } from './object-details.ts'
 import type { Speed, StepGoal } from './playback.ts'
 import type { ObjectKey, Problem } from './problems.ts'
 import type { Recording, Replayed } from './recording.ts'
@@ -18,7 +19,6 @@ import type { RunOutcome, TimelineView } from './timeline.ts'
 import type { MachineChange } from './topology.ts'
 import type { ViewName, ViewResult } from './view-models/view-result.ts'
 import type { WalkthroughMove, WalkthroughView } from './walkthrough.ts'
-import type { Workings } from './workings.ts'
 
 /** What the worker exposes. Every promise rejects with a plain Error whose message can be shown. */
 export type ClusterApi = {
@@ -84,7 +84,7 @@ export type ClusterApi = {
   /** What a focused view draws, at the time shown. Traffic totals leave out requests sent before `totalsSinceMs`. */
   view(name: ViewName, totalsSinceMs?: number): Promise<ViewResult>
   /** The figures behind the view of a workload, a Service or a node, at the time shown. */
-  details(uid: string): Promise<Workings | undefined>
+  details(uid: string): Promise<ObjectDetails | undefined>
   /** The root causes of what does not work, at the time shown. */
   problems(): Promise<readonly Problem[]>
   /** A machine's files, units or processes as they are now, also while the past is shown. */

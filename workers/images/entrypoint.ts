@@ -5,14 +5,14 @@ import type { FileSystem } from '../os/fs/file-system.ts'
 import type { ImageFiles } from '../os/fs/image.ts'
 import { systemGroups, systemUsers } from '../os/fs/skeleton.ts'
 import type { Host, StartOptions } from '../simulation/host.ts'
-import type { Behaviour } from './behaviour.ts'
+import type { Behavior } from './behavior.ts'
 import { exitWith } from './server-flags.ts'
 
 /** The user and group of the server in the official database images. */
 export const serverId = 999
 
 /** `docker-entrypoint.sh COMMAND …`: runs the command. */
-export const runCommandLine: Behaviour = (argv) => (host) => exec(host, argv)
+export const runCommandLine: Behavior = (argv) => (host) => exec(host, argv)
 
 async function exec(host: Host, argv: readonly string[], options?: StartOptions): Promise<number> {
   const running = attempt(() => host.processes.replace(argv.slice(1), options))
@@ -30,7 +30,7 @@ async function exec(host: Host, argv: readonly string[], options?: StartOptions)
 export function serverEntrypoint(
   server: string,
   dataDirectory?: (host: Host, argv: readonly string[]) => string,
-): Behaviour {
+): Behavior {
   return ([script = '', ...words]) =>
     (host) => {
       const argv = [script, ...(/^-|\.conf$/.test(words[0] ?? '') ? [server] : []), ...words]
@@ -62,13 +62,13 @@ export function serverAccount(name: string, home: string): ImageFiles {
 }
 
 /** A program whose code is loaded when it first runs. */
-export function lazyProgram(load: () => Promise<Behaviour>): Behaviour {
+export function lazyProgram(load: () => Promise<Behavior>): Behavior {
   return (argv, context) => async (host) => (await host.load(load))(argv, context)(host)
 }
 
 /** Programs of the real image that have no model. They fail and say so. */
-export function unsupportedPrograms(names: string): Record<string, Behaviour> {
-  const program: (name: string) => Behaviour = (name) => () => async (host) => exitWith(host, notSupported(name))
+export function unsupportedPrograms(names: string): Record<string, Behavior> {
+  const program: (name: string) => Behavior = (name) => () => async (host) => exitWith(host, notSupported(name))
   return Object.fromEntries(names.split(' ').map((name) => [name, program(name)]))
 }
 

@@ -18,14 +18,14 @@ export type SiteOptions = {
 export function serveSite(host: Host, options: SiteOptions): void {
   host.network.listen<Http>('http', options.port, (exchange) => {
     if (exchange.request.handshake) return exchange.respond(plainPortResponse)
-    const response = answer(options, exchange.request)
+    const response = respond(options, exchange.request)
     exchange.respond(response)
     const client = exchange.peer.address.replace(/:\d+$/, '')
     host.stdio.stdout(options.accessLog(exchange.request, response, client))
   })
 }
 
-function answer({ documentRoot, server, files, errorPage }: SiteOptions, request: HttpRequest): HttpResponse {
+function respond({ documentRoot, server, files, errorPage }: SiteOptions, request: HttpRequest): HttpResponse {
   const reply = (status: number, body: string): HttpResponse => ({
     status,
     headers: { server, 'content-type': 'text/html', 'content-length': `${body.length}` },

@@ -9,9 +9,9 @@ import { type Distribution, debian, systemImage } from '../os/packages/system-im
 import { toolNames } from '../os/tools/catalog.ts'
 import type { StoredImage } from '../protocols/containerd.ts'
 import { canonicalRepository } from '../well-known/image-aliases.ts'
-import type { ContainerContext, ImageBehaviour } from './behaviour.ts'
+import type { ContainerContext, ImageBehavior } from './behavior.ts'
 
-export type ImageContents = Pick<ImageBehaviour, 'commands' | 'memoryBytes' | 'idleCpuMillis' | 'requestCpuMs'> & {
+export type ImageContents = Pick<ImageBehavior, 'commands' | 'memoryBytes' | 'idleCpuMillis' | 'requestCpuMs'> & {
   readonly root: Inode
   /** The cluster component that the image ships, as named in the program catalog. */
   readonly component?: string

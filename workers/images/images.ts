@@ -1,7 +1,7 @@
 // All images that behave in a way of their own; any other runs as a stand-in.
 import { canonicalRepository } from '../well-known/image-aliases.ts'
 import { agnhostImage, hostnameImage, noNewPrivilegesImage, updateDemoImages } from './agnhost/image.ts'
-import type { ImageBehaviour } from './behaviour.ts'
+import type { ImageBehavior } from './behavior.ts'
 import { cassandraImage } from './cassandra/image.ts'
 import { guestbookImages } from './guestbook/image.ts'
 import { httpdImage } from './httpd/image.ts'
@@ -23,7 +23,7 @@ import { toolboxImages } from './toolboxes/image.ts'
 import { echoImages } from './web-apps/image.ts'
 import { zookeeperImage } from './zookeeper/image.ts'
 
-export const imageModels: readonly ImageBehaviour[] = [
+export const imageModels: readonly ImageBehavior[] = [
   agnhostImage,
   argocdImage,
   hostnameImage,
@@ -53,6 +53,6 @@ export const imageModels: readonly ImageBehaviour[] = [
 
 const byRepository = new Map(imageModels.flatMap((image) => image.repositories.map((name) => [name, image] as const)))
 
-export function behaviourOf(repository: string): ImageBehaviour | undefined {
+export function behaviorOf(repository: string): ImageBehavior | undefined {
   return byRepository.get(repository) ?? byRepository.get(canonicalRepository(repository))
 }

@@ -23,12 +23,12 @@ export const plainPortResponse: HttpResponse = {
 export function listenHttp(
   host: Host,
   port: number,
-  answer: (request: HttpRequest, exchange: ServerExchange<Http>) => HttpResponse,
+  respond: (request: HttpRequest, exchange: ServerExchange<Http>) => HttpResponse,
   { address, tls }: { readonly address?: string | undefined; readonly tls?: 'optional' } = {},
 ): boolean {
   try {
     const serve = (exchange: ServerExchange<Http>) =>
-      exchange.respond(exchange.request.handshake && !tls ? plainPortResponse : answer(exchange.request, exchange))
+      exchange.respond(exchange.request.handshake && !tls ? plainPortResponse : respond(exchange.request, exchange))
     host.network.listen<Http>(
       'http',
       port,
@@ -43,10 +43,10 @@ export function listenHttp(
 }
 
 /** Lines in, lines out. A client that only connects sends an empty line and gets one. */
-export function listenTcp(host: Host, port: number, answer: (line: string) => string): boolean {
+export function listenTcp(host: Host, port: number, respond: (line: string) => string): boolean {
   try {
     host.network.listen<Tcp>('tcp', port, (exchange) =>
-      exchange.respond({ line: exchange.request.line === '' ? '' : answer(exchange.request.line) }),
+      exchange.respond({ line: exchange.request.line === '' ? '' : respond(exchange.request.line) }),
     )
     return true
   } catch (error) {
@@ -56,10 +56,10 @@ export function listenTcp(host: Host, port: number, answer: (line: string) => st
 }
 
 /** False when the port is taken. */
-export function listenUdp(host: Host, port: number, answer: (line: string, client: string) => string): boolean {
+export function listenUdp(host: Host, port: number, respond: (line: string, client: string) => string): boolean {
   try {
     host.network.listen<Udp>('udp', port, (exchange) =>
-      exchange.respond({ line: answer(exchange.request.line, exchange.peer.address) }),
+      exchange.respond({ line: respond(exchange.request.line, exchange.peer.address) }),
     )
     return true
   } catch (error) {

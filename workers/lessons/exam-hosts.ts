@@ -4,7 +4,7 @@ import { hereDocument } from '../../lesson/shell-quote.ts'
 /** Set for a lesson's hidden scripts, which may still reach one machine from another. */
 export const hiddenScriptVariable = 'LESSON_SCRIPT'
 
-const refusal = `#!/bin/sh
+const rejection = `#!/bin/sh
 [ -z "$${hiddenScriptVariable}" ] || exec "/usr/bin/\${0##*/}" "$@"
 echo "\${0##*/}: nested ssh is not supported. Use exit to return to the laptop, and connect from there." >&2
 exit 255`
@@ -23,7 +23,7 @@ export function accountScript(user: string): string {
 id ${user} &> /dev/null || useradd --create-home --shell /bin/bash ${user}
 mkdir -p /etc/sudoers.d /usr/local/bin
 echo '${user} ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/${user}
-${hereDocument('tee /usr/local/bin/ssh > /usr/local/bin/scp', refusal)}
+${hereDocument('tee /usr/local/bin/ssh > /usr/local/bin/scp', rejection)}
 chmod 755 /usr/local/bin/{ssh,scp}`
 }
 

@@ -15,6 +15,7 @@ import type { Frame } from '../contract/frame.ts'
 import type { ImportPlan } from '../contract/import-plan.ts'
 import type { Inspection } from '../contract/inspection.ts'
 import type { MachineDetails, MachineQuery } from '../contract/machine-details.ts'
+import type { ObjectDetails } from '../contract/object-details.ts'
 import type { Speed, StepGoal } from '../contract/playback.ts'
 import type { Problem } from '../contract/problems.ts'
 import type { Recording, Replayed } from '../contract/recording.ts'
@@ -24,7 +25,6 @@ import type { RunOutcome, TimelineView } from '../contract/timeline.ts'
 import type { MachineChange } from '../contract/topology.ts'
 import type { ViewName, ViewResult } from '../contract/view-models/view-result.ts'
 import type { WalkthroughMove, WalkthroughView } from '../contract/walkthrough.ts'
-import type { Workings } from '../contract/workings.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
 import type { TraceListener } from '../simulation/trace.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
@@ -250,7 +250,7 @@ export class Playground implements ClusterApi {
     })
   }
 
-  async details(uid: string): Promise<Workings | undefined> {
+  async details(uid: string): Promise<ObjectDetails | undefined> {
     const { queryDetails } = await import('./views/query-details.ts')
     const { projector, time } = this.#running()
     return queryDetails(uid, projector, time.shownMs)

@@ -33,7 +33,7 @@ export type Connection = {
   dialError(reason: 'no such file or directory' | 'permission denied'): ClientError
 }
 
-type Answer<T> = Extract<ContainerdResponse, { readonly type: T }>
+type ResponseOf<T> = Extract<ContainerdResponse, { readonly type: T }>
 
 export async function send(
   connection: Omit<Connection, 'namespace'>,
@@ -51,10 +51,13 @@ export async function send(
   }
 }
 
-export async function call<T extends ContainerdCall>(connection: Connection, request: T): Promise<Answer<T['type']>> {
+export async function call<T extends ContainerdCall>(
+  connection: Connection,
+  request: T,
+): Promise<ResponseOf<T['type']>> {
   const response = await send(connection, { ...request, namespace: connection.namespace })
   if (response.type === 'error') throw new DaemonError(response.message)
-  return response as Answer<T['type']>
+  return response as ResponseOf<T['type']>
 }
 
 export async function listContainers(connection: Connection): Promise<readonly ContainerInfo[]> {

@@ -102,7 +102,7 @@ describe('the agenda', () => {
   })
 
   it('goes on the same way, and under the same cause, whether code was there or not', async () => {
-    const told = async (loadingHops: number) => {
+    const orderWith = async (loadingHops: number) => {
       const agenda = new Agenda(settle)
       const order: string[] = []
       agenda.schedule(1, () => {
@@ -122,8 +122,8 @@ describe('the agenda', () => {
       await agenda.run({ untilMs: 9 })
       return order
     }
-    expect(await told(0)).toEqual(['another task of the program', 'loaded, cause 7'])
-    expect(await told(3)).toEqual(await told(0))
+    expect(await orderWith(0)).toEqual(['another task of the program', 'loaded, cause 7'])
+    expect(await orderWith(3)).toEqual(await orderWith(0))
   })
 
   it('ends the run when code cannot be had', async () => {

@@ -11,8 +11,8 @@ import type { NetworkStack } from './net/network-stack.ts'
 import type { Socket, Sockets } from './net/sockets.ts'
 import type { NetworkError } from './network-error.ts'
 import type { Random } from './random.ts'
-import type { ObjectList } from './told-objects.ts'
 import type { End, ObjectRef, TraceRecord } from './trace.ts'
+import type { ObjectList } from './traced-objects.ts'
 
 /**
  * The message types of a protocol: one request and one response, followed on a stream by events from the server and

@@ -303,13 +303,13 @@ describe('a machine with a wrong clock', () => {
   it('tells another date and waits just as long', async () => {
     const { simulation, client } = world()
     client.clockOffsetMs = -90_000
-    const told: unknown[] = []
+    const received: unknown[] = []
     client.start('clock', async (host) => {
       await host.clock.sleep(5000)
-      told.push(host.clock.timestamp(), Math.round(host.clock.nowMs()))
+      received.push(host.clock.timestamp(), Math.round(host.clock.nowMs()))
     })
     await simulation.run(6000)
-    expect(told).toEqual(['2025-12-31T23:58:35Z', 5000])
+    expect(received).toEqual(['2025-12-31T23:58:35Z', 5000])
   })
 })
 

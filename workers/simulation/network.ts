@@ -110,7 +110,7 @@ export class Network {
    * Sets many faults in a batch, as when a machine is cut off from thousands, to avoid scanning the exchanges per link.
    */
   setFaults(links: readonly Link[]): void {
-    const [cut, mended] = [new Set<string>(), new Set<string>()]
+    const [cut, restored] = [new Set<string>(), new Set<string>()]
     for (const [from, to, fault] of links) {
       const link = linkName(from, to)
       const before = this.#faults.get(link)
@@ -119,10 +119,10 @@ export class Network {
       else this.#faults.delete(link)
       this.trace.append({ type: 'link', from, to, change: fault ? describe(fault) : 'mended' })
       if (fault?.cut && !before?.cut) cut.add(link)
-      if (before?.cut && !fault?.cut) mended.add(link)
+      if (before?.cut && !fault?.cut) restored.add(link)
     }
     for (const exchange of this.#goingOver(cut)) exchange.linkCut()
-    for (const exchange of this.#goingOver(mended)) exchange.retransmit()
+    for (const exchange of this.#goingOver(restored)) exchange.retransmit()
   }
 
   #goingOver(links: ReadonlySet<string>): Exchange[] {

@@ -31,8 +31,8 @@ import { NetworkError } from './network-error.ts'
 import type { Process, ProcessMachine } from './process.ts'
 import { ProcessTable } from './process-table.ts'
 import type { Random } from './random.ts'
-import type { ObjectList } from './told-objects.ts'
 import type { ObjectRef, Trace } from './trace.ts'
+import type { ObjectList } from './traced-objects.ts'
 import { recordIfUnsupported, type Unsupported } from './unsupported.ts'
 
 export { epochMs }

@@ -84,8 +84,8 @@ describe('programs on machines', () => {
     const heard: [number, string][] = []
     simulation.network.setFault('a', 'b', { cut: true, extraMs: 0, loss: 0 })
     run(a, async (host) => {
-      const answer = await host.network.call<Echo>('echo', '10.0.0.2:7', 'late')
-      heard.push([Math.round(host.clock.nowMs() / 1000), answer])
+      const response = await host.network.call<Echo>('echo', '10.0.0.2:7', 'late')
+      heard.push([Math.round(host.clock.nowMs() / 1000), response])
     })
     await simulation.run(10_000)
     expect(heard).toEqual([])

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { Agenda } from './agenda.ts'
 import { settle } from './testing/settle.ts'
-import type { Write } from './told-objects.ts'
 import { Trace, type TraceEntry } from './trace.ts'
+import type { Write } from './traced-objects.ts'
 
 const input = (name: string): TraceEntry => ({ type: 'input', input: name, detail: undefined })
 
@@ -57,31 +57,31 @@ describe('the trace', () => {
 
   it('tells of each object that one transaction has written, once', () => {
     const trace = new Trace(new Agenda(settle))
-    const told = ['a', 'b', 'c', 'b'].map((name) => trace.write(pod(name, 3)))
-    expect(told).toEqual([1, 2, 3, 2])
+    const traced = ['a', 'b', 'c', 'b'].map((name) => trace.write(pod(name, 3)))
+    expect(traced).toEqual([1, 2, 3, 2])
   })
 
   it('tells what a list shows to have changed since it was last told, and no more', async () => {
-    const { trace, list, told } = await tracePods(pod('same', 3), pod('gone', 4), pod('changed', 5))
+    const { trace, list, traced } = await tracePods(pod('same', 3), pod('gone', 4), pod('changed', 5))
     list(20, 9, pod('same', 3), pod('changed', 8), pod('new', 7))
-    expect(told()).toEqual(['created new 7', 'modified changed 8', 'deleted gone 9'])
+    expect(traced()).toEqual(['created new 7', 'modified changed 8', 'deleted gone 9'])
     trace.write(pod('changed', 8))
     trace.write(pod('gone', 9, 'deleted'))
-    expect(told()).toEqual([])
+    expect(traced()).toEqual([])
   })
 
   it('knows better than a list that was asked for before', async () => {
-    const { list, told } = await tracePods(pod('deleted', 5), pod('changed', 7), pod('deleted', 8, 'deleted'))
+    const { list, traced } = await tracePods(pod('deleted', 5), pod('changed', 7), pod('deleted', 8, 'deleted'))
     list(10, 6, pod('deleted', 5), pod('changed', 6))
-    expect(told()).toEqual([])
+    expect(traced()).toEqual([])
   })
 
   it('tells that a store was put back to what it had been, and goes on from there', async () => {
-    const { trace, list, told } = await tracePods(pod('kept', 90), pod('late', 95), pod('early', 97, 'deleted'))
+    const { trace, list, traced } = await tracePods(pod('kept', 90), pod('late', 95), pod('early', 97, 'deleted'))
     list(20, 50, pod('kept', 40), pod('early', 30))
-    expect(told()).toEqual(['created early 30', 'modified kept 40', 'deleted late 50'])
+    expect(traced()).toEqual(['created early 30', 'modified kept 40', 'deleted late 50'])
     trace.write(pod('kept', 51))
-    expect(told()).toEqual(['modified kept 51'])
+    expect(traced()).toEqual(['modified kept 51'])
   })
 })
 
@@ -104,7 +104,7 @@ async function tracePods(...writes: readonly Write[]) {
   trace.subscribe((record) => {
     if (record.type === 'write') seen.push(`${record.verb} ${record.ref.name} ${record.resourceVersion}`)
   })
-  const told = () => {
+  const traced = () => {
     const news = seen
     seen = []
     return news
@@ -119,5 +119,5 @@ async function tracePods(...writes: readonly Write[]) {
       refOf: (object) => pod((object as { uid: string }).uid, 0).ref,
       lastState: (object) => object,
     })
-  return { trace, list, told }
+  return { trace, list, traced }
 }

@@ -5,7 +5,7 @@
 import type { Agenda } from './agenda.ts'
 import type { Hop } from './net/packet.ts'
 import { hashText, hex8 } from './random.ts'
-import { type ObjectList, ToldObjects, type Write, type WriteRecord } from './told-objects.ts'
+import { type ObjectList, TracedObjects, type Write, type WriteRecord } from './traced-objects.ts'
 
 /** One endpoint of a message: a program, its machine and its address. */
 export type End = {
@@ -95,7 +95,7 @@ export class Trace {
   readonly #agenda: Agenda
   readonly #ring: (TraceRecord | undefined)[]
   readonly #listeners = new Set<TraceListener>()
-  readonly #told = new ToldObjects()
+  readonly #tracedObjects = new TracedObjects()
   #nextId = 1
   #hashLow = 0x811c9dc5
   #hashHigh = 0x01000193
@@ -117,7 +117,7 @@ export class Trace {
 
   /** Appends a write, unless another API server has reported it or a newer one. It then returns that record's ID. */
   write(entry: Omit<Write, 'type'>): number {
-    const known = this.#told.recordOf(entry)
+    const known = this.#tracedObjects.recordOf(entry)
     if (known !== undefined) return known === 0 ? this.#agenda.cause : known
     return this.#tell(entry)
   }
@@ -129,7 +129,7 @@ export class Trace {
 
   /** Appends the changes that a list reveals, which happened while no API server was watching. */
   list(list: ObjectList): void {
-    for (const entry of this.#told.takeIn(list)) this.#tell(entry)
+    for (const entry of this.#tracedObjects.takeIn(list)) this.#tell(entry)
   }
 
   /** Builds the record in a single object literal, which takes a third less memory. */
@@ -138,7 +138,7 @@ export class Trace {
     const id = this.#nextId
     const record: WriteRecord = { id, atMs, cause, type: 'write', verb, ref, resourceVersion, object, manager }
     this.#keep(record)
-    this.#told.add(record)
+    this.#tracedObjects.add(record)
     return id
   }
 
@@ -191,7 +191,7 @@ export class Trace {
 
   /** The API objects of one kind, as last written. */
   storedObjects(group: string, kind: string): readonly unknown[] {
-    return this.#told.stored(group, kind)
+    return this.#tracedObjects.stored(group, kind)
   }
 
   /** How many records were appended. */

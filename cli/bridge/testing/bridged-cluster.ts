@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { httpBridge } from '../http-bridge.ts'
 import { ServedCluster } from '../served-cluster.ts'
 
-export type Answer = {
+export type BridgeResponse = {
   readonly status: number
   readonly headers: IncomingMessage['headers']
   readonly text: string
@@ -43,7 +43,7 @@ export class BridgedCluster {
     path: string,
     body: string | Uint8Array = '',
     headers: Readonly<Record<string, string>> = { 'content-type': 'application/json' },
-  ): Promise<Answer> {
+  ): Promise<BridgeResponse> {
     return new Promise((answered, failed) => {
       const sent = request({ port: this.port, method, path, headers, agent: this.#agent }, (incoming) => {
         const parts: Buffer[] = []

@@ -10,7 +10,7 @@ import {
 import { type FileResult, Tally } from '../result.ts'
 
 /** `folder` is a copy of Porcupine's repository: its test names the verdicts on the histories of etcd. */
-export function replayHistories(folder: string, told: (result: FileResult) => void): FileResult[] {
+export function replayHistories(folder: string, onResult: (result: FileResult) => void): FileResult[] {
   const verdicts = readFileSync(join(folder, 'porcupine_test.go'), 'utf8')
   const results = [
     judge('jepsen', join(folder, 'test_data/jepsen'), (file, text) => {
@@ -24,7 +24,7 @@ export function replayHistories(folder: string, told: (result: FileResult) => vo
       verdict: checkLinearizability(appendModel, appendHistory(text)),
     })),
   ]
-  for (const result of results) told(result)
+  for (const result of results) onResult(result)
   return results
 }
 

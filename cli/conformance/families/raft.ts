@@ -8,12 +8,12 @@ import { GroupChanges } from './raft/group-changes.ts'
 import { Interaction } from './raft/interaction.ts'
 import { runQuorum } from './raft/quorum.ts'
 
-export function replayTranscripts(folder: string, told: (result: FileResult) => void): FileResult[] {
+export function replayTranscripts(folder: string, onResult: (result: FileResult) => void): FileResult[] {
   if (!existsSync(folder)) return []
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.txt'))
   return files.sort().map((name) => {
     const result = replayTranscript(name.replace(/\.txt$/, ''), readFileSync(join(folder, name), 'utf8'))
-    told(result)
+    onResult(result)
     return result
   })
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { resumeCluster } from '../../bridge/walkthrough.ts'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { runInTerminal } from '../../state/command-request.ts'
 import { inspectTarget } from '../../state/selection.ts'
@@ -11,7 +11,7 @@ import '../caption.css'
 
 /** Names the next installation step, or shows `children` once the bare machines are a cluster. */
 export function SetupCaption({ children }: { readonly children: ReactNode }): ReactNode {
-  const text = useLateText('setup')
+  const text = useLazyText('setup')
   const next = nextSetupStep(useCluster((mirror) => mirror))
   if (!next) return children
   if (!text) return null

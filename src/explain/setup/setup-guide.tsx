@@ -1,7 +1,7 @@
 import { Circle, CircleCheck, Play } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { resumeCluster } from '../../bridge/walkthrough.ts'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { runInTerminal } from '../../state/command-request.ts'
 import { useLesson } from '../../state/lesson.ts'
@@ -18,7 +18,7 @@ export function SetupGuide({
   readonly machine: string
   readonly isReadOnly: boolean
 }): ReactNode {
-  const text = useLateText('setup')
+  const text = useLazyText('setup')
   const cluster = useCluster((mirror) => mirror)
   const isLesson = useLesson(({ mode }) => mode !== 'none')
   const view = cluster.machines.get(machine)

@@ -5,7 +5,7 @@ import { readMachine } from '../../../recording/read-machine.ts'
 import { type TopologyKind, topologyKind, topologyKinds, topologyOf } from '../../../recording/topologies.ts'
 import type { MachineChange, Topology, TopologyMachine } from '../../../workers/contract/topology.ts'
 import { changeMachine } from '../../bridge/commands.ts'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { currentCluster, useCluster } from '../../state/cluster-store.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
@@ -25,8 +25,8 @@ const presetOf = (kind: TopologyKind): Draft => ({ kind, machines: topologyOf(3,
 
 /** Adds, changes and removes machines, of the running cluster or of one that is yet to start. */
 export function BuilderDialog(props: { readonly onClose: () => void; readonly onStart: (topology: Topology) => void }) {
-  const text = useLateText('builder')
-  const presetNames = useLateText('sessions')?.topologies
+  const text = useLazyText('builder')
+  const presetNames = useLazyText('sessions')?.topologies
   const id = useId()
   const names = useCluster((cluster) => cluster.machineNames)
   const [mode, setMode] = useState<Mode>('current')

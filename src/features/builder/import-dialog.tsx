@@ -5,7 +5,7 @@ import { topologyOf, workerAddress } from '../../../recording/topologies.ts'
 import type { ImportPlan } from '../../../workers/contract/import-plan.ts'
 import type { Topology } from '../../../workers/contract/topology.ts'
 import { planImport } from '../../bridge/commands.ts'
-import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
+import { type LazyMessages, useLazyText } from '../../i18n/lazy-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import './builder.css'
@@ -19,7 +19,7 @@ type Props = {
 
 /** Says what a copy of a dumped cluster will have, and starts it. */
 export function ImportDialog({ dump, onClose, onStart }: Props): ReactNode {
-  const text = useLateText('builder')
+  const text = useLazyText('builder')
   const [plan, setPlan] = useState<ImportPlan | Error>()
   useEffect(() => void planImport(dump).then(setPlan, setPlan), [dump])
   if (!text || !plan) return null
@@ -53,7 +53,7 @@ export function ImportDialog({ dump, onClose, onStart }: Props): ReactNode {
   )
 }
 
-function topologyFor({ workers }: ImportPlan, text: LateMessages['builder']): Topology | Error {
+function topologyFor({ workers }: ImportPlan, text: LazyMessages['builder']): Topology | Error {
   let { machines } = topologyOf(0, 'single', undefined, 'page')
   for (const [index, worker] of workers.entries()) {
     const change = { action: 'add', machine: { ...worker, address: workerAddress(index + 1) } } as const

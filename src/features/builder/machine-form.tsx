@@ -6,7 +6,7 @@ import {
   type MachineProblem,
 } from '../../../recording/machine-rules.ts'
 import type { MachineChange, TopologyMachine } from '../../../workers/contract/topology.ts'
-import type { LateMessages } from '../../i18n/late-text.ts'
+import type { LazyMessages } from '../../i18n/lazy-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { draftOf, type MachineDraft, machineOf } from './machine-draft.ts'
 
@@ -33,7 +33,7 @@ const placeholders: Partial<Record<Field, string>> = {
 
 /** Adds or edits one machine. */
 export function MachineForm(props: {
-  readonly text: LateMessages['builder']
+  readonly text: LazyMessages['builder']
   readonly action: 'add' | 'update'
   readonly machine: TopologyMachine
   readonly machines: readonly TopologyMachine[]

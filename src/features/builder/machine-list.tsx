@@ -2,12 +2,12 @@ import { Pencil, Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { isEditable, isRemovable } from '../../../recording/machine-rules.ts'
 import type { TopologyMachine } from '../../../workers/contract/topology.ts'
-import type { LateMessages } from '../../i18n/late-text.ts'
+import type { LazyMessages } from '../../i18n/lazy-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { labelTexts } from './machine-draft.ts'
 
-type Text = LateMessages['builder']
+type Text = LazyMessages['builder']
 
 const maxRows = 30
 

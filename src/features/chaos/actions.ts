@@ -3,10 +3,10 @@ import type { Action } from '../../state/action.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
 
 export const chaosActions: readonly Action[] = [
-  { name: 'mend', label: (text) => text.chaos.healAll, group: 'chaos', perform: () => void mendEverything() },
+  { name: 'mend', label: (text) => text.chaos.healAll, group: 'chaos', perform: () => void restoreAll() },
 ]
 
-export async function mendEverything(): Promise<void> {
-  const [{ performFault }, { mendingOf }] = await Promise.all([import('../../bridge/faults.ts'), import('./broken.ts')])
-  for (const choice of mendingOf(currentCluster())) await performFault(choice)
+export async function restoreAll(): Promise<void> {
+  const [{ performFault }, { repairsOf }] = await Promise.all([import('../../bridge/faults.ts'), import('./broken.ts')])
+  for (const choice of repairsOf(currentCluster())) await performFault(choice)
 }

@@ -13,7 +13,7 @@ export type ClusterParts = {
 }
 
 /** One choice for each thing that is broken, machines first. */
-export function mendingOf(cluster: ClusterParts): readonly FaultChoice[] {
+export function repairsOf(cluster: ClusterParts): readonly FaultChoice[] {
   const machines = [...cluster.machines.values()]
   return [
     ...machines.filter((machine) => !machine.on).map(({ name }) => power(name, false, true)),

@@ -3,8 +3,8 @@ import { useFaults } from '../../bridge/faults.ts'
 import { currentText, useLanguage, useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { Button } from '../../ui/button.tsx'
-import { mendEverything } from './actions.ts'
-import { mendingOf } from './broken.ts'
+import { restoreAll } from './actions.ts'
+import { repairsOf } from './broken.ts'
 import { MachineFaults } from './machine-faults.tsx'
 import './chaos.css'
 
@@ -16,7 +16,7 @@ export function ChaosPanel() {
   const text = useText('chaos')
   useLanguage()
   const names = useCluster((cluster) => cluster.machineNames)
-  const broken = useCluster((cluster) => mendingOf(cluster).length)
+  const broken = useCluster((cluster) => repairsOf(cluster).length)
   const said = useFaults((state) => state.said)
   return (
     <div className="chaos">
@@ -25,7 +25,7 @@ export function ChaosPanel() {
         {broken === 0 ? <ShieldCheck aria-hidden="true" /> : <Zap aria-hidden="true" />}
         <span>{broken === 0 ? text.quiet : text.broken(String(broken))}</span>
         {broken > 0 && (
-          <Button size="small" icon={<HeartPulse />} onClick={() => void mendEverything()}>
+          <Button size="small" icon={<HeartPulse />} onClick={() => void restoreAll()}>
             {text.healAll}
           </Button>
         )}

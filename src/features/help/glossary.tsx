@@ -1,13 +1,13 @@
 import { type ReactNode, useState } from 'react'
 import type { Term } from '../../explain/find-terms.ts'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { SearchField } from '../../ui/search-field.tsx'
 import { useHelpText } from './use-help-text.ts'
 
 /** Every term by group. The search also matches API names, so "Pod" finds 파드. */
 export function Glossary(): ReactNode {
   const text = useHelpText()
-  const glossary = useLateText('glossary')
+  const glossary = useLazyText('glossary')
   const [query, setQuery] = useState('')
   if (!glossary) return null
   const wanted = query.trim().toLowerCase()

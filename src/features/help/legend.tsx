@@ -25,7 +25,7 @@ export function Legend({ signs }: { readonly signs: Signs }) {
   const messages: readonly (readonly [MessageShape, string])[] = [
     ['write', text.messageWrite],
     ['read', text.messageRead],
-    ['answer', text.messageAnswer],
+    ['answer', text.messageResponse],
     ['watch', text.messageWatch],
     ['cri', text.messageCri],
     ['packet', text.messagePacket],

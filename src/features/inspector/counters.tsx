@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { ComponentView } from '../../../workers/contract/views.ts'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { Facts, Section } from './sections.tsx'
 
 /** The etcd view uses these. */
@@ -8,7 +8,7 @@ const shownElsewhere = new Set(['role', 'vote', 'terms', 'name', 'clusterId', 'm
 
 /** The state that a component reports about itself: single values, then tables. */
 export function Counters({ component }: { readonly component: ComponentView }): ReactNode {
-  const text = useLateText('explanation')
+  const text = useLazyText('explanation')
   const entries = Object.entries(component.state).filter(([key]) => !shownElsewhere.has(key))
   if (!text || entries.length === 0) return null
   const labels: Readonly<Record<string, string>> = text.counters

@@ -1,5 +1,5 @@
 import type { ApiExchange, Inspection } from '../../../workers/contract/inspection.ts'
-import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
+import { type LazyMessages, useLazyText } from '../../i18n/lazy-text.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
 import { timeText } from '../../state/time-text.ts'
@@ -11,12 +11,12 @@ import { useInspectorText } from './use-inspector-text.ts'
 import { ViewLinks } from './view-buttons.tsx'
 
 type OfMessage = Extract<Inspection, { type: 'message' }>
-type Text = LateMessages['message']
+type Text = LazyMessages['message']
 
 /** A message opened: what it says, who may say so by which rule, what the server made of it, and what it took. */
 export function MessageInspection({ inspection }: { readonly inspection: OfMessage }) {
   const words = useInspectorText()
-  const text = useLateText('message')
+  const text = useLazyText('message')
   if (!text) return null
   const { api, part, line, title } = inspection
   const pages: readonly Page[] = [

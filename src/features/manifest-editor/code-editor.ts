@@ -10,7 +10,7 @@ import { followEditorTheme } from './editor-theme.ts'
 import { manifestFiles } from './manifest-files.ts'
 import { configureYaml, monaco } from './monaco.ts'
 import { type Problem, useEditorStatus } from './problems.ts'
-import { forgetMended, markProblems, resultDecorations } from './result-marks.ts'
+import { clearFixedMarks, markProblems, resultDecorations } from './result-marks.ts'
 
 export type CodeEditor = {
   setText(text: Messages['editor']): void
@@ -86,7 +86,7 @@ export function createCodeEditor(host: HTMLElement): CodeEditor {
     }),
     editor.onDidChangeModelContent(({ changes }) => {
       const model = editor.getModel()
-      if (model !== null) forgetMended(model, changes)
+      if (model !== null) clearFixedMarks(model, changes)
     }),
     monaco.editor.onDidChangeMarkers((resources) => {
       const own = editor.getModel()?.uri.toString()

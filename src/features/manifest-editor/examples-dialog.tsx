@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useText } from '../../i18n/text.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { type Example, fetchExamples, openExample } from './examples.ts'
@@ -9,7 +9,7 @@ import { closeGallery } from './gallery.ts'
 export function ExamplesDialog() {
   const app = useText('app')
   const text = useText('editor')
-  const names = useLateText('examples')
+  const names = useLazyText('examples')
   const [examples, setExamples] = useState<readonly Example[]>([])
   const [hasFailed, setHasFailed] = useState(false)
   useEffect(() => {

@@ -1,11 +1,11 @@
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import type { Action } from '../../state/action.ts'
 import { showPanel } from '../../state/workspace.ts'
 import { openExample } from './examples.ts'
 
 /** One action for each example, for the palette. Empty until their texts have loaded. */
 export function useExampleActions(): readonly Action[] {
-  const text = useLateText('examples')
+  const text = useLazyText('examples')
   const lines: Readonly<Record<string, string>> = text?.lines ?? {}
   return Object.entries(text?.titles ?? {}).map(([file, title]) => ({
     name: `example-${file}`,

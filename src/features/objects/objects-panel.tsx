@@ -2,7 +2,7 @@ import { ChevronDown } from 'lucide-react'
 import { useDeferredValue, useMemo, useState } from 'react'
 import type { ObjectView } from '../../../workers/contract/views.ts'
 import { kindEntry } from '../../explain/subject.ts'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { Menu } from '../../ui/menu.tsx'
 import { SearchField } from '../../ui/search-field.tsx'
@@ -35,7 +35,7 @@ export function ObjectsPanel() {
   const searched = useDeferredValue(words.trim().toLowerCase())
   const kinds = useKinds()
   const objects = useRows(plural)
-  const glossary = useLateText('glossary')
+  const glossary = useLazyText('glossary')
   const about = glossary && objects[0] && kindEntry(objects[0], glossary)
   const isNamespaced = objects.some((object) => object.namespace !== '')
   const rows = useMemo(
@@ -44,7 +44,7 @@ export function ObjectsPanel() {
         .filter(
           (object) =>
             (namespace === '' || object.namespace === namespace || object.namespace === '') &&
-            answers(object, searched),
+            matchesSearch(object, searched),
         )
         .sort((a, b) => compare(a.namespace, b.namespace) || compare(a.name, b.name)),
     [objects, namespace, searched],
@@ -136,7 +136,7 @@ function rank(plural: string): number {
   return at < 0 ? first.length : at
 }
 
-function answers(object: ObjectView, searched: string): boolean {
+function matchesSearch(object: ObjectView, searched: string): boolean {
   if (searched === '') return true
   const said = [
     object.name,

@@ -20,7 +20,7 @@ export type Telling = {
   readonly playing: boolean
   readonly speed: Speed
   /** What people caused last, newest first. */
-  readonly told: readonly string[]
+  readonly captions: readonly string[]
   /** What can be lit: programs, and machines as a whole, without a name. */
   readonly spots: readonly { readonly key: string; readonly name: string; readonly machine: string }[]
   readonly spotlight: string

@@ -12,7 +12,7 @@ import { openOverlay, useWorkspace } from '../../state/workspace.ts'
 import { channelOf, readWish, type Telling, type Wish } from './channel.ts'
 
 const tellEveryMs = 250
-const mostTold = 6
+const maxReported = 6
 
 let channel: BroadcastChannel | undefined
 // crypto.randomUUID does not exist on plain http.
@@ -74,17 +74,17 @@ async function grant(wish: Wish): Promise<void> {
 function state(): Telling {
   const { playing, speed } = usePlayback.getState()
   const { trace, components, machineNames } = currentCluster()
-  const told: string[] = []
-  for (let i = trace.length - 1; i >= Math.max(0, trace.length - 3000) && told.length < mostTold; i--) {
+  const captions: string[] = []
+  for (let i = trace.length - 1; i >= Math.max(0, trace.length - 3000) && captions.length < maxReported; i--) {
     const line = trace[i]
-    if (line && line.root !== 0 && line.type !== 'message') told.push(`${line.source}: ${line.text}`)
+    if (line && line.root !== 0 && line.type !== 'message') captions.push(`${line.source}: ${line.text}`)
   }
   return {
     type: 'state',
     nowMs: shownMs(),
     playing,
     speed,
-    told,
+    captions,
     spots: [
       // What ran once, to set the machine up, has no place on the diagram.
       ...[...components.values()]

@@ -2,7 +2,7 @@
 import { ChevronLeft, ChevronRight, EyeOff, Play, QrCode, SquareTerminal } from 'lucide-react'
 import { Fragment, type ReactNode, useState } from 'react'
 import { noteCards } from '../../../lesson/talk/note-cards.ts'
-import type { LateMessages } from '../../i18n/late-text.ts'
+import type { LazyMessages } from '../../i18n/lazy-text.ts'
 import { storedNotes } from '../../state/stored-notes.ts'
 import type { TalkCommand, TalkOutline } from '../../state/talk.ts'
 import { Button } from '../../ui/button.tsx'
@@ -12,7 +12,7 @@ import type { Wish } from './channel.ts'
 export type MarkdownRenderer = (text: string, isInline?: boolean) => ReactNode
 
 type Props = {
-  readonly text: LateMessages['presenter']
+  readonly text: LazyMessages['presenter']
   readonly send: (wish: Wish) => void
   readonly markdown: MarkdownRenderer
 }

@@ -1,6 +1,6 @@
 import { Maximize, Pause, Play, RotateCcw, StepBack, StepForward, Sun } from 'lucide-react'
 import { type MouseEvent, type ReactNode, useEffect, useState } from 'react'
-import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
+import { type LazyMessages, useLazyText } from '../../i18n/lazy-text.ts'
 import { takeCommands, useCommandRequests } from '../../state/command-request.ts'
 import { usePreferences, useTheme } from '../../state/preferences.ts'
 import { speeds } from '../../state/speeds.ts'
@@ -14,14 +14,14 @@ import type { Telling, Wish } from './channel.ts'
 import { CommandField, type MarkdownRenderer, RunNotes, TalkControls, TalkNotes } from './presenter-notes.tsx'
 import './presenter.css'
 
-type Text = LateMessages['presenter']
+type Text = LazyMessages['presenter']
 type Send = (wish: Wish) => void
 
 type Props = { readonly channel: BroadcastChannel; readonly markdown: MarkdownRenderer }
 
 /** The presenter's window: notes and controls that the audience does not see. */
 export function PresenterPage({ channel, markdown }: Props): ReactNode {
-  const text = useLateText('presenter')
+  const text = useLazyText('presenter')
   const theme = useTheme()
   const motion = usePreferences((preferences) => preferences.motion)
   const [state, setState] = useState<Telling>()
@@ -101,11 +101,11 @@ function Desk({ text, state, channel, markdown }: Props & { readonly text: Text;
         )}
         <CommandField text={text} send={send} />
         <Spots text={text} state={state} send={send} />
-        <section className="presenter-told">
+        <section className="presenter-captions">
           <h2>{text.happened}</h2>
-          {state.told.length === 0 ? <p>{text.nothing}</p> : null}
+          {state.captions.length === 0 ? <p>{text.nothing}</p> : null}
           <ol>
-            {state.told.map((line, index) => (
+            {state.captions.map((line, index) => (
               <li key={`${index} ${line}`}>{line}</li>
             ))}
           </ol>

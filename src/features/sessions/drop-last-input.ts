@@ -1,7 +1,7 @@
 // The way out of a run whose last input hangs or crashes the worker.
 import type { RecordedInput, Recording } from '../../../workers/contract/recording.ts'
 import { snapshot, startOver } from '../../bridge/commands.ts'
-import { leaveFuture } from '../../state/futures.ts'
+import { leaveBranch } from '../../state/branches.ts'
 import { describeInput } from './describe-input.ts'
 
 /** Skips the Ctrl-C and Enter that people press when a command hangs. */
@@ -14,7 +14,7 @@ export async function dropLastInput(): Promise<void> {
   const whole = snapshot()
   const last = lastInputOf(whole)
   if (!last) return
-  leaveFuture({ recording: whole, partedAtMs: last.atMs }, 'undone')
+  leaveBranch({ recording: whole, partedAtMs: last.atMs }, 'undone')
   const { hash: _, ...run } = whole
   await startOver({ ...run, inputs: run.inputs.slice(0, run.inputs.indexOf(last)), untilMs: last.atMs })
 }

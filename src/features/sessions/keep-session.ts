@@ -1,6 +1,6 @@
 // Autosave: stores the current run after every input and every few seconds. A run without inputs or a name is not stored.
 import type { Recording } from '../../../workers/contract/recording.ts'
-import { useFutures } from '../../state/futures.ts'
+import { useBranches } from '../../state/branches.ts'
 import { attemptKey } from '../../state/lesson.ts'
 import { copyDraft } from '../../state/lesson-drafts.ts'
 import { readLocal, writeLocal } from '../../state/local-json.ts'
@@ -46,7 +46,7 @@ export function keepSession(recording: Recording): Promise<SessionHead | undefin
 async function keep(recording: Recording): Promise<SessionHead | undefined> {
   const own = base
   const { id, name, kept } = useSession.getState()
-  const { others, current } = useFutures.getState()
+  const { others, current } = useBranches.getState()
   const inputs = ownInputs(recording)
   if (inputs.length === 0 && name === '' && others.length === 0) return undefined
   const head: SessionHead = {
@@ -59,11 +59,11 @@ async function keep(recording: Recording): Promise<SessionHead | undefined> {
   }
   lastAttemptAt = head.savedAt
   // A branch's outcome is recomputed when it is opened.
-  const futures = { current, others: others.map(({ outcome: _, ...future }) => future) }
+  const branches = { current, others: others.map(({ outcome: _, ...branch }) => branch) }
   // An exam moves between tabs, and the previous owner may have autosaved after this tab read the session.
   const baseActions = isExamTask(id) ? own.head?.actions : undefined
   const result = await saveSession(
-    { head, recording, view: currentPageView(), futures },
+    { head, recording, view: currentPageView(), futures: branches },
     own.head?.savedAt,
     baseActions,
   )

@@ -2,8 +2,8 @@
 import { historyGapOf } from '../../../recording/history-gap.ts'
 import type { Recording, Replayed } from '../../../workers/contract/recording.ts'
 import { recording, seek, snapshot, startOver } from '../../bridge/commands.ts'
+import { forgetBranches, restoreBranches } from '../../state/branches.ts'
 import { useConnection } from '../../state/connection.ts'
-import { forgetFutures, restoreFutures } from '../../state/futures.ts'
 import { copyDraft } from '../../state/lesson-drafts.ts'
 import { type PageView, showPageView } from '../../state/page-view.ts'
 import { newSessionId, rememberTab, type SessionHead, setRunNotice, useSession } from '../../state/session.ts'
@@ -126,9 +126,9 @@ async function returnIfCanceled(previous: SessionHead | undefined): Promise<void
 function switchTo(name: string, stored?: Session, id = stored?.head.id ?? newSessionId()): void {
   takeSession(id, name, stored?.head)
   setRunNotice(undefined)
-  forgetFutures()
+  forgetBranches()
   if (!stored) return
-  restoreFutures(stored.futures)
+  restoreBranches(stored.futures)
   rememberTab(stored.head.id)
 }
 

@@ -1,7 +1,7 @@
 import { FolderClock, TriangleAlert, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { someOf } from '../../../download/skipped-files.ts'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { type RunNotice, setRunNotice, useRunNotice } from '../../state/session.ts'
 import { timeText } from '../../state/time-text.ts'
@@ -20,7 +20,7 @@ export function SessionNotice() {
 }
 
 function Notice({ notice }: { readonly notice: RunNotice }) {
-  const text = useLateText('sessions')
+  const text = useLazyText('sessions')
   const when = useWhen(notice.type === 'last' ? notice.session.savedAt : 0)
   const historyFromMs = useCluster((cluster) => cluster.recordedFromMs)
   if (!text) return null

@@ -1,7 +1,7 @@
 // Sessions in IndexedDB: heads for the list, and the runs themselves apart from them. What is read back is checked like
 // anything from outside: an older version may have written it.
 import type { Recording } from '../../../workers/contract/recording.ts'
-import type { Future, SavedFutures } from '../../state/futures.ts'
+import type { Branch, SavedBranches } from '../../state/branches.ts'
 import { readDraft, updateStoredDraft } from '../../state/lesson-drafts.ts'
 import { type PageView, readPageView } from '../../state/page-view.ts'
 import { lastSession, readSessionHead, rememberLast, type SessionHead } from '../../state/session.ts'
@@ -10,7 +10,8 @@ export type Session = {
   readonly head: SessionHead
   readonly recording: Recording
   readonly view: PageView
-  readonly futures: SavedFutures
+  /** The branches, under the name that sessions are stored with. */
+  readonly futures: SavedBranches
 }
 
 /** Of sessions that nobody has named, so many are kept. */
@@ -76,7 +77,7 @@ export async function saveSession(
 export async function listSessions(): Promise<readonly SessionHead[]> {
   const db = await database()
   if (!db) return []
-  const all = await answer(db.transaction(heads).objectStore(heads).getAll())
+  const all = await respond(db.transaction(heads).objectStore(heads).getAll())
   const known = (all as readonly unknown[]).flatMap((one) => readSessionHead(one) ?? [])
   return known.sort((a, b) => b.savedAt - a.savedAt)
 }
@@ -90,8 +91,8 @@ export async function loadSession(id: string): Promise<Session | undefined> {
   try {
     const transaction = db.transaction([heads, runs])
     const [head, run] = await Promise.all([
-      answer(transaction.objectStore(heads).get(id)),
-      answer(transaction.objectStore(runs).get(id)),
+      respond(transaction.objectStore(heads).get(id)),
+      respond(transaction.objectStore(runs).get(id)),
     ])
     const { recording, view, futures } = (run ?? {}) as { recording?: unknown; view?: unknown; futures?: unknown }
     const known = readSessionHead(head)
@@ -100,7 +101,7 @@ export async function loadSession(id: string): Promise<Session | undefined> {
         head: known,
         recording: readRecording(recording),
         view: readPageView(view),
-        futures: readFutures(futures, readRecording),
+        futures: readBranches(futures, readRecording),
       }
     )
   } catch {
@@ -111,7 +112,7 @@ export async function loadSession(id: string): Promise<Session | undefined> {
 export async function renameSession(id: string, name: string): Promise<void> {
   const db = await database()
   if (!db) return
-  const head = readSessionHead(await answer(db.transaction(heads).objectStore(heads).get(id)))
+  const head = readSessionHead(await respond(db.transaction(heads).objectStore(heads).get(id)))
   if (head) await done(db, 'readwrite', (store) => store.put({ ...head, name }))
 }
 
@@ -145,7 +146,7 @@ function done(
   })
 }
 
-function answer<T>(request: IDBRequest<T>): Promise<T> {
+function respond<T>(request: IDBRequest<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result)
     request.onerror = () => reject(request.error)
@@ -153,13 +154,13 @@ function answer<T>(request: IDBRequest<T>): Promise<T> {
 }
 
 /** Those that can be read; none when an older version has kept none. */
-function readFutures(value: unknown, readRecording: (value: unknown) => Recording): SavedFutures {
+function readBranches(value: unknown, readRecording: (value: unknown) => Recording): SavedBranches {
   const { others, current } = (value ?? {}) as { others?: unknown; current?: unknown }
-  const known = Array.isArray(others) ? others.flatMap((one: unknown) => readFuture(one, readRecording) ?? []) : []
+  const known = Array.isArray(others) ? others.flatMap((one: unknown) => readBranch(one, readRecording) ?? []) : []
   return { others: known, current: isName(current) ? current : 'A' }
 }
 
-function readFuture(value: unknown, readRecording: (value: unknown) => Recording): Future | undefined {
+function readBranch(value: unknown, readRecording: (value: unknown) => Recording): Branch | undefined {
   const { name, recording, partedAtMs } = (value ?? {}) as Readonly<Record<string, unknown>>
   if (!isName(name) || typeof partedAtMs !== 'number' || !(partedAtMs >= 0)) return undefined
   return { name, recording: readRecording(recording), partedAtMs }

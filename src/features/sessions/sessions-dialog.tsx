@@ -3,7 +3,7 @@ import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react'
 import { topologyKinds } from '../../../recording/topologies.ts'
 import { recording } from '../../bridge/commands.ts'
 import { NotARecording } from '../../bridge/read-recording.ts'
-import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
+import { type LazyMessages, useLazyText } from '../../i18n/lazy-text.ts'
 import { type SessionHead, useSession } from '../../state/session.ts'
 import { timeText } from '../../state/time-text.ts'
 import { Button } from '../../ui/button.tsx'
@@ -18,11 +18,11 @@ import { listSessions, loadSession, removeSession, renameSession } from './sessi
 import { useWhen } from './use-when.ts'
 import './sessions.css'
 
-type Text = LateMessages['sessions']
+type Text = LazyMessages['sessions']
 
 /** The run in hand, and those before it: open, name, save, delete. */
 export function SessionsDialog(props: { readonly onClose: () => void; readonly onFresh: (query: string) => void }) {
-  const text = useLateText('sessions')
+  const text = useLazyText('sessions')
   const { onClose } = props
   const [sessions, setSessions] = useState<readonly SessionHead[]>([])
   const [trouble, setTrouble] = useState('')

@@ -3,7 +3,7 @@ import { type CSSProperties, useEffect, useState } from 'react'
 import type { Fence } from '../../../embed/fence.ts'
 import { userObjects } from '../../../lesson/user-objects.ts'
 import { recording, snapshot } from '../../bridge/commands.ts'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useText } from '../../i18n/text.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
 import { isLocalAddress } from '../../state/local-address.ts'
@@ -29,7 +29,7 @@ const maxObjects = 50
 
 /** Chooses how a cluster is to look in somebody's page, shows it so, and gives the lines to paste. */
 export function EmbedPanel({ onSaveImage }: { readonly onSaveImage: () => Promise<void> }) {
-  const text = useLateText('embed')
+  const text = useLazyText('embed')
   const app = useText('app')
   const viewText = useText('views')
   const run = useRun()

@@ -1,6 +1,6 @@
 import { Check, Copy, Download, Maximize } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { isLocalAddress } from '../../state/local-address.ts'
 import { timeText } from '../../state/time-text.ts'
 import { Button } from '../../ui/button.tsx'
@@ -30,7 +30,7 @@ export function ShareDialog(props: {
   readonly more?: readonly ShareTab[]
   readonly initialTab?: string
 }) {
-  const text = useLateText('share')
+  const text = useLazyText('share')
   const [selected, setSelected] = useState(props.initialTab ?? 'link')
   if (!text) return null
   const link = <LinkPanel onSave={props.onSave} />
@@ -54,7 +54,7 @@ export function ShareDialog(props: {
 }
 
 function LinkPanel({ onSave }: { readonly onSave: () => void }) {
-  const text = useLateText('share')
+  const text = useLazyText('share')
   const [hasView, setHasView] = useState(true)
   const [isEnlarged, setIsEnlarged] = useState(false)
   const { link, run, hasFailed } = useLink(hasView)
@@ -125,7 +125,7 @@ function CopyButton({
   readonly link: string
   readonly field: { readonly current: HTMLInputElement | null }
 }) {
-  const text = useLateText('share')
+  const text = useLazyText('share')
   const [state, setState] = useState<'ready' | 'copied' | 'failed'>('ready')
   if (!text) return null
   const copy = async () => {

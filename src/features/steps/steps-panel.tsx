@@ -6,7 +6,7 @@ import { CommandText } from '../../explain/command-text.tsx'
 import { scenarioOf } from '../../explain/scenario-actions.ts'
 import { startScenario, useScenario } from '../../explain/scenarios.ts'
 import { StepList } from '../../explain/step-list.tsx'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { runInTerminal } from '../../state/command-request.ts'
 import { useWalkthrough } from '../../state/walkthrough.ts'
@@ -17,7 +17,7 @@ const kinds: readonly ScenarioKind[] = ['pod', 'rollout', 'deletion', 'request',
 
 /** The current step list, and a button to start each kind of walkthrough. */
 export function StepsPanel(): ReactNode {
-  const text = useLateText('steps')
+  const text = useLazyText('steps')
   const panel = useRef<HTMLDivElement>(null)
   const hasDeployment = useCluster((cluster) => scenarioOf('rollout', cluster) !== undefined)
   const hasList = useWalkthrough(({ view }) => view.current !== undefined)

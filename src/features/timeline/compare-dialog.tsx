@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import type { RunOutcome } from '../../../workers/contract/timeline.ts'
 import { outcome } from '../../bridge/commands.ts'
-import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
-import { useFutures } from '../../state/futures.ts'
+import { type LazyMessages, useLazyText } from '../../i18n/lazy-text.ts'
+import { useBranches } from '../../state/branches.ts'
 import { timeText } from '../../state/time-text.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { type Comparison, compareRuns, type FieldChange, type Named } from './compare-runs.ts'
@@ -14,10 +14,10 @@ const mostFields = 40
 
 /** How the run in hand differs from another future: objects, fields and Events. */
 export function CompareDialog({ onClose }: { readonly onClose: () => void }) {
-  const text = useLateText('time')
-  const { others, current } = useFutures()
+  const text = useLazyText('time')
+  const { others, current } = useBranches()
   const { name } = useCompared()
-  const other = others.find((future) => future.name === name)
+  const other = others.find((branch) => branch.name === name)
   const [here, setHere] = useState<RunOutcome>()
   useEffect(() => {
     let isCurrent = true
@@ -57,7 +57,7 @@ export function CompareDialog({ onClose }: { readonly onClose: () => void }) {
   )
 }
 
-type Text = LateMessages['time']
+type Text = LazyMessages['time']
 
 function Section(props: {
   readonly title: string

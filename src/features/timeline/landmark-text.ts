@@ -1,8 +1,8 @@
 import type { Landmark } from '../../../workers/contract/timeline.ts'
-import type { LateMessages } from '../../i18n/late-text.ts'
+import type { LazyMessages } from '../../i18n/lazy-text.ts'
 
 /** What a landmark says, in the reader's language. */
-export function landmarkText({ what, values, lane }: Landmark, text: LateMessages['time']): string {
+export function landmarkText({ what, values, lane }: Landmark, text: LazyMessages['time']): string {
   const of = (name: string) => String(values[name] ?? '')
   const isSet = (name: string) => Number(values[name] ?? 0) !== 0
   switch (what) {

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useRef } from 'react'
 import type { Landmark, TimelineView } from '../../../workers/contract/timeline.ts'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { timeText } from '../../state/time-text.ts'
 import { landmarkText } from './landmark-text.ts'
@@ -16,7 +16,7 @@ type Mark = { readonly first: Landmark; readonly count: number; readonly left: n
 
 /** What happened, in a lane for each sort; each mark goes to its moment. */
 export function Lanes({ spanMs }: { readonly spanMs: number }) {
-  const text = useLateText('time')
+  const text = useLazyText('time')
   const root = useRef<HTMLDivElement>(null)
   const width = useWidth(root)
   const view = useTimeline(spanMs, width)
@@ -43,7 +43,7 @@ export function Lanes({ spanMs }: { readonly spanMs: number }) {
 }
 
 function Lane(props: { readonly lane: Landmark['lane']; readonly marks: readonly Mark[]; readonly nowMs: number }) {
-  const text = useLateText('time')
+  const text = useLazyText('time')
   const row = useRef<HTMLFieldSetElement>(null)
   if (!text) return null
   const onKeyDown = (event: KeyboardEvent) => {

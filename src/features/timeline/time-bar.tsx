@@ -3,15 +3,15 @@ import { type ReactNode, useState } from 'react'
 import { cancel, seek } from '../../bridge/commands.ts'
 import { playFromHere } from '../../bridge/fork.ts'
 import { stepBackward, stepForward } from '../../bridge/walkthrough.ts'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useText } from '../../i18n/text.ts'
 import { currentCluster, useCluster } from '../../state/cluster-store.ts'
 import { usePlayback } from '../../state/playback.ts'
 import { timeText } from '../../state/time-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
-import { FutureNotice } from './future-notice.tsx'
-import { FuturesMenu } from './futures-menu.tsx'
+import { BranchNotice } from './branch-notice.tsx'
+import { BranchesMenu } from './branches-menu.tsx'
 import { Lanes } from './lanes.tsx'
 import { spansMs, useTimeRange } from './time-range.ts'
 import { TimeTrack } from './time-track.tsx'
@@ -19,7 +19,7 @@ import './time-bar.css'
 
 /** The run as a track. Buttons appear beside it while the cluster is paused or shown in the past. */
 export function TimeBar(): ReactNode {
-  const text = useLateText('time')
+  const text = useLazyText('time')
   const { step, stepBack } = useText('timeline')
   const span = useTimeRange((range) => range.span)
   const isAhead = usePlayback((playback) => playback.isAhead)
@@ -56,7 +56,7 @@ export function TimeBar(): ReactNode {
             />
           </>
         )}
-        <FuturesMenu />
+        <BranchesMenu />
       </div>
     </section>
   )
@@ -64,11 +64,11 @@ export function TimeBar(): ReactNode {
 
 /** What the timeline shows at the foot of the page: the notice of a new branch, and the event lanes. */
 export function TimeDetails(): ReactNode {
-  const text = useLateText('time')
+  const text = useLazyText('time')
   const { span, hasLanes } = useTimeRange()
   return (
     <div className="time-details">
-      <FutureNotice />
+      <BranchNotice />
       {hasLanes && text && (
         <section aria-label={text.eventLanes}>
           <Lanes spanMs={spansMs[span]} />
@@ -86,7 +86,7 @@ export function TimeDetails(): ReactNode {
 
 /** How far a run ahead has come, and the way to end it. */
 function Running() {
-  const text = useLateText('time')
+  const text = useLazyText('time')
   const atMs = useCluster((cluster) => cluster.nowMs)
   const goalMs = useCluster((cluster) => cluster.goalMs) ?? atMs
   const [fromMs] = useState(atMs)

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { seek } from '../../bridge/commands.ts'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
 import { usePlayback } from '../../state/playback.ts'
 import { setStepKind, stepKinds, useStepKind } from '../../state/step-goal.ts'
@@ -13,7 +13,7 @@ const names = <K extends string>(of: Readonly<Record<K, unknown>>): K[] => Objec
 
 /** Speed, stepping, fast-forward and the options of the timeline. */
 export function TimeMenu(props: MenuPopupProps): ReactNode {
-  const text = useLateText('time')
+  const text = useLazyText('time')
   const playbackItems = usePlaybackItems()
   const kind = useStepKind((state) => state.kind)
   const isAhead = usePlayback((playback) => playback.isAhead)

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react'
 import type { TimelineView } from '../../../workers/contract/timeline.ts'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { currentCluster, useCluster } from '../../state/cluster-store.ts'
 import { shownMs, usePlayback } from '../../state/playback.ts'
 import { useColouring } from '../../state/preferences.ts'
@@ -19,7 +19,7 @@ const leastMovePx = 1.5
 
 /** The run from left to right; dragging over it goes back in time and forth again. */
 export function TimeTrack({ spanMs }: { readonly spanMs: number }) {
-  const text = useLateText('time')
+  const text = useLazyText('time')
   const root = useRef<HTMLDivElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
   const width = useWidth(root)
@@ -94,7 +94,7 @@ function Hover(props: {
   readonly width: number
   readonly recordedFromMs: number
 }) {
-  const text = useLateText('time')
+  const text = useLazyText('time')
   const { x, view, width } = props
   const mark = nearest(view, x, width)
   const atMs = mark?.atMs ?? props.atMs

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { isTourKnown, rememberTour, startTour } from '../../state/tour.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
@@ -8,7 +8,7 @@ import '../../explain/caption.css'
 
 /** The caption of an idle cluster: the offer of a tour on a first visit, and a hint after that. */
 export function Invitation(): ReactNode {
-  const text = useLateText('tour')
+  const text = useLazyText('tour')
   const [isKnown, setIsKnown] = useState(isTourKnown)
   if (!text) return null
   const decline = (): void => {

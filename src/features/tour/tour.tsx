@@ -5,7 +5,7 @@ import { resumeCluster } from '../../bridge/walkthrough.ts'
 import { objectsOf } from '../../explain/cluster-queries.ts'
 import { GlossaryText } from '../../explain/glossary-text.tsx'
 import { startScenario } from '../../explain/scenarios.ts'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { currentCluster, useCluster } from '../../state/cluster-store.ts'
 import { setSpotlight } from '../../state/spotlight.ts'
 import { endTour, useTour } from '../../state/tour.ts'
@@ -19,7 +19,7 @@ type Props = { readonly onDeploy: () => Promise<void>; readonly onFirstLesson: (
 
 /** Introduces each component in the caption bar, so that nothing covers the diagram. */
 export function Tour({ onDeploy, onFirstLesson }: Props): ReactNode {
-  const text = useLateText('tour')
+  const text = useLazyText('tour')
   const index = useTour((tour) => tour.stop)
   const stop = stops[index] ?? 'finish'
   useEffect(() => {

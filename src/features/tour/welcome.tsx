@@ -5,7 +5,7 @@ import { followWalkthrough } from '../../bridge/walkthrough.ts'
 import { scenarioOf } from '../../explain/scenario-actions.ts'
 import { startScenario } from '../../explain/scenarios.ts'
 import { waitForNext } from '../../explain/step-pacing.tsx'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { useConnection } from '../../state/connection.ts'
 import { usePlayback } from '../../state/playback.ts'
@@ -27,7 +27,7 @@ type Props = {
 }
 
 export function Welcome({ onEmptyCluster, onFirstLesson, children }: Props): ReactNode {
-  const text = useLateText('tour')?.welcome
+  const text = useLazyText('tour')?.welcome
   const stage = useWelcome((welcome) => welcome.stage)
   const isLive = useConnection(({ connection }) => connection.phase === 'live')
   const canDelete = useCluster((cluster) => stage === 'invitation' && scenarioOf('deletion', cluster) !== undefined)

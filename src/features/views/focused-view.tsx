@@ -5,7 +5,7 @@ import { parseViewName, viewSyntax } from '../../../lesson/view-name.ts'
 import type { ViewName } from '../../../workers/contract/view-models/view-result.ts'
 import { useText } from '../../i18n/text.ts'
 import { useBundledText } from '../../i18n/use-bundled-text.ts'
-import { useFutures } from '../../state/futures.ts'
+import { useBranches } from '../../state/branches.ts'
 import { useLesson } from '../../state/lesson.ts'
 import { homeView, openView, pinView, useShownView } from '../../state/shown-view.ts'
 import { viewLabel } from '../../state/view-label.ts'
@@ -86,7 +86,7 @@ function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName
   definitions.set(view.type, loading)
   const definition = use(loading)
   const { isPinned, comparedBranch } = useShownView()
-  const partedAtMs = useFutures(({ others }) => others.find((other) => other.name === comparedBranch)?.partedAtMs)
+  const partedAtMs = useBranches(({ others }) => others.find((other) => other.name === comparedBranch)?.partedAtMs)
   const result = useViewResult(view, partedAtMs)
   const problems = useVisibleProblems(result)
   const [run, ran] = useDirectAction()

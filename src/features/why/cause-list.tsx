@@ -1,11 +1,11 @@
 import { FileCode2, ScanSearch, TimerReset, VolumeX } from 'lucide-react'
 import type { CauseStep, Why } from '../../../workers/contract/causes.ts'
-import type { LateMessages } from '../../i18n/late-text.ts'
+import type { LazyMessages } from '../../i18n/lazy-text.ts'
 import type { Depth } from '../../state/preferences.ts'
 import { inspectTarget, useSelection } from '../../state/selection.ts'
-import { sentenceOf, toldSteps } from '../../state/telling.ts'
 import { timeText } from '../../state/time-text.ts'
 import { requestView } from '../../state/view-request.ts'
+import { sentenceOf, visibleSteps } from '../../state/visible-steps.ts'
 import { showPanel } from '../../state/workspace.ts'
 import { classNames } from '../../ui/class-names.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
@@ -25,21 +25,21 @@ export type LinkedProps = {
 export function CauseList(
   props: LinkedProps & {
     readonly depth: Depth
-    readonly text: LateMessages['why']
-    readonly facts: LateMessages['facts']
+    readonly text: LazyMessages['why']
+    readonly facts: LazyMessages['facts']
   },
 ) {
   const { answer, depth, text, facts } = props
   const target = useSelection((selection) => selection.target)
-  const told = toldSteps(answer.steps, depth)
+  const visible = visibleSteps(answer.steps, depth)
   return (
     <div className="why-list">
       {answer.origin === 'cluster' && <p className="why-note">{text.cluster}</p>}
       {answer.origin === 'forgotten' && <p className="why-note">{text.partly}</p>}
       <ol aria-label={text.chain}>
-        {told.map(({ step, hiddenBefore }, index) => {
-          const afterMs = step.atMs - (told[index - 1]?.step.atMs ?? step.atMs)
-          const isAsked = index === told.length - 1
+        {visible.map(({ step, hiddenBefore }, index) => {
+          const afterMs = step.atMs - (visible[index - 1]?.step.atMs ?? step.atMs)
+          const isAsked = index === visible.length - 1
           const upstream = depth === 'source' ? upstreamOf(step.fact) : ''
           return (
             <li
@@ -91,7 +91,7 @@ export function CauseList(
 }
 
 /** Leads to the line of the reader's own file. */
-function ManifestLink(props: { readonly manifest: NonNullable<Why['manifest']>; readonly text: LateMessages['why'] }) {
+function ManifestLink(props: { readonly manifest: NonNullable<Why['manifest']>; readonly text: LazyMessages['why'] }) {
   const { file, line } = props.manifest
   return (
     <button

@@ -2,11 +2,11 @@ import { useEffect, useState } from 'react'
 import type { Why } from '../../../workers/contract/causes.ts'
 import { why } from '../../bridge/commands.ts'
 
-type Answer = { readonly record: number; readonly why: Why | undefined }
+type WhyResult = { readonly record: number; readonly why: Why | undefined }
 
 /** The answer for a record; undefined: not there yet. */
 export function useWhy(record: number): Why | undefined {
-  const [answer, setAnswer] = useState<Answer>({ record: 0, why: undefined })
+  const [answer, setAnswer] = useState<WhyResult>({ record: 0, why: undefined })
   useEffect(() => {
     if (record === 0) return
     let isCurrent = true

@@ -1,7 +1,7 @@
 import { Maximize, Minus, Plus } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { CauseSpan } from '../../../workers/contract/causes.ts'
-import type { LateMessages } from '../../i18n/late-text.ts'
+import type { LazyMessages } from '../../i18n/lazy-text.ts'
 import { useSelection } from '../../state/selection.ts'
 import { classNames } from '../../ui/class-names.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
@@ -19,7 +19,7 @@ const whole: Window = { from: 0, to: 1 }
 const laneHeight = 22
 
 /** Who was at work when: a lane for each program, the way to what was asked about marked, the rest behind it. */
-export function Waterfall(props: LinkedProps & { readonly text: LateMessages['why'] }) {
+export function Waterfall(props: LinkedProps & { readonly text: LazyMessages['why'] }) {
   const { answer, text } = props
   const [scaleName, setScaleName] = useState<Scale>('even')
   const [view, setView] = useState(whole)

@@ -1,11 +1,11 @@
 import { CircleHelp, X } from 'lucide-react'
 import { useState } from 'react'
 import type { CauseStep, Why } from '../../../workers/contract/causes.ts'
-import { type LateMessages, useLateText } from '../../i18n/late-text.ts'
+import { type LazyMessages, useLazyText } from '../../i18n/lazy-text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { type Depth, setPreference, usePreferences } from '../../state/preferences.ts'
 import { askWhy, selectRecord, useSelection } from '../../state/selection.ts'
-import { sentenceOf } from '../../state/telling.ts'
+import { sentenceOf } from '../../state/visible-steps.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -18,8 +18,8 @@ import './why-panel.css'
 
 /** Why something happened: the causes as sentences, and on a clock. */
 export function WhyPanel() {
-  const text = useLateText('why')
-  const facts = useLateText('facts')
+  const text = useLazyText('why')
+  const facts = useLazyText('facts')
   const record = useSelection((selection) => selection.record)
   const answer = useWhy(record)
   if (!text || !facts) return null
@@ -34,11 +34,11 @@ export function WhyPanel() {
     )
   if (!answer) return null
   if (answer.steps.length === 0) return <p className="why-empty">{text.forgotten}</p>
-  return <Answer key={record} answer={answer} text={text} facts={facts} />
+  return <WhyResult key={record} answer={answer} text={text} facts={facts} />
 }
 
 /** What is selected is most likely what one wonders about. */
-function AskOfSelected({ text }: { readonly text: LateMessages['why'] }) {
+function AskOfSelected({ text }: { readonly text: LazyMessages['why'] }) {
   const uid = useSelection(({ target }) => (target?.type === 'object' ? target.uid : ''))
   const object = useCluster((cluster) => cluster.objects.get(uid))
   if (!object || object.record === 0) return null
@@ -49,10 +49,10 @@ function AskOfSelected({ text }: { readonly text: LateMessages['why'] }) {
   )
 }
 
-function Answer(props: {
+function WhyResult(props: {
   readonly answer: Why
-  readonly text: LateMessages['why']
-  readonly facts: LateMessages['facts']
+  readonly text: LazyMessages['why']
+  readonly facts: LazyMessages['facts']
 }) {
   const { answer, text, facts } = props
   const depth = usePreferences((preferences) => preferences.depth)

@@ -40,7 +40,7 @@ export const help = {
   podColour: 'Pods with the same owner, such as a Deployment, share a color.',
   messageWrite: 'Write: creates, changes or deletes an object',
   messageRead: 'Read: gets or lists objects',
-  messageAnswer: 'Response',
+  messageResponse: 'Response',
   messageWatch: 'Watch event: an object has changed',
   messageRaft: 'Raft: between etcd members',
   messageCri: 'CRI: from the kubelet to the container runtime',

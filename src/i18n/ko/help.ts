@@ -43,7 +43,7 @@ export const help: Translated<typeof en> = {
   podColour: '디플로이먼트 등 소유자가 같은 파드는 같은 색으로 표시됩니다.',
   messageWrite: '쓰기: 오브젝트 생성, 변경, 삭제',
   messageRead: '읽기: 오브젝트 조회',
-  messageAnswer: '응답',
+  messageResponse: '응답',
   messageWatch: '워치 이벤트: 오브젝트 변경 알림',
   messageRaft: 'Raft: etcd 멤버 간 통신',
   messageCri: 'CRI: kubelet의 컨테이너 런타임 호출',

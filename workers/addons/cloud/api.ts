@@ -12,19 +12,19 @@ export function serveCloud(host: Host): void {
   host.network.listen<Http>('http', 80, async (exchange) => {
     const { path } = exchange.request
     const [, kind = '', name = '', part = ''] = /^\/v1\/([^/]+)\/([^/]+)(?:\/(instances))?$/.exec(path) ?? []
-    if (kind === 'instances' && part === '') exchange.respond(answerInstance(exchange.request, instances, name))
+    if (kind === 'instances' && part === '') exchange.respond(handleInstance(exchange.request, instances, name))
     else if (kind === 'load-balancers')
-      exchange.respond(await answerBalancer(exchange.request, balancers, name, part !== ''))
+      exchange.respond(await handleBalancer(exchange.request, balancers, name, part !== ''))
     else exchange.respond(json(404, { message: `there is nothing at ${path}` }))
   })
 }
 
-function answerInstance({ method }: HttpRequest, instances: Instances, name: string): HttpResponse {
+function handleInstance({ method }: HttpRequest, instances: Instances, name: string): HttpResponse {
   if (method !== 'GET') return json(405, { message: `${method} is not allowed here` })
   return found(instances.find(name), `instance ${name}`)
 }
 
-async function answerBalancer(
+async function handleBalancer(
   { method, body }: HttpRequest,
   balancers: LoadBalancers,
   name: string,

@@ -34,9 +34,9 @@ const names: ClusterNames = {
 
 function ask(question: string, type: DnsRequest['type'] = 'A'): string {
   const { rcode, answers } = answerQuestion({ question, type }, names)
-  const texts = answers.map((answer) => {
-    if (answer.type === 'SRV') return `${answer.target}:${answer.port}`
-    return 'address' in answer ? answer.address : answer.target
+  const texts = answers.map((response) => {
+    if (response.type === 'SRV') return `${response.target}:${response.port}`
+    return 'address' in response ? response.address : response.target
   })
   return rcode === 'NOERROR' ? texts.join(' ') : rcode
 }

@@ -24,7 +24,7 @@ function world(corefile?: string) {
 
 async function ask(host: Host, question: string): Promise<string> {
   const { rcode, answers } = await host.network.call<Dns>('dns', `${host.address}:53`, { question, type: 'A' })
-  return answers.map((answer) => ('address' in answer ? answer.address : '')).join() || rcode
+  return answers.map((response) => ('address' in response ? response.address : '')).join() || rcode
 }
 
 async function get(host: Host, port: number, path: string): Promise<number> {

@@ -10,7 +10,7 @@ import type { Dns, DnsRequest, DnsResponse } from '../../protocols/dns.ts'
 import type { Http, Tcp } from '../../protocols/http.ts'
 import { publicNameServers } from '../../protocols/internet.ts'
 import type { Host, Listener, Program, ServerExchange } from '../../simulation/host.ts'
-import { Late } from '../../simulation/late.ts'
+import { Lazy } from '../../simulation/lazy.ts'
 import { kubeadmCorefile } from '../../well-known/kubeadm-corefile.ts'
 import type { ClusterCache } from './cluster-names.ts'
 import { kubeadmPorts, type Ports } from './ports.ts'
@@ -33,7 +33,7 @@ export const coredns: Program = async (host) => {
       return `plugin/kubernetes: ${(error as Error).message}`
     }
   }
-  const configuration = new Late(host, async () => {
+  const configuration = new Lazy(host, async () => {
     const { Configuration } = await import('./configuration.ts')
     return new Configuration(host, corefilePath, corefile, connect)
   })

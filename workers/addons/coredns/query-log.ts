@@ -29,8 +29,12 @@ function nameBytes(name: string): number {
   return name.length + 2
 }
 
-function recordBytes(answer: DnsAnswer): number {
+function recordBytes(response: DnsAnswer): number {
   const data =
-    'address' in answer ? (answer.type === 'A' ? 4 : 16) : nameBytes(answer.target) + (answer.type === 'SRV' ? 6 : 0)
-  return nameBytes(answer.name) + 10 + data
+    'address' in response
+      ? response.type === 'A'
+        ? 4
+        : 16
+      : nameBytes(response.target) + (response.type === 'SRV' ? 6 : 0)
+  return nameBytes(response.name) + 10 + data
 }

@@ -65,10 +65,10 @@ class KubeletPlugin {
     this.#writeSpec(common, [{ name: common, containerEdits: { env } }])
     network.listen<Dra>('dra', socketOf(this.#driver), async (exchange) => {
       const { type, claims } = exchange.request
-      const answers: Record<string, DraResponse['claims'][string]> = {}
+      const responses: Record<string, DraResponse['claims'][string]> = {}
       for (const claim of claims)
-        answers[claim.uid] = type === 'NodePrepareResources' ? await this.#prepare(claim) : this.#unprepare(claim)
-      exchange.respond({ claims: answers })
+        responses[claim.uid] = type === 'NodePrepareResources' ? await this.#prepare(claim) : this.#unprepare(claim)
+      exchange.respond({ claims: responses })
     })
     disk.write(registrationOf(this.#driver), '')
   }

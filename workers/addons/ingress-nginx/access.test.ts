@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Ingress } from '../../apis/networking/types.ts'
-import { isForCanary, refusalOf } from './access.ts'
+import { isForCanary, rejectionOf } from './access.ts'
 import { canaryOf, ignoredAnnotations, ignoredOptions, rulesOf } from './annotations.ts'
 import { sticky } from './sessions.ts'
 
@@ -17,34 +17,34 @@ const request = (headers: Readonly<Record<string, string>> = {}, body = '') => (
 })
 
 describe('a request is let in', () => {
-  const refusal = (
+  const rejection = (
     annotations: Readonly<Record<string, string>>,
     { body = '', authorization = '', options = {}, list = 'foo:$apr1$xyz$Zqndysr0Isi8VGGo2sazo.' } = {},
-  ) => refusalOf(rulesOf(annotated(annotations), options), request({ authorization }, body), '10.0.0.7', () => list)
+  ) => rejectionOf(rulesOf(annotated(annotations), options), request({ authorization }, body), '10.0.0.7', () => list)
 
   it('when its body is no larger than 1 MiB, or than its Ingress or the ConfigMap say', () => {
     const body = 'x'.repeat(2 ** 20 + 1)
-    expect(refusal({}, { body })).toBe(413)
-    expect(refusal({ 'proxy-body-size': '8m' }, { body })).toBeUndefined()
-    expect(refusal({ 'proxy-body-size': '0' }, { body })).toBeUndefined()
-    expect(refusal({}, { body, options: { 'proxy-body-size': '2m' } })).toBeUndefined()
+    expect(rejection({}, { body })).toBe(413)
+    expect(rejection({ 'proxy-body-size': '8m' }, { body })).toBeUndefined()
+    expect(rejection({ 'proxy-body-size': '0' }, { body })).toBeUndefined()
+    expect(rejection({}, { body, options: { 'proxy-body-size': '2m' } })).toBeUndefined()
   })
 
   it('from the addresses that may come', () => {
-    expect(refusal({ 'whitelist-source-range': '192.168.0.0/16, 10.0.0.0/24' })).toBeUndefined()
-    expect(refusal({ 'whitelist-source-range': '10.0.1.0/24' })).toBe(403)
-    expect(refusal({ 'denylist-source-range': '10.0.0.7' })).toBe(403)
+    expect(rejection({ 'whitelist-source-range': '192.168.0.0/16, 10.0.0.0/24' })).toBeUndefined()
+    expect(rejection({ 'whitelist-source-range': '10.0.1.0/24' })).toBe(403)
+    expect(rejection({ 'denylist-source-range': '10.0.0.7' })).toBe(403)
   })
 
   it('with a name and its password, where a Secret has them', () => {
     const basic = { 'auth-type': 'basic', 'auth-secret': 'people' }
     const given = (text: string) => ({ authorization: `Basic ${Buffer.from(text).toString('base64')}` })
-    expect(refusal(basic)).toBe(401)
-    expect(refusal(basic, given('foo:bar'))).toBeUndefined()
-    expect(refusal(basic, given('foo:baz'))).toBe(401)
-    expect(refusal(basic, given('fo:bar'))).toBe(401)
-    expect(refusal(basic, { ...given('foo:bar'), list: 'foo:{SHA}Ys23Ag/5IOWqZCw9QGaVDdHwH00=' })).toBeUndefined()
-    expect(refusalOf(rulesOf(annotated(basic), {}), request(), '10.0.0.7', () => undefined)).toBe(503)
+    expect(rejection(basic)).toBe(401)
+    expect(rejection(basic, given('foo:bar'))).toBeUndefined()
+    expect(rejection(basic, given('foo:baz'))).toBe(401)
+    expect(rejection(basic, given('fo:bar'))).toBe(401)
+    expect(rejection(basic, { ...given('foo:bar'), list: 'foo:{SHA}Ys23Ag/5IOWqZCw9QGaVDdHwH00=' })).toBeUndefined()
+    expect(rejectionOf(rulesOf(annotated(basic), {}), request(), '10.0.0.7', () => undefined)).toBe(503)
   })
 })
 

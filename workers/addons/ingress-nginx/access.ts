@@ -12,7 +12,7 @@ import type { HttpRequest } from '../../protocols/http.ts'
 import type { Canary, LocationRules } from './annotations.ts'
 
 /** The status of the page that a request gets in the place of an answer; undefined: it is let in. */
-export function refusalOf(
+export function rejectionOf(
   { maxBody, allowed, denied, login }: LocationRules,
   request: HttpRequest,
   client: string,

@@ -10,8 +10,8 @@ function ingress(name: string, path: string, pathType: HTTPIngressPath['pathType
 
 function review(object: Ingress, isOurs = true) {
   const body = JSON.stringify({ request: { uid: 'u', object } })
-  const answer = reviewIngress(body, [ingress('first', '/taken')], () => isOurs)
-  return answer && JSON.parse(answer.body).response
+  const response = reviewIngress(body, [ingress('first', '/taken')], () => isOurs)
+  return response && JSON.parse(response.body).response
 }
 
 it('a path that another Ingress of the same host has is refused', () => {
@@ -43,14 +43,14 @@ it('pieces of configuration are refused unless the ConfigMap allows them', () =>
   const plain = ingress('second', '/free')
   const annotations = { 'nginx.ingress.kubernetes.io/server-snippet': 'x' }
   const object = { ...plain, metadata: { ...plain.metadata, annotations } }
-  const answer = (options: Readonly<Record<string, string>>) =>
+  const respond = (options: Readonly<Record<string, string>>) =>
     JSON.parse(reviewIngress(JSON.stringify({ request: { uid: 'u', object } }), [], () => true, options)?.body ?? '')
-  expect(answer({}).response).toMatchObject({
+  expect(respond({}).response).toMatchObject({
     allowed: false,
     status: {
       message:
         'nginx.ingress.kubernetes.io/server-snippet annotation cannot be used. Snippet directives are disabled by the Ingress administrator',
     },
   })
-  expect(answer({ 'allow-snippet-annotations': 'true' }).response.allowed).toBe(true)
+  expect(respond({ 'allow-snippet-annotations': 'true' }).response.allowed).toBe(true)
 })

@@ -77,8 +77,8 @@ async function patch(host: Host, client: RestClient, flags: Flags): Promise<void
   const caBundle = await authorityIn(client, flags)
   if (!caBundle) throw new Error(`no secret with '${secret}' in '${namespace}'`)
   const wanted = (['mutating', 'validating'] as const).filter((kind) => flags[`patch-${kind}`] !== 'false')
-  const told = `mutating=${wanted.includes('mutating')}, validating=${wanted.includes('validating')}`
-  log(host, 'info', `patching webhook configurations '${name}' ${told}, failurePolicy=${policy}`)
+  const summary = `mutating=${wanted.includes('mutating')}, validating=${wanted.includes('validating')}`
+  log(host, 'info', `patching webhook configurations '${name}' ${summary}, failurePolicy=${policy}`)
   for (const kind of wanted) {
     const found = await client.get<KubeObject & ValidatingWebhookConfiguration>(configurations[kind], '', name)
     const webhooks = (found.webhooks ?? []).map((hook) => ({

@@ -171,9 +171,9 @@ class Controller {
     if (webhook === undefined) return
     network.listen<Http>('http', Number(webhook.replace(/^.*:/, '')), (exchange) => {
       const isOurs = (ingress: Ingress) => this.#classFor(ingress) !== undefined
-      const answer = reviewIngress(exchange.request.body, this.#own(), isOurs, this.#options())
-      if (!answer) return exchange.respond({ status: 400, headers: {}, body: '' })
-      const { body, problem } = answer
+      const response = reviewIngress(exchange.request.body, this.#own(), isOurs, this.#options())
+      if (!response) return exchange.respond({ status: 400, headers: {}, body: '' })
+      const { body, problem } = response
       if (problem !== '')
         log(this.#host, 'E', `main.go:94] "invalid ingress configuration" err=${JSON.stringify(problem)}`)
       exchange.respond({ status: 200, headers: { 'content-type': 'application/json' }, body })

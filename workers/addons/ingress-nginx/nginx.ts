@@ -8,7 +8,7 @@ import { isAddress, resolveEndpoint } from '../../os/net/name-lookup.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import { isForCanary, refusalOf } from './access.ts'
+import { isForCanary, rejectionOf } from './access.ts'
 import type { Options } from './annotations.ts'
 import { makeFakeCertificate } from './certificates.ts'
 import { type Location, routeOf, type Servers } from './routes.ts'
@@ -65,14 +65,14 @@ export class Nginx {
 
   async #serve(exchange: ServerExchange<Http>, isSecure: boolean): Promise<void> {
     const { handshake } = exchange.request
-    if (!isSecure || !handshake) return exchange.respond(await this.#answer(exchange, isSecure))
+    if (!isSecure || !handshake) return exchange.respond(await this.#handle(exchange, isSecure))
     const { serverName, authorities } = handshake
     const own = this.#certificateOf(serverName)
     const certificate = own ?? this.#fake()
     const nowMs = this.#host.clock.unixMs()
     if (authorities !== undefined && certificateProblem(certificate, serverName, authorities, nowMs) !== undefined)
       return exchange.respond({ status: 0, headers: {}, body: '', certificate })
-    const response = await this.#answer(exchange, isSecure)
+    const response = await this.#handle(exchange, isSecure)
     const isStrict = own !== undefined && this.configuration.options['hsts'] !== 'false'
     const strict = { 'strict-transport-security': 'max-age=31536000; includeSubDomains' }
     exchange.respond({ ...response, headers: { ...response.headers, ...(isStrict && strict) }, certificate })
@@ -89,7 +89,7 @@ export class Nginx {
     return this.#fakeCertificate
   }
 
-  async #answer(exchange: ServerExchange<Http>, isSecure: boolean): Promise<HttpResponse> {
+  async #handle(exchange: ServerExchange<Http>, isSecure: boolean): Promise<HttpResponse> {
     const { path, headers } = exchange.request
     const { host = '' } = headers
     const { servers, endpoints, passwords } = this.configuration
@@ -99,10 +99,10 @@ export class Nginx {
     if (route.type === 'elsewhere') return page(route.status, { location: route.url })
     const client = clientOf(exchange)
     const { location } = route
-    const refusal = location && refusalOf(location.rules, exchange.request, client, passwords)
-    if (refusal !== undefined) {
+    const rejection = location && rejectionOf(location.rules, exchange.request, client, passwords)
+    if (rejection !== undefined) {
       const asked = `Basic realm="${location?.rules.login?.realm ?? ''}"`
-      return page(refusal, refusal === 401 ? { 'www-authenticate': asked } : {})
+      return page(rejection, rejection === 401 ? { 'www-authenticate': asked } : {})
     }
     const backend = this.#chosen(route.backend, location, exchange.request)
     const known = endpoints(backend)

@@ -10,7 +10,7 @@ import { RestClient } from '../../client-go/rest-client.ts'
 import { WorkQueue } from '../../client-go/work-queue.ts'
 import { addonFlags } from '../../component-base/addon-flags.ts'
 import type { Host, Program } from '../../simulation/host.ts'
-import { Late } from '../../simulation/late.ts'
+import { Lazy } from '../../simulation/lazy.ts'
 
 export const localPathProvisioner: Program = async (host) => {
   addonFlags(host, {
@@ -24,7 +24,7 @@ export const localPathProvisioner: Program = async (host) => {
   const claims = informers.informer<PersistentVolumeClaim>(persistentVolumeClaims)
   const volumes = informers.informer<PersistentVolume>(persistentVolumes)
   const classes = informers.informer<StorageClass>(storageClasses)
-  const provisioner = new Late(host, async () => {
+  const provisioner = new Lazy(host, async () => {
     const { Provisioner } = await import('./provisioner.ts')
     return new Provisioner(host, client, { claims, volumes, classes })
   })

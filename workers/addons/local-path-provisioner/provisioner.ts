@@ -48,8 +48,8 @@ export class Provisioner {
     if (this.#caches.volumes.get(name)) return
     const text = `External provisioner is provisioning volume for claim "${key}"`
     this.#recorder.event(claim, 'Normal', 'Provisioning', text)
-    const refusal = refusalOf(claim, node)
-    if (refusal !== undefined || node === undefined) return this.#refuse(claim, storageClass, refusal ?? '')
+    const rejection = rejectionOf(claim, node)
+    if (rejection !== undefined || node === undefined) return this.#refuse(claim, storageClass, rejection ?? '')
     this.#say(`Creating volume ${name} at ${node}:${pathOf(claim)}`)
     try {
       await this.#client.create(persistentVolumes, '', volumeFor(claim, storageClass, node))
@@ -89,7 +89,7 @@ function isOurs({ metadata: { annotations = {} } }: PersistentVolumeClaim): bool
 }
 
 /** Why no volume can be made for a claim, in the provisioner's words. */
-function refusalOf({ spec }: PersistentVolumeClaim, node: string | undefined): string | undefined {
+function rejectionOf({ spec }: PersistentVolumeClaim, node: string | undefined): string | undefined {
   if (spec.selector) return 'claim.Spec.Selector is not supported'
   if (spec.accessModes?.some((mode) => mode !== 'ReadWriteOnce' && mode !== 'ReadWriteOncePod'))
     return 'NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes'

@@ -35,13 +35,13 @@ export class MetricsApi {
     this.#pods = pods
   }
 
-  answer(exchange: ServerExchange<KubeApi>): void {
+  handleRequest(exchange: ServerExchange<KubeApi>): void {
     const { method, path, headers } = exchange.request
     const [where = '', query = ''] = path.split('?')
     const parts = where.split('/').filter((part) => part !== '')
     if (method !== 'GET')
       return exchange.respond(
-        refusal(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource'),
+        rejection(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource'),
       )
     if (parts[0] !== 'apis') return exchange.respond(this.health(where))
     const [, , version, ...rest] = parts
@@ -72,7 +72,7 @@ export class MetricsApi {
       return found ? json(asTable ? table(plural, [found]) : found) : notFound(plural, namespace, name)
     }
     const parsed = parseSelector(query.get('labelSelector') ?? '')
-    if ('error' in parsed) return refusal(400, 'BadRequest', parsed.error)
+    if ('error' in parsed) return rejection(400, 'BadRequest', parsed.error)
     const [field, wanted] = (query.get('fieldSelector') ?? '').split(/==?/)
     const items = this.#sources(plural, namespace)
       .filter(({ metadata }) => matchesSelector(parsed.selector, metadata.labels))
@@ -170,7 +170,7 @@ function json(body: unknown): KubeApiResponse {
   return { status: 200, headers: jsonType, body }
 }
 
-function refusal(code: number, reason: string, message: string, details?: unknown): KubeApiResponse {
+function rejection(code: number, reason: string, message: string, details?: unknown): KubeApiResponse {
   const status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason }
   return { status: code, headers: jsonType, body: { ...status, ...(details ? { details } : {}), code } }
 }
@@ -178,7 +178,7 @@ function refusal(code: number, reason: string, message: string, details?: unknow
 function notFound(plural: Plural, namespace: string, name: string): KubeApiResponse {
   const who = namespace === '' ? name : `${namespace}/${name}`
   const what = kinds[plural].toLowerCase()
-  return refusal(404, 'NotFound', `${what}.${group} "${who}" not found`, { name: who, group, kind: what })
+  return rejection(404, 'NotFound', `${what}.${group} "${who}" not found`, { name: who, group, kind: what })
 }
 
 const verbs = ['get', 'list']

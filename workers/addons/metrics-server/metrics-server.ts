@@ -51,7 +51,7 @@ export async function runMetricsServer(host: Host): Promise<number> {
   await informers.waitForSync()
   const api = new MetricsApi(host, store, nodeInformer, podInformer)
   const port = flags.int('secure-port')
-  host.network.listen<KubeApi>('kube-api', port, (exchange) => api.answer(exchange))
+  host.network.listen<KubeApi>('kube-api', port, (exchange) => api.handleRequest(exchange))
   // The kubelet probes any port but 10250 with the general HTTP protocol.
   host.network.listen<Http>('http', port, (exchange) => {
     if (!exchange.request.handshake)
@@ -108,12 +108,12 @@ async function scrape(
       handshake: { serverName: endpoint.name, authorities },
     } as const
     const options = { timeoutMs: flags.duration('kubelet-request-timeout') }
-    const answer = checkHandshake(
+    const response = checkHandshake(
       await host.network.call<Kubelet>('kubelet', `${endpoint.ip}:${port}`, request, options),
     )
-    return answer.status === 200
-      ? readMetrics(String(answer.body))
-      : failed(`request failed, status: "${answer.status}"`)
+    return response.status === 200
+      ? readMetrics(String(response.body))
+      : failed(`request failed, status: "${response.status}"`)
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error
     return failed(`Get "https://${endpoint.name}:${port}/metrics/resource": ${error.message}`)

@@ -5,7 +5,7 @@ import type { KnownImage } from '../../images/known-image.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import { descriptionsPath, registeredImagePath, registeredOnlyHeader } from '../../protocols/registry.ts'
 import type { Program, ServerExchange } from '../../simulation/host.ts'
-import { Late } from '../../simulation/late.ts'
+import { Lazy } from '../../simulation/lazy.ts'
 import { canonicalRepository } from '../../well-known/image-aliases.ts'
 import { describeTag, type RegistryImage } from './catalogue.ts'
 import { clusterImages } from './cluster-images.ts'
@@ -25,12 +25,12 @@ type Asked = {
   /** A tag or a digest. */
   readonly reference: string
 }
-type Answer = { readonly response: HttpResponse; readonly bytes: number }
+type SizedResponse = { readonly response: HttpResponse; readonly bytes: number }
 
 export const registry: Program = async (host) => {
   const shelf: Shelf = new Map()
-  const publicImages = new Late(host, () => import('./public-images.ts'))
-  const userImages = new Late(host, () => import('./user-images.ts'))
+  const publicImages = new Lazy(host, () => import('./public-images.ts'))
+  const userImages = new Lazy(host, () => import('./user-images.ts'))
   host.network.listen<Http>('http', 443, (exchange) => {
     const { request } = exchange
     if (request.path.startsWith(descriptionsPath))
@@ -46,7 +46,7 @@ export const registry: Program = async (host) => {
     const labels = ofTag ?? labelsOf('')
     if (asked && labels && !authorization)
       return publicImages.use(({ registeredImage }) =>
-        send(exchange, answer(shelf, asked, registeredImage(asked.repository, labels, ofTag && asked.reference))),
+        send(exchange, respond(shelf, asked, registeredImage(asked.repository, labels, ofTag && asked.reference))),
       )
     const root = `/var/lib/user-images/${domain.replaceAll('/', '')}`
     if (asked && !authorization && !request.headers[registeredOnlyHeader] && !host.fs.access(root))
@@ -61,10 +61,10 @@ export const registry: Program = async (host) => {
   })
   const servePublic = (exchange: ServerExchange<Http>, asked: Asked) => {
     const own = clusterImages.find((one) => one.repository === asked.repository)
-    if (own || shelf.has(asked.reference)) return send(exchange, answer(shelf, asked, own))
-    publicImages.use(({ findPublicImage }) => send(exchange, answer(shelf, asked, findPublicImage(asked.repository))))
+    if (own || shelf.has(asked.reference)) return send(exchange, respond(shelf, asked, own))
+    publicImages.use(({ findPublicImage }) => send(exchange, respond(shelf, asked, findPublicImage(asked.repository))))
   }
-  const send = (exchange: ServerExchange<Http>, { response, bytes }: Answer) => {
+  const send = (exchange: ServerExchange<Http>, { response, bytes }: SizedResponse) => {
     const transferMs = bytes === 0 ? 0 : (bytes / bytesPerMs) * host.random.between(0.9, 1.15)
     host.clock.after(8 + host.random.between(0, 6) + transferMs, () => exchange.respond(response))
   }
@@ -87,7 +87,7 @@ function readRequest({ method, path }: HttpRequest, domain: string): Asked | und
   }
 }
 
-function answer(shelf: Shelf, asked: Asked, image: KnownImage | undefined): Answer {
+function respond(shelf: Shelf, asked: Asked, image: KnownImage | undefined): SizedResponse {
   const { method, name, part, reference } = asked
   const found = shelf.get(reference) ?? (image && describeTag(image, reference))
   if (found === undefined)
@@ -100,7 +100,7 @@ function answer(shelf: Shelf, asked: Asked, image: KnownImage | undefined): Answ
   return manifest(found, method)
 }
 
-function manifest(image: RegistryImage, method: string): Answer {
+function manifest(image: RegistryImage, method: string): SizedResponse {
   const { configDigest, digest, layers } = image
   const body = JSON.stringify({
     schemaVersion: 2,
@@ -111,13 +111,13 @@ function manifest(image: RegistryImage, method: string): Answer {
   return plain(200, { 'docker-content-digest': digest }, method === 'HEAD' ? '' : body)
 }
 
-function blob(image: RegistryImage, digest: string): Answer {
+function blob(image: RegistryImage, digest: string): SizedResponse {
   if (digest === image.configDigest) return plain(200, {}, JSON.stringify({ os: 'linux', config: image.config }))
   const layer = image.layers.find((one) => one.digest === digest)
   if (!layer) return plain(404, {}, JSON.stringify({ errors: [{ code: 'BLOB_UNKNOWN' }] }))
   return { response: { status: 200, headers: { 'content-length': `${layer.size}` }, body: '' }, bytes: layer.size }
 }
 
-function plain(status: number, headers: Readonly<Record<string, string>>, body = ''): Answer {
+function plain(status: number, headers: Readonly<Record<string, string>>, body = ''): SizedResponse {
   return { response: { status, headers, body }, bytes: 0 }
 }

@@ -46,7 +46,7 @@ export class TraefikProxy {
 
   async #serve(entryPoint: EntryPoint, exchange: ServerExchange<Http>): Promise<void> {
     const { handshake } = exchange.request
-    if (!handshake) return exchange.respond(await this.#answer(entryPoint, exchange))
+    if (!handshake) return exchange.respond(await this.#handle(entryPoint, exchange))
     const { serverName, authorities } = handshake
     const certificate =
       hostPatterns(serverName)
@@ -57,10 +57,10 @@ export class TraefikProxy {
       certificateProblem(certificate, serverName, authorities, this.#host.clock.unixMs())
     )
       return exchange.respond({ status: 0, headers: {}, body: '', certificate })
-    exchange.respond({ ...(await this.#answer(entryPoint, exchange)), certificate })
+    exchange.respond({ ...(await this.#handle(entryPoint, exchange)), certificate })
   }
 
-  async #answer(entryPoint: EntryPoint, exchange: ServerExchange<Http>): Promise<HttpResponse> {
+  async #handle(entryPoint: EntryPoint, exchange: ServerExchange<Http>): Promise<HttpResponse> {
     const { handshake, ...request } = exchange.request
     const { method, path, headers } = request
     if (entryPoint.name === 'traefik' && path === '/ping' && this.#options.hasPing) return text(200, 'OK')

@@ -5,7 +5,7 @@ import { nameIsDnsSubdomain } from '../../apimachinery/name-validation.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import { withFields } from '../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../columns.ts'
-import type { KindDoor } from '../define-kind.ts'
+import type { KindImplementation } from '../define-kind.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../object-meta-validation.ts'
 import { withGeneration } from '../strategy.ts'
 import { defaultMatchResources, validateMatchResources } from './match-validation.ts'
@@ -17,7 +17,9 @@ type Binding = KubeObject & {
 }
 
 /** `validateRest` looks at what only this sort of binding has. */
-export function policyBindingDoor<T extends Binding>(validateRest: (spec: T['spec']) => FieldError[]): KindDoor<T> {
+export function policyBindingImplementation<T extends Binding>(
+  validateRest: (spec: T['spec']) => FieldError[],
+): KindImplementation<T> {
   const validateSpec = (spec: T['spec']) => [
     ...validatePolicyName(spec.policyName, 'spec.policyName'),
     ...validateParamRef(spec.paramRef, 'spec.paramRef'),

@@ -24,17 +24,17 @@ export type Answering = (question: Question, account?: { readonly namespace: str
 export class CelAuthorizer {
   readonly requestResource: ResourceCheck
   readonly answer: Answering
-  constructor(answer: Answering, requested: Resource) {
-    this.answer = answer
-    this.requestResource = new ResourceCheck(answer, requested)
+  constructor(response: Answering, requested: Resource) {
+    this.answer = response
+    this.requestResource = new ResourceCheck(response, requested)
   }
 }
 
 class PathCheck {
   readonly answer: Answering
   readonly path: string
-  constructor(answer: Answering, path: string) {
-    this.answer = answer
+  constructor(response: Answering, path: string) {
+    this.answer = response
     this.path = path
   }
 }
@@ -42,8 +42,8 @@ class PathCheck {
 class GroupCheck {
   readonly answer: Answering
   readonly group: string
-  constructor(answer: Answering, group: string) {
-    this.answer = answer
+  constructor(response: Answering, group: string) {
+    this.answer = response
     this.group = group
   }
 }
@@ -51,8 +51,8 @@ class GroupCheck {
 class ResourceCheck {
   readonly answer: Answering
   readonly asked: Resource
-  constructor(answer: Answering, asked: Resource) {
-    this.answer = answer
+  constructor(response: Answering, asked: Resource) {
+    this.answer = response
     this.asked = asked
   }
 }

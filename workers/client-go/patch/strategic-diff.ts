@@ -91,8 +91,8 @@ function diffList(
   const sameOrder = jsonEqual(sharedKeys(before, after, schema.mergeKey), sharedKeys(after, before, schema.mergeKey))
   const all = [...items, ...deleted]
   if (all.length > 0) patch[key] = all
-  const told = options.additions ? all.length > 0 || !sameOrder : all.length > 0
-  if (options.order && told)
+  const needsOrder = options.additions ? all.length > 0 || !sameOrder : all.length > 0
+  if (options.order && needsOrder)
     patch[`$setElementOrder/${key}`] = after.map((item) => ({
       [schema.mergeKey]: isObject(item) ? item[schema.mergeKey] : null,
     }))
@@ -115,8 +115,8 @@ function diffScalars(
   const removed = options.deletions ? before.filter((item) => !after.includes(item)) : []
   if (added.length > 0) patch[key] = added
   if (removed.length > 0) patch[`$deleteFromPrimitiveList/${key}`] = removed
-  const told = (options.deletions && removed.length > 0) || (options.additions && !jsonEqual(before, after))
-  if (options.order && told) patch[`$setElementOrder/${key}`] = after
+  const needsOrder = (options.deletions && removed.length > 0) || (options.additions && !jsonEqual(before, after))
+  if (options.order && needsOrder) patch[`$setElementOrder/${key}`] = after
 }
 
 function diffItems(

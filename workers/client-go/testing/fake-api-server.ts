@@ -69,16 +69,16 @@ export class FakeApiServer {
   #serve(exchange: ServerExchange<KubeApi>): void {
     const { request } = exchange
     this.requests.push(request)
-    const refusal = this.refuse(request)
-    if (refusal) return exchange.respond({ status: refusal.code ?? 500, headers: {}, body: refusal })
+    const rejection = this.refuse(request)
+    if (rejection) return exchange.respond({ status: rejection.code ?? 500, headers: {}, body: rejection })
     const [path = '', search = ''] = request.path.split('?')
     const query = new Map(search.split('&').map((part) => part.split('=') as [string, string]))
     if (query.get('watch')) return this.#watch(exchange, `${path}/`, Number(query.get('resourceVersion')))
-    const body = this.#answer(request, path)
+    const body = this.#handle(request, path)
     exchange.respond({ status: 'code' in body ? Number(body.code) : 200, headers: {}, body })
   }
 
-  #answer({ method, body }: KubeApiRequest, path: string): KubeObject | Status {
+  #handle({ method, body }: KubeApiRequest, path: string): KubeObject | Status {
     const object = this.#objects.get(path)
     switch (method) {
       case 'GET':

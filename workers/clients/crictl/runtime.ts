@@ -20,11 +20,11 @@ export async function ask<T extends CriResponse['type']>(
     invalid(
       `code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${endpoint.replace('unix://', '')}: connect: ${reason}"`,
     )
-  const answer = await send({ ...runtime, dialError }, request)
-  if (answer.type === 'error' && /^Un(implemented|available)$/.test(answer.code))
-    throw invalid(`code = ${answer.code} desc = ${answer.message}`)
-  if (answer.type === 'error') throw new ClientError(`rpc error: code = ${answer.code} desc = ${answer.message}`)
-  return answer as Extract<CriResponse, { type: T }>
+  const response = await send({ ...runtime, dialError }, request)
+  if (response.type === 'error' && /^Un(implemented|available)$/.test(response.code))
+    throw invalid(`code = ${response.code} desc = ${response.message}`)
+  if (response.type === 'error') throw new ClientError(`rpc error: code = ${response.code} desc = ${response.message}`)
+  return response as Extract<CriResponse, { type: T }>
 }
 
 export async function containersOf(runtime: Runtime): Promise<readonly Container[]> {

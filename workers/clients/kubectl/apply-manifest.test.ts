@@ -4,7 +4,7 @@ import type { KubeApi, KubeApiResponse } from '../../protocols/kube-api.ts'
 import { Simulation } from '../../simulation/simulation.ts'
 import { settle } from '../../simulation/testing/settle.ts'
 import { applyManifest } from './apply-manifest.ts'
-import { discoveryAnswer } from './testing/discovery.ts'
+import { discoveryResponse } from './testing/discovery.ts'
 
 const spec = (name: string, address: string) => ({ name, address, cpuMillis: 1000, memoryBytes: 1e9, diskBytes: 1e10 })
 const kubeconfig = `clusters: [{cluster: {server: "https://10.0.0.2:6443"}, name: c}]
@@ -14,7 +14,7 @@ current-context: x
 const notFound = { status: 404, body: { message: 'not found', reason: 'NotFound', code: 404 } }
 
 /** Applies a text against a server that knows nothing yet and refuses what `refusals` names. */
-async function apply(text: string, refusals: Readonly<Record<string, object>> = {}, dryRun = false) {
+async function apply(text: string, rejections: Readonly<Record<string, object>> = {}, dryRun = false) {
   const simulation = new Simulation({ seed: 1, settle })
   const laptop = simulation.addMachine(spec('laptop', '10.0.0.1'), new Map())
   const server = simulation.addMachine(spec('server', '10.0.0.2'), new Map())
@@ -25,15 +25,16 @@ async function apply(text: string, refusals: Readonly<Record<string, object>> = 
   server.start('kube-apiserver', async (host) => {
     host.network.listen<KubeApi>('kube-api', 6443, (exchange) => {
       const { request } = exchange
-      const respond = (answer: Omit<KubeApiResponse, 'headers'>): void => exchange.respond({ headers: {}, ...answer })
+      const respond = (response: Omit<KubeApiResponse, 'headers'>): void =>
+        exchange.respond({ headers: {}, ...response })
       requests.push(`${request.method} ${request.path}`)
-      const discovered = discoveryAnswer(request.path)
+      const discovered = discoveryResponse(request.path)
       const { name } = (request.body as { metadata?: { name?: string } } | undefined)?.metadata ?? {}
-      const refusal = name === undefined ? undefined : refusals[name]
+      const rejection = name === undefined ? undefined : rejections[name]
       if (discovered) respond({ status: 200, body: discovered })
       else if (request.method === 'GET' && /namespaces\/default$/.test(request.path)) respond({ status: 200, body: {} })
       else if (request.method === 'GET') respond(notFound)
-      else if (refusal) respond({ status: 422, body: refusal })
+      else if (rejection) respond({ status: 422, body: rejection })
       else respond({ status: 201, body: request.body })
     })
     await host.signal().wait()
@@ -72,7 +73,7 @@ describe("the editor's Apply", () => {
   })
 
   it('marks the line of a field that the server finds invalid', async () => {
-    const refusal = {
+    const rejection = {
       reason: 'Invalid',
       code: 422,
       message: '…',
@@ -83,7 +84,7 @@ describe("the editor's Apply", () => {
       },
     }
     const text = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: p\nspec:\n  containers:\n  - image: nginx\n'
-    const { results } = await apply(text, { p: refusal })
+    const { results } = await apply(text, { p: rejection })
     expect(results[0]).toMatchObject({
       outcome: 'invalid',
       message: 'The Pod "p" is invalid: spec.containers[0].name: Required value',

@@ -208,8 +208,8 @@ function problemsOf(error: unknown, document: ManifestDocument): readonly Proble
     const causes = error.status.details?.causes ?? []
     if (error.reason === 'Invalid') {
       // What is wrong with an object's metadata is told twice.
-      const told = new Map(causes.map((cause) => [`${cause.field}: ${cause.message}`, cause]))
-      return [...told.values()].map(({ field = '', message = '' }) => at(field, message))
+      const causesByText = new Map(causes.map((cause) => [`${cause.field}: ${cause.message}`, cause]))
+      return [...causesByText.values()].map(({ field = '', message = '' }) => at(field, message))
     }
   }
   const message = plainMessage(error)

@@ -127,7 +127,7 @@ export class Client {
   /** Sends one request; throws what the server refuses as an ApiError. */
   async request<T = KubeObject>(method: Method, path: string, options: RequestOptions = {}): Promise<T> {
     const response = await this.raw(method, path, options)
-    if (response.status >= 400) throw new ApiError(refusal(response, method, path))
+    if (response.status >= 400) throw new ApiError(rejection(response, method, path))
     return response.body as T
   }
 
@@ -163,7 +163,7 @@ export class Client {
           this.#warn(response)
           if (response.status < 400) return handlers.onOpen?.()
           refused = true
-          handlers.onEnd(new ApiError(refusal(response, 'GET', path)))
+          handlers.onEnd(new ApiError(rejection(response, 'GET', path)))
         },
         onEvent: (event) => handlers.onEvent(event as Parameters<typeof handlers.onEvent>[0]),
         onEnd: (error) => {
@@ -194,7 +194,7 @@ export class Client {
       onResponse: (response) => {
         logged?.(response)
         this.#warn(response)
-        if (response.status >= 400) end(new ApiError(refusal(response, method, path)))
+        if (response.status >= 400) end(new ApiError(rejection(response, method, path)))
         else if (response.status === 301 && response.headers['location']?.startsWith(`${path.split('?')[0]}/`)) {
           over = true
           this.streamText(method, response.headers['location'], [], handlers)
@@ -256,7 +256,7 @@ function unquote(text: string): string {
 }
 
 /** What an answer refuses; without words of the server's, client-go tells what was asked for. */
-function refusal(response: KubeApiResponse, method: Method, path: string): Status {
+function rejection(response: KubeApiResponse, method: Method, path: string): Status {
   const { body } = response
   if (typeof body === 'object' && body !== null && 'message' in body) return body as Status
   if (response.status === 404) {

@@ -6,8 +6,8 @@ import type { Client, Query } from './client.ts'
 import type { Info } from './resource/selection.ts'
 
 export async function deleteAndWait(client: Client, info: Info, options: JsonObject = {}): Promise<void> {
-  const answer = await sendDelete(client, info, { propagationPolicy: 'Background', ...options })
-  await waitUntilGone(client, info, uidOf(answer) || stringAt(info.object, 'metadata', 'uid'), 0)
+  const response = await sendDelete(client, info, { propagationPolicy: 'Background', ...options })
+  await waitUntilGone(client, info, uidOf(response) || stringAt(info.object, 'metadata', 'uid'), 0)
 }
 
 export function sendDelete(client: Client, info: Info, options: JsonObject, query: Query = {}): Promise<JsonObject> {
@@ -16,8 +16,8 @@ export function sendDelete(client: Client, info: Info, options: JsonObject, quer
 }
 
 /** The uid of what was deleted: of the object when it is still there, else told by the Status. */
-export function uidOf(answer: JsonObject): string {
-  return stringAt(answer, 'metadata', 'uid') || stringAt(answer, 'details', 'uid')
+export function uidOf(response: JsonObject): string {
+  return stringAt(response, 'metadata', 'uid') || stringAt(response, 'details', 'uid')
 }
 
 /**

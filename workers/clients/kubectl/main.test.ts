@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import clientRecordings from './testdata/client-recordings.json' with { type: 'json' }
 import describeRecordings from './testdata/describe-recordings.json' with { type: 'json' }
 import serverRecordings from './testdata/server-recordings.json' with { type: 'json' }
-import { discoveryAnswer } from './testing/discovery.ts'
+import { discoveryResponse } from './testing/discovery.ts'
 import { type Handler, Laptop } from './testing/laptop.ts'
 
 type Exchange = {
@@ -25,7 +25,7 @@ describe.each(clientRecordings)('kubectl without a server: $name', ({ name, file
   it('says word for word what the recordings of 1.36.2 say', async () => {
     // Generators of roles ask a server which resources there are.
     const server: Handler | undefined =
-      name === 'generators' ? ({ path }) => ({ status: 200, body: discoveryAnswer(path) }) : undefined
+      name === 'generators' ? ({ path }) => ({ status: 200, body: discoveryResponse(path) }) : undefined
     const laptop = new Laptop(files as unknown as Record<string, string>, server, env)
     for (const step of steps) {
       const { stdout, stderr, exit } = await laptop.run(step.cmd)
@@ -42,7 +42,7 @@ describe.each(serverRecordings)('kubectl with a server: $namespace', ({ namespac
     let expected: Exchange[] = []
     const unexpected: string[] = []
     const laptop = new Laptop(files as unknown as Record<string, string>, ({ method, path, body }) => {
-      const discovered = discoveryAnswer(path)
+      const discovered = discoveryResponse(path)
       if (discovered) return { status: 200, body: discovered }
       const found = expected.findIndex((one) => one.method === method && queryOf(one.path) === queryOf(path))
       const [exchange] = found < 0 ? [] : expected.splice(found, 1)
@@ -87,7 +87,7 @@ function queryOf(path: string): string {
 
 describe('kubectl describe', () => {
   it.each(describeRecordings)('lays out `$cmd` as kubectl 1.36.2 does', async ({ cmd, object, expected }) => {
-    const laptop = new Laptop({}, ({ path }) => ({ status: 200, body: discoveryAnswer(path) ?? object }))
+    const laptop = new Laptop({}, ({ path }) => ({ status: 200, body: discoveryResponse(path) ?? object }))
     const { stdout, stderr } = await laptop.run(`${cmd} --show-events=false`)
     expect(stderr).toBe('')
     expect(stdout).toBe(expected)
@@ -127,7 +127,7 @@ describe('kubectl describe', () => {
     }
     const laptop = new Laptop({}, ({ path }) => ({
       status: 200,
-      body: discoveryAnswer(path) ?? (path.includes('/events') ? { items } : pod),
+      body: discoveryResponse(path) ?? (path.includes('/events') ? { items } : pod),
     }))
     const { stdout } = await laptop.run('describe pod p')
     expect(stdout.slice(stdout.indexOf('Events:'))).toBe(`Events:
@@ -151,7 +151,7 @@ describe('a watch', () => {
       rows: [{ cells: [name, status, '1s'], object: { metadata: { name } } }],
     })
     const laptop = new Laptop({}, ({ path }, exchange) => {
-      const discovered = discoveryAnswer(path)
+      const discovered = discoveryResponse(path)
       if (discovered) return { status: 200, body: discovered }
       if (!path.includes('watch=true'))
         return { status: 200, body: { ...row('web-1', 'Pending'), metadata: { resourceVersion: '7' } } }
@@ -174,7 +174,7 @@ web-1   Running             1s
 
 describe('discovery', () => {
   it('is asked for once, and kept on disk for six hours', async () => {
-    const laptop = new Laptop({}, ({ path }) => ({ status: 200, body: discoveryAnswer(path) ?? { items: [] } }))
+    const laptop = new Laptop({}, ({ path }) => ({ status: 200, body: discoveryResponse(path) ?? { items: [] } }))
     await laptop.run('get pods -o name')
     await laptop.run('get pods -o name')
     expect(laptop.requests.map(({ path }) => path.split('?')[0])).toEqual([
@@ -186,7 +186,7 @@ describe('discovery', () => {
   })
 
   it('is asked again before a kind is said not to exist', async () => {
-    const laptop = new Laptop({}, ({ path }) => ({ status: 200, body: discoveryAnswer(path) ?? { items: [] } }))
+    const laptop = new Laptop({}, ({ path }) => ({ status: 200, body: discoveryResponse(path) ?? { items: [] } }))
     await laptop.run('get pods -o name')
     expect((await laptop.run('get bogus')).stderr).toBe('error: the server doesn\'t have a resource type "bogus"\n')
     expect(laptop.requests.filter(({ path }) => path.startsWith('/api?')).length).toBe(2)
@@ -203,7 +203,7 @@ describe('exec', () => {
   }
   it('asks for a terminal in the container only where a person types', async () => {
     const laptop = new Laptop({}, ({ path }, exchange) => {
-      const discovered = discoveryAnswer(path)
+      const discovered = discoveryResponse(path)
       if (discovered) return { status: 200, body: discovered }
       if (!path.includes('/exec')) return { status: 200, body: pod }
       exchange.respond({ status: 200, headers: {}, body: undefined })
@@ -222,7 +222,7 @@ describe('exec', () => {
       details: { causes: [{ reason: 'ExitCode', message: '3' }] },
     }
     const laptop = new Laptop({}, ({ path }, exchange) => {
-      const discovered = discoveryAnswer(path)
+      const discovered = discoveryResponse(path)
       if (discovered) return { status: 200, body: discovered }
       if (!path.includes('/exec')) return { status: 200, body: pod }
       exchange.respond({ status: 200, headers: {}, body: undefined })

@@ -27,8 +27,8 @@ export async function sendRaw(context: Context, method: 'POST' | 'PUT' | 'DELETE
     return fail('--raw can only use a single local file or stdin')
   const path = pathOf(context)
   const body = file === undefined ? undefined : await textOf(context, file)
-  const answer = await context.client().request<unknown>(method, path, { body })
-  context.out(typeof answer === 'string' ? answer : `${JSON.stringify(answer)}\n`)
+  const response = await context.client().request<unknown>(method, path, { body })
+  context.out(typeof response === 'string' ? response : `${JSON.stringify(response)}\n`)
 }
 
 function pathOf({ flags }: Context): string {

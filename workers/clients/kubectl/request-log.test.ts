@@ -1,23 +1,23 @@
 import { expect, it } from 'vitest'
-import { discoveryAnswer } from './testing/discovery.ts'
+import { discoveryResponse } from './testing/discovery.ts'
 import { Laptop } from './testing/laptop.ts'
 
 const server = 'https://192.168.1.10:6443/api/v1/namespaces/default/pods'
 
 it('kubectl -v tells of requests, and the more of them the higher the number', async () => {
   const list = { kind: 'PodList', apiVersion: 'v1', metadata: {}, items: [] }
-  const laptop = new Laptop({}, ({ path }) => ({ status: 200, body: discoveryAnswer(path) ?? list }))
-  const told = async (level: number) => {
+  const laptop = new Laptop({}, ({ path }) => ({ status: 200, body: discoveryResponse(path) ?? list }))
+  const logAt = async (level: number) => {
     const { stderr } = await laptop.run(`get pods -o yaml -v=${level}`)
     return stderr.replace(/^I.* 1000 /gm, '')
   }
   // What there is is asked for once.
-  expect(await told(6)).toContain('/apis?timeout=32s')
-  expect(await told(5)).toBe('')
-  expect(await told(6)).toMatch(
+  expect(await logAt(6)).toContain('/apis?timeout=32s')
+  expect(await logAt(5)).toBe('')
+  expect(await logAt(6)).toMatch(
     /^round_trippers.go:632\] "Response" verb="GET" url="\S+pods\?limit=500" status="200 OK" milliseconds=\d+\n$/,
   )
-  const all = await told(8)
+  const all = await logAt(8)
   expect(all).toContain(`"Request" verb="GET" url="${server}?limit=500" headers=<\n\tAccept: application/json\n`)
   expect(all).toContain(`"Response Body" body=<\n\t${JSON.stringify(list)}\n >\n`)
 })

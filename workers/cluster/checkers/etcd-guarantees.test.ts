@@ -7,7 +7,7 @@ import { Random } from '../../simulation/random.ts'
 import type { KeyInput, KeyOutput } from './key-value-model.ts'
 import { keyValueModel } from './key-value-model.ts'
 import { checkLinearizability, type Operation } from './linearizability.ts'
-import { checkWatch, type ToldWatch } from './watch-guarantees.ts'
+import { checkWatch, type ObservedWatch } from './watch-guarantees.ts'
 
 const keys = ['a', 'b', 'c']
 const workMs = 20_000
@@ -82,11 +82,11 @@ async function breakThings(host: Host, group: EtcdGroup, random: Random): Promis
 }
 
 /** Watches everything at one member, and goes on from where it was whenever that breaks. */
-function watchAll(host: Host, client: EtcdClient, name: string, watches: ToldWatch[]): void {
+function watchAll(host: Host, client: EtcdClient, name: string, watches: ObservedWatch[]): void {
   let nextRevision = 1
   const open = (): void => {
     const request = { key: 'a', rangeEnd: 'z', startRevision: nextRevision, prevKv: true, progressNotify: true }
-    const responses: ToldWatch['responses'][number][] = []
+    const responses: ObservedWatch['responses'][number][] = []
     watches.push({ request, openedAtRevision: nextRevision - 1, responses })
     client.watch(
       name,
@@ -106,7 +106,7 @@ async function run(size: number, seed: number) {
   await group.leader()
   const names = group.members.map(({ name }) => name)
   const history: History = []
-  const watches: ToldWatch[] = []
+  const watches: ObservedWatch[] = []
   let truth: readonly MvccEvent[] = []
   await group.as(async (client) => {
     const { host } = client

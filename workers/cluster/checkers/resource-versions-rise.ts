@@ -4,10 +4,10 @@
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Checker, Report } from './checker.ts'
 
-type Told = { readonly version: number; readonly atMs: number }
+type Observed = { readonly version: number; readonly atMs: number }
 
 export function resourceVersionsRise(report: Report): Checker {
-  const versions = new Map<string, Told>()
+  const versions = new Map<string, Observed>()
   const asked = new AskedTimes()
   return (record) => {
     if (record.type === 'message' && record.protocol === 'etcd') asked.see(record.id, record.exchange, record)
@@ -18,8 +18,8 @@ export function resourceVersionsRise(report: Report): Checker {
       report(`${name} was ${verb} without a revision: ${resourceVersion}`)
       return
     }
-    const told = (object as KubeObject).metadata.resourceVersion
-    if (told !== String(resourceVersion)) report(`${name} was ${verb} at ${resourceVersion} but says ${told}`)
+    const observed = (object as KubeObject).metadata.resourceVersion
+    if (observed !== String(resourceVersion)) report(`${name} was ${verb} at ${resourceVersion} but says ${observed}`)
     const before = versions.get(ref.uid)
     if (before && resourceVersion <= before.version) {
       if (resourceVersion === before.version || asked.at(record.cause) > before.atMs)
@@ -36,16 +36,16 @@ const mostKept = 10_000
 /** When the questions were sent that etcd's answers belong to, by the answers' records. */
 class AskedTimes {
   readonly #requests = new Map<number, number>()
-  readonly #answers = new Map<number, number>()
+  readonly #responses = new Map<number, number>()
 
   see(id: number, exchange: number, { part, atMs }: { readonly part: string; readonly atMs: number }): void {
     if (part === 'request') keep(this.#requests, exchange, atMs)
-    else if (part === 'response') keep(this.#answers, id, this.#requests.get(exchange) ?? atMs)
+    else if (part === 'response') keep(this.#responses, id, this.#requests.get(exchange) ?? atMs)
   }
 
   /** Infinity where nothing is known: then nothing excuses it. */
-  at(answer: number): number {
-    return this.#answers.get(answer) ?? Number.POSITIVE_INFINITY
+  at(response: number): number {
+    return this.#responses.get(response) ?? Number.POSITIVE_INFINITY
   }
 }
 

@@ -15,7 +15,7 @@ export type Guarantee =
   | 'isCreate'
 
 /** One watch: what was asked, at which revision it began if it did not say, and all that it was told. */
-export type ToldWatch = {
+export type ObservedWatch = {
   readonly request: Pick<WatchRequest, 'key' | 'rangeEnd' | 'startRevision' | 'prevKv'>
   readonly openedAtRevision: number
   readonly responses: readonly EtcdWatchResponse[]
@@ -25,29 +25,29 @@ export type Broken = { readonly guarantee: Guarantee; readonly why: string }
 
 /** `history` is every event there was, in order, as the members have applied it. */
 export function checkWatch(
-  { request, openedAtRevision, responses }: ToldWatch,
+  { request, openedAtRevision, responses }: ObservedWatch,
   history: readonly MvccEvent[],
 ): Broken[] {
   const broken: Broken[] = []
   const report = (guarantee: Guarantee, why: string) => broken.push({ guarantee, why })
   const first = request.startRevision ?? openedAtRevision + 1
   const wanted = history.filter(({ kv }) => kv.modRevision >= first && isAskedFor(kv.key, request))
-  const told = responses.flatMap(({ events }) => events)
-  checkOrder(told, report)
+  const delivered = responses.flatMap(({ events }) => events)
+  checkOrder(delivered, report)
   checkWholeness(responses, report)
-  checkFilter(told, request, first, report)
-  checkGaps(told, wanted, first, report)
+  checkFilter(delivered, request, first, report)
+  checkGaps(delivered, wanted, first, report)
   checkBookmarks(responses, wanted, report)
-  checkBefore(told, history, request.prevKv === true, report)
+  checkBefore(delivered, history, request.prevKv === true, report)
   return broken
 }
 
 type Report = (guarantee: Guarantee, why: string) => void
 
-function checkOrder(told: readonly MvccEvent[], report: Report): void {
+function checkOrder(delivered: readonly MvccEvent[], report: Report): void {
   const seen = new Set<string>()
   let last = 0
-  for (const { kv } of told) {
+  for (const { kv } of delivered) {
     const id = nameOf(kv)
     if (seen.has(id)) report('unique', `${id} was told twice`)
     else if (kv.modRevision < last) report('ordered', `${id} was told after revision ${last}`)
@@ -67,8 +67,13 @@ function checkWholeness(responses: readonly EtcdWatchResponse[], report: Report)
   }
 }
 
-function checkFilter(told: readonly MvccEvent[], request: ToldWatch['request'], first: number, report: Report): void {
-  for (const { kv } of told) {
+function checkFilter(
+  delivered: readonly MvccEvent[],
+  request: ObservedWatch['request'],
+  first: number,
+  report: Report,
+): void {
+  for (const { kv } of delivered) {
     if (!isAskedFor(kv.key, request)) report('filtered', `nobody asked for ${nameOf(kv)}`)
     if (kv.modRevision < first)
       report('resumable', `${nameOf(kv)} is older than revision ${first}, from which was asked`)
@@ -76,10 +81,10 @@ function checkFilter(told: readonly MvccEvent[], request: ToldWatch['request'], 
 }
 
 /** Between the first event that was to come and the last that came none is missing. */
-function checkGaps(told: readonly MvccEvent[], wanted: readonly MvccEvent[], first: number, report: Report): void {
-  const known = new Set(told.map(({ kv }) => nameOf(kv)))
-  const last = told.reduce((most, { kv }) => Math.max(most, kv.modRevision), 0)
-  const begins = told[0]?.kv.modRevision ?? Number.POSITIVE_INFINITY
+function checkGaps(delivered: readonly MvccEvent[], wanted: readonly MvccEvent[], first: number, report: Report): void {
+  const known = new Set(delivered.map(({ kv }) => nameOf(kv)))
+  const last = delivered.reduce((most, { kv }) => Math.max(most, kv.modRevision), 0)
+  const begins = delivered[0]?.kv.modRevision ?? Number.POSITIVE_INFINITY
   for (const { kv } of wanted) {
     if (kv.modRevision > last || known.has(nameOf(kv))) continue
     if (kv.modRevision < begins) report('resumable', `${nameOf(kv)} is missing after the start at revision ${first}`)
@@ -89,7 +94,7 @@ function checkGaps(told: readonly MvccEvent[], wanted: readonly MvccEvent[], fir
 
 /** A response without events says that all up to its revision has been told. */
 function checkBookmarks(responses: readonly EtcdWatchResponse[], wanted: readonly MvccEvent[], report: Report): void {
-  let told = 0
+  let delivered = 0
   let bookmark = 0
   const known = new Set<string>()
   for (const { header, events, canceled } of responses) {
@@ -99,8 +104,12 @@ function checkBookmarks(responses: readonly EtcdWatchResponse[], wanted: readonl
     }
     if (events.length > 0 || canceled) continue
     bookmark = Math.max(bookmark, header.revision)
-    for (; told < wanted.length && (wanted[told] as MvccEvent).kv.modRevision <= header.revision; told++) {
-      const { kv } = wanted[told] as MvccEvent
+    for (
+      ;
+      delivered < wanted.length && (wanted[delivered] as MvccEvent).kv.modRevision <= header.revision;
+      delivered++
+    ) {
+      const { kv } = wanted[delivered] as MvccEvent
       if (!known.has(nameOf(kv))) report('bookmarkable', `the bookmark at ${header.revision} came before ${nameOf(kv)}`)
     }
   }
@@ -108,7 +117,7 @@ function checkBookmarks(responses: readonly EtcdWatchResponse[], wanted: readonl
 
 /** What an event says of its key before: the value there was, and whether there was one. */
 function checkBefore(
-  told: readonly MvccEvent[],
+  delivered: readonly MvccEvent[],
   history: readonly MvccEvent[],
   withPrevious: boolean,
   report: Report,
@@ -120,7 +129,7 @@ function checkBefore(
     if (type === 'PUT') current.set(kv.key, kv)
     else current.delete(kv.key)
   }
-  for (const { type, kv, prevKv } of told) {
+  for (const { type, kv, prevKv } of delivered) {
     const previous = before.get(nameOf(kv))
     const isCreate = type === 'PUT' && kv.createRevision === kv.modRevision
     if (type === 'PUT' && isCreate !== (previous === undefined))
@@ -137,7 +146,7 @@ function nameOf({ key, modRevision }: KeyValue): string {
   return `${key}@${modRevision}`
 }
 
-function isAskedFor(key: string, { key: from, rangeEnd }: ToldWatch['request']): boolean {
+function isAskedFor(key: string, { key: from, rangeEnd }: ObservedWatch['request']): boolean {
   if (rangeEnd === undefined) return key === from
   return key >= from && (rangeEnd === '\0' || key < rangeEnd)
 }

@@ -6,7 +6,7 @@ import type { Checker, Report } from './checker.ts'
 
 export function watchesGoForward(report: Report): Checker {
   /** The last version that each open watch told, by exchange. */
-  const told = new Map<number, number>()
+  const delivered = new Map<number, number>()
   /** The newest version that the API server has stored. */
   let newest = 0
   const sent = new Sent()
@@ -15,7 +15,7 @@ export function watchesGoForward(report: Report): Checker {
     if (record.type === 'write') newest = Math.max(newest, record.resourceVersion)
     if (record.type !== 'message' || record.protocol !== 'kube-api') return
     if (record.part === 'end' || record.part === 'reset') {
-      told.delete(record.exchange)
+      delivered.delete(record.exchange)
       return
     }
     if (record.part !== 'event') return
@@ -23,11 +23,11 @@ export function watchesGoForward(report: Report): Checker {
     if (!('type' in event) || event.type === 'ERROR') return
     const version = Number((event.object as KubeObject).metadata?.resourceVersion)
     if (!Number.isFinite(version) || sent.isAgain(record.id, record.arrivesAtMs, record.atMs, event)) return
-    const before = told.get(record.exchange) ?? 0
+    const before = delivered.get(record.exchange) ?? 0
     const isBookmark = event.type === 'BOOKMARK'
     if (version < before || (version === before && !isBookmark && before !== 0))
       report(`a watch of ${record.to.program} on ${record.to.machine} told of version ${version} after ${before}`)
-    told.set(record.exchange, version)
+    delivered.set(record.exchange, version)
     if (!isBookmark && version > newest)
       report(`a watch of ${record.to.program} on ${record.to.machine} told of version ${version}, which is not stored`)
   }

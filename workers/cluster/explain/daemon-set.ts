@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { ControllerRevision, DaemonSet } from '../../apis/apps/types.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
-import type { PodwiseRollout, RolloutStep } from '../../contract/workings.ts'
+import type { PodwiseRollout, RolloutStep } from '../../contract/object-details.ts'
 import {
   hashLabel,
   judgeNode,

@@ -3,7 +3,7 @@
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Deployment, ReplicaSet } from '../../apis/apps/types.ts'
 import type { Pod } from '../../apis/core/types.ts'
-import type { Deadline, DeploymentRollout, RolloutStep } from '../../contract/workings.ts'
+import type { Deadline, DeploymentRollout, RolloutStep } from '../../contract/object-details.ts'
 import { DeploymentSync } from '../../control-plane/kube-controller-manager/controllers/deployment/deployment-sync.ts'
 import { findNewReplicaSet } from '../../control-plane/kube-controller-manager/controllers/deployment/revisions.ts'
 import {

@@ -5,8 +5,8 @@ import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
 import type { Lease } from '../../apis/coordination/types.ts'
 import { isPodTerminal, podCondition } from '../../apis/core/pod/conditions.ts'
 import type { Node, Pod, Taint } from '../../apis/core/types.ts'
+import type { NodeDetails } from '../../contract/object-details.ts'
 import type { PodFate } from '../../contract/walkthrough.ts'
-import type { NodeWorkings } from '../../contract/workings.ts'
 import {
   readyCondition,
   zoneOf,
@@ -30,7 +30,7 @@ const mirrorAnnotation = 'kubernetes.io/config.mirror'
 const silence: Taint = { key: unreachableTaint, effect: 'NoExecute' }
 
 /** `objects` is all that the API server has, at `nowMs` of Unix time. */
-export function nodeWorkings(node: Node, objects: readonly KubeObject[], leases: Leases, nowMs: number): NodeWorkings {
+export function nodeDetails(node: Node, objects: readonly KubeObject[], leases: Leases, nowMs: number): NodeDetails {
   const { name } = node.metadata
   const flags = flagsOf(objects)
   const condition = readyCondition(node)
@@ -43,7 +43,7 @@ export function nodeWorkings(node: Node, objects: readonly KubeObject[], leases:
   const heldBack = heldBackBy(node, objects, flags)
   return {
     type: 'node',
-    ready: (condition?.status ?? 'Unknown') as NodeWorkings['ready'],
+    ready: (condition?.status ?? 'Unknown') as NodeDetails['ready'],
     readySinceMs: parseTime(condition?.lastTransitionTime) - epochMs,
     ...(renewed === undefined ? {} : silenceAfter(Date.parse(renewed) - epochMs, graceMs, lookMs)),
     graceSeconds: graceMs / 1000,
@@ -111,7 +111,7 @@ function rankOf(fate: PodFate): number {
 }
 
 /** Where many nodes are silent at once, the fault is taken for the network's. Like handleDisruption. */
-function heldBackBy(node: Node, objects: readonly KubeObject[], flags: ManagerFlags): NodeWorkings['heldBack'] {
+function heldBackBy(node: Node, objects: readonly KubeObject[], flags: ManagerFlags): NodeDetails['heldBack'] {
   if (readyCondition(node)?.status === 'True' || noExecuteTaints(node).length > 0) return undefined
   const zones = new Map<string, { ready: number; silent: number }>()
   for (const each of objects as readonly Node[]) {

@@ -1,6 +1,6 @@
 // What the workings of all workloads share: what belongs to one, and how its bounds are written.
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
-import type { Bound } from '../../contract/workings.ts'
+import type { Bound } from '../../contract/object-details.ts'
 
 /** Of `objects`, those of a kind that the owner with this uid controls. */
 export function ownedBy<Kind extends KubeObject>(

@@ -2,7 +2,7 @@
 import { isPodReady } from '../../apis/core/pod/conditions.ts'
 import type { Pod, Service, ServicePort } from '../../apis/core/types.ts'
 import { distance } from '../../clients/kubectl/suggestions.ts'
-import type { ServiceTrouble } from '../../contract/workings.ts'
+import type { ServiceTrouble } from '../../contract/object-details.ts'
 import { isPodActive } from '../../control-plane/kube-controller-manager/pod-state.ts'
 import { selectsPod, targetPortOf } from '../../control-plane/kube-controller-manager/services-of-pods.ts'
 

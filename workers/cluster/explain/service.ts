@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Node, Service } from '../../apis/core/types.ts'
 import type { EndpointSlice } from '../../apis/discovery/types.ts'
-import type { ServiceWorkings } from '../../contract/workings.ts'
+import type { ServiceDetails } from '../../contract/object-details.ts'
 import { serviceNameLabel } from '../../control-plane/kube-controller-manager/controllers/endpoint-slice/slice-plan.ts'
 import { iptablesRules } from '../../node/kube-proxy/iptables-rules.ts'
 import { serviceRules } from '../../node/kube-proxy/rules.ts'
@@ -11,7 +11,7 @@ import { serviceRules } from '../../node/kube-proxy/rules.ts'
 const mostNodes = 40
 
 /** `objects` is all that the API server has. */
-export function serviceWorkings(service: Service, objects: readonly KubeObject[]): ServiceWorkings {
+export function serviceDetails(service: Service, objects: readonly KubeObject[]): ServiceDetails {
   const { namespace, name } = service.metadata
   const { type, clusterIP } = service.spec
   const inNamespace = objects.filter(({ metadata }) => metadata.namespace === namespace)
@@ -35,7 +35,7 @@ function rulesOf(
   service: Service,
   slices: readonly EndpointSlice[],
   objects: readonly KubeObject[],
-): ServiceWorkings['rules'] {
+): ServiceDetails['rules'] {
   const { internalTrafficPolicy, externalTrafficPolicy } = service.spec
   const differ =
     internalTrafficPolicy === 'Local' ||

@@ -1,6 +1,6 @@
 // The pods that a rollout waits for.
 import type { Pod } from '../../apis/core/types.ts'
-import type { RolloutStep, WaitedFor } from '../../contract/workings.ts'
+import type { RolloutStep, WaitedFor } from '../../contract/object-details.ts'
 import { isPodAvailable, readySinceMs } from '../../control-plane/kube-controller-manager/pod-state.ts'
 import { epochMs } from '../../simulation/process-host.ts'
 

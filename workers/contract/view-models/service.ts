@@ -1,6 +1,6 @@
 // The service view: a Service's selector and endpoints, and the routes and policies in front of it.
 
-import type { ServiceTrouble } from '../workings.ts'
+import type { ServiceTrouble } from '../object-details.ts'
 import type { ObjectName } from './object-name.ts'
 import type { PodSummary } from './pod-summary.ts'
 

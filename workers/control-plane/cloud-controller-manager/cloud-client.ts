@@ -53,10 +53,10 @@ export class CloudClient {
   async #ask<T>(method: string, path: string, body?: unknown): Promise<T | undefined> {
     const headers = { host: this.#endpoint, 'content-type': 'application/json' }
     const request = { method, path, headers, body: body === undefined ? '' : JSON.stringify(body) }
-    const answer = await this.#host.network.call<Http>('http', this.#endpoint, request, { timeoutMs })
-    if (answer.status === 404) return undefined
-    const value = JSON.parse(answer.body)
-    if (answer.status >= 300) throw new RetryLater(value.message)
+    const response = await this.#host.network.call<Http>('http', this.#endpoint, request, { timeoutMs })
+    if (response.status === 404) return undefined
+    const value = JSON.parse(response.body)
+    if (response.status >= 300) throw new RetryLater(value.message)
     return value
   }
 }

@@ -1,12 +1,12 @@
 // Reduces a member's data directory to the current version of each key, without a running server. Used for checkpoints.
 import { Flags } from '../../lib/flags/pflag.ts'
 import type { KeyValue } from '../../protocols/etcd.ts'
-import { ServicesState } from './api/late-state.ts'
+import { ServicesState } from './api/lazy-state.ts'
 import { raftIdOf } from './member-id.ts'
 import type { MemberContext } from './membership.ts'
 import type { ConfState } from './raft/conf-change.ts'
 import type { Entry, Snapshot } from './raft/message.ts'
-import { isForLatePart } from './server.ts'
+import { isForLazyPart } from './server.ts'
 import { type Proposal, StateMachine, type StateSnapshot } from './state-machine.ts'
 import { type LogRecord, recoverFrom } from './write-ahead-log.ts'
 
@@ -52,17 +52,17 @@ function apply(machine: StateMachine, entry: Entry): void {
   const { membership } = machine
   if (entry.type === 'EntryConfChange') {
     const context = JSON.parse(entry.data.context ?? '') as MemberContext
-    if (!membership.refusal(entry.data, context)) membership.apply(entry.data, context)
+    if (!membership.rejection(entry.data, context)) membership.apply(entry.data, context)
   }
   if (entry.type !== 'EntryNormal' || entry.data === undefined) return
-  if (!machine.late && (machine.lateSnapshot !== undefined || isForLatePart(entry))) {
+  if (!machine.lazy && (machine.lazySnapshot !== undefined || isForLazyPart(entry))) {
     const member = {
       guard: undefined,
       machine,
       members: membership.members,
       config: { flags: new Flags({}, new Map(), []) },
     }
-    machine.late = new ServicesState(member, machine.lateSnapshot)
+    machine.lazy = new ServicesState(member, machine.lazySnapshot)
   }
   machine.apply((entry.data as { readonly proposal: Proposal }).proposal, 0)
 }

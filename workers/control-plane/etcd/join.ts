@@ -9,17 +9,17 @@ import type { WriteAheadLog } from './write-ahead-log.ts'
 
 type Group = Extract<RaftResponse, { type: 'members' }>
 
-const answerMs = 1000
+const responseTimeoutMs = 1000
 
 /** Undefined: none of them answers. */
 export async function askMembers(host: Host, members: readonly EtcdMember[]): Promise<Group | undefined> {
   for (const url of members.flatMap(({ peerUrls }) => peerUrls).sort())
     try {
       const request = { type: 'members' } as const
-      const answer = await host.network.call<RaftProtocol>('raft', peerAddressOf(host, url), request, {
-        timeoutMs: answerMs,
+      const response = await host.network.call<RaftProtocol>('raft', peerAddressOf(host, url), request, {
+        timeoutMs: responseTimeoutMs,
       })
-      if (answer.type === 'members') return answer
+      if (response.type === 'members') return response
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
     }
@@ -31,11 +31,11 @@ export async function joinGroup(
   host: Host,
   { name }: EtcdConfig,
   log: WriteAheadLog,
-  told: readonly EtcdMember[],
+  remoteMembers: readonly EtcdMember[],
 ): Promise<Start> {
   const group = await askMembers(
     host,
-    told.filter((member) => member.name !== name),
+    remoteMembers.filter((member) => member.name !== name),
   )
   if (!group)
     throw new StartError(
@@ -43,12 +43,12 @@ export async function joinGroup(
     )
   const urls = (member: EtcdMember) => [...member.peerUrls].sort().join(',')
   const refuse = (why: string) => new StartError(`error validating peerURLs ${describe(group.members)}: ${why}`)
-  if (group.members.length !== told.length) throw refuse('member count is unequal')
-  const stranger = told.find((one) => !group.members.some((member) => urls(member) === urls(one)))
+  if (group.members.length !== remoteMembers.length) throw refuse('member count is unequal')
+  const stranger = remoteMembers.find((one) => !group.members.some((member) => urls(member) === urls(one)))
   if (stranger)
     throw refuse(`unmatched member while checking PeerURLs (no match found for existing member ${stranger.id})`)
-  const told0 = told.find((member) => member.name === name) as EtcdMember
-  const own = group.members.find((member) => urls(member) === urls(told0)) as EtcdMember
+  const ownMember = remoteMembers.find((member) => member.name === name) as EtcdMember
+  const own = group.members.find((member) => urls(member) === urls(ownMember)) as EtcdMember
   const identity = { memberId: own.id, clusterId: group.clusterId }
   log.create(identity)
   const recovered = { ...identity, state: undefined, snapshot: undefined, entries: [] }

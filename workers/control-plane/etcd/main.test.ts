@@ -162,12 +162,12 @@ describe('etcd', () => {
         for (let i = 0; i < 9; i++) await client.put('a', i)
       })
       await simulation.run(ms)
-      let answer: unknown
+      let response: unknown
       await as(async (client) => {
         const { result } = await client.call({ type: 'range', key: 'a', revision })
-        answer = result.type === 'error' ? result.message : result.type
+        response = result.type === 'error' ? result.message : result.type
       })
-      return answer
+      return response
     }
     const compacted = 'etcdserver: mvcc: required revision has been compacted'
     const periodic = ['--auto-compaction-retention=10m']

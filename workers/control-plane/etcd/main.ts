@@ -8,7 +8,7 @@ import { binaryVersion } from '../../os/fs/binary-version.ts'
 import type { Etcd, EtcdMember } from '../../protocols/etcd.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { Host, Program, ServerExchange } from '../../simulation/host.ts'
-import { Late } from '../../simulation/late.ts'
+import { Lazy } from '../../simulation/lazy.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import { bootstrap } from './bootstrap.ts'
 import { addressOf, type EtcdConfig, etcdConfig, implementedFlags } from './config.ts'
@@ -65,7 +65,7 @@ async function run(host: Host, config: EtcdConfig): Promise<void> {
   const log = new WriteAheadLog(host.disk, config.dataDir)
   const { recovered, known } = await bootstrap(host, config, log)
   const server = new EtcdServer(host, config, log, recovered)
-  await server.recoverLateState()
+  await server.recoverLazyState()
   // With a single member there is no membership to discard.
   if (config.flags.bool('force-new-cluster') && config.initialCluster.size + server.members.length > 2)
     failConfig(`${notSupported('--force-new-cluster')} for several members: restore a snapshot instead`)
@@ -124,7 +124,7 @@ function serveClients(server: EtcdServer): void {
   const address = bindAddress(config, 'listen-client-urls')
   const serveOrHold = (exchange: ServerExchange<Etcd>) => (held ? void held.push(exchange) : serve(server, exchange))
   host.network.listen<Etcd>('etcd', config.clientPort, serveOrHold, address)
-  const overHttp = new Late(host, () => import('./api/http.ts'))
+  const overHttp = new Lazy(host, () => import('./api/http.ts'))
   host.network.listen<Http>(
     'http',
     config.clientPort,
@@ -135,7 +135,7 @@ function serveClients(server: EtcdServer): void {
     host.network.listen<Http>(
       'http',
       config.metricsPort,
-      (exchange) => answerProbe(server, exchange),
+      (exchange) => serveProbe(server, exchange),
       bindAddress(config, 'listen-metrics-urls'),
     )
   host.clock.every(config.progressNotifyMs, () => server.watches.notifyProgress())
@@ -208,11 +208,11 @@ function serve(server: EtcdServer, exchange: ServerExchange<Etcd>): void {
   if (request.type !== 'watch') return server.handle(request, (response) => exchange.respond(response))
   const { header } = server
   const isLeaderless = request.requireLeader === true && server.raft.soft.lead === none
-  const refusal =
+  const rejection =
     server.guard?.(request) ??
     (isLeaderless ? etcdError('no-leader') : server.isLearner ? etcdError('not-for-learners') : undefined)
-  if (refusal) {
-    exchange.respond({ header, result: refusal })
+  if (rejection) {
+    exchange.respond({ header, result: rejection })
     return exchange.end()
   }
   exchange.respond({ header, result: { type: 'watch', watchId: 0 } })
@@ -225,17 +225,17 @@ function serve(server: EtcdServer, exchange: ServerExchange<Etcd>): void {
 }
 
 /** Like server/etcdserver/api/etcdhttp/health.go. */
-function answerProbe(server: EtcdServer, exchange: ServerExchange<Http>): void {
+function serveProbe(server: EtcdServer, exchange: ServerExchange<Http>): void {
   const path = exchange.request.path.split('?', 1)[0]
-  const answer = (status: number, body: string) =>
+  const respond = (status: number, body: string) =>
     exchange.respond({ status, headers: { 'content-type': 'text/plain; charset=utf-8' }, body })
   const isServing = (healthy: string, ill: (why: string) => string) =>
-    server.read((error) => (error ? answer(503, ill(error.message)) : answer(200, healthy)))
-  if (path === '/livez') return answer(200, 'ok\n')
+    server.read((error) => (error ? respond(503, ill(error.message)) : respond(200, healthy)))
+  if (path === '/livez') return respond(200, 'ok\n')
   if (path === '/readyz')
     return isServing('ok\n', (why) => `[-]linearizable_read failed: ${why}\n[+]serializable_read ok\n`)
-  if (path !== '/health') return answer(404, '404 page not found\n')
-  if (server.raft.soft.lead === none) return answer(503, '{"health":"false","reason":"RAFT NO LEADER"}')
+  if (path !== '/health') return respond(404, '404 page not found\n')
+  if (server.raft.soft.lead === none) return respond(503, '{"health":"false","reason":"RAFT NO LEADER"}')
   isServing('{"health":"true","reason":""}', (why) => JSON.stringify({ health: 'false', reason: `RANGE ERROR:${why}` }))
 }
 

@@ -49,7 +49,7 @@ export class Membership {
   }
 
   /** Why the change cannot be made on what the group is now. Like ValidateConfigurationChange. */
-  refusal({ type }: ConfChange, { member, isPromote }: MemberContext): EtcdError | undefined {
+  rejection({ type }: ConfChange, { member, isPromote }: MemberContext): EtcdError | undefined {
     if (this.#removed.has(member.id)) return etcdError('member-not-found')
     const known = this.#members.get(member.id)
     if (type === 'ConfChangeRemoveNode' || type === 'ConfChangeUpdateNode' || isPromote) {

@@ -221,7 +221,7 @@ export class Peers {
     if (request.type === 'stream' && handshake(config, 'peer', request.caller, host.clock.unixMs()).type === 'error')
       return exchange.end()
     const { membership } = machine
-    const answer: Reply = (result) => exchange.respond({ type: 'answer', result })
+    const respond: Reply = (result) => exchange.respond({ type: 'answer', result })
     switch (request.type) {
       case 'stream':
       case 'snapshot': {
@@ -252,11 +252,11 @@ export class Peers {
           removed: membership.removed,
         })
       case 'lease-keep-alive':
-        return leases.keepAlive(request.id, answer)
+        return leases.keepAlive(request.id, respond)
       case 'lease-time-to-live':
-        return leases.timeToLive(request.id, request.keys, answer)
+        return leases.timeToLive(request.id, request.keys, respond)
       case 'promote':
-        return this.#server.handle({ type: 'member-promote', id: request.id }, ({ result }) => answer(result))
+        return this.#server.handle({ type: 'member-promote', id: request.id }, ({ result }) => respond(result))
     }
   }
 

@@ -11,16 +11,16 @@ type Waiting = { readonly cause: number; readonly reply: Reply; readonly atMs: n
 export class Proposals<Proposed extends object> {
   readonly #host: Host
   readonly #timeoutMs: number
-  readonly #whyLate: (proposed: Proposed, sinceMs: number) => EtcdErrorName
+  readonly #timeoutReason: (proposed: Proposed, sinceMs: number) => EtcdErrorName
   /** Oldest first. The very object that was proposed is what is waited for: an earlier run's are others. */
   readonly #waiting = new Map<Proposed, Waiting>()
   #isWatched = false
 
-  /** `whyLate` says which error tells why a proposal was not applied in time. */
-  constructor(host: Host, timeoutMs: number, whyLate: (proposed: Proposed, sinceMs: number) => EtcdErrorName) {
+  /** `timeoutReason` says which error tells why a proposal was not applied in time. */
+  constructor(host: Host, timeoutMs: number, timeoutReason: (proposed: Proposed, sinceMs: number) => EtcdErrorName) {
     this.#host = host
     this.#timeoutMs = timeoutMs
-    this.#whyLate = whyLate
+    this.#timeoutReason = timeoutReason
   }
 
   add(proposed: Proposed, reply: Reply): void {
@@ -51,7 +51,7 @@ export class Proposals<Proposed extends object> {
       if (leftMs > 0) return this.#watch(leftMs)
       this.#waiting.delete(proposed)
       this.#host.cause = waiting.cause
-      waiting.reply(etcdError(this.#whyLate(proposed, waiting.atMs)))
+      waiting.reply(etcdError(this.#timeoutReason(proposed, waiting.atMs)))
     }
     this.#host.cause = 0
   }

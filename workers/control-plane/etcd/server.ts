@@ -4,7 +4,7 @@
 
 import type { EtcdError, EtcdHeader, EtcdMember, EtcdRequest, EtcdResponse, TxnRequest } from '../../protocols/etcd.ts'
 import type { Host } from '../../simulation/host.ts'
-import { Late } from '../../simulation/late.ts'
+import { Lazy } from '../../simulation/lazy.ts'
 import { handshake } from './api/connect.ts'
 import type { EtcdConfig } from './config.ts'
 import { databaseBytes, databaseBytesInUse } from './database-size.ts'
@@ -50,7 +50,7 @@ export class EtcdServer implements RaftApplication {
   /** Called when the group has lost this member. */
   onRemoved: (() => void) | undefined
   readonly #log: WriteAheadLog
-  readonly #services: Late<typeof import('./api/services.ts')>
+  readonly #services: Lazy<typeof import('./api/services.ts')>
   readonly #proposals: Proposals<Proposed | ConfChange>
   readonly #reads: LinearizableReads
   readonly #state = new MemberState(this)
@@ -73,7 +73,7 @@ export class EtcdServer implements RaftApplication {
     this.clusterId = clusterId
     this.memberId = memberId
     this.#log = log
-    this.#services = new Late(host, () => import('./api/services.ts'))
+    this.#services = new Lazy(host, () => import('./api/services.ts'))
     this.#machine = new StateMachine(snapshot?.data as StateSnapshot | undefined, host.clock.nowMs())
     this.#confState = snapshot?.confState ?? nobodyYet
     this.#appliedIndex = snapshot?.index ?? 0
@@ -86,7 +86,7 @@ export class EtcdServer implements RaftApplication {
     this.watches = new WatchHub(this.#machine.store, () => this.header)
     this.leases = new LeaseKeeper(this)
     this.#proposals = new Proposals(host, this.requestTimeoutMs, (proposed, sinceMs) =>
-      this.#whyLate(proposed, sinceMs),
+      this.#timeoutReason(proposed, sinceMs),
     )
     this.#reads = new LinearizableReads(
       host,
@@ -162,8 +162,8 @@ export class EtcdServer implements RaftApplication {
 
   handle(request: Exclude<EtcdRequest, { type: 'watch' }>, respond: (response: EtcdResponse) => void): void {
     const reply: Reply = (result) => respond({ header: this.header, result })
-    const refusal = this.guard?.(request) ?? this.#refusalOfLearner(request)
-    if (refusal) return reply(refusal)
+    const rejection = this.guard?.(request) ?? this.#rejectionOfLearner(request)
+    if (rejection) return reply(rejection)
     if (this.#database > this.config.quotaBytes && grows(request))
       return this.#services.use((part) => part.noSpace(this, reply))
     switch (request.type) {
@@ -199,7 +199,7 @@ export class EtcdServer implements RaftApplication {
   }
 
   /** A learner answers what it has itself, and nothing else. */
-  #refusalOfLearner(request: EtcdRequest): EtcdError | undefined {
+  #rejectionOfLearner(request: EtcdRequest): EtcdError | undefined {
     if (!this.isLearner || request.type === 'status' || request.type === 'connect') return undefined
     if (request.type === 'range' && request.serializable === true) return undefined
     return etcdError('not-for-learners')
@@ -232,8 +232,8 @@ export class EtcdServer implements RaftApplication {
   }
 
   #proposeNow(proposed: Proposed): void {
-    const refusal = this.raft.node.propose(proposed, proposalBytes(proposed.proposal))
-    if (refusal) this.#proposals.take(proposed)?.reply(etcdError('proposal-dropped'))
+    const rejection = this.raft.node.propose(proposed, proposalBytes(proposed.proposal))
+    if (rejection) this.#proposals.take(proposed)?.reply(etcdError('proposal-dropped'))
     this.raft.work()
   }
 
@@ -250,7 +250,7 @@ export class EtcdServer implements RaftApplication {
     this.raft.work()
   }
 
-  #whyLate(proposed: Proposed | ConfChange, sinceMs: number): EtcdErrorName {
+  #timeoutReason(proposed: Proposed | ConfChange, sinceMs: number): EtcdErrorName {
     const { lead } = this.raft.soft
     if ('proposal' in proposed && this.#held.includes(proposed)) {
       this.#held = this.#held.filter((held) => held !== proposed)
@@ -267,19 +267,19 @@ export class EtcdServer implements RaftApplication {
   }
 
   prepare(entries: readonly Entry[]): Promise<void> | undefined {
-    if (this.#machine.late || !entries.some(isForLatePart)) return undefined
-    return this.#fetchLateState(undefined)
+    if (this.#machine.lazy || !entries.some(isForLazyPart)) return undefined
+    return this.#loadLazyState(undefined)
   }
 
-  async #fetchLateState(snapshot: unknown): Promise<void> {
-    const { lateState } = await this.#services.get()
-    this.#machine.late = lateState(this, snapshot)
+  async #loadLazyState(snapshot: unknown): Promise<void> {
+    const { lazyState } = await this.#services.get()
+    this.#machine.lazy = lazyState(this, snapshot)
   }
 
   /** The part of a snapshot that needs code which is not there yet. */
-  async recoverLateState(): Promise<void> {
-    const snapshot = this.#machine.lateSnapshot
-    if (snapshot !== undefined) await this.#fetchLateState(snapshot)
+  async recoverLazyState(): Promise<void> {
+    const snapshot = this.#machine.lazySnapshot
+    if (snapshot !== undefined) await this.#loadLazyState(snapshot)
   }
 
   apply(entries: readonly Entry[]): void {
@@ -325,8 +325,8 @@ export class EtcdServer implements RaftApplication {
     const context = JSON.parse(change.context ?? '') as MemberContext
     const waiting = this.#proposals.take(change)
     const { membership } = this.#machine
-    const refusal = membership.refusal(change, context)
-    if (refusal) return waiting?.reply(refusal)
+    const rejection = membership.rejection(change, context)
+    if (rejection) return waiting?.reply(rejection)
     this.#confState = this.raft.node.applyConfChange(change)
     membership.apply(change, context)
     this.raft.adjustTicks()
@@ -351,7 +351,7 @@ export class EtcdServer implements RaftApplication {
     for (const member of this.members) this.peers?.set(member)
     for (const id of this.#machine.membership.removed) this.peers?.remove(id)
     this.#log.forget(this, this.raft.state, [])
-    if (data.late !== undefined) this.host.spawn(() => this.recoverLateState())
+    if (data.late !== undefined) this.host.spawn(() => this.recoverLazyState())
     this.#reads.appliedTo(this.#appliedIndex)
     this.tellState()
   }
@@ -441,7 +441,7 @@ const known: ReadonlySet<string> = new Set<Proposal['type']>([
   'cluster-version',
 ])
 
-/** Whether an entry can be applied only by what is fetched late. */
-export function isForLatePart({ type, data }: Entry): boolean {
+/** Whether an entry can be applied only by the lazy part. */
+export function isForLazyPart({ type, data }: Entry): boolean {
   return type === 'EntryNormal' && data !== undefined && !known.has((data as Proposed).proposal.type)
 }

@@ -34,10 +34,10 @@ export type Proposal =
       readonly clientUrls: readonly string[]
     }
   | { readonly type: 'cluster-version'; readonly version: string }
-  | LateProposal
+  | LazyProposal
 
 /** What only a part that is fetched when it is needed can apply. */
-export type LateProposal =
+export type LazyProposal =
   | Extract<
       EtcdRequest,
       | AuthRequest
@@ -47,10 +47,10 @@ export type LateProposal =
   | V2Proposal
 
 /** That part: it has state of its own, and may refuse what others would apply. */
-export type LateState = {
+export type LazyState = {
   /** Why a proposal is refused, before it is applied. */
   refuse(proposal: Proposal): EtcdError | undefined
-  apply(proposal: LateProposal): EtcdResult | EtcdError
+  apply(proposal: LazyProposal): EtcdResult | EtcdError
   snapshot(): unknown
 }
 
@@ -61,7 +61,7 @@ export type StateSnapshot = {
   readonly leases: readonly { readonly id: number; readonly ttlSeconds: number }[]
   readonly membership: MembershipSnapshot
   readonly version: string
-  /** What the late part had, if it was there. */
+  /** The state of the lazy part, if it was loaded. Checkpoints store it under this name. */
   readonly late: unknown
 }
 
@@ -75,14 +75,14 @@ export class StateMachine {
   readonly membership: Membership
   /** What all members understand; '' until a leader has told. */
   version: string
-  late: LateState | undefined
-  /** What the late part of a snapshot had, until that part is there. */
-  readonly lateSnapshot: unknown
+  lazy: LazyState | undefined
+  /** What the lazy part of a snapshot had, until that part is there. */
+  readonly lazySnapshot: unknown
 
   constructor(snapshot: StateSnapshot | undefined, nowMs: number) {
     this.membership = new Membership(snapshot?.membership)
     this.version = snapshot?.version ?? ''
-    this.lateSnapshot = snapshot?.late
+    this.lazySnapshot = snapshot?.late
     this.store = snapshot ? MvccStore.restore(snapshot.store) : new MvccStore()
     for (const { id, ttlSeconds } of snapshot?.leases ?? []) this.lessor.grant(id, ttlSeconds, nowMs)
     if (snapshot)
@@ -91,20 +91,20 @@ export class StateMachine {
 
   snapshot(): StateSnapshot {
     const leases = this.lessor.ids.map((id) => ({ id, ttlSeconds: this.lessor.get(id)?.ttlSeconds ?? 0 }))
-    const { store, membership, version, late } = this
+    const { store, membership, version, lazy } = this
     return {
       store: store.snapshot(),
       leases,
       membership: membership.snapshot(),
       version,
-      late: late ? late.snapshot() : this.lateSnapshot,
+      late: lazy ? lazy.snapshot() : this.lazySnapshot,
     }
   }
 
   /** `nowMs` only dates leases. */
   apply(proposal: Proposal, nowMs: number): Applied {
-    const refusal = this.late?.refuse(proposal)
-    if (refusal) return { result: refusal, events: nothing }
+    const rejection = this.lazy?.refuse(proposal)
+    if (rejection) return { result: rejection, events: nothing }
     switch (proposal.type) {
       case 'put':
       case 'delete-range':
@@ -124,8 +124,8 @@ export class StateMachine {
         this.version = proposal.version
         return done
       default:
-        if (!this.late) throw new Error(`${proposal.type} is applied without the part that can`)
-        return { result: this.late.apply(proposal), events: nothing }
+        if (!this.lazy) throw new Error(`${proposal.type} is applied without the part that can`)
+        return { result: this.lazy.apply(proposal), events: nothing }
     }
   }
 

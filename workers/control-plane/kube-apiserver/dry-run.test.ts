@@ -80,9 +80,9 @@ describe('a dry run', () => {
       const before = await stored()
       for (const [method, path, type, body, status] of writes) {
         const query = `${path.includes('?') ? '&' : '?'}dryRun=All`
-        const answer = await client.request(method, `${path}${query}`, body, { 'content-type': type })
-        const where = `${method} ${path} ${type}: ${JSON.stringify(answer.body)}`
-        expect(answer.status, where).toBe(status)
+        const response = await client.request(method, `${path}${query}`, body, { 'content-type': type })
+        const where = `${method} ${path} ${type}: ${JSON.stringify(response.body)}`
+        expect(response.status, where).toBe(status)
         expect(await stored(), where).toEqual(before)
       }
     })
@@ -106,8 +106,8 @@ describe('a dry run', () => {
   it('is All or nothing', async () => {
     const world = await ApiWorld.ready()
     await world.as('test', async (client) => {
-      const answer = await client.request('POST', `${configMaps}?dryRun=Some`, configMap)
-      expect(answer.body).toMatchObject({
+      const response = await client.request('POST', `${configMaps}?dryRun=Some`, configMap)
+      expect(response.body).toMatchObject({
         message:
           'CreateOptions.meta.k8s.io "" is invalid: dryRun: Unsupported value: ["Some"]: supported values: "All"',
       })

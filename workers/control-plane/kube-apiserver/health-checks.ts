@@ -42,7 +42,7 @@ const lastHooks = ['apiservice-openapi-controller', 'apiservice-openapiv3-contro
 /** Responds with all checks of a root path, or with the check named `one`. Returns false if there is no such check. */
 export function serveChecks(server: Server, context: RequestContext, root: string, one: string): boolean {
   const checks = checksOf(server, root)
-  if (one !== '') return answerOne(checks.get(one), context)
+  if (one !== '') return respondToCheck(checks.get(one), context)
   const excluded = new Set(
     [...context.request.path.matchAll(/[?&]exclude=([^&]*)/g)].map(([, name = '']) => decodeURIComponent(name)),
   )
@@ -60,7 +60,7 @@ export function serveChecks(server: Server, context: RequestContext, root: strin
   return true
 }
 
-function answerOne(ok: boolean | undefined, { respond }: RequestContext): boolean {
+function respondToCheck(ok: boolean | undefined, { respond }: RequestContext): boolean {
   if (ok === undefined) return false
   respond(ok ? 200 : 500, ok ? 'ok' : 'internal server error: reason withheld\n', text)
   return true

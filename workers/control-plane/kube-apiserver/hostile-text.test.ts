@@ -14,7 +14,7 @@ const merge = 'application/merge-patch+json'
 const strategic = 'application/strategic-merge-patch+json'
 const operations = 'application/json-patch+json'
 
-type Answer = {
+type TestResponse = {
   readonly status: number
   readonly body: KubeObject & { readonly message?: string; readonly reason?: string }
 }
@@ -23,14 +23,14 @@ type Send = (
   path: string,
   type?: string,
   body?: string,
-) => Promise<Answer>
+) => Promise<TestResponse>
 
 /** Afterwards, the server must still serve requests and must not have panicked. */
 async function hostile(body: (send: Send, client: RestClient, host: Host) => Promise<void>): Promise<void> {
   const world = await ApiWorld.ready()
   await world.as('mallory', async (client, host) => {
     const send: Send = async (method, path, type = json, text) =>
-      (await client.request(method, path, text, { 'content-type': type })) as Answer
+      (await client.request(method, path, text, { 'content-type': type })) as TestResponse
     await send('POST', configMaps, json, '{"metadata":{"name":"x"},"data":{"k":"v"}}')
     await body(send, client, host)
     expect((await send('GET', `${configMaps}/x`)).body).toMatchObject({ data: { k: 'v' } })
@@ -41,29 +41,30 @@ async function hostile(body: (send: Send, client: RestClient, host: Host) => Pro
 }
 
 /** Sends each text as the body of each type of write, and returns the responses. */
-async function everywhere(send: Send, texts: readonly string[]): Promise<Answer[]> {
-  const answers: Answer[] = []
+async function everywhere(send: Send, texts: readonly string[]): Promise<TestResponse[]> {
+  const responses: TestResponse[] = []
   for (const text of texts) {
     for (const type of [json, yaml]) {
-      answers.push(await send('POST', `${configMaps}?dryRun=All`, type, text))
-      answers.push(await send('PUT', `${configMaps}/x?dryRun=All`, type, text))
-      answers.push(await send('POST', `${pods}?dryRun=All`, type, text))
-      answers.push(await send('DELETE', `${configMaps}/none`, type, text))
-      answers.push(await send('POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', type, text))
-      answers.push(await send('POST', `${pods}/none/eviction`, type, text))
-      answers.push(await send('POST', `${pods}/none/binding`, type, text))
-      answers.push(await send('POST', '/api/v1/namespaces/default/serviceaccounts/default/token', type, text))
+      responses.push(await send('POST', `${configMaps}?dryRun=All`, type, text))
+      responses.push(await send('PUT', `${configMaps}/x?dryRun=All`, type, text))
+      responses.push(await send('POST', `${pods}?dryRun=All`, type, text))
+      responses.push(await send('DELETE', `${configMaps}/none`, type, text))
+      responses.push(await send('POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', type, text))
+      responses.push(await send('POST', `${pods}/none/eviction`, type, text))
+      responses.push(await send('POST', `${pods}/none/binding`, type, text))
+      responses.push(await send('POST', '/api/v1/namespaces/default/serviceaccounts/default/token', type, text))
     }
     for (const type of [merge, strategic, operations]) {
-      answers.push(await send('PATCH', `${configMaps}/x?dryRun=All`, type, text))
-      answers.push(await send('PATCH', '/apis/apps/v1/namespaces/default/deployments/none/scale', type, text))
+      responses.push(await send('PATCH', `${configMaps}/x?dryRun=All`, type, text))
+      responses.push(await send('PATCH', '/apis/apps/v1/namespaces/default/deployments/none/scale', type, text))
     }
-    answers.push(await send('PATCH', `${configMaps}/x?dryRun=All&fieldManager=m`, apply, text))
+    responses.push(await send('PATCH', `${configMaps}/x?dryRun=All&fieldManager=m`, apply, text))
   }
-  return answers
+  return responses
 }
 
-const faults = (answers: readonly Answer[]) => answers.filter(({ body }) => body?.message?.includes('panic') === true)
+const faults = (responses: readonly TestResponse[]) =>
+  responses.filter(({ body }) => body?.message?.includes('panic') === true)
 
 it('depth: a hundred levels are taken, more than Go takes are not', () =>
   hostile(async (send) => {

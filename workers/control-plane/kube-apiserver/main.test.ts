@@ -97,9 +97,9 @@ describe('kube-apiserver', () => {
     await world.as('vec', async (client) => {
       for (const name of ['kept', 'lost']) await client.create(configMaps, 'default', configMap(name))
     })
-    const told: string[] = []
+    const reported: string[] = []
     world.simulation.trace.subscribe((record) => {
-      if (record.type === 'write' && record.ref.kind === 'ConfigMap') told.push(`${record.verb} ${record.ref.name}`)
+      if (record.type === 'write' && record.ref.kind === 'ConfigMap') reported.push(`${record.verb} ${record.ref.name}`)
     })
     world.machine.crash('kube-apiserver')
     await world.as('somebody', async (_, host) => {
@@ -108,7 +108,7 @@ describe('kube-apiserver', () => {
         key: '/registry/configmaps/default/lost',
       })
     })
-    expect(told).toEqual(['deleted lost'])
+    expect(reported).toEqual(['deleted lost'])
   })
 
   it('deletes a Pod that runs nowhere at once', async () => {

@@ -24,7 +24,7 @@ export class Metrics {
     const { isResource, verb, group, version, resource, subresource, path, query } = info
     const dryRun = query.get('dryRun') ?? ''
     const what = isResource ? `${group}|${version}|${resource}|${subresource}` : `|||${path}`
-    this.#observe(this.requests, `${told[verb]}|${what}|${scopeOf(info)}|${dryRun}|${code}`, tookMs)
+    this.#observe(this.requests, `${verbLabels[verb]}|${what}|${scopeOf(info)}|${dryRun}|${code}`, tookMs)
   }
 
   countWatch(info: RequestInfo, change: 1 | -1): void {
@@ -58,7 +58,7 @@ const resourceInKey = /^\/[^/]*\/([^/]*)/
 /** Caps the number of series, since users can define any number of custom resources. */
 const most = 5_000
 
-const told: Readonly<Record<RequestInfo['verb'], string>> = {
+const verbLabels: Readonly<Record<RequestInfo['verb'], string>> = {
   get: 'GET',
   list: 'LIST',
   watch: 'WATCH',

@@ -63,7 +63,7 @@ describe.each(stored.map((kind) => [`${apiVersionOf(kind)} ${kind.kind}`, kind] 
         const object = await collection.validObject(index, diceOf(index))
         const created = plainJson(await collection.must('POST', '', object))
         const at = `/${object.metadata.name}`
-        const answers = [
+        const responses = [
           await collection.send('PUT', at, created),
           await collection.send('PATCH', at, {}, patchType('merge-patch')),
           await collection.send('PATCH', at, {}, patchType('strategic-merge-patch')),
@@ -71,7 +71,7 @@ describe.each(stored.map((kind) => [`${apiVersionOf(kind)} ${kind.kind}`, kind] 
           await collection.send('PATCH', at, wished(created), patchType('merge-patch')),
           await collection.send('PATCH', at, wished(created), patchType('strategic-merge-patch')),
         ].filter(({ body }) => !isNoFault(body))
-        for (const { body } of answers) expect(plainJson(settled(body as NamedObject))).toEqual(settled(created))
+        for (const { body } of responses) expect(plainJson(settled(body as NamedObject))).toEqual(settled(created))
       }
     }))
 

@@ -12,7 +12,7 @@ import type { Auditor } from './audit/auditor.ts'
 import { Authorizer } from './authorization/authorizer.ts'
 import type { Encryption } from './encryption/encryption.ts'
 import type { RequestInfo } from './endpoints/request-info.ts'
-import { LateParts } from './late-parts.ts'
+import { LazyParts } from './lazy-parts.ts'
 import { Metrics } from './metrics.ts'
 import type { Credentials } from './options/credentials.ts'
 import { Registry, type RegistryHooks } from './registry/registry.ts'
@@ -46,7 +46,7 @@ export class Server {
   readonly allowsAnonymous: boolean
   readonly etcd: EtcdClient
   readonly authorizer: Authorizer
-  readonly parts: LateParts
+  readonly parts: LazyParts
   readonly metrics = new Metrics()
   readonly startedAtMs: number
   readonly version: ReturnType<typeof versionOf>
@@ -78,7 +78,7 @@ export class Server {
     config.encryption?.onReload(() => {
       for (const reflector of new Set(this.#reflectors.values())) reflector.relist()
     })
-    this.parts = new LateParts(host)
+    this.parts = new LazyParts(host)
     this.startedAtMs = host.clock.unixMs()
     this.version = versionOf(releaseOf(host.disk, 'kube-apiserver'))
     this.etcd = new EtcdClient(host, config.flags, this.metrics)
@@ -216,7 +216,7 @@ export class Server {
   }
 
   /** Counts a response. `info` is undefined if the request could not be parsed. */
-  countAnswer(isRead: boolean, info: RequestInfo | undefined, code: number, tookMs: number): void {
+  countResponse(isRead: boolean, info: RequestInfo | undefined, code: number, tookMs: number): void {
     this.inFlight--
     if (!isRead) this.mutating--
     this.#requests++

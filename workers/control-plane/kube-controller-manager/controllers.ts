@@ -37,7 +37,7 @@ import { startPodGarbageCollector } from './controllers/pod-gc.ts'
 import { startReplicaSetController } from './controllers/replica-set/replica-set.ts'
 import { startRootCaPublisher } from './controllers/root-ca-publisher.ts'
 import { startServiceAccountController } from './controllers/service-account.ts'
-import { lateController } from './late-controller.ts'
+import { lazyController } from './lazy-controller.ts'
 import { noExecuteTaints } from './node-taints.ts'
 
 export const controllers: readonly NamedController[] = [
@@ -45,154 +45,154 @@ export const controllers: readonly NamedController[] = [
   { name: 'root-ca-cert-publisher', start: startRootCaPublisher },
   { name: 'nodeipam', start: startNodeIpamController },
   { name: 'nodelifecycle', start: startNodeLifecycleController },
-  lateController({
+  lazyController({
     name: 'taint-eviction',
     wokenBy: [{ resource: nodes, concerns: (node) => noExecuteTaints(node as Node).length > 0 }],
     load: async () => (await import('./controllers/taint-eviction.ts')).startTaintEvictionController,
   }),
-  lateController({
+  lazyController({
     name: 'namespace',
     wokenBy: [{ resource: namespaces, concerns: isBeingDeleted }],
     load: async () => (await import('./controllers/namespace.ts')).startNamespaceController,
   }),
   { name: 'deployment', start: startDeploymentController },
   { name: 'replicaset', start: startReplicaSetController },
-  lateController({
+  lazyController({
     name: 'replicationcontroller',
     wokenBy: [{ resource: replicationControllers }],
     load: async () => (await import('./controllers/replication-controller.ts')).startReplicationControllerController,
   }),
   { name: 'daemonset', start: startDaemonSetController },
-  lateController({
+  lazyController({
     name: 'job',
     wokenBy: [{ resource: jobs }, { resource: pods, concerns: (pod) => controllerOf(pod)?.kind === 'Job' }],
     load: async () => (await import('./controllers/job/job.ts')).startJobController,
   }),
-  lateController({
+  lazyController({
     name: 'cronjob',
     wokenBy: [{ resource: cronJobs }],
     load: async () => (await import('./controllers/cron-job/cron-job.ts')).startCronJobController,
   }),
-  lateController({
+  lazyController({
     name: 'statefulset',
     wokenBy: [{ resource: statefulSets }],
     load: async () => (await import('./controllers/stateful-set/stateful-set.ts')).startStatefulSetController,
   }),
-  lateController({
+  lazyController({
     name: 'horizontal-pod-autoscaler',
     wokenBy: [{ resource: horizontalPodAutoscalers }],
     load: async () =>
       (await import('./controllers/horizontal-pod-autoscaler/horizontal-pod-autoscaler.ts'))
         .startHorizontalPodAutoscaler,
   }),
-  lateController({
+  lazyController({
     name: 'resourceclaim',
     wokenBy: [{ resource: pods, concerns: claimsDevices }, { resource: resourceClaims }],
     load: async () => (await import('./controllers/resource-claim/resource-claim.ts')).startResourceClaimController,
   }),
-  lateController({
+  lazyController({
     name: 'disruption',
     wokenBy: [{ resource: podDisruptionBudgets }],
     load: async () => (await import('./controllers/disruption/disruption.ts')).startDisruptionController,
   }),
   { name: 'endpoint', start: startEndpointsController },
   { name: 'endpointslice', start: startEndpointSliceController },
-  lateController({
+  lazyController({
     name: 'endpointslicemirroring',
     wokenBy: [{ resource: services, concerns: selectsNothing }],
     load: async () => (await import('./controllers/endpoint-slice-mirroring.ts')).startEndpointSliceMirroringController,
   }),
   { name: 'garbagecollector', start: startGarbageCollector },
   { name: 'podgc', start: startPodGarbageCollector },
-  lateController({
+  lazyController({
     name: 'persistentvolume-binder',
     wokenBy: [{ resource: persistentVolumeClaims }, { resource: persistentVolumes }],
     load: async () =>
       (await import('./controllers/persistent-volume/persistent-volume.ts')).startPersistentVolumeController,
   }),
-  lateController({
+  lazyController({
     name: 'persistentvolume-attach-detach',
     wokenBy: [
       { resource: persistentVolumes, concerns: (volume) => (volume as PersistentVolume).spec.csi !== undefined },
     ],
     load: async () => (await import('./controllers/persistent-volume/attach-detach.ts')).startAttachDetachController,
   }),
-  lateController({
+  lazyController({
     name: 'persistentvolume-expander',
     wokenBy: [{ resource: persistentVolumeClaims, concerns: asksForMore }],
     load: async () => (await import('./controllers/persistent-volume/volume-expand.ts')).startVolumeExpandController,
   }),
-  lateController({
+  lazyController({
     name: 'ephemeral-volume',
     wokenBy: [{ resource: pods, concerns: hasEphemeralVolumes }],
     load: async () =>
       (await import('./controllers/persistent-volume/ephemeral-volume.ts')).startEphemeralVolumeController,
   }),
-  lateController({
+  lazyController({
     name: 'pvc-protection',
     wokenBy: [{ resource: persistentVolumeClaims, concerns: isBeingDeleted }],
     load: async () => (await import('./controllers/persistent-volume/storage-protection.ts')).startClaimProtection,
   }),
-  lateController({
+  lazyController({
     name: 'pv-protection',
     wokenBy: [{ resource: persistentVolumes, concerns: isBeingDeleted }],
     load: async () => (await import('./controllers/persistent-volume/storage-protection.ts')).startVolumeProtection,
   }),
-  lateController({
+  lazyController({
     name: 'volumeattributesclass-protection',
     wokenBy: [{ resource: volumeAttributesClasses }],
     load: async () => (await import('./controllers/persistent-volume/storage-protection.ts')).startClassProtection,
-    listensLate: true,
+    delaysWatches: true,
   }),
-  lateController({
+  lazyController({
     name: 'validatingadmissionpolicy-status',
     wokenBy: [{ resource: validatingAdmissionPolicies }],
     load: async () =>
       (await import('./controllers/validating-admission-policy-status.ts'))
         .startValidatingAdmissionPolicyStatusController,
-    listensLate: true,
+    delaysWatches: true,
   }),
-  lateController({
+  lazyController({
     name: 'serviceaccount-token',
     wokenBy: [{ resource: secrets, concerns: asksForToken }],
     load: async () => (await import('./controllers/service-account-token.ts')).startServiceAccountTokenController,
   }),
-  lateController({
+  lazyController({
     name: 'resourcequota',
     wokenBy: [{ resource: resourceQuotas }],
     load: async () => (await import('./controllers/resource-quota.ts')).startResourceQuotaController,
   }),
-  lateController({
+  lazyController({
     name: 'csrsigning',
     wokenBy: [{ resource: certificateSigningRequests }],
     load: async () => (await import('./controllers/csr-signing.ts')).startCsrSigningController,
   }),
-  lateController({
+  lazyController({
     name: 'csrapproving',
     wokenBy: [{ resource: certificateSigningRequests }],
     load: async () => (await import('./controllers/csr-approving.ts')).startCsrApprovingController,
   }),
-  lateController({
+  lazyController({
     name: 'csrcleaner',
     wokenBy: [{ resource: certificateSigningRequests }],
     load: async () => (await import('./controllers/csr-cleaner.ts')).startCsrCleanerController,
   }),
-  lateController({
+  lazyController({
     name: 'bootstrapsigner',
     wokenBy: [{ resource: secrets, concerns: isBootstrapToken }],
     load: async () => (await import('./controllers/bootstrap-tokens.ts')).startBootstrapSigner,
   }),
-  lateController({
+  lazyController({
     name: 'tokencleaner',
     wokenBy: [{ resource: secrets, concerns: isBootstrapToken }],
     load: async () => (await import('./controllers/bootstrap-tokens.ts')).startTokenCleaner,
   }),
-  lateController({
+  lazyController({
     name: 'clusterrole-aggregation',
     wokenBy: [{ resource: clusterRoles, concerns: mayAggregate }],
     load: async () => (await import('./controllers/cluster-role-aggregation.ts')).startClusterRoleAggregationController,
   }),
-  lateController({
+  lazyController({
     name: 'ttl-after-finished',
     wokenBy: [{ resource: jobs }],
     load: async () => (await import('./controllers/ttl-after-finished.ts')).startTtlAfterFinishedController,

@@ -41,7 +41,7 @@ export class PodControl {
       this.#recorder.event(owner, 'Normal', 'SuccessfulCreate', `Created pod: ${(created as Pod).metadata.name}`)
       return created as Pod
     } catch (error) {
-      if (isRefusal(error) && !isNamespaceTerminating(error))
+      if (isRejection(error) && !isNamespaceTerminating(error))
         this.#recorder.event(owner, 'Warning', 'FailedCreate', `Error creating: ${error.message}`)
       throw error
     }
@@ -53,7 +53,7 @@ export class PodControl {
       await this.#client.delete(pods, namespace, name)
       this.#recorder.event(owner, 'Normal', 'SuccessfulDelete', `Deleted pod: ${name}`)
     } catch (error) {
-      if (isRefusal(error) && !isApiError(error, 'NotFound'))
+      if (isRejection(error) && !isApiError(error, 'NotFound'))
         this.#recorder.event(owner, 'Warning', 'FailedDelete', `Error deleting: ${error.message}`)
       throw error
     }
@@ -79,6 +79,6 @@ export function isNamespaceTerminating(error: unknown): boolean {
 }
 
 /** An answer of the API server or the network, not a bug of ours. */
-export function isRefusal(error: unknown): error is ApiError | NetworkError {
+export function isRejection(error: unknown): error is ApiError | NetworkError {
   return error instanceof ApiError || error instanceof NetworkError
 }

@@ -1,6 +1,6 @@
 // Does something many times, at first once, then twice, then four times at once: if it fails, it fails seldom.
 // Like slowStartBatch in pkg/controller/replicaset/replica_set.go.
-import { isRefusal } from './pod-control.ts'
+import { isRejection } from './pod-control.ts'
 
 export type SlowStart = { readonly successes: number; readonly error: Error | undefined }
 
@@ -29,7 +29,7 @@ export async function inParallel(
         await act(i)
         return undefined
       } catch (error) {
-        if (isRefusal(error)) return error
+        if (isRejection(error)) return error
         throw error
       }
     }),

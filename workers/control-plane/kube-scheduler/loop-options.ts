@@ -5,7 +5,7 @@ import type { EventSeriesRecorder } from '../../client-go/event-series-recorder.
 import type { RestClient } from '../../client-go/rest-client.ts'
 import type { Budgets } from './budgets.ts'
 import type { Devices } from './devices/devices.ts'
-import type { LateCache } from './late-cache.ts'
+import type { LazyCache } from './lazy-cache.ts'
 import type { NodeCache } from './node-cache.ts'
 import type { Nominator } from './nominator.ts'
 import type { PodInfo } from './pod-info.ts'
@@ -26,8 +26,8 @@ export type LoopOptions = {
   /** For preemption. */
   readonly budgets: Budgets
   /** Loaded for the first pod with volume claims, and with device claims, respectively. */
-  readonly volumes: LateCache<VolumeBinder>
-  readonly devices: LateCache<Devices>
+  readonly volumes: LazyCache<VolumeBinder>
+  readonly devices: LazyCache<Devices>
   /** The pod in the informer's cache. */
   currentPod(key: string): Pod | undefined
 }

@@ -111,9 +111,9 @@ describe('kube-scheduler', () => {
     await cluster.runTo(6)
     expect(cluster.pod('low')).toBeUndefined()
     expect(cluster.pod('high')?.spec.nodeName).toBe('n1')
-    const told = cluster.events.map(({ regarding, reason, note }) => [regarding?.name, reason, note])
-    expect(told).toContainEqual(['high', 'FailedScheduling', '0/1 nodes are available: 1 Insufficient cpu.'])
-    expect(told).toContainEqual(['low', 'Preempted', 'Preempted by pod uid-high on node n1'])
+    const reported = cluster.events.map(({ regarding, reason, note }) => [regarding?.name, reason, note])
+    expect(reported).toContainEqual(['high', 'FailedScheduling', '0/1 nodes are available: 1 Insufficient cpu.'])
+    expect(reported).toContainEqual(['low', 'Preempted', 'Preempted by pod uid-high on node n1'])
   })
 
   it('refuses what it cannot judge instead of scheduling it wrongly', async () => {

@@ -22,7 +22,7 @@ import { Budgets } from './budgets.ts'
 import type { Devices } from './devices/devices.ts'
 import { addEventHandlers, podSelector } from './event-handlers.ts'
 import type { ClusterEvent } from './framework.ts'
-import { LateCache } from './late-cache.ts'
+import { LazyCache } from './lazy-cache.ts'
 import { type ClusterLookups, NodeCache } from './node-cache.ts'
 import { Nominator } from './nominator.ts'
 import { asyncPreemption } from './plugins/default-preemption.ts'
@@ -74,11 +74,11 @@ export const kubeScheduler: Program = component(async (host) => {
     queue.moveFor(event, host.clock.nowMs(), host.cause)
     loop.wake()
   }
-  const volumes = new LateCache(host, informers, async () => {
+  const volumes = new LazyCache(host, informers, async () => {
     const { VolumeBinder } = await import('./volume-binder.ts')
     return new VolumeBinder(host, informers, client(), () => tell({ type: 'storage-changed' }))
   })
-  const devices = new LateCache(host, informers, async () => {
+  const devices = new LazyCache(host, informers, async () => {
     const { Devices } = await import('./devices/devices.ts')
     return new Devices(host, informers, client(), queue, tell)
   })
@@ -184,8 +184,8 @@ function lead(host: Host, client: RestClient, loop: SchedulingLoop, { lease }: S
 /** The objects other than pods and nodes that plugins read. */
 function lookupsOf(
   informers: InformerFactory,
-  volumes: LateCache<VolumeBinder>,
-  devices: LateCache<Devices>,
+  volumes: LazyCache<VolumeBinder>,
+  devices: LazyCache<Devices>,
 ): ClusterLookups {
   const known = {
     namespaces: informers.informer<Namespace>(namespaces),

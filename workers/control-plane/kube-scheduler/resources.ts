@@ -89,12 +89,12 @@ function containerSums(container: Container): Sums {
  */
 function resizedSums(container: Container, status: PodStatus): Sums {
   const { containerStatuses = [], initContainerStatuses = [], conditions = [] } = status
-  const told = [...containerStatuses, ...initContainerStatuses].find(({ name }) => name === container.name)
-  if (!told?.resources) return containerSums(container)
+  const containerStatus = [...containerStatuses, ...initContainerStatuses].find(({ name }) => name === container.name)
+  if (!containerStatus?.resources) return containerSums(container)
   const isInfeasible = conditions.some(({ reason }) => reason === 'Infeasible')
   const sums: Sums = new Map(isInfeasible ? none : containerSums(container))
-  raise(sums, sumsOf(told.resources.requests))
-  raise(sums, sumsOf(told.allocatedResources))
+  raise(sums, sumsOf(containerStatus.resources.requests))
+  raise(sums, sumsOf(containerStatus.allocatedResources))
   return sums
 }
 

@@ -8,7 +8,7 @@ import { sameJson } from '../../apimachinery/deep-equal.ts'
 import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
 import { pods } from '../../apis/resources.ts'
 import type { Host } from '../../simulation/host.ts'
-import { Late } from '../../simulation/late.ts'
+import { Lazy } from '../../simulation/lazy.ts'
 import type { FailedScheduling } from './failed-scheduling.ts'
 import { PluginError } from './framework.ts'
 import { isExpected } from './is-expected.ts'
@@ -25,7 +25,7 @@ const cycleMs = 1
 export class SchedulingLoop {
   readonly #host: Host
   readonly #options: LoopOptions
-  readonly #failures: Late<FailedScheduling>
+  readonly #failures: Lazy<FailedScheduling>
   #leading = false
   #busy = false
   #inHand = ''
@@ -34,7 +34,7 @@ export class SchedulingLoop {
   constructor(host: Host, options: LoopOptions) {
     this.#host = host
     this.#options = options
-    this.#failures = new Late(host, async () => {
+    this.#failures = new Lazy(host, async () => {
       const { FailedScheduling } = await import('./failed-scheduling.ts')
       return new FailedScheduling(host, options, () => this.wake())
     })

@@ -42,10 +42,10 @@ export function recordVerdict(host: Host, { pod, namespace, uid }: PodInfo, verd
 /** Packs the scores into a typed array, because many decisions are retained and few are ever viewed. */
 export function verdictOf(outcome: Outcome, cache: NodeCache): Verdict {
   const { node, message, feasible, diagnosis, preemption } = outcome
-  const told = toldIndexes(outcome)
-  const names = namesOf(outcome, told)
+  const reported = reportedIndexes(outcome)
+  const names = namesOf(outcome, reported)
   const plugins = outcome.scores.map(({ plugin, weight }) => ({ plugin, weight }))
-  const numbers = packed(outcome, told)
+  const numbers = packed(outcome, reported)
   const rejected = firstRejections(outcome)
   const unseen = diagnosis.preFilter ?? diagnosis.absent
   const others = unseen ? unseenNames(outcome, cache, mostRejected - rejected.length) : []
@@ -68,18 +68,18 @@ export function verdictOf(outcome: Outcome, cache: NodeCache): Verdict {
         }))
         return { name, rejectedBy: '', reasons: [], total: numbers[at] ?? 0, scores }
       })
-      const failed = rejected.map(([name, { plugin, reasons }]) => refusal(name, plugin, reasons))
-      const absent = others.map((name) => refusal(name, unseen?.plugin ?? '', unseen?.reasons ?? []))
+      const failed = rejected.map(([name, { plugin, reasons }]) => rejection(name, plugin, reasons))
+      const absent = others.map((name) => rejection(name, unseen?.plugin ?? '', unseen?.reasons ?? []))
       return [...passed, ...failed, ...absent]
     },
   }
 }
 
 /** One row per recorded node: its total, and then each plugin's raw and normalized score. */
-function packed({ scores, totals }: Outcome, told: readonly number[]): Int32Array {
-  const numbers = new Int32Array(told.length * (scores.length * 2 + 1))
+function packed({ scores, totals }: Outcome, reported: readonly number[]): Int32Array {
+  const numbers = new Int32Array(reported.length * (scores.length * 2 + 1))
   let at = 0
-  for (const i of told) {
+  for (const i of reported) {
     numbers[at++] = totals[i] ?? 0
     for (const { raw, normalized } of scores) {
       numbers[at++] = raw[i] ?? 0
@@ -89,29 +89,29 @@ function packed({ scores, totals }: Outcome, told: readonly number[]): Int32Arra
   return numbers
 }
 
-function refusal(name: string, rejectedBy: string, reasons: readonly string[]): NodeVerdict {
+function rejection(name: string, rejectedBy: string, reasons: readonly string[]): NodeVerdict {
   return { name, rejectedBy, reasons, total: 0, scores: [] }
 }
 
 /** The indexes of the feasible nodes to record: all, or the best if there are too many. Includes the chosen node. */
-function toldIndexes({ feasible, totals, node }: Outcome): number[] {
+function reportedIndexes({ feasible, totals, node }: Outcome): number[] {
   if (feasible.length <= mostPassed) return [...feasible.keys()]
-  const told: number[] = []
+  const reported: number[] = []
   for (let i = 0; i < totals.length; i++) {
-    let place = told.length
-    while (place > 0 && (totals[told[place - 1] as number] as number) < (totals[i] as number)) place--
+    let place = reported.length
+    while (place > 0 && (totals[reported[place - 1] as number] as number) < (totals[i] as number)) place--
     if (place === mostPassed) continue
-    told.splice(place, 0, i)
-    if (told.length > mostPassed) told.pop()
+    reported.splice(place, 0, i)
+    if (reported.length > mostPassed) reported.pop()
   }
   const chosen = feasible.findIndex(({ name }) => name === node)
-  if (!told.includes(chosen)) told[told.length - 1] = chosen
-  return told
+  if (!reported.includes(chosen)) reported[reported.length - 1] = chosen
+  return reported
 }
 
 /** A separate function, so that the result's closure does not retain the list of all feasible nodes. */
-function namesOf({ feasible }: Outcome, told: readonly number[]): string[] {
-  return told.map((i) => feasible[i]?.name ?? '')
+function namesOf({ feasible }: Outcome, reported: readonly number[]): string[] {
+  return reported.map((i) => feasible[i]?.name ?? '')
 }
 
 function firstRejections({ diagnosis }: Outcome): (readonly [string, Rejection])[] {

@@ -10,7 +10,7 @@ import { systemGroups, systemUsers } from '../../os/fs/skeleton.ts'
 import { dnsOf, lookUp } from '../../os/net/name-lookup.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import type { Behavior, ImageBehavior } from '../behavior.ts'
 import { sleepUntil } from '../resume.ts'
 import { stopOnTerminate } from '../serve.ts'
 import { guestbook } from './guestbook.ts'
@@ -106,7 +106,7 @@ const subcommands: Readonly<Record<string, Subcommand>> = {
   webhook,
 }
 
-const agnhost: Behaviour = (argv, context) => async (host) => {
+const agnhost: Behavior = (argv, context) => async (host) => {
   const [, name = 'help', ...words] = argv
   const fail = (message: string): never => {
     host.stdio.error(`Error: ${message}\n`)
@@ -137,7 +137,7 @@ const localhost = issueKeyPair(
   'agnhost',
 )
 
-export const agnhostImage: ImageBehaviour = {
+export const agnhostImage: ImageBehavior = {
   repositories: ['registry.k8s.io/e2e-test-images/agnhost', 'registry.k8s.io/e2e-test-images/jessie-dnsutils'],
   userland: 'busybox',
   commands: { agnhost },
@@ -156,7 +156,7 @@ export const agnhostImage: ImageBehaviour = {
 const withTwoDashes = (arg: string): string => arg.replace(/^-(?=\w\w)/, '--')
 
 /** An image of its own once, as the page about debugging Services has it. */
-export const hostnameImage: ImageBehaviour = {
+export const hostnameImage: ImageBehavior = {
   repositories: ['registry.k8s.io/serve_hostname'],
   userland: 'none',
   commands: {
@@ -167,7 +167,7 @@ export const hostnameImage: ImageBehaviour = {
 }
 
 /** Its program is setuid root, which has no effect with `allowPrivilegeEscalation: false`. */
-export const noNewPrivilegesImage: ImageBehaviour = {
+export const noNewPrivilegesImage: ImageBehavior = {
   repositories: ['registry.k8s.io/e2e-test-images/nonewprivs'],
   userland: 'busybox',
   commands: {
@@ -180,7 +180,7 @@ export const noNewPrivilegesImage: ImageBehaviour = {
 }
 
 /** The two versions of the demo that the kubectl tests roll between. */
-export const updateDemoImages: readonly ImageBehaviour[] = ['nautilus', 'kitten'].map((name) => ({
+export const updateDemoImages: readonly ImageBehavior[] = ['nautilus', 'kitten'].map((name) => ({
   repositories: [`registry.k8s.io/e2e-test-images/${name}`],
   userland: 'busybox',
   commands: { agnhost },

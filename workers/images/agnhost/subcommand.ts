@@ -1,6 +1,6 @@
 import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Host } from '../../simulation/host.ts'
-import type { ContainerContext } from '../behaviour.ts'
+import type { ContainerContext } from '../behavior.ts'
 
 export type Invocation = {
   readonly host: Host

@@ -6,7 +6,7 @@ import { lookUp } from '../../os/net/name-lookup.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import type { Behavior, ImageBehavior } from '../behavior.ts'
 import { readOnce, startUp } from '../resume.ts'
 import { listenTcp, stopOnTerminate } from '../serve.ts'
 import { type Ring, readRing, withNews } from './ring.ts'
@@ -18,7 +18,7 @@ const timeoutMs = 2_000
 /** What a JVM and a ring of its own size take. */
 const startMs = 12_000
 
-const cassandra: Behaviour = () => async (host) => {
+const cassandra: Behavior = () => async (host) => {
   stopOnTerminate(host, '', 143)
   const log = (text: string) => host.stdio.stdout(`INFO  ${host.clock.timestamp().slice(11, 19)} ${text}\n`)
   const seeds = (host.env['CASSANDRA_SEEDS'] ?? '').split(',').filter((seed) => seed !== '')
@@ -42,8 +42,8 @@ const cassandra: Behaviour = () => async (host) => {
     const text = merge('{}')
     const others = Object.keys(ring).filter((address) => address !== own)
     for (const other of [...seeds, ...others]) {
-      const answer = await ask(host, other, text)
-      if (answer !== undefined) merge(answer)
+      const response = await ask(host, other, text)
+      if (response !== undefined) merge(response)
     }
     await host.clock.sleep(gossipMs)
   }
@@ -65,10 +65,10 @@ function uuid(host: Host): string {
   return [8, 4, 4, 4, 12].map((length) => host.random.hex(length)).join('-')
 }
 
-const nodetool: Behaviour = (argv) => async (host) => {
+const nodetool: Behavior = (argv) => async (host) => {
   const { stdout, error: printError } = host.stdio
-  const answer = await ask(host, '127.0.0.1', '{}')
-  if (answer === undefined) {
+  const response = await ask(host, '127.0.0.1', '{}')
+  if (response === undefined) {
     printError(
       "nodetool: Failed to connect to '127.0.0.1:7199' - ConnectException: 'Connection refused (Connection refused)'.\n",
     )
@@ -79,7 +79,7 @@ const nodetool: Behaviour = (argv) => async (host) => {
     printError(`${notSupported(`nodetool: ${argv[1] ?? ''}`, 'only status and drain are')}\n`)
     return 1
   }
-  stdout(statusOf(readRing(answer), host))
+  stdout(statusOf(readRing(response), host))
   return 0
 }
 
@@ -102,9 +102,9 @@ ${rows.join('')}
 }
 
 /** The probe of the tutorial: whether this node is up. */
-const readyProbe: Behaviour = () => async (host) => ((await ask(host, '127.0.0.1', '{}')) === undefined ? 1 : 0)
+const readyProbe: Behavior = () => async (host) => ((await ask(host, '127.0.0.1', '{}')) === undefined ? 1 : 0)
 
-export const cassandraImage: ImageBehaviour = {
+export const cassandraImage: ImageBehavior = {
   repositories: ['gcr.io/google-samples/cassandra'],
   userland: 'debian',
   commands: { 'run.sh': cassandra, 'ready-probe.sh': readyProbe, nodetool },

@@ -3,7 +3,7 @@
 import { parseNotSupported } from '../../apimachinery/not-supported.ts'
 import type { Host } from '../../simulation/host.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
-import { type Answer, type CatalogStore, type DatabaseEndpoint, listen, noRows } from './server.ts'
+import { type CatalogStore, type DatabaseEndpoint, listen, noRows, type RequestHandler } from './server.ts'
 
 const scriptDirectory = '/docker-entrypoint-initdb.d'
 /** A dump has thousands of statements. */
@@ -17,7 +17,7 @@ export type InitOptions = {
   readonly isNew: boolean
   readonly endpoint: DatabaseEndpoint
   readonly store: CatalogStore
-  readonly answer: Answer
+  readonly handleRequest: RequestHandler
   /** `sql` or `js`. */
   readonly extension: string
   /** A shell command that runs the statements on its standard input. */
@@ -38,8 +38,8 @@ export async function runInitScripts(host: Host, options: InitOptions): Promise<
   const paths = all.slice(Math.max(0, all.indexOf(interrupted ?? '')))
   if (paths.length === 0) return 0
   const skipped = new Set<string>()
-  const answer: Answer = (request, client) => {
-    const reply = options.answer(request, client)
+  const handleRequest: RequestHandler = (request, client) => {
+    const reply = options.handleRequest(request, client)
     if (!('error' in reply) || reply.unsupported === undefined) return reply
     const { unsupported: statement } = reply
     if (!skipped.has(statement) && skipped.add(statement).size <= maxReported)
@@ -47,7 +47,7 @@ export async function runInitScripts(host: Host, options: InitOptions): Promise<
     remember(store, statement, request.query)
     return noRows
   }
-  const listeners = await listen(host, { ...endpoint, addresses: ['127.0.0.1'] }, answer)
+  const listeners = await listen(host, { ...endpoint, addresses: ['127.0.0.1'] }, handleRequest)
   store.isInitializing = true
   for (const path of paths) {
     current = path

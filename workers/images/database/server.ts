@@ -116,7 +116,7 @@ export class CatalogStore {
 }
 
 export type Client = { readonly address: string; readonly isLocal: boolean }
-export type Answer = (request: Request, client: Client) => Reply
+export type RequestHandler = (request: Request, client: Client) => Reply
 
 /** `socket` is the name of a Unix socket. */
 export type DatabaseEndpoint = Endpoint & { readonly socket?: string }
@@ -127,13 +127,17 @@ export function socketAddress(host: Host, name: string): string {
 }
 
 /** Ends the program if the port cannot be opened. */
-export async function listen(host: Host, endpoint: DatabaseEndpoint, answer: Answer): Promise<Listener[]> {
+export async function listen(
+  host: Host,
+  endpoint: DatabaseEndpoint,
+  handleRequest: RequestHandler,
+): Promise<Listener[]> {
   const server: Server<Tcp> = (exchange) => {
     const { line } = exchange.request
     const request = parseJson(line) as Request | undefined
     if (typeof request?.query !== 'string') return exchange.respond({ line: line && notSupported('this protocol') })
     const client = { address: exchange.peer.address.replace(/:\d+$/, ''), isLocal: isLocalConnection(exchange) }
-    exchange.respond({ line: JSON.stringify(answer(request, client)) })
+    exchange.respond({ line: JSON.stringify(handleRequest(request, client)) })
   }
   const listeners = await bind(host, endpoint, server)
   if (typeof listeners === 'string') return exitWith(host, `could not bind to port ${endpoint.port}: ${listeners}`)
@@ -147,9 +151,14 @@ export async function listen(host: Host, endpoint: DatabaseEndpoint, answer: Ans
 }
 
 /** Serves until the container stops. */
-export async function serve(host: Host, endpoint: DatabaseEndpoint, readyLog: string, answer: Answer): Promise<number> {
+export async function serve(
+  host: Host,
+  endpoint: DatabaseEndpoint,
+  readyLog: string,
+  handleRequest: RequestHandler,
+): Promise<number> {
   stopOnTerminate(host)
-  await listen(host, endpoint, answer)
+  await listen(host, endpoint, handleRequest)
   host.stdio.stderr(readyLog)
   await host.signal().wait()
   return 0

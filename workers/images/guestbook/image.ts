@@ -4,12 +4,12 @@ import { lookUp } from '../../os/net/name-lookup.ts'
 import type { Http, HttpResponse, Tcp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import type { Behavior, ImageBehavior } from '../behavior.ts'
 import { decodeReply, showReply } from '../redis/commands.ts'
 import { stopOnTerminate } from '../serve.ts'
 
 /** gb-frontend: a page, and /guestbook.php, which writes to the leader and reads from a follower. */
-const frontend: Behaviour = () => async (host) => {
+const frontend: Behavior = () => async (host) => {
   stopOnTerminate(host)
   host.network.listen<Http>('http', 80, async (exchange) => {
     const { path } = exchange.request
@@ -28,9 +28,9 @@ async function guestbook(host: Host, query: string): Promise<HttpResponse> {
     : ((env ? host.env['REDIS_FOLLOWER_SERVICE_HOST'] : undefined) ?? 'redis-follower')
   const key = parameters.get('key') ?? 'messages'
   const line = isSet ? `SET ${key} ${parameters.get('value') ?? ''}` : `GET ${key}`
-  const answer = await ask(host, name, line)
-  if (answer === undefined) return page(`{"error": "cannot reach ${name}"}`, 500)
-  return page(isSet ? '{"message": "Updated"}' : JSON.stringify({ data: answer }))
+  const response = await ask(host, name, line)
+  if (response === undefined) return page(`{"error": "cannot reach ${name}"}`, 500)
+  return page(isSet ? '{"message": "Updated"}' : JSON.stringify({ data: response }))
 }
 
 async function ask(host: Host, name: string, line: string): Promise<string | undefined> {
@@ -38,8 +38,8 @@ async function ask(host: Host, name: string, line: string): Promise<string | und
   if (!found.found) return undefined
   try {
     const target = `${found.addresses[0]}:6379`
-    const answer = await host.network.call<Tcp>('tcp', target, { line }, { timeoutMs: 5_000 })
-    return showReply(decodeReply(answer.line), false)
+    const response = await host.network.call<Tcp>('tcp', target, { line }, { timeoutMs: 5_000 })
+    return showReply(decodeReply(response.line), false)
   } catch (error) {
     if (error instanceof NetworkError) return undefined
     throw error
@@ -61,7 +61,7 @@ function page(body: string, status = 200): HttpResponse {
 }
 
 /** Follows the Service `redis-leader`, found by name or by its variables. */
-const follower: Behaviour = (_argv, context) => async (host) => {
+const follower: Behavior = (_argv, context) => async (host) => {
   const fromEnv = host.env['GET_HOSTS_FROM'] === 'env'
   const name = (fromEnv ? host.env['REDIS_LEADER_SERVICE_HOST'] : undefined) ?? 'redis-leader'
   const { runRedis } = await host.load(() => import('../redis/server.ts'))
@@ -69,7 +69,7 @@ const follower: Behaviour = (_argv, context) => async (host) => {
 }
 
 /** The older guestbook in Go: one program with a page on port 3000. */
-const oldGuestbook: Behaviour = () => async (host) => {
+const oldGuestbook: Behavior = () => async (host) => {
   stopOnTerminate(host)
   host.network.listen<Http>('http', 3000, (exchange) => exchange.respond(page(frontPage)))
   await host.signal().wait()
@@ -77,16 +77,16 @@ const oldGuestbook: Behaviour = () => async (host) => {
 
 const image = (
   repositories: readonly string[],
-  commands: ImageBehaviour['commands'],
+  commands: ImageBehavior['commands'],
   megabytes: number,
-): ImageBehaviour => ({
+): ImageBehavior => ({
   repositories,
   userland: 'debian',
   commands,
   memoryBytes: megabytes << 20,
 })
 
-export const guestbookImages: readonly ImageBehaviour[] = [
+export const guestbookImages: readonly ImageBehavior[] = [
   image(
     ['gcr.io/google-samples/gb-frontend', 'us-docker.pkg.dev/google-samples/containers/gke/gb-frontend'],
     { 'apache2-foreground': frontend },

@@ -5,7 +5,7 @@ import { getopt, OptionError, type Options } from '../../lib/flags/getopt.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import type { Host } from '../../simulation/host.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
-import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import type { Behavior, ImageBehavior } from '../behavior.ts'
 import { asWorker, serveSite } from '../http-server.ts'
 import { stopOnTerminate } from '../serve.ts'
 import { exitWith, reportUnapplied } from '../server-flags.ts'
@@ -13,7 +13,7 @@ import { imageVersion } from '../version.ts'
 
 const configFile = '/usr/local/apache2/conf/httpd.conf'
 
-const httpd: Behaviour = (argv, context) => async (host) => {
+const httpd: Behavior = (argv, context) => async (host) => {
   const version = imageVersion(context, '2.4.65')
   const options = parse(host, argv)
   if (options.has('v', 'V')) return host.stdio.stdout(`Server version: Apache/${version} (Unix)\n`)
@@ -78,7 +78,7 @@ function errorLogDate(host: Host): string {
   return host.clock.timestamp().slice(0, 19).replace('T', ' ')
 }
 
-export const httpdImage: ImageBehaviour = {
+export const httpdImage: ImageBehavior = {
   repositories: ['docker.io/library/httpd', 'registry.k8s.io/e2e-test-images/httpd'],
   userland: 'debian',
   commands: { 'httpd-foreground': httpd, httpd },

@@ -1,4 +1,4 @@
-import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import type { Behavior, ImageBehavior } from '../behavior.ts'
 import {
   lazyProgram,
   serverAccount,
@@ -15,14 +15,14 @@ const shell = lazyProgram(async () => {
 })
 
 /** mongod by itself listens only on localhost. The script opens it to the network unless an address is configured. */
-const entrypoint: Behaviour = (argv, context) => (host) => {
+const entrypoint: Behavior = (argv, context) => (host) => {
   const config = host.fs.tryRead(flagValue(argv, '--config') ?? flagValue(argv, '-f') ?? '') ?? ''
   const hasAddress = argv.some((arg) => arg.startsWith('--bind_ip')) || /^[^#\n]*bind_?ip/im.test(config)
   const words = /^(-|mongod$)/.test(argv[1] ?? '') && !hasAddress ? [...argv, '--bind_ip_all'] : argv
   return serverEntrypoint('mongod', () => directoryOf(argv))(words, context)(host)
 }
 
-export const mongoImage: ImageBehaviour = {
+export const mongoImage: ImageBehavior = {
   repositories: ['docker.io/library/mongo'],
   userland: 'debian',
   commands: {

@@ -1,18 +1,18 @@
 // mongod: it checks accounts and answers the commands that probes use.
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Host } from '../../simulation/host.ts'
-import type { Behaviour } from '../behaviour.ts'
+import type { Behavior } from '../behavior.ts'
 import type { Endpoint } from '../bind.ts'
 import { runInitScripts } from '../database/init-scripts.ts'
 import {
   type Account,
-  type Answer,
   type Catalog,
   CatalogStore,
   initialize,
   noRows,
   type Reply,
   type Request,
+  type RequestHandler,
   readCatalog,
   serve,
   setting,
@@ -27,7 +27,7 @@ import { readOptions } from './settings.ts'
 const defaultPort = 27_017
 const ping = /^db\.(admin|run)Command\(\s*(['"]ping['"]|\{\s*['"]?ping['"]?\s*:\s*1\s*\})\s*\)(\.ok)?$/
 
-export const mongod: Behaviour = (argv, context) => async (host) => {
+export const mongod: Behavior = (argv, context) => async (host) => {
   rejectHelp(host, argv)
   const version = imageVersion(context, '8.2.2')
   if (argv.includes('--version')) return host.stdio.stdout(`db version v${version}\n`)
@@ -46,7 +46,7 @@ export const mongod: Behaviour = (argv, context) => async (host) => {
   context.chargeMemory(160 << 20)
   await startUp(host, 1_200)
   const store = new CatalogStore(host, directory, catalog)
-  const answer: Answer = (request) => {
+  const handleRequest: RequestHandler = (request) => {
     const { query } = request
     const isLogin = ([name, secret, source = request.authSource]: Account) =>
       name === request.user && secret === request.password && source === request.authSource
@@ -66,14 +66,14 @@ export const mongod: Behaviour = (argv, context) => async (host) => {
     isNew: !stored,
     endpoint: { port: defaultPort, addresses: [] },
     store,
-    answer,
+    handleRequest,
     log: (text) => host.stdio.stdout(`${text}\n`),
     client: 'mongosh "$MONGO_INITDB_DATABASE"',
     env: { MONGO_INITDB_DATABASE: setting(host, 'MONGO_INITDB_DATABASE') || 'test' },
     extension: 'js',
   })
   const ready = `{"t":{"$date":"${host.clock.timestamp()}"},"s":"I",  "c":"NETWORK",  "id":23016,   "ctx":"listener","msg":"Waiting for connections","attr":{"port":${endpoint.port},"ssl":"off"}}\n`
-  return code || serve(host, endpoint, ready, answer)
+  return code || serve(host, endpoint, ready, handleRequest)
 }
 
 function result(text: string): Reply {

@@ -5,7 +5,7 @@ import type { Options } from '../../lib/flags/getopt.ts'
 import { command, Failure } from '../../os/admin/command.ts'
 import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Host } from '../../simulation/host.ts'
-import type { Behaviour } from '../behaviour.ts'
+import type { Behavior } from '../behavior.ts'
 import { ask, askPassword, connectError, runInput, runScript, type StatementReader } from '../database/client.ts'
 import type { Reply, Table } from '../database/server.ts'
 import { Splitter } from '../database/statements.ts'
@@ -59,7 +59,7 @@ async function connect(
   }
 }
 
-export const mysql: Behaviour = (_argv, context) =>
+export const mysql: Behavior = (_argv, context) =>
   command(
     {
       usage: '[DATABASE]',
@@ -129,7 +129,7 @@ function format({ columns, rows }: Table, isBoxed: boolean, hasHeader: boolean):
 }
 
 /** As in MySQL, `ping` succeeds even if access is denied, because the server is running. */
-export const mysqladmin: Behaviour = (_argv, context) =>
+export const mysqladmin: Behavior = (_argv, context) =>
   command(
     { usage: 'ping', flags: connectionFlags, harmless, unsupported },
     async ({ host, options, operands: [action = ''], print, warn }) => {

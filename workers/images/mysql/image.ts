@@ -1,4 +1,4 @@
-import type { ImageBehaviour } from '../behaviour.ts'
+import type { ImageBehavior } from '../behavior.ts'
 import {
   lazyProgram,
   serverAccount,
@@ -8,7 +8,7 @@ import {
 } from '../entrypoint.ts'
 import { directoryOf } from './directory.ts'
 
-export const mysqlImage: ImageBehaviour = {
+export const mysqlImage: ImageBehavior = {
   repositories: ['docker.io/library/mysql'],
   userland: 'debian',
   commands: {

@@ -1,14 +1,14 @@
 // mysqld, with what the image's entrypoint does on an empty data directory.
 import type { Host } from '../../simulation/host.ts'
-import type { Behaviour } from '../behaviour.ts'
+import type { Behavior } from '../behavior.ts'
 import { runInitScripts } from '../database/init-scripts.ts'
 import {
-  type Answer,
   type Catalog,
   CatalogStore,
   type DatabaseEndpoint,
   initialize,
   noRows,
+  type RequestHandler,
   readCatalog,
   serve,
   setting,
@@ -37,7 +37,7 @@ const dialect: SqlDialect = {
 
 const passwordVariables = ['MYSQL_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD']
 
-export const mysqld: Behaviour = (argv, context) => async (host) => {
+export const mysqld: Behavior = (argv, context) => async (host) => {
   const { stdout, error: printError } = host.stdio
   rejectHelp(host, argv)
   const version = imageVersion(context, defaultVersion)
@@ -77,7 +77,7 @@ export const mysqld: Behaviour = (argv, context) => async (host) => {
   context.chargeMemory(410 << 20)
   await (isNew ? host.clock.sleep(1_500) : startUp(host, 1_500))
   const store = new CatalogStore(host, directory, readCatalog(host, directory) ?? catalogOf(host, ''))
-  const answer: Answer = (request, client) => {
+  const handleRequest: RequestHandler = (request, client) => {
     const { user, password, database, query } = request
     const { catalog } = store
     const account = `'${user}'@'${client.isLocal ? 'localhost' : client.address}'`
@@ -104,9 +104,18 @@ export const mysqld: Behaviour = (argv, context) => async (host) => {
     MYSQL_ROOT_PASSWORD: store.catalog.passwords[0]?.[1] ?? '',
     MYSQL_DATABASE: setting(host, 'MYSQL_DATABASE'),
   }
-  const code = await runInitScripts(host, { isNew, endpoint, store, answer, client, env, extension: 'sql', log: note })
+  const code = await runInitScripts(host, {
+    isNew,
+    endpoint,
+    store,
+    handleRequest,
+    client,
+    env,
+    extension: 'sql',
+    log: note,
+  })
   const ready = `${stamp()} 0 [System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: ${endpoint.port}  MySQL Community Server - GPL.\n`
-  return code || serve(host, endpoint, ready, answer)
+  return code || serve(host, endpoint, ready, handleRequest)
 }
 
 function configure(

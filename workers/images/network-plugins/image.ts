@@ -3,7 +3,7 @@
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { binary } from '../../os/fs/executable.ts'
 import { networkImages } from '../../well-known/network-images.ts'
-import type { ImageBehaviour } from '../behaviour.ts'
+import type { ImageBehavior } from '../behavior.ts'
 import { exitWith } from '../server-flags.ts'
 
 const executable = (text: string) => ({ text, mode: 0o755 })
@@ -34,9 +34,9 @@ const otherCommands = [
     .map((name) => `/usr/bin/${name}`),
 ]
 
-export const networkPluginImages: readonly ImageBehaviour[] = [
+export const networkPluginImages: readonly ImageBehavior[] = [
   ...networkImages.map(
-    ({ repositories, executables }): ImageBehaviour => ({
+    ({ repositories, executables }): ImageBehavior => ({
       repositories,
       userland: 'busybox',
       commands: {},
@@ -47,10 +47,10 @@ export const networkPluginImages: readonly ImageBehaviour[] = [
       idleCpuMillis: 3,
     }),
   ),
-  ...Object.entries(others).map(([name, repositories]): ImageBehaviour => {
+  ...Object.entries(others).map(([name, repositories]): ImageBehavior => {
     const message = notSupported(name, 'Use flannel or Calico as the network plugin.')
     const files = Object.fromEntries(otherCommands.map((path) => [path, executable(binary('network-plugin'))]))
-    const commands: ImageBehaviour['commands'] = { 'network-plugin': () => async (host) => exitWith(host, message) }
+    const commands: ImageBehavior['commands'] = { 'network-plugin': () => async (host) => exitWith(host, message) }
     return { repositories, userland: 'busybox', commands, files, memoryBytes: 1 << 20 }
   }),
 ]

@@ -2,7 +2,7 @@
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import { systemGroups, systemUsers } from '../../os/fs/skeleton.ts'
 import type { Host } from '../../simulation/host.ts'
-import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import type { Behavior, ImageBehavior } from '../behavior.ts'
 import { runCommandLine } from '../entrypoint.ts'
 import { mainConfig } from './config.ts'
 import { nginx, workerUid } from './master.ts'
@@ -10,7 +10,7 @@ import { nginx, workerUid } from './master.ts'
 const templateDirectory = '/etc/nginx/templates'
 
 /** Like the image's /docker-entrypoint.sh. */
-const entrypoint: Behaviour = (argv, context) => async (host) => {
+const entrypoint: Behavior = (argv, context) => async (host) => {
   if (argv[1] !== 'nginx' && argv[1] !== 'nginx-debug') return runCommandLine(argv, context)(host)
   host.stdio.stdout(entrypointLog)
   for (const name of context.readOnlyFiles.tryReaddir(templateDirectory))
@@ -77,7 +77,7 @@ function defaultSite(port: number): string {
 `
 }
 
-function image(repository: string, port: number): ImageBehaviour {
+function image(repository: string, port: number): ImageBehavior {
   return {
     repositories: [repository],
     userland: 'debian',
@@ -99,7 +99,7 @@ function image(repository: string, port: number): ImageBehaviour {
   }
 }
 
-export const nginxImages: readonly ImageBehaviour[] = [
+export const nginxImages: readonly ImageBehavior[] = [
   image('docker.io/library/nginx', 80),
   image('docker.io/nginxinc/nginx-unprivileged', 8080),
   image('registry.k8s.io/e2e-test-images/nginx', 80),

@@ -10,7 +10,7 @@ import type { Host, Listener, ServerExchange } from '../../simulation/host.ts'
 import { idleProgram } from '../../simulation/idle-program.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
-import type { Behaviour, ContainerContext } from '../behaviour.ts'
+import type { Behavior, ContainerContext } from '../behavior.ts'
 import { asWorker } from '../http-server.ts'
 import { clientOf, plainPortResponse } from '../serve.ts'
 import { imageVersion } from '../version.ts'
@@ -32,7 +32,7 @@ function log(host: Host, level: string, ...lines: readonly string[]): void {
   host.stdio.error(interned(lines.map((line) => `${date} [${level}] 1#1: ${line}\n`).join('')))
 }
 
-export const nginx: Behaviour = (argv, context) => async (host) => {
+export const nginx: Behavior = (argv, context) => async (host) => {
   const { error: printError } = host.stdio
   const running: { site?: Site } = {}
   let isTest = false

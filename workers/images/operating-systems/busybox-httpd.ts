@@ -3,12 +3,12 @@ import { notSupported } from '../../apimachinery/not-supported.ts'
 import { getopt, OptionError, type Options } from '../../lib/flags/getopt.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import type { Behaviour } from '../behaviour.ts'
+import type { Behavior } from '../behavior.ts'
 import { serveSite } from '../http-server.ts'
 
 const optionSpec = { flags: 'f p= h=', unsupported: 'c= d= e= i m= r= u= v' }
 
-export const busyboxHttpd: Behaviour = (argv) => async (host) => {
+export const busyboxHttpd: Behavior = (argv) => async (host) => {
   const fail = (message: string): never => {
     host.stdio.error(`httpd: ${message}\n`)
     return host.exit(1)

@@ -4,16 +4,16 @@ import { binaries } from '../../os/fs/executable.ts'
 import type { ImageFiles } from '../../os/fs/image.ts'
 import { type Distribution, debian } from '../../os/packages/system-image.ts'
 import { oldNslookupVersion } from '../../os/tools/net/old-nslookup-version.ts'
-import type { ImageBehaviour } from '../behaviour.ts'
+import type { ImageBehavior } from '../behavior.ts'
 import { busybox } from '../image-contents.ts'
 import { busyboxHttpd } from './busybox-httpd.ts'
 
 function base(
   name: string,
-  userland: ImageBehaviour['userland'],
+  userland: ImageBehavior['userland'],
   distribution: Distribution,
   ...copies: readonly string[]
-): ImageBehaviour {
+): ImageBehavior {
   return {
     repositories: [`docker.io/library/${name}`, ...copies],
     userland,
@@ -63,7 +63,7 @@ const centos: Distribution = {
   },
 }
 
-export const baseImages: readonly ImageBehaviour[] = [
+export const baseImages: readonly ImageBehavior[] = [
   {
     ...base(
       'busybox',

@@ -1,7 +1,7 @@
 // The program of the sandbox image, which some also run by itself: it does nothing until it is told to stop.
-import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import type { Behavior, ImageBehavior } from '../behavior.ts'
 
-const pause: Behaviour = () => async (host) => {
+const pause: Behavior = () => async (host) => {
   host.onTerminate(() => {
     host.stdio.stderr('Shutting down, got signal: Terminated\n')
     host.exit(0)
@@ -9,7 +9,7 @@ const pause: Behaviour = () => async (host) => {
   await host.signal().wait()
 }
 
-export const pauseImage: ImageBehaviour = {
+export const pauseImage: ImageBehavior = {
   repositories: ['registry.k8s.io/pause'],
   userland: 'none',
   commands: { pause },

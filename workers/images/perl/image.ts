@@ -1,7 +1,7 @@
 // perl, as far as the Job of Kubernetes' documentation goes, which works out the digits of pi. Other programs are not run here.
 
 import { notSupported } from '../../apimachinery/not-supported.ts'
-import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import type { Behavior, ImageBehavior } from '../behavior.ts'
 import { sleepUntil, startTimeMs } from '../resume.ts'
 import { imageVersion } from '../version.ts'
 
@@ -9,7 +9,7 @@ const maxDigits = 20_000
 /** What 2000 digits take a processor. */
 const msForTwoThousand = 4_000
 
-const perl: Behaviour = (argv, context) => async (host) => {
+const perl: Behavior = (argv, context) => async (host) => {
   const { stdout, error: printError } = host.stdio
   if (argv.includes('-v')) {
     const version = imageVersion(context, '5.34.0')
@@ -47,7 +47,7 @@ function arcCotangent(x: bigint, one: bigint): bigint {
   return sum
 }
 
-export const perlImage: ImageBehaviour = {
+export const perlImage: ImageBehavior = {
   repositories: ['docker.io/library/perl'],
   userland: 'debian',
   commands: { perl },

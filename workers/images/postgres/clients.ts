@@ -5,7 +5,7 @@ import { command, Failure } from '../../os/admin/command.ts'
 import { absolutePath, dirname } from '../../os/fs/path.ts'
 import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Host } from '../../simulation/host.ts'
-import type { Behaviour } from '../behaviour.ts'
+import type { Behavior } from '../behavior.ts'
 import {
   ask,
   askPassword,
@@ -81,7 +81,7 @@ async function send(host: Host, { target, login }: Connection, query: string, pr
   return reply
 }
 
-export const pgIsReady: Behaviour = () =>
+export const pgIsReady: Behavior = () =>
   command(
     { flags: `${connectionFlags} d|dbname= q|quiet t|timeout=`, failureCode: 3 },
     async ({ host, options, print }) => {
@@ -96,7 +96,7 @@ export const pgIsReady: Behaviour = () =>
 
 /** Ownership, encodings and privileges do not exist here, so the options for them change nothing. */
 const wrapper =
-  (statement: string, harmless: string): Behaviour =>
+  (statement: string, harmless: string): Behavior =>
   () =>
     command({ usage: 'NAME', flags: connectionFlags, harmless }, async ({ host, name, options, operands }) => {
       const connection = connectionOf(host, options, 'postgres')
@@ -118,7 +118,7 @@ const psqlSpec = {
     '1|single-transaction b|echo-errors E|echo-hidden l|list L|log-file= o|output= s|single-step S|single-line csv F|field-separator= H|html P|pset= R|record-separator= T|table-attr= x|expanded z|field-separator-zero 0|record-separator-zero W|password',
 }
 
-export const psql: Behaviour = (_argv, context) =>
+export const psql: Behavior = (_argv, context) =>
   command(psqlSpec, async ({ host, options, operands, print }) => {
     if (options.has('V')) return print(`psql (PostgreSQL) ${imageVersion(context, defaultVersion)}`)
     const [database, user] = options.has('d') ? [options.get('d'), operands[0]] : operands

@@ -1,4 +1,4 @@
-import type { ImageBehaviour } from '../behaviour.ts'
+import type { ImageBehavior } from '../behavior.ts'
 import {
   lazyProgram,
   serverAccount,
@@ -11,7 +11,7 @@ import { directoryOf } from './directory.ts'
 const client = (name: 'psql' | 'pgIsReady' | 'createdb' | 'createuser') =>
   lazyProgram(async () => (await import('./clients.ts'))[name])
 
-export const postgresImage: ImageBehaviour = {
+export const postgresImage: ImageBehavior = {
   repositories: ['docker.io/library/postgres'],
   userland: 'debian',
   commands: {

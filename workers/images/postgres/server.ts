@@ -1,16 +1,16 @@
 // postgres, with what the image's entrypoint does on an empty data directory.
 import { attempt } from '../../os/fs/errno.ts'
 import type { Host } from '../../simulation/host.ts'
-import type { Behaviour } from '../behaviour.ts'
+import type { Behavior } from '../behavior.ts'
 import { runInitScripts } from '../database/init-scripts.ts'
 import {
-  type Answer,
   type Catalog,
   CatalogStore,
   type DatabaseEndpoint,
   initialize,
   isPasswordRight,
   noRows,
+  type RequestHandler,
   readCatalog,
   serve,
   setting,
@@ -38,7 +38,7 @@ export function socketName(port: number | string): string {
   return `.s.PGSQL.${port}`
 }
 
-export const postgres: Behaviour = (argv, context) => async (host) => {
+export const postgres: Behavior = (argv, context) => async (host) => {
   const { stdout, error: printError } = host.stdio
   rejectHelp(host, argv)
   const version = imageVersion(context, defaultVersion)
@@ -78,7 +78,7 @@ export const postgres: Behaviour = (argv, context) => async (host) => {
   context.chargeMemory(38 << 20)
   await (isNew ? host.clock.sleep(400) : startUp(host, 400))
   const store = new CatalogStore(host, data, stored ?? catalogOf(host))
-  const answer: Answer = (request, client) => {
+  const handleRequest: RequestHandler = (request, client) => {
     const { user, password, database, query } = request
     const { catalog } = store
     // The image's pg_hba.conf trusts the socket and the loopback address.
@@ -105,7 +105,7 @@ export const postgres: Behaviour = (argv, context) => async (host) => {
     isNew,
     endpoint: { port: defaultPort, addresses: [], socket: socketName(defaultPort) },
     store,
-    answer,
+    handleRequest,
     client: 'PGHOST= psql -v ON_ERROR_STOP=1 --username "$POSTGRES_USER" --dbname "$POSTGRES_DB"',
     env: { POSTGRES_USER: user, POSTGRES_DB: setting(host, 'POSTGRES_DB') || user },
     log: (text) => stdout(`${text}\n`),
@@ -123,7 +123,7 @@ export const postgres: Behaviour = (argv, context) => async (host) => {
     host,
     endpoint,
     `${listening.join('')}${stamp()} LOG:  database system is ready to accept connections\n`,
-    answer,
+    handleRequest,
   )
 }
 

@@ -7,7 +7,7 @@ import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import { recordIfUnsupported } from '../../simulation/unsupported.ts'
-import type { Behaviour } from '../behaviour.ts'
+import type { Behavior } from '../behavior.ts'
 import { connectError } from '../database/client.ts'
 import { imageVersion } from '../version.ts'
 import { commandLine, decodeReply, type Reply, showReply } from './commands.ts'
@@ -25,7 +25,7 @@ function errorOf(reply: Reply): string | undefined {
   return typeof reply === 'object' && reply && 'error' in reply ? reply.error : undefined
 }
 
-export const redisCli: Behaviour = (_argv, context) =>
+export const redisCli: Behavior = (_argv, context) =>
   command(spec, async ({ host, options, operands, print, warn }) => {
     if (options.has('v')) return print(`redis-cli ${imageVersion(context, defaultVersion)}`)
     const url = /^redis:\/\/(?:(?:([^:@]*):)?([^@]*)@)?([^:/]+)(?::(\d+))?(?:\/0?)?$/.exec(options.get('u') ?? '')

@@ -174,8 +174,8 @@ function readReply(text: string, start: number): { reply: Reply; end: number } {
 }
 
 /** What a leader has answered to SYNC; undefined when whoever answers is no leader. */
-export function valuesIn(answer: string): Values | undefined {
-  return valuesOf(String(decodeReply(answer)))
+export function valuesIn(response: string): Values | undefined {
+  return valuesOf(String(decodeReply(response)))
 }
 
 /** Undefined unless the JSON maps keys to texts and lists. */

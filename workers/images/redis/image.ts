@@ -1,8 +1,8 @@
 // The images of Redis and memcached.
-import type { ImageBehaviour } from '../behaviour.ts'
+import type { ImageBehavior } from '../behavior.ts'
 import { lazyProgram, serverAccount, serverEntrypoint } from '../entrypoint.ts'
 
-export const redisImage: ImageBehaviour = {
+export const redisImage: ImageBehavior = {
   repositories: ['docker.io/library/redis', 'registry.k8s.io/redis'],
   userland: 'debian',
   commands: {
@@ -14,7 +14,7 @@ export const redisImage: ImageBehaviour = {
   memoryBytes: 9 << 20,
 }
 
-export const memcachedImage: ImageBehaviour = {
+export const memcachedImage: ImageBehavior = {
   repositories: ['docker.io/library/memcached'],
   userland: 'debian',
   commands: {

@@ -1,7 +1,7 @@
 // memcached: it listens, and keeps keys with the commands of the Redis model.
 import { getopt, OptionError, type Options } from '../../lib/flags/getopt.ts'
 import type { Host } from '../../simulation/host.ts'
-import type { Behaviour } from '../behaviour.ts'
+import type { Behavior } from '../behavior.ts'
 import { bind } from '../bind.ts'
 import { stopOnTerminate } from '../serve.ts'
 import { exitWith, isPort, reportUnapplied } from '../server-flags.ts'
@@ -25,7 +25,7 @@ function parse(host: Host, argv: readonly string[]): Options {
   }
 }
 
-export const memcached: Behaviour = (argv, context) => async (host) => {
+export const memcached: Behavior = (argv, context) => async (host) => {
   const options = parse(host, argv)
   if (options.has('V')) return host.stdio.stdout(`memcached ${imageVersion(context, '1.6.39')}\n`)
   const values: Values = new Map(host.resume('memcached', () => [...values]))

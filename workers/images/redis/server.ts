@@ -4,7 +4,7 @@ import { lookUp } from '../../os/net/name-lookup.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import type { Host, Server } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import type { Behaviour, ContainerContext } from '../behaviour.ts'
+import type { Behavior, ContainerContext } from '../behavior.ts'
 import { bind, isLocalConnection } from '../bind.ts'
 import { exitWith, isPort, rejectHelp, reportUnapplied } from '../server-flags.ts'
 import { imageVersion } from '../version.ts'
@@ -31,7 +31,7 @@ type SavedServer = Pick<Persistence, 'changes' | 'lastSaveMs'> & {
   readonly settings: readonly (readonly [string, string])[]
 }
 
-export const redisServer: Behaviour = (argv, context) => async (host) => {
+export const redisServer: Behavior = (argv, context) => async (host) => {
   rejectHelp(host, argv)
   const version = imageVersion(context, defaultVersion)
   if (argv[1] === '--version' || argv[1] === '-v')
@@ -175,9 +175,9 @@ async function follow(
   let connected = false
   let rejection: string | undefined
   for (;;) {
-    const answer = (await sync()) ?? ''
-    const copied = valuesIn(answer.replace(/^\+OK\r\n/, ''))
-    const error = /^-.*/.exec(answer)?.[0]
+    const response = (await sync()) ?? ''
+    const copied = valuesIn(response.replace(/^\+OK\r\n/, ''))
+    const error = /^-.*/.exec(response)?.[0]
     if (error && error !== rejection) log(`# Unable to AUTH to MASTER: ${error}`)
     rejection = error
     if (copied) {

@@ -1,5 +1,5 @@
 import { binaries } from '../../os/fs/executable.ts'
-import type { ImageBehaviour } from '../behaviour.ts'
+import type { ImageBehavior } from '../behavior.ts'
 import { lazyProgram } from '../entrypoint.ts'
 import { alpine } from '../operating-systems/image.ts'
 
@@ -21,7 +21,7 @@ esac
 exec "$@"
 `
 
-export const registryImage: ImageBehaviour = {
+export const registryImage: ImageBehavior = {
   repositories: ['docker.io/library/registry'],
   userland: 'busybox',
   distribution: alpine,

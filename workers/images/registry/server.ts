@@ -13,7 +13,7 @@ import { registryError, serveRegistry } from '../../oci/registry-server.ts'
 import type { HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
-import type { Behaviour } from '../behaviour.ts'
+import type { Behavior } from '../behavior.ts'
 import { readOnce } from '../resume.ts'
 import { clientOf, listenHttp, textResponse } from '../serve.ts'
 import { imageVersion } from '../version.ts'
@@ -24,7 +24,7 @@ type Settings = Readonly<Record<string, string>>
 const applied =
   /^(VERSION|HTTP_ADDR|HTTP_TLS_(CERTIFICATE|KEY)|AUTH(_HTPASSWD_(PATH|REALM))?|STORAGE(_FILESYSTEM_ROOTDIRECTORY|_DELETE_ENABLED)?)$/
 
-export const registry: Behaviour = (argv, context) => async (host) => {
+export const registry: Behavior = (argv, context) => async (host) => {
   const fail = (message: string): never => {
     host.stdio.error(`${message}\n`)
     return host.exit(1)

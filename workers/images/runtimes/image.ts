@@ -4,7 +4,7 @@ import { notSupported, notSupportedPlural } from '../../apimachinery/not-support
 import { absolutePath } from '../../os/fs/path.ts'
 import { systemGroups, systemUsers } from '../../os/fs/skeleton.ts'
 import type { HttpRequest, HttpResponse } from '../../protocols/http.ts'
-import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import type { Behavior, ImageBehavior } from '../behavior.ts'
 import { runCommandLine } from '../entrypoint.ts'
 import { listenHttp, stopOnTerminate, textResponse } from '../serve.ts'
 import { standIn } from '../stand-in/server.ts'
@@ -13,7 +13,7 @@ import { imageVersion } from '../version.ts'
 const startsServer = /\b(serve_forever|listen|app\.run|uvicorn\.run)\(/
 
 /** Without a script it reads one from its standard input, which ends at once; a stand-in runs in place of a script. */
-const interpreter: Behaviour = (argv, context) => async (host) => {
+const interpreter: Behavior = (argv, context) => async (host) => {
   const script = argv.slice(1).find((arg) => !arg.startsWith('-'))
   if (argv.includes('--version') || argv[1] === (argv[0]?.startsWith('node') ? '-v' : '-V')) {
     host.stdio.stdout(
@@ -43,7 +43,7 @@ const interpreter: Behaviour = (argv, context) => async (host) => {
   return standIn(`${argv[0]} ${argv.slice(1).join(' ')}`)(argv, context)(host)
 }
 
-const pythonHttpServer: Behaviour = (argv) => async (host) => {
+const pythonHttpServer: Behavior = (argv) => async (host) => {
   const after = (pattern: RegExp) => argv.find((_, at) => pattern.test(argv[at - 1] ?? ''))
   const port = Number(argv.slice(3).find((arg) => /^\d+$/.test(arg)) ?? 8000)
   const address = after(/^(-b|--bind)$/) ?? '0.0.0.0'
@@ -63,18 +63,18 @@ const pythonHttpServer: Behaviour = (argv) => async (host) => {
   return 1
 }
 
-const notInstalled: Behaviour = (argv) => async (host) => {
+const notInstalled: Behavior = (argv) => async (host) => {
   host.stdio.error(`${notSupported(argv[0] ?? '')}: nothing was installed.\n`)
   return 1
 }
 
-const hello: Behaviour = () => async (host) => {
+const hello: Behavior = () => async (host) => {
   host.stdio.stdout(
     '\nHello from Docker!\nThis message shows that your installation appears to be working correctly.\n\n',
   )
 }
 
-export const runtimeImages: readonly ImageBehaviour[] = [
+export const runtimeImages: readonly ImageBehavior[] = [
   {
     repositories: ['docker.io/library/node'],
     userland: 'debian',

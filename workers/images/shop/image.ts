@@ -1,7 +1,7 @@
 // example/shop, the sample application of the first screen and the lessons. docs/traffic.md describes it for users.
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
-import type { Behaviour, ContainerContext, ImageBehaviour } from '../behaviour.ts'
+import type { Behavior, ContainerContext, ImageBehavior } from '../behavior.ts'
 import { startUp } from '../resume.ts'
 import { plainPortResponse, textResponse } from '../serve.ts'
 import { standIn } from '../stand-in/server.ts'
@@ -20,7 +20,7 @@ const requestCpuMs = 5
 /** A request that would wait longer than this for the CPU is rejected. */
 const maxQueueMs = 1500
 
-const shop: Behaviour = (argv, context) => {
+const shop: Behavior = (argv, context) => {
   const version = /:([^:/]+)$/.exec(context.image)?.[1] ?? ''
   const release = releases[version]
   return release ? (host) => run(host, context, version, release) : standIn()(argv, context)
@@ -123,7 +123,7 @@ function cpuQueue(host: Host, context: ContainerContext): () => number | undefin
   }
 }
 
-export const shopImage: ImageBehaviour = {
+export const shopImage: ImageBehavior = {
   repositories: ['docker.io/example/shop'],
   userland: 'busybox',
   tools: ['curl'],

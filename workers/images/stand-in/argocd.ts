@@ -3,11 +3,11 @@ import { encodeBase64 } from '../../apimachinery/base64.ts'
 import { secrets } from '../../apis/resources.ts'
 import { inClusterConfig } from '../../client-go/kubeconfig.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
-import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import type { Behavior, ImageBehavior } from '../behavior.ts'
 import { standInProgram } from './assumed-files.ts'
 import { standIn } from './server.ts'
 
-const argocd: Behaviour = (argv, context) => async (host) => {
+const argocd: Behavior = (argv, context) => async (host) => {
   if (argv.slice(1).join(' ') !== 'admin redis-initial-password') return standIn()(argv, context)(host)
   const { namespace } = context.sandbox.metadata
   const secret = {
@@ -28,7 +28,7 @@ const argocd: Behaviour = (argv, context) => async (host) => {
   return host.stdio.stdout(`The Redis password is in the Secret ${namespace}/argocd-redis.\n`)
 }
 
-export const argocdImage: ImageBehaviour = {
+export const argocdImage: ImageBehavior = {
   repositories: ['quay.io/argoproj/argocd', 'docker.io/argoproj/argocd'],
   userland: 'debian',
   commands: { [standInProgram]: argocd },

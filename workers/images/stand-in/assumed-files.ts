@@ -8,7 +8,7 @@ import type { ImageEntry, ImageFiles } from '../../os/fs/image.ts'
 import { absolutePath } from '../../os/fs/path.ts'
 import type { ContainerConfig, Mount } from '../../protocols/cri.ts'
 import { buildStepLabel } from '../../protocols/registry.ts'
-import type { ContainerContext } from '../behaviour.ts'
+import type { ContainerContext } from '../behavior.ts'
 import type { ImageContents } from '../image-contents.ts'
 
 export const standInProgram = 'stand-in'

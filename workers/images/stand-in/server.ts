@@ -5,7 +5,7 @@ import { readBehavior, type StandInBehavior } from '../../lib/stand-in-behavior.
 import { basename } from '../../os/fs/path.ts'
 import { buildStepLabel, registeredLabel } from '../../protocols/registry.ts'
 import type { Host } from '../../simulation/host.ts'
-import type { Behaviour, ContainerContext } from '../behaviour.ts'
+import type { Behavior, ContainerContext } from '../behavior.ts'
 import { assumeOutput } from './assumed-files.ts'
 import { Listeners } from './listeners.ts'
 import { expandVariables } from './responses.ts'
@@ -23,7 +23,7 @@ const clientCommand =
   /^(psql|pg_(isready|dump|dumpall|restore)|pgbench|(mysql|mariadb)(-?(admin|dump))?|mongo(sh|dump|restore|import|export)?|(redis|valkey)-(cli|benchmark)|cqlsh|clickhouse-client|sqlcmd|etcdctl|rabbitmq(ctl|admin|-diagnostics)|kafka-(topics|console-\w+|configs|consumer-groups)(\.sh)?|zkCli\.sh|grpcurl|ldapsearch)$/
 
 /** `subject` says what is not run; default: the image. */
-export function standIn(subject?: string): Behaviour {
+export function standIn(subject?: string): Behavior {
   return (argv, context) => async (host) => {
     const { config } = context
     const notice = `${subject ?? context.image} is not simulated.`

@@ -2,7 +2,7 @@
 import { integerValue, milliValue } from '../../apimachinery/quantity.ts'
 import { getopt, OptionError, type Options } from '../../lib/flags/getopt.ts'
 import type { Host } from '../../simulation/host.ts'
-import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import type { Behavior, ImageBehavior } from '../behavior.ts'
 import { isResumed, sleepUntil, startTimeMs } from '../resume.ts'
 import { exitWith, parseGoFlags, reportUnapplied } from '../server-flags.ts'
 
@@ -17,7 +17,7 @@ const optionSpec = {
 const byteUnits: Readonly<Record<string, number>> = { b: 1, k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 }
 const timeUnits: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400, y: 31_536_000 }
 
-const stress: Behaviour = (argv, context) => async (host) => {
+const stress: Behavior = (argv, context) => async (host) => {
   const isGoVersion = context.image.includes('vish/stress') || argv.includes('-logtostderr')
   const options = isGoVersion ? undefined : parse(host, argv)
   if (options?.has('version')) return host.stdio.stdout('stress 1.0.4\n')
@@ -87,7 +87,7 @@ function goLoadOf(host: Host, argv: readonly string[]): Load {
   return { cpuMillis: milliValue(flags.string('cpus')), workers: 0, bytes, seconds: 0 }
 }
 
-export const stressImage: ImageBehaviour = {
+export const stressImage: ImageBehavior = {
   repositories: ['docker.io/polinux/stress', 'docker.io/vish/stress'],
   userland: 'busybox',
   commands: { stress },

@@ -1,5 +1,5 @@
 // One image for each model in the catalog, for tests that must cover a new model without being changed.
-import type { ImageBehaviour } from '../behaviour.ts'
+import type { ImageBehavior } from '../behavior.ts'
 import { imageModels } from '../images.ts'
 import { knownImages } from '../known-images.ts'
 
@@ -14,7 +14,7 @@ export type ModelSample = {
 
 const tags: Readonly<Record<string, string>> = { shop: '2', pause: '3.10', busyboxplus: 'curl' }
 
-function sampleOf({ repositories: [repository = ''] }: ImageBehaviour, index: number): ModelSample[] {
+function sampleOf({ repositories: [repository = ''] }: ImageBehavior, index: number): ModelSample[] {
   const known = knownImages.find((one) => one.repository === repository)
   const last = (one: string): string => one.replace(/.*\//, '').replaceAll('_', '-')
   const name = last(repository)

@@ -2,19 +2,19 @@
 
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { binary } from '../../os/fs/executable.ts'
-import type { ImageBehaviour } from '../behaviour.ts'
+import type { ImageBehavior } from '../behavior.ts'
 import { alpine } from '../operating-systems/image.ts'
 import { exitWith } from '../server-flags.ts'
 
 const script = (text: string) => ({ text: `#!/bin/sh\n${text}\n`, mode: 0o755 })
 
-const notSimulated: ImageBehaviour['commands'] = Object.fromEntries(
+const notSimulated: ImageBehavior['commands'] = Object.fromEntries(
   'drill iperf3 mtr nmap socat tcpdump tshark'
     .split(' ')
     .map((name) => [name, () => async (host) => exitWith(host, notSupported(name), 127)]),
 )
 
-export const toolboxImages: readonly ImageBehaviour[] = [
+export const toolboxImages: readonly ImageBehavior[] = [
   {
     repositories: ['docker.io/nicolaka/netshoot'],
     userland: 'busybox',

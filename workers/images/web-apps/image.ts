@@ -3,12 +3,12 @@
 import { lookUp } from '../../os/net/name-lookup.ts'
 import type { Http } from '../../protocols/http.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import type { Behavior, ImageBehavior } from '../behavior.ts'
 import { startTimeMs } from '../resume.ts'
 import { clientOf, listenHttp, stopOnTerminate, textResponse } from '../serve.ts'
 import { parseGoFlags } from '../server-flags.ts'
 
-const whoami: Behaviour = (argv, context) => async (host) => {
+const whoami: Behavior = (argv, context) => async (host) => {
   stopOnTerminate(host)
   const flags = parseGoFlags(host, argv, 'port', 'name cert key cacert verbose:bool')
   const port = Number(flags.string('port') || (host.env['WHOAMI_PORT_NUMBER'] ?? 80))
@@ -21,7 +21,7 @@ const whoami: Behaviour = (argv, context) => async (host) => {
   await host.signal().wait()
 }
 
-const httpEcho: Behaviour = (argv) => async (host) => {
+const httpEcho: Behavior = (argv) => async (host) => {
   const flags = parseGoFlags(host, argv, 'text listen=:5678 status-code:int=200', 'version:bool')
   const text = flags.has('text') ? flags.string('text') : host.env['ECHO_TEXT']
   const status = flags.int('status-code')
@@ -53,7 +53,7 @@ const httpEcho: Behaviour = (argv) => async (host) => {
 }
 
 /** The image's tag is its version: 1.0 or 2.0. */
-const helloApp: Behaviour = (_argv, context) => async (host) => {
+const helloApp: Behavior = (_argv, context) => async (host) => {
   stopOnTerminate(host)
   const port = Number(host.env['PORT'] ?? 8080)
   const version = context.image.endsWith(':2.0') ? '2.0.0' : '1.0.0'
@@ -66,7 +66,7 @@ const helloApp: Behaviour = (_argv, context) => async (host) => {
 }
 
 /** The app of the tutorial Kubernetes Basics. */
-const bootcamp: Behaviour = (_argv, context) => async (host) => {
+const bootcamp: Behavior = (_argv, context) => async (host) => {
   stopOnTerminate(host)
   const { hostname } = context.sandbox
   const startedAtMs = startTimeMs(host)
@@ -90,14 +90,14 @@ http.createServer((request, response) => response.end('Hello Kubernetes bootcamp
 `
 
 /** The greeter behind a front end, in the task about connecting both by a Service. */
-const greeter: Behaviour = () => async (host) => {
+const greeter: Behavior = () => async (host) => {
   stopOnTerminate(host)
   listenHttp(host, 80, () => textResponse('{"message":"Hello"}\n'))
   await host.signal().wait()
 }
 
 /** nginx in front of that greeter, whom it finds by the name of its Service, or does not start. */
-const greeterFrontend: Behaviour = (argv) => async (host) => {
+const greeterFrontend: Behavior = (argv) => async (host) => {
   if (argv.includes('-s')) return host.processes.kill(1, 'QUIT')
   stopOnTerminate(host)
   const found = await lookUp(host, 'hello')
@@ -118,7 +118,7 @@ const greeterFrontend: Behaviour = (argv) => async (host) => {
   return 0
 }
 
-const echoServer: Behaviour = (_argv, context) => async (host) => {
+const echoServer: Behavior = (_argv, context) => async (host) => {
   stopOnTerminate(host)
   listenHttp(host, 8080, ({ method, path, headers, body }, exchange) =>
     textResponse(
@@ -132,20 +132,20 @@ const echoServer: Behaviour = (_argv, context) => async (host) => {
   await host.signal().wait()
 }
 
-const phpApache: Behaviour = () => async (host) => {
+const phpApache: Behavior = () => async (host) => {
   stopOnTerminate(host)
   listenHttp(host, 80, () => textResponse('OK!'))
   await host.signal().wait()
 }
 
-const image = (repositories: readonly string[], commands: ImageBehaviour['commands']): ImageBehaviour => ({
+const image = (repositories: readonly string[], commands: ImageBehavior['commands']): ImageBehavior => ({
   repositories,
   userland: 'none',
   commands,
   memoryBytes: 5 << 20,
 })
 
-export const echoImages: readonly ImageBehaviour[] = [
+export const echoImages: readonly ImageBehavior[] = [
   image(['docker.io/traefik/whoami'], { whoami }),
   image(['docker.io/hashicorp/http-echo'], { 'http-echo': httpEcho }),
   {

@@ -5,7 +5,7 @@ import { lookUp } from '../../os/net/name-lookup.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
-import type { Behaviour, ImageBehaviour } from '../behaviour.ts'
+import type { Behavior, ImageBehavior } from '../behavior.ts'
 import { listenTcp, stopOnTerminate } from '../serve.ts'
 import { execute, readTree, type Tree } from './tree.ts'
 
@@ -14,7 +14,7 @@ const serverPort = 2888
 const timeoutMs = 2_000
 
 /** `start-zookeeper --servers=3 --data_dir=…`: writes its configuration, then serves. */
-const startZookeeper: Behaviour = (argv, context) => async (host) => {
+const startZookeeper: Behavior = (argv, context) => async (host) => {
   const flag = (name: string, otherwise: string) =>
     argv.find((arg) => arg.startsWith(`--${name}=`))?.slice(name.length + 3) ?? otherwise
   const { hostname, domain } = context.sandbox
@@ -60,9 +60,9 @@ ${servers.map((server, i) => `server.${i + 1}=${server}:${ports}\n`).join('')}`
 async function serve(host: Host, others: readonly string[], file: string, log: (text: string) => void): Promise<void> {
   let tree: Tree = readTree(host.disk.readText(file) ?? '') ?? { zxid: 0, nodes: {} }
   const take = (text: string): string => {
-    const told = readTree(text)
-    if (told && told.zxid > tree.zxid) {
-      tree = told
+    const parsed = readTree(text)
+    if (parsed && parsed.zxid > tree.zxid) {
+      tree = parsed
       host.disk.write(file, text)
     }
     return JSON.stringify(tree)
@@ -70,9 +70,9 @@ async function serve(host: Host, others: readonly string[], file: string, log: (
   /** Tells the others what it knows and hears what they do; how many servers took part. */
   const agree = async (): Promise<number> => {
     const text = JSON.stringify(tree)
-    const answers = await Promise.all(others.map((other) => ask(host, other, serverPort, text)))
-    for (const answer of answers) if (answer !== undefined) take(answer)
-    return answers.filter((answer) => answer !== undefined).length + 1
+    const responses = await Promise.all(others.map((other) => ask(host, other, serverPort, text)))
+    for (const response of responses) if (response !== undefined) take(response)
+    return responses.filter((response) => response !== undefined).length + 1
   }
   const hasQuorum = async () => (await agree()) * 2 > others.length + 1
   listenTcp(host, serverPort, take)
@@ -83,10 +83,10 @@ async function serve(host: Host, others: readonly string[], file: string, log: (
       return exchange.respond({ line: line === '' ? '' : 'imok' })
     }
     if (!(await hasQuorum())) return exchange.respond({ line: lost(line) })
-    const answer = execute(tree, line, host.clock.timestamp())
-    if (typeof answer === 'string') return exchange.respond({ line: answer })
-    take(JSON.stringify(answer.tree))
-    exchange.respond({ line: (await hasQuorum()) ? answer.line : lost(line) })
+    const response = execute(tree, line, host.clock.timestamp())
+    if (typeof response === 'string') return exchange.respond({ line: response })
+    take(JSON.stringify(response.tree))
+    exchange.respond({ line: (await hasQuorum()) ? response.line : lost(line) })
   })
   log(`[main:QuorumPeer] - binding to port 0.0.0.0/0.0.0.0:${clientPort}`)
   await agree()
@@ -109,19 +109,19 @@ async function ask(host: Host, name: string, port: number, line: string): Promis
 }
 
 /** `zookeeper-ready PORT`: the probe of the tutorial. */
-const zookeeperReady: Behaviour = (argv) => async (host) =>
+const zookeeperReady: Behavior = (argv) => async (host) =>
   (await ask(host, '127.0.0.1', Number(argv[1] ?? clientPort), 'ruok')) === 'imok' ? 0 : 1
 
-const zkCli: Behaviour = (argv) => async (host) => {
+const zkCli: Behavior = (argv) => async (host) => {
   const { stdout } = host.stdio
   const line = argv.slice(1).join(' ')
   stdout('Connecting to localhost:2181\n')
-  const answer = await ask(host, '127.0.0.1', clientPort, line || 'ls /')
-  if (answer === undefined) {
+  const response = await ask(host, '127.0.0.1', clientPort, line || 'ls /')
+  if (response === undefined) {
     stdout('Exception in thread "main" KeeperErrorCode = ConnectionLoss\n')
     return 1
   }
-  stdout(`\nWATCHER::\n\nWatchedEvent state:SyncConnected type:None path:null\n${answer}\n`)
+  stdout(`\nWATCHER::\n\nWatchedEvent state:SyncConnected type:None path:null\n${response}\n`)
   return 0
 }
 
@@ -131,7 +131,7 @@ function logDate(host: Host): string {
   return host.clock.timestamp().slice(0, 19).replace('T', ' ').concat(',000')
 }
 
-export const zookeeperImage: ImageBehaviour = {
+export const zookeeperImage: ImageBehavior = {
   repositories: ['registry.k8s.io/kubernetes-zookeeper', 'k8s.gcr.io/kubernetes-zookeeper'],
   userland: 'debian',
   commands: {

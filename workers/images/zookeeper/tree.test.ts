@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { execute, readTree, type Tree } from './tree.ts'
 
 /** Runs one line after the other; the last answer. */
-function answer(...lines: readonly string[]): string {
+function respond(...lines: readonly string[]): string {
   let tree: Tree = { zxid: 0, nodes: {} }
   let last = ''
   for (const line of lines) {
@@ -14,19 +14,19 @@ function answer(...lines: readonly string[]): string {
 }
 
 it('ZooKeeper counts what happens to a node and to its children', () => {
-  const stat = answer('create /a x', 'set /a yy', 'set /a zzz', 'create /a/b', 'create /a/c', 'delete /a/b', 'get /a')
+  const stat = respond('create /a x', 'set /a yy', 'set /a zzz', 'create /a/b', 'create /a/c', 'delete /a/b', 'get /a')
   expect(stat).toContain('zzz\ncZxid = 0x100000001\n')
   expect(stat).toContain('mZxid = 0x100000003\n')
   expect(stat).toContain('pZxid = 0x100000006\ncversion = 3\ndataVersion = 2\n')
   expect(stat).toContain('dataLength = 3\nnumChildren = 1')
-  expect(answer('create /a', 'create /a/b', 'ls /')).toBe('[zookeeper, a]')
+  expect(respond('create /a', 'create /a/b', 'ls /')).toBe('[zookeeper, a]')
 })
 
 it('ZooKeeper refuses what has no parent, still has children, or is there already', () => {
-  expect(answer('create /a/b')).toBe('Node does not exist: /a/b')
-  expect(answer('create /a', 'create /a/b', 'delete /a')).toBe('Node not empty: /a')
-  expect(answer('create /a', 'create /a')).toBe('Node already exists: /a')
-  expect(answer('create __proto__ x')).toContain('Path must start with / character')
+  expect(respond('create /a/b')).toBe('Node does not exist: /a/b')
+  expect(respond('create /a', 'create /a/b', 'delete /a')).toBe('Node not empty: /a')
+  expect(respond('create /a', 'create /a')).toBe('Node already exists: /a')
+  expect(respond('create __proto__ x')).toContain('Path must start with / character')
 })
 
 it('ZooKeeper passes over what is no tree of another server', () => {

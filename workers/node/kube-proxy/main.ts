@@ -21,7 +21,7 @@ import { flagTable } from '../../lib/flags/flag-table.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { Host, Program, Server } from '../../simulation/host.ts'
-import { Late } from '../../simulation/late.ts'
+import { Lazy } from '../../simulation/lazy.ts'
 import { iptablesBackend } from './iptables-backend.ts'
 import { type ProxyConfig, RuleWriter } from './rule-writer.ts'
 import { type OwnNode, serviceRules } from './rules.ts'
@@ -65,7 +65,7 @@ export const kubeProxy: Program = component(async (host) => {
   })
   const informers = new InformerFactory(host, client)
   const proxier = new Proxier(host, informers, nodeName, new RuleWriter(backend, config))
-  serveAnswers(host, proxier, mode, config)
+  serveStatus(host, proxier, mode, config)
   new EventSeriesRecorder(host, client, 'kube-proxy', `kube-proxy-${nodeName}`).event(
     { reference: { kind: 'Node', name: nodeName, uid: nodeName } },
     undefined,
@@ -111,7 +111,7 @@ class Proxier {
   readonly #changed = new Set<string>()
   /** Services whose load balancers ask which nodes have a pod of theirs. */
   readonly #checked = new Set<string>()
-  readonly #serviceHealth: Late<ServiceHealth>
+  readonly #serviceHealth: Lazy<ServiceHealth>
   #node: OwnNode
   #started = false
   #scheduled = false
@@ -122,7 +122,7 @@ class Proxier {
     this.#host = host
     this.#writer = writer
     this.#node = { name: nodeName, zone: '' }
-    this.#serviceHealth = new Late(host, async () => {
+    this.#serviceHealth = new Lazy(host, async () => {
       const { ServiceHealth } = await import('./service-health.ts')
       return new ServiceHealth(host, nodeName, () => this.healthy)
     })
@@ -205,16 +205,18 @@ const serviceKeysOf = memoize(
 )
 
 /** What it says of itself: to load balancers on one port, and to people on the node on the other. */
-function serveAnswers(host: Host, proxier: Proxier, mode: string, config: ProxyConfig): void {
-  const answers = new Late(host, () => import('./answers.ts'))
+function serveStatus(host: Host, proxier: Proxier, mode: string, config: ProxyConfig): void {
+  const handlers = new Lazy(host, () => import('./responses.ts'))
   const listen = (socket: string, defaultPort: number, server: Server<Http>): void => {
     const [address, port] = socket.split(/:(?=\d+$)/)
     host.network.listen<Http>('http', Number(port) || defaultPort, server, address)
   }
   listen(config.healthzBindAddress || '0.0.0.0', healthPort, (exchange) =>
-    answers.use((part) => exchange.respond(part.healthAnswer(exchange.request, host.clock.unixMs(), proxier.healthy))),
+    handlers.use((part) =>
+      exchange.respond(part.healthResponse(exchange.request, host.clock.unixMs(), proxier.healthy)),
+    ),
   )
   listen(config.metricsBindAddress || '127.0.0.1', metricsPort, (exchange) =>
-    answers.use((part) => exchange.respond(part.modeAnswer(exchange.request, mode))),
+    handlers.use((part) => exchange.respond(part.modeResponse(exchange.request, mode))),
   )
 }

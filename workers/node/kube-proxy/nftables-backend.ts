@@ -100,10 +100,10 @@ export function nftablesBackend({ netfilter }: NetworkStack, { clusterCIDR, nfta
           `numgen random mod ${choices.length} vmap { ${choices.map((choice, i) => `${i} : ${choice}`).join(', ')} }`,
         )
       }
-      const refusal = (isDropped: boolean) => (isDropped ? 'drop' : 'goto reject-chain')
+      const rejection = (isDropped: boolean) => (isDropped ? 'drop' : 'goto reject-chain')
 
       const key = (ip: string) => `${ip} . ${protocol} . ${port}`
-      if (internal.length === 0) element('no-endpoint-services', key(clusterIP), refusal(internalDropped))
+      if (internal.length === 0) element('no-endpoint-services', key(clusterIP), rejection(internalDropped))
       else
         element(
           'service-ips',
@@ -130,7 +130,7 @@ export function nftablesBackend({ netfilter }: NetworkStack, { clusterCIDR, nfta
         const isNodePort = one.startsWith(protocol)
         if (toExternal) element(isNodePort ? 'service-nodeports' : 'service-ips', one, toExternal)
         if (external.length === 0)
-          element(isNodePort ? 'no-endpoint-nodeports' : 'no-endpoint-services', one, refusal(externalDropped))
+          element(isNodePort ? 'no-endpoint-nodeports' : 'no-endpoint-services', one, rejection(externalDropped))
       }
       return () => {
         for (const step of undo) step()

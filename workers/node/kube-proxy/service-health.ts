@@ -32,11 +32,13 @@ export class ServiceHealth {
     before?.listener.close()
     this.#served.delete(key)
     if (!port) return
-    const listener = this.#host.network.listen<Http>('http', port, (exchange) => exchange.respond(this.#answer(key)))
+    const listener = this.#host.network.listen<Http>('http', port, (exchange) =>
+      exchange.respond(this.#responseFor(key)),
+    )
     this.#served.set(key, { port, listener, endpoints })
   }
 
-  #answer(key: string): HttpResponse {
+  #responseFor(key: string): HttpResponse {
     const localEndpoints = this.#served.get(key)?.endpoints ?? 0
     const serviceProxyHealthy = this.#isProxyHealthy()
     const { namespace, name } = splitKey(key)

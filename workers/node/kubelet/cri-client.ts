@@ -15,7 +15,7 @@ export class CriError extends Error {
   }
 }
 
-type Answer<T extends CriResponse['type']> = Extract<CriResponse, { readonly type: T }>
+type ResponseOf<T extends CriResponse['type']> = Extract<CriResponse, { readonly type: T }>
 type Method = Exclude<CriResponse['type'], 'OK' | 'error'>
 
 export class CriClient {
@@ -31,8 +31,8 @@ export class CriClient {
   async call<T extends Method>(
     request: Extract<CriRequest, { readonly type: T }>,
     options?: CallOptions,
-  ): Promise<Answer<T>> {
-    return (await this.#send(request, options)) as Answer<T>
+  ): Promise<ResponseOf<T>> {
+    return (await this.#send(request, options)) as ResponseOf<T>
   }
 
   /** Calls a method that only acts. */

@@ -12,7 +12,7 @@ import { RestClient } from '../../client-go/rest-client.ts'
 import { klog } from '../../component-base/klog.ts'
 import { component, failConfig, withErrorPrefix } from '../../component-base/run.ts'
 import type { Host, Program } from '../../simulation/host.ts'
-import { Late } from '../../simulation/late.ts'
+import { Lazy } from '../../simulation/lazy.ts'
 import { criAddress } from '../../well-known/cri-endpoint.ts'
 import { type KubeletConfig, loadConfig } from './config.ts'
 import { CriClient } from './cri-client.ts'
@@ -154,12 +154,12 @@ function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
       (await host.load(() => import('./pod/env-file.ts'))).fileValue(host, pod, selector),
   }
   const volumes = new VolumeManager(host, sources, events, client, config.nodeName)
-  const killer = new Late(host, async () => {
+  const killer = new Lazy(host, async () => {
     const { PodKiller } = await import('./pod/pod-killer.ts')
     return new PodKiller(host, cri, events, config.nodeIp)
   })
   const images = new ImageManager(host, cri, events, config.serializeImagePulls, () => nodeStatus.noteImages())
-  const devices = new Late(host, async () => {
+  const devices = new Lazy(host, async () => {
     const { DynamicResources } = await import('./dynamic-resources.ts')
     return new DynamicResources(host, client, config.nodeName)
   })
@@ -236,7 +236,7 @@ function assemble(host: Host, config: KubeletConfig, kubeconfig: ClientConfig) {
     volumes,
     prober,
     killer,
-    resizer: new Late(host, () => import('./pod/pod-resize.ts')),
+    resizer: new Lazy(host, () => import('./pod/pod-resize.ts')),
     starter,
     devices,
     runtimeHandler: async (pod) => {
@@ -262,13 +262,13 @@ async function introduceStorage(host: Host, client: RestClient, node: Node | und
 
 /** Tells how many pods there are and how many are in hand: when that changed, and not more often than is seen. */
 function cardState(host: Host, manager: PodManager): (change: 1 | -1) => void {
-  let [inHand, toldPods, toldInHand, planned] = [0, -1, -1, false]
+  let [inHand, reportedPods, reportedInProgress, planned] = [0, -1, -1, false]
   const tell = () => {
     planned = false
     const pods = manager.workers.size
-    if (pods === toldPods && inHand === toldInHand) return
-    toldPods = pods
-    toldInHand = inHand
+    if (pods === reportedPods && inHand === reportedInProgress) return
+    reportedPods = pods
+    reportedInProgress = inHand
     host.trace.state({ pods, inHand })
   }
   return (change) => {

@@ -97,7 +97,7 @@ describe('a container that does its work', () => {
     const { api, runFor } = await world()
     api.putPod('job', { restartPolicy: 'Never', containers: [sh('sleep 2')] })
     await runFor(10)
-    expect(toldOf(api.requests, 'job')).toEqual([
+    expect(statusUpdatesOf(api.requests, 'job')).toEqual([
       'waiting, PodReadyToStartContainers False, Ready False',
       'PodReadyToStartContainers True',
       'running, Running, Ready True',
@@ -110,7 +110,7 @@ describe('a container that does its work', () => {
     const { api, runFor, status } = await world()
     api.putPod('late', { activeDeadlineSeconds: 4, containers: [sh('trap "exit 0" TERM; sleep 1000 & wait')] })
     await runFor(12)
-    expect(toldOf(api.requests, 'late').slice(-2)).toEqual([
+    expect(statusUpdatesOf(api.requests, 'late').slice(-2)).toEqual([
       'Ready False',
       'terminated, Failed, PodReadyToStartContainers False',
     ])
@@ -119,14 +119,14 @@ describe('a container that does its work', () => {
 })
 
 /** What the kubelet told of a pod, patch by patch: its container's state, its phase, and conditions that changed. */
-function toldOf(requests: readonly KubeApiRequest[], name: string): string[] {
+function statusUpdatesOf(requests: readonly KubeApiRequest[], name: string): string[] {
   const patches = requests.filter(({ method, path }) => method === 'PATCH' && path.includes(`/pods/${name}/status`))
   return patches.map(({ body }) => {
     const { phase, containerStatuses = [], conditions = [] } = (body as { status: PodStatus }).status
     const states = containerStatuses.map(({ state }) => Object.keys(state ?? {})[0])
     const changed = conditions.filter(({ type }) => type === 'Ready' || type === 'PodReadyToStartContainers')
-    const told = changed.map(({ type, status }) => `${type} ${status}`)
-    return [...states, phase, ...told].filter((part) => part !== undefined).join(', ')
+    const transitions = changed.map(({ type, status }) => `${type} ${status}`)
+    return [...states, phase, ...transitions].filter((part) => part !== undefined).join(', ')
   })
 }
 
@@ -581,10 +581,10 @@ describe('a node', () => {
     expect(condition('web', 'Ready')?.status).toBe('True')
     const before = status('web')
     worker.crash('kubelet')
-    const told = api.requests.length
+    const transitions = api.requests.length
     await runFor(25)
     expect(status('web')).toEqual(before)
-    expect(toldOf(api.requests.slice(told), 'web')).toEqual([])
+    expect(statusUpdatesOf(api.requests.slice(transitions), 'web')).toEqual([])
     await runFor(20)
     expect(condition('web', 'Ready')?.status).toBe('False')
     expect(status('web')?.containerStatuses?.[0]).toMatchObject({ started: true, restartCount: 0 })
@@ -717,7 +717,7 @@ describe('a port of the node', () => {
       control.start('curl', async (host) => {
         const request = { method: 'GET', path: '/', headers: {}, body: '' }
         await host.network.call('http', '192.168.1.101:8080', request).then(
-          (answer) => heard.push((answer as { status: number }).status),
+          (response) => heard.push((response as { status: number }).status),
           (error: Error) => heard.push(error.message),
         )
       })

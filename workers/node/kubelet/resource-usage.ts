@@ -121,7 +121,7 @@ export async function summary(host: Host, cri: CriClient, sources: ServerSources
   const { node, pods } = await usageOf(host, cri, sources)
   const { images } = await cri.call<'ListImages'>({ type: 'ListImages' })
   const time = host.clock.timestamp()
-  const told = ({ cpuNanos, bytes }: Usage) => ({
+  const usageStats = ({ cpuNanos, bytes }: Usage) => ({
     cpu: { time, usageCoreNanoSeconds: Math.round(cpuNanos) },
     memory: { time, workingSetBytes: bytes },
   })
@@ -135,7 +135,7 @@ export async function summary(host: Host, cri: CriClient, sources: ServerSources
     node: {
       nodeName: sources.nodeName,
       startTime: formatTime(host.clock.unixMs() - host.clock.nowMs() + host.machine.bootedAtMs),
-      ...told(node),
+      ...usageStats(node),
       fs: wholeOf(fs),
       runtime: { imageFs, containerFs: imageFs },
     },
@@ -145,11 +145,11 @@ export async function summary(host: Host, cri: CriClient, sources: ServerSources
       containers: containers.map((one) => ({
         name: one.name,
         startTime: formatTime(one.startedAtMs),
-        ...told(one),
+        ...usageStats(one),
         rootfs: fs(one.layer),
         logs: fs(one.logs),
       })),
-      ...told(total),
+      ...usageStats(total),
       volume: volumeStats(host, fs, pod),
       'ephemeral-storage': fs(storage[index] ?? sumOfUsage([])),
     })),

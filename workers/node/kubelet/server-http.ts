@@ -7,8 +7,8 @@ import type { KubeApiRequest } from '../../protocols/kube-api.ts'
 import type { Kubelet } from '../../protocols/kubelet.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
 import type { CriClient } from './cri-client.ts'
-import { answer } from './server-answers.ts'
 import { rejectionOf } from './server-auth.ts'
+import { handleRequest } from './server-handlers.ts'
 import type { ServerSources } from './server-sources.ts'
 import type { ServerTls } from './tls/server-tls.ts'
 
@@ -43,7 +43,7 @@ export async function serveHttp(
   if (path.startsWith('/run/') || /[?&]follow=true/.test(path))
     return send(501, notSupported(`${path} over plain HTTP`, 'Use kubectl.'))
   let log: string | undefined
-  answer(host, cri, sources, {
+  handleRequest(host, cri, sources, {
     ...adapt(exchange, ({ status, body }) => {
       if (body === undefined) log = ''
       else if (typeof body === 'string') send(status, body)

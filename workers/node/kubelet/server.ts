@@ -5,7 +5,7 @@ import { klog } from '../../component-base/klog.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { Kubelet } from '../../protocols/kubelet.ts'
 import type { Host } from '../../simulation/host.ts'
-import { Late } from '../../simulation/late.ts'
+import { Lazy } from '../../simulation/lazy.ts'
 import type { CriClient } from './cri-client.ts'
 import type { ServerSources } from './server-sources.ts'
 import type { ServerTls } from './tls/server-tls.ts'
@@ -35,14 +35,14 @@ export function serveKubelet(host: Host, cri: CriClient, tls: ServerTls, sources
         bind,
       )
   if (enableServer === false) return
-  const answers = new Late(host, () => import('./server-answers.ts'))
+  const handlers = new Lazy(host, () => import('./server-handlers.ts'))
   host.network.listen<Kubelet>(
     'kubelet',
     securePort,
     (exchange) => {
       if (!acceptHandshake(host, exchange, tls.certificate)) return
       if (isAuthenticated(host, tls, exchange.request))
-        return answers.use(({ answer }) => answer(host, cri, sources, exchange))
+        return handlers.use(({ handleRequest }) => handleRequest(host, cri, sources, exchange))
       exchange.respond({ status: 401, headers: {}, body: 'Unauthorized' })
       exchange.end()
     },

@@ -36,16 +36,16 @@ it('a kubelet tells what volumes take, and counts those on disk as ephemeral sto
     )
   }
   machine.powerOn()
-  let told: readonly unknown[] = []
+  let reported: readonly unknown[] = []
   machine.start('kubelet', async (host) => {
     const ephemeral = ephemeralUsage(host, pod)
     const fs = fileSystem(host, ephemeral)
     const { usedBytes, availableBytes, capacityBytes } = wholeOf(fs)
     expect(usedBytes + availableBytes).toBe(capacityBytes)
-    told = volumeStats(host, fs, pod).map((one) => [one.name, one.usedBytes, one.inodesUsed, one.capacityBytes])
+    reported = volumeStats(host, fs, pod).map((one) => [one.name, one.usedBytes, one.inodesUsed, one.capacityBytes])
   })
   await simulation.run(10)
-  expect(told).toEqual([
+  expect(reported).toEqual([
     ['cache', 12_288, 2, 10 * 2 ** 30],
     ['settings', 12_288, 5, 10 * 2 ** 30],
     ['kube-api-access-abcde', 12_288, 9, 170 * 2 ** 20],

@@ -51,9 +51,10 @@ async function askServers(
 ): Promise<Lookup> {
   if (server === undefined) return { found: false, reason: 'no-server', server: '', name: asked }
   for (const name of names) {
-    const answer = await askServer(host, server, name, 'A')
-    if (answer === 'timeout' || answer === 'no-server') return { found: false, reason: answer, server, name: asked }
-    const addresses = answer.answers.flatMap((one) => (one.type === 'A' ? [one.address] : []))
+    const response = await askServer(host, server, name, 'A')
+    if (response === 'timeout' || response === 'no-server')
+      return { found: false, reason: response, server, name: asked }
+    const addresses = response.answers.flatMap((one) => (one.type === 'A' ? [one.address] : []))
     if (addresses.length > 0) return { found: true, name, addresses, server }
   }
   return { found: false, reason: 'no-such-name', server, name: asked }

@@ -4,13 +4,13 @@
 // exceeded, the oldest segment is dropped.
 import type { MessageRecord, TraceRecord } from '../../simulation/trace.ts'
 import { Changes } from '../projection/changes.ts'
-import { Picture } from '../projection/picture.ts'
+import { ViewState } from '../projection/view-state.ts'
 
 type Stretch = {
   /** The time of the last record before this segment. */
   readonly fromMs: number
   /** The view state before the segment's first record. */
-  readonly picture: Picture
+  readonly viewState: ViewState
   readonly records: TraceRecord[]
   weight: number
 }
@@ -32,10 +32,10 @@ export class History {
   #weight = 0
   #lastMs = 0
 
-  constructor(first: Picture, most: number = defaultWeight, fromMs = 0) {
+  constructor(first: ViewState, most: number = defaultWeight, fromMs = 0) {
     this.#most = most
     this.#lastMs = fromMs
-    this.#stretches = [{ fromMs, picture: new Picture(first), records: [], weight: first.size }]
+    this.#stretches = [{ fromMs, viewState: new ViewState(first), records: [], weight: first.size }]
   }
 
   /** The oldest moment that can be shown. */
@@ -44,12 +44,12 @@ export class History {
   }
 
   /** Appends a record. `before` is the view state without it. */
-  add(record: TraceRecord, before: Picture): void {
+  add(record: TraceRecord, before: ViewState): void {
     if (record.type === 'write' && record.ref.kind === 'Lease') return
     let stretch = this.#stretches.at(-1) as Stretch
     if (stretch.records.length >= shortestStretch && stretch.records.length >= before.size) {
       this.#weight += stretch.weight
-      stretch = { fromMs: this.#lastMs, picture: new Picture(before), records: [], weight: before.size }
+      stretch = { fromMs: this.#lastMs, viewState: new ViewState(before), records: [], weight: before.size }
       this.#stretches.push(stretch)
       while (this.#weight > this.#most && this.#stretches.length > 2)
         this.#weight -= this.#stretches.shift()?.weight ?? 0
@@ -62,15 +62,15 @@ export class History {
   /**
    * A new view state with all records up to and including `atMs` applied. It can be advanced with those of `between`.
    */
-  at(atMs: number): Picture {
+  at(atMs: number): ViewState {
     const stretch = this.#stretches.findLast(({ fromMs }) => fromMs <= atMs) ?? (this.#stretches[0] as Stretch)
-    const picture = new Picture(stretch.picture)
+    const viewState = new ViewState(stretch.viewState)
     const changes = new Changes()
     for (const record of stretch.records) {
       if (record.atMs > atMs) break
-      picture.see(record, changes)
+      viewState.see(record, changes)
     }
-    return picture
+    return viewState
   }
 
   /** The records after `afterMs`, up to and including `untilMs`. */

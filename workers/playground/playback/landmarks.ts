@@ -10,7 +10,7 @@ import { isComponent, isOneShot } from '../projection/end-names.ts'
 
 const most = 4_000
 /** With more landmarks than this in a range, similar ones are merged. */
-const mostTold = 500
+const maxReported = 500
 
 type Write = Extract<TraceRecord, { type: 'write' }>
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
@@ -35,7 +35,7 @@ export class Landmarks {
   /** Oldest first. If there are too many, those of one type in each of `parts` equal intervals are merged. */
   between(fromMs: number, toMs: number, parts: number): readonly Landmark[] {
     const marks = this.#marks.filter(({ atMs, endMs = atMs }) => atMs <= toMs && endMs >= fromMs)
-    if (marks.length <= mostTold) return marks
+    if (marks.length <= maxReported) return marks
     const merged = new Map<string, Mutable<Landmark>>()
     for (const mark of marks) {
       const part = Math.floor(((mark.atMs - fromMs) / (toMs - fromMs)) * parts)

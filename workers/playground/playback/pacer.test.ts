@@ -40,9 +40,9 @@ describe('the pacer', () => {
     const pacer = new Pacer()
     pacer.speed = 'story'
     pacer.reset(0)
-    const told = { arrivesAtMs: 90, tookMs: 0.3, screenMs: 450 }
-    expect(pacer.target(100, 100, told)).toBe(1300)
-    expect(pacer.target(200_000, 200, told)).toBe(200_100)
+    const narrated = { arrivesAtMs: 90, tookMs: 0.3, screenMs: 450 }
+    expect(pacer.target(100, 100, narrated)).toBe(1300)
+    expect(pacer.target(200_000, 200, narrated)).toBe(200_100)
     expect(pacer.target(50, 300, noTale)).toBe(150)
   })
 })

@@ -288,9 +288,10 @@ export class Timekeeper {
     const before = projector.tale
     const { momentMs } = this.pacer
     // A frame ends at a lesson's moment, and at Auto speed where a new message is sent, to be slow from there on.
-    const isTold = () => this.pacer.momentMs !== momentMs || (this.pacer.speed === 'story' && projector.tale !== before)
-    if (this.#pastMs === undefined) await this.#keepUp(targetMs, isTold)
-    else this.#goOn(this.#pastMs, Math.min(targetMs, this.headMs), isTold)
+    const hasNarrated = () =>
+      this.pacer.momentMs !== momentMs || (this.pacer.speed === 'story' && projector.tale !== before)
+    if (this.#pastMs === undefined) await this.#keepUp(targetMs, hasNarrated)
+    else this.#goOn(this.#pastMs, Math.min(targetMs, this.headMs), hasNarrated)
     if (this.#unseen < mostUnseen) this.sendFrame()
   }
 

@@ -22,7 +22,7 @@ export function effectsOf(survey: Survey, findings: readonly Finding[]): Problem
   const services = new Set(findings.flatMap((finding) => finding.services ?? []))
   const servicesOf = (app: App): Service[] =>
     context.list<Service>('Service', app.namespace).filter((service) => survey.selectedBy(service).includes(app))
-  const isEmpty = (service: Service): boolean => context.picture.endpoints.of(service).addresses.length === 0
+  const isEmpty = (service: Service): boolean => context.viewState.endpoints.of(service).addresses.length === 0
 
   // The cluster's own pods would bury the user's, for example on a lost node.
   const isSystem = ({ namespace }: App): boolean => isInfrastructureNamespace(namespace)

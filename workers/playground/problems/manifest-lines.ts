@@ -21,7 +21,7 @@ export function documentKey({ value }: ManifestDocument, defaultNamespace: strin
 
 /** The latest file that has the object wins. A field that the file lacks gives the line of its nearest parent. */
 export function sourceOf(context: ViewContext, object: ObjectKey, field: string): Problem['source'] {
-  for (const report of [...context.picture.manifests.values()].reverse()) {
+  for (const report of [...context.viewState.manifests.values()].reverse()) {
     if (report.file === 'STDIN' || !report.text.includes(object.name)) continue
     const document = documentsOf(report).findLast((one) => {
       const { kind, namespace, name } = documentKey(one, report.namespace)

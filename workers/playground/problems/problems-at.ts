@@ -25,7 +25,7 @@ export function problemsIn(context: ViewContext, namespace: string): readonly Pr
 /** A pod that is ready has none, even if others of its workload fail. */
 export function problemsOf(context: ViewContext, subject: ObjectName | undefined): readonly Problem[] {
   if (!subject) return []
-  const { objects } = context.picture
+  const { objects } = context.viewState
   const keys = new Set([keyText(subject)])
   let object = objects.get(subject.uid)?.object
 

@@ -111,7 +111,7 @@ export class Survey {
   }
 
   reportOf(node: string): MachineReport | undefined {
-    const { reports, renamed } = this.context.picture
+    const { reports, renamed } = this.context.viewState
     return reports.get(renamed.get(node) ?? node) as MachineReport | undefined
   }
 
@@ -138,7 +138,7 @@ export class Survey {
   }
 
   hasComponent(name: string): boolean {
-    return [...this.context.picture.components.values()].some((component) => component.name === name)
+    return [...this.context.viewState.components.values()].some((component) => component.name === name)
   }
 
   /** The latest Event about an object whose reason and message match. */
@@ -154,7 +154,7 @@ export class Survey {
 
   /** The virtual time of an object's latest write. */
   writtenAtMs({ metadata }: KubeObject): number {
-    return this.context.picture.objects.get(metadata.uid ?? '')?.atMs ?? 0
+    return this.context.viewState.objects.get(metadata.uid ?? '')?.atMs ?? 0
   }
 
   /** The time since a timestamp of the API, which has whole seconds and so may be one second too long. 0 without one. */

@@ -22,6 +22,6 @@ export class Changes {
 }
 
 /** Events are left out of frames, because there are too many. The inspector and kubectl show them. */
-export function isTold({ object }: KnownObject): boolean {
+export function isReported({ object }: KnownObject): boolean {
   return object.kind !== 'Event'
 }

@@ -62,12 +62,12 @@ function shapeOf({ protocol, part, payload }: MessageRecord): MessageShape {
   if (protocol === 'raft') return 'raft'
   if (protocol === 'http' || protocol === 'tcp' || protocol === 'dns' || protocol === 'nfs') return 'packet'
   if (part === 'event') return 'watch'
-  if (part === 'response') return isRefusal(payload) ? 'refused' : 'answer'
+  if (part === 'response') return isRejection(payload) ? 'refused' : 'answer'
   if (part !== 'request') return 'read'
   return isWrite(protocol, payload) ? 'write' : 'read'
 }
 
-function isRefusal(payload: unknown): boolean {
+function isRejection(payload: unknown): boolean {
   return typeof payload === 'object' && payload !== null && 'status' in payload && Number(payload.status) >= 400
 }
 

@@ -16,14 +16,14 @@ import { noEffectFilter } from '../no-effect-filter.ts'
 import { History } from '../playback/history.ts'
 import { Landmarks } from '../playback/landmarks.ts'
 import type { Tale } from '../playback/pacer.ts'
-import { Changes, isTold } from './changes.ts'
+import { Changes, isReported } from './changes.ts'
 import { EndNames, isComponent } from './end-names.ts'
 import { isBallot, messageView, screenMsOf } from './message-view.ts'
 import { viewObject } from './object-view.ts'
-import { Picture } from './picture.ts'
-import { addDifference } from './picture-difference.ts'
 import { type ShownKind, ShownKinds } from './shown-kinds.ts'
 import { traceLine } from './trace-line.ts'
+import { ViewState } from './view-state.ts'
+import { addDifference } from './view-state-difference.ts'
 
 /** The limits per frame. Beyond them, only the newest are sent. */
 const maxMessages = 400
@@ -31,7 +31,7 @@ const maxTraceLines = 300
 const hurriedRenewalMs = 30_000
 const noTale: Tale = { arrivesAtMs: Number.NEGATIVE_INFINITY, tookMs: 0, screenMs: 1 }
 
-type Told = Pick<
+type FrameChanges = Pick<
   Frame,
   | 'machines'
   | 'removedMachines'
@@ -64,9 +64,9 @@ export class Projector {
   readonly #inferredCauses = new InferredCauses()
   readonly #roots = new RecordRoots()
   readonly #controlPlane: string
-  readonly #live: Picture
+  readonly #live: ViewState
   /** The view state that the page sees: the live one, or a past one. */
-  #shown: Picture
+  #shown: ViewState
   readonly #changes = new Changes()
   /** The arrival times of recent messages. Pruned whenever the list has doubled. */
   #arrivals: number[] = []
@@ -80,7 +80,7 @@ export class Projector {
     this.#trace = trace
     this.archive = new CauseArchive(trace)
     this.#controlPlane = topology.machines.find(({ role }) => role === 'control-plane')?.name ?? ''
-    this.#live = Picture.of(topology)
+    this.#live = ViewState.of(topology)
     this.#shown = this.#live
     this.history = new History(this.#live, undefined, startMs)
     for (const name of this.#live.machines.keys()) this.#changes.machines.add(name)
@@ -103,7 +103,7 @@ export class Projector {
   }
 
   /** The projection at the time shown. */
-  get shown(): Picture {
+  get shown(): ViewState {
     return this.#shown
   }
 
@@ -149,7 +149,7 @@ export class Projector {
   /** Resends all objects of a kind in the next frame, after its table columns have been loaded. */
   tellAgain({ group, kind }: ShownKind): void {
     for (const [uid, known] of this.#shown.objects)
-      if (known.object.kind === kind && known.group === group && isTold(known)) this.#changes.objects.add(uid)
+      if (known.object.kind === kind && known.group === group && isReported(known)) this.#changes.objects.add(uid)
   }
 
   /** Switches to the view state at a past time. */
@@ -185,16 +185,16 @@ export class Projector {
     if (this.#shown !== this.#live) this.#show(this.#live)
   }
 
-  #show(picture: Picture): void {
-    addDifference(this.#changes, this.#shown, picture)
-    this.#shown = picture
+  #show(viewState: ViewState): void {
+    addDifference(this.#changes, this.#shown, viewState)
+    this.#shown = viewState
   }
 
   /** What changed since the last call. */
-  takeChanges(): Told {
+  takeChanges(): FrameChanges {
     const { machines, components, objects, sandboxes, berths, colours, lines } = this.#changes
     const shown = this.#shown
-    const told: Told = {
+    const changed: FrameChanges = {
       ...namesOf('machines', 'removedMachines', machines, shown.machines, (view) => view),
       ...namesOf('components', 'removedComponents', components, shown.components, (view) => view),
       ...namesOf('objects', 'removedObjects', objects, shown.objects, (known) => this.#viewObject(known)),
@@ -214,7 +214,7 @@ export class Projector {
       ...(this.#noEffect.length > 0 && { noEffect: this.#noEffect.splice(0) }),
     }
     this.#changes.clear()
-    return told
+    return changed
   }
 
   #viewObject(known: KnownObject): ObjectView {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { clients } from '../../cluster/clients.ts'
 import { Cluster } from '../../cluster/cluster.ts'
 import { defaultTopology } from '../../cluster/topology.ts'
-import type { NodeWorkings, PodwiseRollout } from '../../contract/workings.ts'
+import type { NodeDetails, PodwiseRollout } from '../../contract/object-details.ts'
 import { settle } from '../../simulation/testing/settle.ts'
 import { Projector } from '../projection/projector.ts'
 import { Terminal } from '../terminal.ts'
@@ -39,7 +39,7 @@ describe('a node without power', () => {
     await type('kubectl create deployment web --image=nginx --replicas=3', 20_000)
     // A worker that runs only its replica and kube-proxy.
     let name = ''
-    const node = async (atMs?: number) => (await look('Node', name, atMs)) as NodeWorkings
+    const node = async (atMs?: number) => (await look('Node', name, atMs)) as NodeDetails
     for (name of ['worker-1', 'worker-2', 'worker-3']) if ((await node()).pods.length === 2) break
     simulation.machine(name)?.powerOff()
     const diedAtMs = simulation.agenda.nowMs

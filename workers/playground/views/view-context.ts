@@ -10,28 +10,28 @@ import type { ObjectView } from '../../contract/views.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import type { KnownObject } from '../known-object.ts'
 import { viewObject } from '../projection/object-view.ts'
-import type { Picture } from '../projection/picture.ts'
 import type { Projector } from '../projection/projector.ts'
+import type { ViewState } from '../projection/view-state.ts'
 
 /** A known object never changes, and table cells are costly. */
 const podViews = new WeakMap<KnownObject, ObjectView>()
 
 export class ViewContext {
   readonly projector: Projector
-  readonly picture: Picture
+  readonly viewState: ViewState
   readonly atMs: number
   readonly #byKind = new Map<string, KubeObject[]>()
 
   constructor(projector: Projector, atMs: number) {
     this.projector = projector
-    this.picture = projector.shown
+    this.viewState = projector.shown
     this.atMs = atMs
   }
 
   /** In order of creation. */
   list<T extends KubeObject = KubeObject>(kind: string, namespace?: string): readonly T[] {
     if (this.#byKind.size === 0)
-      for (const { object } of this.picture.objects.values()) {
+      for (const { object } of this.viewState.objects.values()) {
         const objects = this.#byKind.get(object.kind ?? '') ?? []
         if (objects.push(object) === 1) this.#byKind.set(object.kind ?? '', objects)
       }
@@ -60,11 +60,11 @@ export class ViewContext {
 
   podSummary(pod: Pod): PodSummary {
     const name = nameOf(pod)
-    const known = this.picture.objects.get(name.uid) as KnownObject
-    const view = podViews.get(known) ?? viewObject(known, this.projector.kinds, this.picture.endpoints)
+    const known = this.viewState.objects.get(name.uid) as KnownObject
+    const view = podViews.get(known) ?? viewObject(known, this.projector.kinds, this.viewState.endpoints)
     podViews.set(known, view)
     const { look = 'unknown', status = '', node = '', ip = '', restarts = 0 } = view.pod ?? {}
-    const machine = this.picture.renamed.get(node) ?? node
+    const machine = this.viewState.renamed.get(node) ?? node
     return {
       ...name,
       look,
@@ -72,7 +72,7 @@ export class ViewContext {
       node,
       ip,
       restarts,
-      isPulling: this.picture.sandboxes.get(`${machine}/${name.uid}`)?.pull !== undefined,
+      isPulling: this.viewState.sandboxes.get(`${machine}/${name.uid}`)?.pull !== undefined,
       isReady: isPodReady(pod),
       ...(view.goneAtMs !== undefined && { goneAtMs: view.goneAtMs }),
     }

@@ -1,9 +1,9 @@
 // Compares each machine's real state with its Node object, and predicts the control plane's next reaction.
 import type { Node } from '../../apis/core/types.ts'
-import { nodeWorkings } from '../../cluster/explain/node.ts'
+import { nodeDetails } from '../../cluster/explain/node.ts'
+import type { NodeDetails } from '../../contract/object-details.ts'
 import type { MachineView } from '../../contract/views.ts'
 import type { NodeOutage } from '../../contract/walkthrough.ts'
-import type { NodeWorkings } from '../../contract/workings.ts'
 import { epochMs } from '../../simulation/process-host.ts'
 import { lastLease } from '../explain/last-lease.ts'
 import type { Projector } from '../projection/projector.ts'
@@ -36,7 +36,7 @@ export function nodeOutages(projector: Projector, atMs: number): readonly NodeOu
         ? undefined
         : lastLease(projector.history, atMs, name)
     const hasCountdown = canReact && outages.length < maxCountdowns
-    const next = hasCountdown && nextReaction(nodeWorkings(object as Node, objects, leases, epochMs + atMs), atMs)
+    const next = hasCountdown && nextReaction(nodeDetails(object as Node, objects, leases, epochMs + atMs), atMs)
     outages.push({ node: object.metadata.name, actual, reported, ...(next ? { next } : {}) })
   }
   return outages
@@ -56,7 +56,7 @@ function stateOf(
   return isCut(machine) || planes.every(isCut) ? 'partitioned' : undefined
 }
 
-function nextReaction(node: NodeWorkings, nowMs: number): NodeOutage['next'] {
+function nextReaction(node: NodeDetails, nowMs: number): NodeOutage['next'] {
   if (!node.isWatched || node.heldBack) return undefined
   if (node.ready === 'True') return node.lostByMs === undefined ? undefined : { type: 'not-ready', atMs: node.lostByMs }
   // The NoExecute taint follows at the controller's next pass.

@@ -144,20 +144,22 @@ function policiesIn(context: TraceContext, { values: { policy = '', pod } }: Hop
   ].map(({ metadata }) => metadata.uid)
 }
 
-function addLookup(list: StepList, context: TraceContext, answer: Message, address: string): void {
-  const query = context.dnsQueries.find(({ exchange }) => exchange === answer.exchange)
-  if (!query || answer.part !== 'response') return
-  if (!(answer.payload as DnsResponse).answers.some((one) => one.type === 'A' && address.startsWith(`${one.address}:`)))
+function addLookup(list: StepList, context: TraceContext, response: Message, address: string): void {
+  const query = context.dnsQueries.find(({ exchange }) => exchange === response.exchange)
+  if (!query || response.part !== 'response') return
+  if (
+    !(response.payload as DnsResponse).answers.some((one) => one.type === 'A' && address.startsWith(`${one.address}:`))
+  )
     return
   const values = {
-    client: nameOf(context, answer.to),
+    client: nameOf(context, response.to),
     name: (query.payload as DnsRequest).question,
     address: address.replace(/:.*/, ''),
   }
-  const dns = podAt(context, answer.from)
-  const client = focusOn(context, answer.to)
+  const dns = podAt(context, response.from)
+  const client = focusOn(context, response.to)
   list.add('dns-query', query, values, { ...client, objects: [...client.objects, dns] })
-  list.add('dns-response', answer, values, { objects: [dns, serviceAt(context, address)?.metadata.uid] })
+  list.add('dns-response', response, values, { objects: [dns, serviceAt(context, address)?.metadata.uid] })
 }
 
 /** By cluster IP, external address or node port. */

@@ -48,10 +48,10 @@ function world(seed = 1) {
   return { simulation, worker, remote, run }
 }
 
-type Answer<T extends CriResponse['type']> = Extract<CriResponse, { type: T }>
-const call = async <T extends CriResponse['type'] = 'OK'>(host: Host, request: CriRequest): Promise<Answer<T>> => {
+type ResponseOf<T extends CriResponse['type']> = Extract<CriResponse, { type: T }>
+const call = async <T extends CriResponse['type'] = 'OK'>(host: Host, request: CriRequest): Promise<ResponseOf<T>> => {
   const response = await host.network.call<Cri>('cri', socket, request)
-  return response as Answer<T>
+  return response as ResponseOf<T>
 }
 
 const sandbox = (name = 'web', attempt = 0): PodSandboxConfig => ({
@@ -164,8 +164,8 @@ describe('images', () => {
     const { remote, run } = world()
     remote.powerOff()
     await run(async (host) => {
-      const answer = await call<'error'>(host, { type: 'PullImage', image: 'nginx' })
-      expect(answer.message).toBe(
+      const response = await call<'error'>(host, { type: 'PullImage', image: 'nginx' })
+      expect(response.message).toBe(
         'failed to pull and unpack image "docker.io/library/nginx:latest": failed to resolve reference "docker.io/library/nginx:latest": failed to do request: Head "https://registry-1.docker.io/v2/library/nginx/manifests/latest": dial tcp 203.0.113.10:443: i/o timeout',
       )
     })
@@ -262,9 +262,9 @@ describe('containers', () => {
       const command = ['sleep', '3600']
       const appArmor = { command, profiles: { appArmor: 'deny-write' } }
       const { sandboxId } = await start(host, 'busybox')
-      const refusal = async (more: Partial<ContainerConfig>) =>
+      const rejection = async (more: Partial<ContainerConfig>) =>
         JSON.stringify(await call(host, { type: 'CreateContainer', sandboxId, config: config('busybox', more) }))
-      expect(await refusal(appArmor)).toContain('apparmor profile not found deny-write')
+      expect(await rejection(appArmor)).toContain('apparmor profile not found deny-write')
       host.disk.write('/deny-write', 'profile deny-write flags=(attach_disconnected) {\n  file,\n  deny /** w,\n}\n')
       host.processes.start('apparmor_parser', { args: ['/deny-write'] })
       await host.clock.sleep(10)
@@ -273,7 +273,7 @@ describe('containers', () => {
         'deny-write (enforce)\ntouch: /tmp/test: Permission denied\n',
       )
       const seccomp = { command, profiles: { seccomp: 'violation.json' } }
-      expect(await refusal(seccomp)).toContain('cannot load seccomp profile')
+      expect(await rejection(seccomp)).toContain('cannot load seccomp profile')
       host.disk.write('/var/lib/kubelet/seccomp/violation.json', '{"defaultAction": "SCMP_ACT_ERRNO"}')
       expect((await start(host, 'busybox', seccomp, 'd')).started).toMatchObject({
         type: 'error',
@@ -343,9 +343,9 @@ describe('containers', () => {
     const { run } = world()
     await run(async (host) => {
       const { containerId } = await start(host, 'nginx')
-      const answer = await exec(host, containerId, 'apt-get', 'install', '-y', 'curl', 'procps')
-      expect(answer).toContain('curl is already the newest version (8.14.1-2).\n')
-      expect(answer).toContain('E: Unable to locate package procps\n')
+      const response = await exec(host, containerId, 'apt-get', 'install', '-y', 'curl', 'procps')
+      expect(response).toContain('curl is already the newest version (8.14.1-2).\n')
+      expect(response).toContain('E: Unable to locate package procps\n')
       await exec(host, containerId, 'sed', '-i', 's/10.96.0.10/8.8.8.8/', '/etc/resolv.conf')
       await exec(host, containerId, 'sh', '-c', 'apt-get update; apt-get install -y procps')
       expect(await exec(host, containerId, 'ps', '-o', 'user=,comm=', '-C', 'nginx')).toBe(

@@ -196,8 +196,8 @@ export class Interaction {
     this.#messages = this.#messages.filter((message) => !taken.includes(message))
     for (const message of taken) {
       this.#output.write(`${isDropped ? 'dropped: ' : ''}${describeMessage(message)}\n`)
-      const refusal = isDropped ? undefined : this.#member(to).node.step(message)
-      if (refusal !== undefined) this.#output.write(`${refusal}\n`)
+      const rejection = isDropped ? undefined : this.#member(to).node.step(message)
+      if (rejection !== undefined) this.#output.write(`${rejection}\n`)
     }
     return taken.length
   }

@@ -7,7 +7,7 @@ import { type Branch, lessonWork, type WorkSource } from '../../../../lesson/hom
 import { readLesson } from '../../../../lesson/read-lesson.ts'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import { recording } from '../../../bridge/commands.ts'
-import { useFutures } from '../../../state/futures.ts'
+import { useBranches } from '../../../state/branches.ts'
 import { useSession } from '../../../state/session.ts'
 import { useProgress } from '../catalog/progress.ts'
 import { type Exam, useExam } from '../exam/exam.ts'
@@ -69,7 +69,7 @@ async function collect(
 async function branchesOf(sessionId: string): Promise<Branch[]> {
   const session =
     sessionId === useSession.getState().id
-      ? { recording: await recording(), futures: useFutures.getState() }
+      ? { recording: await recording(), futures: useBranches.getState() }
       : await runHost().load(sessionId)
   return session ? [{ name: session.futures.current, recording: session.recording }, ...session.futures.others] : []
 }

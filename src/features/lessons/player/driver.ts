@@ -10,9 +10,9 @@ import {
 } from '../../../../lesson/engine/protocol.ts'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import { keepRun, lessonApi, outcome, play, setSpeed, snapshot } from '../../../bridge/commands.ts'
+import { leaveBranch, useBranches } from '../../../state/branches.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { typeInTerminal, typeOnLessonMachine } from '../../../state/command-request.ts'
-import { leaveFuture, useFutures } from '../../../state/futures.ts'
 import { useLesson } from '../../../state/lesson.ts'
 import { compareBranch } from '../../../state/shown-view.ts'
 import { updateProgress } from '../catalog/progress.ts'
@@ -78,8 +78,8 @@ async function perform(lesson: Lesson, effect: Effect): Promise<DriverEvent | un
     case 'setUp':
       return setUp(lesson, effect.page)
     case 'branch': {
-      const { current: name } = useFutures.getState()
-      leaveFuture({ recording: await keepRun(), outcome: await outcome(), partedAtMs: effect.at.atMs }, 'forked')
+      const { current: name } = useBranches.getState()
+      leaveBranch({ recording: await keepRun(), outcome: await outcome(), partedAtMs: effect.at.atMs }, 'forked')
       // Its worker replays while this one does.
       compareBranch(name)
       return { type: 'branched', page: effect.page, name }

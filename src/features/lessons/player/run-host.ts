@@ -1,6 +1,6 @@
 // What the player needs from other features. src/app/lessons.ts provides it.
 import type { Recording } from '../../../../workers/contract/recording.ts'
-import type { SavedFutures } from '../../../state/futures.ts'
+import type { SavedBranches } from '../../../state/branches.ts'
 
 type RunHost = {
   /** Stores the current run and starts another as a new session. */
@@ -9,7 +9,7 @@ type RunHost = {
   /** False if the session is gone. */
   resume(sessionId: string): Promise<boolean>
   /** Reads a stored session without opening it. Undefined if it is gone. */
-  load(sessionId: string): Promise<{ readonly recording: Recording; readonly futures: SavedFutures } | undefined>
+  load(sessionId: string): Promise<{ readonly recording: Recording; readonly futures: SavedBranches } | undefined>
   remove(sessionId: string): Promise<void>
 }
 

@@ -2,14 +2,14 @@
 import type { LessonPage } from '../../../../workers/contract/lesson.ts'
 import { keepRun, outcome, setSpeed } from '../../../bridge/commands.ts'
 import { returnTo } from '../../../bridge/fork.ts'
-import { dismissNotice, dropFuture, leaveFuture, useFutures } from '../../../state/futures.ts'
+import { dismissNotice, dropBranch, leaveBranch, useBranches } from '../../../state/branches.ts'
 import { dispatch, whenSetUp } from '../player/driver.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { isLive } from '../player/run-control.ts'
 
 export function useIsModelAnswer(): boolean {
   const branches = usePlayer(({ attempt }) => attempt?.modelAnswer)
-  return useFutures(
+  return useBranches(
     ({ current, others }) => current === branches?.model && others.some(({ name }) => name === branches.own),
   )
 }
@@ -21,24 +21,24 @@ export async function playModelAnswer(page: LessonPage): Promise<void> {
   const start = attempt?.entries[attempt.page]?.result
   if (!start || activity !== 'idle' || isStarting) return
   isStarting = true
-  const own = useFutures.getState().current
+  const own = useBranches.getState().current
   try {
-    leaveFuture({ recording: await keepRun(), outcome: await outcome(), partedAtMs: start.readyAtMs }, 'forked')
+    leaveBranch({ recording: await keepRun(), outcome: await outcome(), partedAtMs: start.readyAtMs }, 'forked')
   } finally {
     isStarting = false
   }
   dismissNotice()
-  await dispatch({ type: 'play-model-answer', own, model: useFutures.getState().current })
+  await dispatch({ type: 'play-model-answer', own, model: useBranches.getState().current })
   await whenSetUp()
   if (isLive() && usePlayer.getState().sessionId === sessionId && !page.traffic?.length) await setSpeed('story')
 }
 
 export async function returnToAttempt(): Promise<void> {
   const branches = usePlayer.getState().attempt?.modelAnswer
-  const own = useFutures.getState().others.find(({ name }) => name === branches?.own)
+  const own = useBranches.getState().others.find(({ name }) => name === branches?.own)
   if (!branches || !own) return
   await returnTo(own)
-  dropFuture(branches.model)
+  dropBranch(branches.model)
   dismissNotice()
   await dispatch({ type: 'leave-model-answer' })
   await keepRun()

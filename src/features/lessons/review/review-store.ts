@@ -4,7 +4,7 @@ import { commandEntries, conditionEntries, quietPeriods } from '../../../../less
 import type { CheckSample, ReviewEntry, ReviewedAttempt } from '../../../../workers/contract/review.ts'
 import { recording } from '../../../bridge/commands.ts'
 import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
-import { useFutures } from '../../../state/futures.ts'
+import { useBranches } from '../../../state/branches.ts'
 import { usePlayer } from '../player/player-store.ts'
 
 type Review = {
@@ -38,7 +38,7 @@ export async function startReview(isRetry = false): Promise<void> {
   if (!attempt || usePlayer.getState().sessionId !== sessionId) return
   const { page, run, setUp } = attempt
   const commands = commandEntries(run.inputs.slice(setUp.inputCount))
-  const key = [sessionId, page, useFutures.getState().current, commands.length, commands.at(-1)?.atMs].join()
+  const key = [sessionId, page, useBranches.getState().current, commands.length, commands.at(-1)?.atMs].join()
   if (key === useReview.getState().key && !isRetry) return
   stopWorker()
   let own: ReplayWorker | undefined

@@ -3,9 +3,9 @@
 import { type Slide, talkSlides } from '../../../../lesson/talk/slides.ts'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import { lessonApi, pause, play, recording, seek, setSpeed } from '../../../bridge/commands.ts'
+import { useBranches } from '../../../state/branches.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { typeInTerminal } from '../../../state/command-request.ts'
-import { useFutures } from '../../../state/futures.ts'
 import { usePlayback } from '../../../state/playback.ts'
 import { useSession } from '../../../state/session.ts'
 import { homeView, useShownView } from '../../../state/shown-view.ts'
@@ -228,7 +228,7 @@ class Conductor {
   /** A comparison starts again before the previous page's change. From there on, that page's history is another branch. */
   #isAbandoned(page: number, atMs: number): boolean {
     const name = usePlayer.getState().attempt?.entries[page]?.branch
-    return useFutures.getState().others.some((branch) => branch.name === name && atMs > branch.partedAtMs)
+    return useBranches.getState().others.some((branch) => branch.name === name && atMs > branch.partedAtMs)
   }
 
   #openPage(): number {

@@ -2,8 +2,8 @@
 import { isChange } from '../../../../lesson/engine/learner-inputs.ts'
 import { keepRun, onInput, pause, play, startOver } from '../../../bridge/commands.ts'
 import { onNewTerminalOutput } from '../../../bridge/terminal-output.ts'
+import { restoreBranches, useBranches } from '../../../state/branches.ts'
 import { type LoggedCommand, logOutput } from '../../../state/command-log.ts'
-import { restoreFutures, useFutures } from '../../../state/futures.ts'
 import { usePlayback } from '../../../state/playback.ts'
 import { dispatch, whenSetUp } from '../player/driver.ts'
 import { usePlayer } from '../player/player-store.ts'
@@ -11,7 +11,7 @@ import { usePlayer } from '../player/player-store.ts'
 /** Returns the function that ends it. That restores the run if the detour changed it, or left a command running. */
 export async function beginDetour(): Promise<() => Promise<void>> {
   await pause()
-  const [run, futures] = [await keepRun(), useFutures.getState()]
+  const [run, branches] = [await keepRun(), useBranches.getState()]
   usePlayer.setState({ isDetached: true })
   await dispatch({ type: 'disconnected' })
   let log: readonly LoggedCommand[] = []
@@ -27,9 +27,9 @@ export async function beginDetour(): Promise<() => Promise<void>> {
     for (const stop of stops) stop()
     await pause().catch(() => undefined)
     const added = (await keepRun()).inputs.slice(run.inputs.length)
-    const hasBranched = useFutures.getState().current !== futures.current
+    const hasBranched = useBranches.getState().current !== branches.current
     if (hasBranched || added.some(isChange) || log.some(({ isDone }) => !isDone)) {
-      restoreFutures(futures)
+      restoreBranches(branches)
       // From a checkpoint, the run would have no history for the earlier slides.
       const { checkpoint: _, ...replayed } = run
       await startOver(replayed, true)

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect } from 'react'
 import type { ViewName, ViewResult } from '../../../../workers/contract/view-models/view-result.ts'
 import { useBundledText } from '../../../i18n/use-bundled-text.ts'
-import { dismissNotice, type Future, useFutures } from '../../../state/futures.ts'
+import { type Branch, dismissNotice, useBranches } from '../../../state/branches.ts'
 import { compareBranch, useShownView } from '../../../state/shown-view.ts'
 import { Button } from '../../../ui/button.tsx'
 import { CommandContext } from '../kit/command.tsx'
@@ -16,7 +16,7 @@ type ComparisonProps = ViewPictureProps & { readonly view: ViewName }
 /** Another branch beside the current one, in the same view and at the same virtual time. */
 export function Comparison({ branch, ...props }: ComparisonProps & { readonly branch: string }): ReactNode {
   const text = useBundledText(compareText)
-  const { others, current } = useFutures()
+  const { others, current } = useBranches()
   const title = useShownView(({ branchLabels }) => branchLabels?.[1]) ?? text.current(current)
   const branchAtMs = useShownView((shown) => shown.branchAtMs)
   const other = others.find(({ name }) => name === branch)
@@ -42,7 +42,7 @@ export function Comparison({ branch, ...props }: ComparisonProps & { readonly br
   )
 }
 
-function OtherBranch({ branch, view, ...picture }: ComparisonProps & { readonly branch: Future }) {
+function OtherBranch({ branch, view, ...picture }: ComparisonProps & { readonly branch: Branch }) {
   const text = useBundledText(compareText)
   const result = useBranchResult(branch, view, picture.result.atMs)
   const { progress, error } = useBranchWorker()

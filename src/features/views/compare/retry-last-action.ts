@@ -1,7 +1,7 @@
 import { pause, play, queryView } from '../../../bridge/commands.ts'
 import { continueFromHere } from '../../../bridge/fork.ts'
+import { useBranches } from '../../../state/branches.ts'
 import { onFrame } from '../../../state/cluster-store.ts'
-import { useFutures } from '../../../state/futures.ts'
 import { compareBranch } from '../../../state/shown-view.ts'
 
 /**
@@ -12,7 +12,7 @@ export async function retryLastAction(): Promise<void> {
   await pause()
   const { lastAction } = await queryView({ type: 'diagram', subject: '' })
   if (!lastAction) return
-  const { current } = useFutures.getState()
+  const { current } = useBranches.getState()
   await continueFromHere(lastAction.atMs - 0.001)
   compareBranch(current)
   const stop = onFrame(({ trace, nowMs }) => {

@@ -1,17 +1,17 @@
-import type { Bound, DeploymentRollout } from '../../../../workers/contract/workings.ts'
+import type { Bound, DeploymentRollout } from '../../../../workers/contract/object-details.ts'
 import { timeText } from '../../../state/time-text.ts'
+import type { DetailsText } from './details-text.ts'
 import { NextStep } from './next-step.tsx'
 import { lengthText, useSecondsUntil } from './time-left.ts'
-import type { WorkingsText } from './workings-text.ts'
 
-type Props = { readonly rollout: DeploymentRollout; readonly text: WorkingsText }
+type Props = { readonly rollout: DeploymentRollout; readonly text: DetailsText }
 
 /** How a rollout's limits are rounded, and what its controller does next. The workload view draws the pods. */
 export function DeploymentPage({ rollout, text }: Props) {
   const { strategy, replicas, maxSurge, maxUnavailable, maxPods, minAvailable, current, available } = rollout
   const isTight = strategy === 'RollingUpdate' && current >= maxPods && available <= minAvailable
   return (
-    <div className="workings">
+    <div className="object-details">
       {strategy === 'RollingUpdate' && (
         <dl className="details-facts">
           <dt>maxSurge</dt>
@@ -31,19 +31,19 @@ export function DeploymentPage({ rollout, text }: Props) {
 }
 
 /** `25% of 3 is 0.75, rounded up: 1`; of a plain number only that. */
-function shareText({ written, exact, pods }: Bound, of: number, rounded: string, text: WorkingsText): string {
+function shareText({ written, exact, pods }: Bound, of: number, rounded: string, text: DetailsText): string {
   if (!written.endsWith('%')) return written
   return `${text.share(written, of, String(exact))}${exact === pods ? '' : `, ${rounded}: ${pods}`}`
 }
 
 function DeadlineNote(props: {
   readonly deadline: NonNullable<DeploymentRollout['deadline']>
-  readonly text: WorkingsText
+  readonly text: DetailsText
 }) {
   const { deadline, text } = props
   const left = useSecondsUntil(deadline.atMs)
   return (
-    <p className={deadline.isPassed ? 'workings-note is-warning' : 'workings-note'}>
+    <p className={deadline.isPassed ? 'object-details-note is-warning' : 'object-details-note'}>
       {deadline.isPassed
         ? text.deadlinePassed(deadline.seconds)
         : text.deadline(timeText(deadline.atMs, 0), lengthText(left, text))}

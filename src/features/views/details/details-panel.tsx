@@ -2,7 +2,7 @@
 import { type ReactNode, useCallback } from 'react'
 import { queryDetails } from '../../../bridge/commands.ts'
 import { useFrameQuery } from '../../../bridge/use-frame-query.ts'
-import { useLateText } from '../../../i18n/late-text.ts'
+import { useLazyText } from '../../../i18n/lazy-text.ts'
 import { DeploymentPage } from './deployment-page.tsx'
 import { NodePage } from './node-page.tsx'
 import { PodwisePage } from './podwise-page.tsx'
@@ -12,7 +12,7 @@ import './details.css'
 const minGapMs = 400
 
 export function DetailsPanel({ uid, label }: { readonly uid: string; readonly label: string }): ReactNode {
-  const text = useLateText('workings')
+  const text = useLazyText('details')
   const query = useCallback(() => queryDetails(uid), [uid])
   const details = useFrameQuery(query, minGapMs)
   if (!text || !details) return null

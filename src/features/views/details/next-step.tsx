@@ -1,14 +1,14 @@
 import { StepForward } from 'lucide-react'
-import type { RolloutStep, WaitedFor } from '../../../../workers/contract/workings.ts'
+import type { RolloutStep, WaitedFor } from '../../../../workers/contract/object-details.ts'
+import type { DetailsText } from './details-text.ts'
 import { PodLine } from './pod-line.tsx'
 import { Section } from './section.tsx'
 import { lengthText, useSecondsUntil } from './time-left.ts'
-import type { WorkingsText } from './workings-text.ts'
 
 const mostPods = 8
 
 /** What a rollout's controller does next, or waits for. `why` says it more exactly where there is nothing to do. */
-export function NextStep(props: { readonly step: RolloutStep; readonly text: WorkingsText; readonly why?: string }) {
+export function NextStep(props: { readonly step: RolloutStep; readonly text: DetailsText; readonly why?: string }) {
   const { step, text, why } = props
   return (
     <Section title={text.next}>
@@ -20,7 +20,7 @@ export function NextStep(props: { readonly step: RolloutStep; readonly text: Wor
   )
 }
 
-function contentOf(step: RolloutStep, text: WorkingsText, why: string | undefined) {
+function contentOf(step: RolloutStep, text: DetailsText, why: string | undefined) {
   switch (step.type) {
     case 'done':
       return <p>{why ?? text.done}</p>
@@ -53,7 +53,7 @@ function contentOf(step: RolloutStep, text: WorkingsText, why: string | undefine
   }
 }
 
-function WaitedPods({ pods, text }: { readonly pods: readonly WaitedFor[]; readonly text: WorkingsText }) {
+function WaitedPods({ pods, text }: { readonly pods: readonly WaitedFor[]; readonly text: DetailsText }) {
   return (
     <ul className="pod-lines">
       {pods.slice(0, mostPods).map((pod) => (
@@ -68,6 +68,6 @@ function WaitedPods({ pods, text }: { readonly pods: readonly WaitedFor[]; reado
   )
 }
 
-function ReadyFor({ atMs, text }: { readonly atMs: number; readonly text: WorkingsText }) {
+function ReadyFor({ atMs, text }: { readonly atMs: number; readonly text: DetailsText }) {
   return text.availableIn(lengthText(useSecondsUntil(atMs), text))
 }

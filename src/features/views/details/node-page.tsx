@@ -1,14 +1,14 @@
 import { TriangleAlert } from 'lucide-react'
 import type { ReactNode } from 'react'
+import type { NodeDetails } from '../../../../workers/contract/object-details.ts'
 import type { PodFate } from '../../../../workers/contract/walkthrough.ts'
-import type { NodeWorkings } from '../../../../workers/contract/workings.ts'
 import { timeText } from '../../../state/time-text.ts'
+import type { DetailsText } from './details-text.ts'
 import { PodLine } from './pod-line.tsx'
 import { Section } from './section.tsx'
 import { lengthText, useSecondsUntil } from './time-left.ts'
-import type { WorkingsText } from './workings-text.ts'
 
-type Props = { readonly node: NodeWorkings; readonly text: WorkingsText }
+type Props = { readonly node: NodeDetails; readonly text: DetailsText }
 
 const mostPods = 110
 
@@ -16,9 +16,9 @@ const mostPods = 110
 export function NodePage({ node, text }: Props) {
   const { pods, taints, heldBack } = node
   return (
-    <div className="workings">
+    <div className="object-details">
       {heldBack && <Warning>{text.heldBack(heldBack.silent, heldBack.nodes)}</Warning>}
-      <p className="workings-note">{text.grace(node.graceSeconds, node.lookSeconds)}</p>
+      <p className="object-details-note">{text.grace(node.graceSeconds, node.lookSeconds)}</p>
       <Section title={text.taints}>
         {taints.length === 0 && <p>{text.noTaints}</p>}
         <ul className="taints">
@@ -47,14 +47,14 @@ export function NodePage({ node, text }: Props) {
 
 function Warning({ children }: { readonly children: ReactNode }) {
   return (
-    <div className="workings-warning" role="note">
+    <div className="object-details-warning" role="note">
       <TriangleAlert aria-hidden="true" />
       <p>{children}</p>
     </div>
   )
 }
 
-function Fate({ fate, text }: { readonly fate: PodFate; readonly text: WorkingsText }) {
+function Fate({ fate, text }: { readonly fate: PodFate; readonly text: DetailsText }) {
   switch (fate.type) {
     case 'stays':
       return text.stays[fate.why]
@@ -65,7 +65,7 @@ function Fate({ fate, text }: { readonly fate: PodFate; readonly text: WorkingsT
   }
 }
 
-function Leaves({ atMs, text }: { readonly atMs: number; readonly text: WorkingsText }) {
+function Leaves({ atMs, text }: { readonly atMs: number; readonly text: DetailsText }) {
   const left = useSecondsUntil(atMs)
   if (left <= 0) return text.leavesNow
   return (

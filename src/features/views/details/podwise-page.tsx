@@ -1,15 +1,15 @@
-import type { PodwiseRollout } from '../../../../workers/contract/workings.ts'
+import type { PodwiseRollout } from '../../../../workers/contract/object-details.ts'
+import type { DetailsText } from './details-text.ts'
 import { NextStep } from './next-step.tsx'
-import type { WorkingsText } from './workings-text.ts'
 
-type Props = { readonly rollout: PodwiseRollout; readonly text: WorkingsText }
+type Props = { readonly rollout: PodwiseRollout; readonly text: DetailsText }
 
 /** The update strategy of a StatefulSet or a DaemonSet, and what its controller does next. */
 export function PodwisePage({ rollout, text }: Props) {
   const { kind, strategy, maxUnavailable, maxSurge, partition, held, next } = rollout
   const isHeld = next.type === 'done' && held.length > 0
   return (
-    <div className="workings">
+    <div className="object-details">
       <p>
         {kind === 'DaemonSet' ? text.daemons : rollout.isOrdered ? text.ordered : text.atOnce}
         {strategy === 'RollingUpdate' && ` ${text.mayMiss(maxUnavailable.pods)}`}
@@ -19,8 +19,8 @@ export function PodwisePage({ rollout, text }: Props) {
           `, ${text.mayDouble(maxSurge.pods)}`}
         {strategy === 'RollingUpdate' && '.'}
       </p>
-      {partition > 0 && <p className="workings-note">{text.partition(partition)}</p>}
-      {held.length > 0 && <p className="workings-note">{text.held(held.length)}</p>}
+      {partition > 0 && <p className="object-details-note">{text.partition(partition)}</p>}
+      {held.length > 0 && <p className="object-details-note">{text.held(held.length)}</p>}
       <NextStep step={next} text={text} {...(isHeld ? { why: text.doneHeld } : {})} />
     </div>
   )

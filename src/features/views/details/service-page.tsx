@@ -1,17 +1,17 @@
 import type { ReactNode } from 'react'
-import type { ServiceWorkings } from '../../../../workers/contract/workings.ts'
+import type { ServiceDetails } from '../../../../workers/contract/object-details.ts'
 import { inspectTarget } from '../../../state/selection.ts'
+import type { DetailsText } from './details-text.ts'
 import { RuleLines } from './rule-lines.tsx'
 import { Section } from './section.tsx'
-import type { WorkingsText } from './workings-text.ts'
 
-type Props = { readonly service: ServiceWorkings; readonly text: WorkingsText }
+type Props = { readonly service: ServiceDetails; readonly text: DetailsText }
 
 /** A Service's EndpointSlices and the rules that kube-proxy makes of them. The service view draws its ports and pods. */
 export function ServicePage({ service: { isExternalName, isHeadless, slices, rules }, text }: Props): ReactNode {
   if (isExternalName) return <p>{text.externalName}</p>
   return (
-    <div className="workings">
+    <div className="object-details">
       <Section title="EndpointSlice">
         {slices.length === 0 && <p>{text.noSlices}</p>}
         <ul className="pod-lines">
@@ -26,7 +26,7 @@ export function ServicePage({ service: { isExternalName, isHeadless, slices, rul
         </ul>
       </Section>
       <Section title={text.rules}>
-        <p className="workings-note">{isHeadless ? text.headless : text.rulesHint}</p>
+        <p className="object-details-note">{isHeadless ? text.headless : text.rulesHint}</p>
         {rules.map(({ nodes, lines }) => (
           <figure key={nodes.join()} className="node-rules">
             <figcaption>{rules.length === 1 ? text.everyNode : nodes.join(', ')}</figcaption>

@@ -1,6 +1,6 @@
 import { useCluster } from '../../../state/cluster-store.ts'
 import { timeText } from '../../../state/time-text.ts'
-import type { WorkingsText } from './workings-text.ts'
+import type { DetailsText } from './details-text.ts'
 
 /** Whole seconds until a moment, counted down as time passes; 0 when it has come. */
 export function useSecondsUntil(atMs: number): number {
@@ -8,6 +8,6 @@ export function useSecondsUntil(atMs: number): number {
 }
 
 /** `48 s`, `4:12`. */
-export function lengthText(seconds: number, text: WorkingsText): string {
+export function lengthText(seconds: number, text: DetailsText): string {
   return seconds < 100 ? text.seconds(seconds) : timeText(seconds * 1000, 0)
 }

@@ -8,8 +8,8 @@ import { recording, snapshot } from '../../../bridge/commands.ts'
 import { openAsBranch, replaceBranch, returnTo } from '../../../bridge/fork.ts'
 import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
 import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
+import { dropBranch, useBranches } from '../../../state/branches.ts'
 import { currentCluster, onFrame } from '../../../state/cluster-store.ts'
-import { dropFuture, useFutures } from '../../../state/futures.ts'
 import { playClip, restorePlayback } from './play-clip.ts'
 
 type Rehearsals = {
@@ -76,7 +76,7 @@ export async function watchRehearsal({ recording: run, clip }: RehearsalRun): Pr
   try {
     if (standing() === 'watching') await replaceBranch(run)
     else {
-      useRehearsals.setState({ ownBranch: useFutures.getState().current })
+      useRehearsals.setState({ ownBranch: useBranches.getState().current })
       await openAsBranch(run, useRehearsals.getState().base?.untilMs ?? 0)
     }
     await playClip(clip, () => standing() === 'watching')
@@ -87,9 +87,9 @@ export async function watchRehearsal({ recording: run, clip }: RehearsalRun): Pr
 }
 
 export async function returnToOwnRun(): Promise<void> {
-  const { others, current } = useFutures.getState()
+  const { others, current } = useBranches.getState()
   const own = others.find(({ name }) => name === useRehearsals.getState().ownBranch)
-  if (own && (await returnTo(own))) dropFuture(current)
+  if (own && (await returnTo(own))) dropBranch(current)
   if (standing() !== 'watching') await restorePlayback()
 }
 

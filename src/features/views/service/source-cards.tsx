@@ -49,7 +49,7 @@ export function SourceCards({ source, model, maxRoutes, problem }: SourceProps):
 function DnsCard({ model, problem }: Pick<SourceProps, 'model' | 'problem'>) {
   const text = useBundledText(serviceText)
   const { service, clusterIP, externalName, addresses, dns } = model
-  const answer =
+  const response =
     externalName || (clusterIP === 'None' ? text.podAddresses(addresses.length) : clusterIP) || text.noRecord
   return (
     <Card
@@ -63,7 +63,7 @@ function DnsCard({ model, problem }: Pick<SourceProps, 'model' | 'problem'>) {
         </span>
       }
     >
-      {problem ? <Status tone="bad">{problem}</Status> : <p title={answer}>→ {answer}</p>}
+      {problem ? <Status tone="bad">{problem}</Status> : <p title={response}>→ {response}</p>}
     </Card>
   )
 }

@@ -1,9 +1,9 @@
-import { defineDoor } from '../../late-kind.ts'
-import { policyBindingDoor } from '../policy-binding.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
+import { policyBindingImplementation } from '../policy-binding.ts'
 import type { MutatingAdmissionPolicyBinding } from '../types.ts'
 import { admissionregistrationMutatingAdmissionPolicyBindingTypes } from './types-table.ts'
 
-export const door = defineDoor<MutatingAdmissionPolicyBinding>({
+export const implementation = defineImplementation<MutatingAdmissionPolicyBinding>({
   types: admissionregistrationMutatingAdmissionPolicyBindingTypes,
-  ...policyBindingDoor<MutatingAdmissionPolicyBinding>(() => []),
+  ...policyBindingImplementation<MutatingAdmissionPolicyBinding>(() => []),
 })

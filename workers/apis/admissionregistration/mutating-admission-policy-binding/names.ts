@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Where a MutatingAdmissionPolicy holds. */
-export const mutatingAdmissionPolicyBindingKind = lateKind(
+export const mutatingAdmissionPolicyBindingKind = lazyKind(
   {
     group: 'admissionregistration.k8s.io',
     kind: 'MutatingAdmissionPolicyBinding',

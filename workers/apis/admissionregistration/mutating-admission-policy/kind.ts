@@ -3,7 +3,7 @@ import { type FieldError, invalid, notSupported, required } from '../../../apima
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { fillIn, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { withGeneration } from '../../strategy.ts'
 import { defaultMatchResources } from '../match-validation.ts'
@@ -11,7 +11,7 @@ import { paramKindCell, validatePolicyScope } from '../policy-validation.ts'
 import type { MutatingAdmissionPolicy, MutatingAdmissionPolicySpec, Mutation } from '../types.ts'
 import { admissionregistrationMutatingAdmissionPolicyTypes } from './types-table.ts'
 
-export const door = defineDoor<MutatingAdmissionPolicy>({
+export const implementation = defineImplementation<MutatingAdmissionPolicy>({
   types: admissionregistrationMutatingAdmissionPolicyTypes,
   defaults: (policy) => {
     const spec = fillIn(policy.spec, { failurePolicy: 'Fail' })

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Changes, written in CEL, to what is sent before it is stored. */
-export const mutatingAdmissionPolicyKind = lateKind(
+export const mutatingAdmissionPolicyKind = lazyKind(
   {
     group: 'admissionregistration.k8s.io',
     kind: 'MutatingAdmissionPolicy',

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Services that may change what is sent before it is stored. */
-export const mutatingWebhookConfigurationKind = lateKind(
+export const mutatingWebhookConfigurationKind = lazyKind(
   {
     group: 'admissionregistration.k8s.io',
     kind: 'MutatingWebhookConfiguration',

@@ -1,13 +1,13 @@
 import { duplicate, type FieldError, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { defineDoor } from '../../late-kind.ts'
-import { policyBindingDoor } from '../policy-binding.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
+import { policyBindingImplementation } from '../policy-binding.ts'
 import type { ValidatingAdmissionPolicyBinding } from '../types.ts'
 import { admissionregistrationValidatingAdmissionPolicyBindingTypes } from './types-table.ts'
 
 /** Like validateValidatingAdmissionPolicyBindingSpec. */
-export const door = defineDoor<ValidatingAdmissionPolicyBinding>({
+export const implementation = defineImplementation<ValidatingAdmissionPolicyBinding>({
   types: admissionregistrationValidatingAdmissionPolicyBindingTypes,
-  ...policyBindingDoor<ValidatingAdmissionPolicyBinding>((spec) =>
+  ...policyBindingImplementation<ValidatingAdmissionPolicyBinding>((spec) =>
     validateActions(spec.validationActions ?? [], 'spec.validationActions'),
   ),
 })

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Where a ValidatingAdmissionPolicy holds, and what happens to who breaks it. */
-export const validatingAdmissionPolicyBindingKind = lateKind(
+export const validatingAdmissionPolicyBindingKind = lazyKind(
   {
     group: 'admissionregistration.k8s.io',
     kind: 'ValidatingAdmissionPolicyBinding',

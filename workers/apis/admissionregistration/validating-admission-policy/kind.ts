@@ -1,7 +1,7 @@
 import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
 import { fillIn, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, keepStatus, startGeneration, withGeneration } from '../../strategy.ts'
 import { defaultMatchResources } from '../match-validation.ts'
 import { paramKindCell } from '../policy-validation.ts'
@@ -9,7 +9,7 @@ import type { ValidatingAdmissionPolicy } from '../types.ts'
 import { admissionregistrationValidatingAdmissionPolicyTypes } from './types-table.ts'
 import { validatePolicy, validatePolicyStatusUpdate, validatePolicyUpdate } from './validation.ts'
 
-export const door = defineDoor<ValidatingAdmissionPolicy>({
+export const implementation = defineImplementation<ValidatingAdmissionPolicy>({
   types: admissionregistrationValidatingAdmissionPolicyTypes,
   defaults: (policy) => {
     const spec = fillIn(policy.spec, { failurePolicy: 'Fail' })

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Rules, written in CEL, on what a change may be. */
-export const validatingAdmissionPolicyKind = lateKind(
+export const validatingAdmissionPolicyKind = lazyKind(
   {
     group: 'admissionregistration.k8s.io',
     kind: 'ValidatingAdmissionPolicy',

@@ -2,14 +2,14 @@ import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { mapShared, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { withGeneration } from '../../strategy.ts'
 import type { ValidatingWebhookConfiguration } from '../types.ts'
 import { defaultWebhook, validateWebhooks } from '../webhook-validation.ts'
 import { admissionregistrationValidatingWebhookConfigurationTypes } from './types-table.ts'
 
-export const door = defineDoor<ValidatingWebhookConfiguration>({
+export const implementation = defineImplementation<ValidatingWebhookConfiguration>({
   types: admissionregistrationValidatingWebhookConfigurationTypes,
   defaults: (configuration) =>
     configuration.webhooks

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Services that are asked whether a change may be. */
-export const validatingWebhookConfigurationKind = lateKind(
+export const validatingWebhookConfigurationKind = lazyKind(
   {
     group: 'admissionregistration.k8s.io',
     kind: 'ValidatingWebhookConfiguration',

@@ -151,8 +151,8 @@ describe('rules of custom resources', () => {
     ['(self.replicas == 1', "20: Syntax error: missing ')' at '<EOF>'"],
   ])('cannot say %s', (rule, ...mistakes) => {
     const [error = ''] = check(rule, value)
-    const told = error.split('\n').flatMap((line) => /ERROR: <input>:1:(.*)$/.exec(line)?.[1] ?? [])
-    expect(told).toEqual(mistakes)
+    const messages = error.split('\n').flatMap((line) => /ERROR: <input>:1:(.*)$/.exec(line)?.[1] ?? [])
+    expect(messages).toEqual(mistakes)
   })
 
   it.each([

@@ -1,6 +1,6 @@
 import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
 import { nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { validateAnyObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { keepSpec, withGeneration } from '../../strategy.ts'
 import { isKnownFormat } from '../../string-formats.ts'
@@ -9,7 +9,7 @@ import { defaultCustomResourceDefinition } from './defaults.ts'
 import { apiextensionsCustomResourceDefinitionTypes } from './types-table.ts'
 import { validateDefinition, validateDefinitionUpdate, validateNames } from './validation.ts'
 
-export const door = defineDoor<CustomResourceDefinition>({
+export const implementation = defineImplementation<CustomResourceDefinition>({
   types: apiextensionsCustomResourceDefinitionTypes,
   defaults: defaultCustomResourceDefinition,
   strategy: {

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** A kind that somebody else defines; the API server serves it from then on. */
-export const customResourceDefinitionKind = lateKind(
+export const customResourceDefinitionKind = lazyKind(
   {
     group: 'apiextensions.k8s.io',
     kind: 'CustomResourceDefinition',

@@ -172,11 +172,11 @@ class Validation {
   #alternatives(value: unknown, schema: Schema, path: string): Result {
     const { anyOf = [], oneOf = [], allOf = [], not } = schema
     const results: Result[] = [passed()]
-    const told = (text: string) => failed(invalid(noPath, '', `${JSON.stringify(path)} must ${text}`))
+    const failWith = (text: string) => failed(invalid(noPath, '', `${JSON.stringify(path)} must ${text}`))
     if (anyOf.length > 0) {
       const tried = anyOf.map((one) => this.check(value, one, path, undefined))
       const right = tried.find(({ errors }) => errors.length === 0)
-      if (right === undefined) results.push(told('validate at least one schema (anyOf)'))
+      if (right === undefined) results.push(failWith('validate at least one schema (anyOf)'))
       results.push(right ?? bestOf(tried))
     }
     if (oneOf.length > 0) {
@@ -185,7 +185,7 @@ class Validation {
       if (right.length === 1) results.push(...right)
       else {
         const found = right.length === 0 ? 'Found none valid' : `Found ${right.length} valid alternatives`
-        results.push(told(`validate one and only one schema (oneOf). ${found}`))
+        results.push(failWith(`validate one and only one schema (oneOf). ${found}`))
         if (right.length === 0) results.push(bestOf(tried))
       }
     }
@@ -194,10 +194,10 @@ class Validation {
       const right = tried.filter(({ errors }) => errors.length === 0)
       results.push(...tried)
       if (right.length < tried.length)
-        results.push(told(`validate all the schemas (allOf)${right.length === 0 ? '. None validated' : ''}`))
+        results.push(failWith(`validate all the schemas (allOf)${right.length === 0 ? '. None validated' : ''}`))
     }
     if (not !== undefined && this.check(value, not, path, undefined).errors.length === 0)
-      results.push(told('not validate the schema (not)'))
+      results.push(failWith('not validate the schema (not)'))
     return merged(...results)
   }
 }

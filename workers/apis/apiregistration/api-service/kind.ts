@@ -1,12 +1,12 @@
 import { fillIn, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, keepStatus } from '../../strategy.ts'
 import type { APIService } from '../types.ts'
 import { apiregistrationApiServiceTypes } from './types-table.ts'
 import { validateApiService, validateApiServiceStatusUpdate, validateApiServiceUpdate } from './validation.ts'
 
-export const door = defineDoor<APIService>({
+export const implementation = defineImplementation<APIService>({
   types: apiregistrationApiServiceTypes,
   defaults: (apiService) => {
     const { service } = apiService.spec

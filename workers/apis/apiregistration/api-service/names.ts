@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Who serves a version of a group: this API server, or one behind a Service. */
-export const apiServiceKind = lateKind(
+export const apiServiceKind = lazyKind(
   {
     group: 'apiregistration.k8s.io',
     kind: 'APIService',

@@ -4,14 +4,14 @@ import { ageColumn, nameColumn } from '../../columns.ts'
 import { defaultClaim } from '../../core/persistent-volume-claim/kind.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
 import { podTemplateWarnings } from '../../core/pod/warnings.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, startGeneration, updateSpec } from '../../strategy.ts'
 import { containerColumns } from '../../workload-columns.ts'
 import type { StatefulSet } from '../types.ts'
 import { appsStatefulSetTypes } from './types-table.ts'
 import { validateStatefulSet, validateStatefulSetStatusUpdate, validateStatefulSetUpdate } from './validation.ts'
 
-export const door = defineDoor<StatefulSet>({
+export const implementation = defineImplementation<StatefulSet>({
   types: appsStatefulSetTypes,
   defaults: defaultStatefulSet,
   strategy: {

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Pods with names of their own that stay, and storage that stays with the name. */
-export const statefulSetKind = lateKind(
+export const statefulSetKind = lazyKind(
   {
     group: 'apps',
     kind: 'StatefulSet',

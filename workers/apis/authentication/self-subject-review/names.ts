@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Asks who oneself is. */
-export const selfSubjectReviewKind = lateKind(
+export const selfSubjectReviewKind = lazyKind(
   {
     group: 'authentication.k8s.io',
     kind: 'SelfSubjectReview',

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Asks whose a token is. */
-export const tokenReviewKind = lateKind(
+export const tokenReviewKind = lazyKind(
   {
     group: 'authentication.k8s.io',
     kind: 'TokenReview',

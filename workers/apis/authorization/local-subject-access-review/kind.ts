@@ -1,9 +1,9 @@
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import type { LocalSubjectAccessReview } from '../types.ts'
 import { validateWhat, validateWhere, validateWho } from '../validation.ts'
 import { authorizationLocalSubjectAccessReviewTypes } from './types-table.ts'
 
-export const door = defineDoor<LocalSubjectAccessReview>({
+export const implementation = defineImplementation<LocalSubjectAccessReview>({
   types: authorizationLocalSubjectAccessReviewTypes,
   defaults: (review) => review,
   strategy: {

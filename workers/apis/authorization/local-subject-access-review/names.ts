@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Asks whether somebody may do something in a namespace. */
-export const localSubjectAccessReviewKind = lateKind(
+export const localSubjectAccessReviewKind = lazyKind(
   {
     group: 'authorization.k8s.io',
     kind: 'LocalSubjectAccessReview',

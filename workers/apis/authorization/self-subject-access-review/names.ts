@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Asks whether oneself may do something. */
-export const selfSubjectAccessReviewKind = lateKind(
+export const selfSubjectAccessReviewKind = lazyKind(
   {
     group: 'authorization.k8s.io',
     kind: 'SelfSubjectAccessReview',

@@ -1,8 +1,8 @@
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import type { SelfSubjectRulesReview } from '../types.ts'
 import { authorizationSelfSubjectRulesReviewTypes } from './types-table.ts'
 
-export const door = defineDoor<SelfSubjectRulesReview>({
+export const implementation = defineImplementation<SelfSubjectRulesReview>({
   types: authorizationSelfSubjectRulesReviewTypes,
   defaults: (review) => review,
   strategy: { validate: () => [], validateUpdate: () => [] },

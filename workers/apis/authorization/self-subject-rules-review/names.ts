@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Asks for all that oneself may do in a namespace. */
-export const selfSubjectRulesReviewKind = lateKind(
+export const selfSubjectRulesReviewKind = lazyKind(
   {
     group: 'authorization.k8s.io',
     kind: 'SelfSubjectRulesReview',

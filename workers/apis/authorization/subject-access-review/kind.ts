@@ -1,9 +1,9 @@
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import type { SubjectAccessReview } from '../types.ts'
 import { validateWhat, validateWho } from '../validation.ts'
 import { authorizationSubjectAccessReviewTypes } from './types-table.ts'
 
-export const door = defineDoor<SubjectAccessReview>({
+export const implementation = defineImplementation<SubjectAccessReview>({
   types: authorizationSubjectAccessReviewTypes,
   defaults: (review) => review,
   strategy: { validate: ({ spec }) => [...validateWhat(spec), ...validateWho(spec)], validateUpdate: () => [] },

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Asks whether somebody may do something. */
-export const subjectAccessReviewKind = lateKind(
+export const subjectAccessReviewKind = lazyKind(
   {
     group: 'authorization.k8s.io',
     kind: 'SubjectAccessReview',

@@ -28,7 +28,7 @@ export function fromStored(autoscaler: StoredAutoscaler): HorizontalPodAutoscale
   const { metrics = [], behavior, minReplicas, maxReplicas, scaleTargetRef } = spec
   const others = metrics.filter((metric) => !isCpuShare(metric))
   const target = metrics.find(isCpuShare)?.resource?.target.averageUtilization
-  const told = {
+  const converted = {
     ...(others.length > 0 && { [annotation.metrics]: JSON.stringify(others.map(toOldMetric)) }),
     ...(behavior && { [annotation.behavior]: behaviorText(behavior) }),
     ...(status?.currentMetrics?.length && {
@@ -39,7 +39,7 @@ export function fromStored(autoscaler: StoredAutoscaler): HorizontalPodAutoscale
   return {
     kind,
     apiVersion: 'autoscaling/v1',
-    metadata: withAnnotations(metadata, told),
+    metadata: withAnnotations(metadata, converted),
     spec: {
       scaleTargetRef,
       ...(minReplicas !== undefined && { minReplicas }),
@@ -64,16 +64,16 @@ function fromStoredStatus(status: StoredAutoscaler['status']): HorizontalPodAuto
 export function toStored(autoscaler: HorizontalPodAutoscaler): StoredAutoscaler {
   const { metadata, kind, spec, status } = autoscaler
   const { targetCPUUtilizationPercentage: target, ...kept } = spec
-  const told = metadata.annotations ?? {}
+  const converted = metadata.annotations ?? {}
   const own: MetricSpec[] = target === undefined ? [] : [cpuShare(target)]
-  const others = readList<OldMetric>(told[annotation.metrics])?.map(fromOldMetric) ?? []
-  const behavior = behaviorFrom(told[annotation.behavior])
+  const others = readList<OldMetric>(converted[annotation.metrics])?.map(fromOldMetric) ?? []
+  const behavior = behaviorFrom(converted[annotation.behavior])
   return defaultAutoscaler({
     kind,
     apiVersion: 'autoscaling/v2',
     metadata: withAnnotations(metadata, {}),
     spec: { ...kept, metrics: [...others, ...own], ...(behavior && { behavior }) },
-    ...(status && { status: toStoredStatus(status, told) }),
+    ...(status && { status: toStoredStatus(status, converted) }),
   })
 }
 
@@ -83,20 +83,20 @@ function cpuShare(averageUtilization: number): MetricSpec {
 
 function toStoredStatus(
   status: NonNullable<HorizontalPodAutoscaler['status']>,
-  told: Readonly<Record<string, string>>,
+  converted: Readonly<Record<string, string>>,
 ): StoredAutoscaler['status'] {
   const { currentCPUUtilizationPercentage: cpu, currentReplicas, desiredReplicas, ...rest } = status
   const own: MetricStatus[] | undefined =
     cpu === undefined
       ? undefined
       : [{ type: 'Resource', resource: { name: 'cpu', current: { averageUtilization: cpu } } }]
-  const conditions = readList<HorizontalPodAutoscalerCondition>(told[annotation.conditions])
+  const conditions = readList<HorizontalPodAutoscalerCondition>(converted[annotation.conditions])
   return {
     ...rest,
     ...(currentReplicas && { currentReplicas }),
     desiredReplicas,
     // Go writes a list that nobody has filled as null.
-    currentMetrics: readList<OldMetric>(told[annotation.current])?.map(fromOldStatus) ?? own ?? (null as never),
+    currentMetrics: readList<OldMetric>(converted[annotation.current])?.map(fromOldStatus) ?? own ?? (null as never),
     ...(conditions && { conditions }),
   }
 }
@@ -113,12 +113,12 @@ function readList<T>(text: string | undefined): readonly T[] | undefined {
 }
 
 /** `metadata` with these of the annotations instead of those that it may have had. */
-function withAnnotations(metadata: ObjectMeta, told: Readonly<Record<string, string>>): ObjectMeta {
+function withAnnotations(metadata: ObjectMeta, converted: Readonly<Record<string, string>>): ObjectMeta {
   const { annotations, ...rest } = metadata
   const known = Object.values(annotation)
-  const isUntouched = Object.keys(told).length === 0 && !known.some((name) => annotations && name in annotations)
+  const isUntouched = Object.keys(converted).length === 0 && !known.some((name) => annotations && name in annotations)
   if (isUntouched) return metadata
   const kept = Object.entries(annotations ?? {}).filter(([name]) => !known.includes(name))
-  const all = { ...Object.fromEntries(kept), ...told }
+  const all = { ...Object.fromEntries(kept), ...converted }
   return Object.keys(all).length === 0 ? rest : { ...rest, annotations: all }
 }

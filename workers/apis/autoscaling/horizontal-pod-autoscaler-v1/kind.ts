@@ -1,14 +1,14 @@
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { fillIn, withFields } from '../../../apimachinery/share.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { servedVersion } from '../../served-version.ts'
-import { door as stored } from '../horizontal-pod-autoscaler/kind.ts'
+import { implementation as stored } from '../horizontal-pod-autoscaler/kind.ts'
 import type { HorizontalPodAutoscaler } from '../types.ts'
 import type { HorizontalPodAutoscaler as StoredAutoscaler } from '../v2-types.ts'
 import { fromStored, toStored } from './conversion.ts'
 import { autoscalingHorizontalPodAutoscalerV1Types } from './types-table.ts'
 
-export const door = defineDoor<KubeObject>({
+export const implementation = defineImplementation<KubeObject>({
   ...servedVersion(stored, {
     fromStorage: (object) => fromStored(object as StoredAutoscaler),
     toStorage: (object) => toStored(object as HorizontalPodAutoscaler),

@@ -1,8 +1,8 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 import { horizontalPodAutoscalerKind } from '../horizontal-pod-autoscaler/names.ts'
 
 /** How many replicas a workload gets for how much CPU. What it cannot say is in annotations. */
-export const horizontalPodAutoscalerV1Kind = lateKind(
+export const horizontalPodAutoscalerV1Kind = lazyKind(
   {
     group: 'autoscaling',
     version: 'v1',

@@ -1,5 +1,5 @@
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { keepSpec, keepStatus } from '../../strategy.ts'
 import type { HorizontalPodAutoscaler } from '../v2-types.ts'
@@ -11,7 +11,7 @@ import { validateAutoscaler, validateAutoscalerStatusUpdate, validateSpec } from
 /** Go writes a list that nobody has filled as null, and this one has no way of being left out. */
 const noStatus = { desiredReplicas: 0, currentMetrics: null as never }
 
-export const door = defineDoor<HorizontalPodAutoscaler>({
+export const implementation = defineImplementation<HorizontalPodAutoscaler>({
   types: autoscalingHorizontalPodAutoscalerTypes,
   defaults: defaultAutoscaler,
   strategy: {

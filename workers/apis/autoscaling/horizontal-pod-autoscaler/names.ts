@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** How many replicas a workload gets for how much load. */
-export const horizontalPodAutoscalerKind = lateKind(
+export const horizontalPodAutoscalerKind = lazyKind(
   {
     group: 'autoscaling',
     version: 'v2',

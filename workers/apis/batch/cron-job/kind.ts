@@ -3,14 +3,14 @@ import { fillIn, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
 import { podTemplateWarnings } from '../../core/pod/warnings.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, startGeneration, updateSpec } from '../../strategy.ts'
 import { containerColumns, selectorColumn } from '../../workload-columns.ts'
 import type { CronJob } from '../types.ts'
 import { batchCronJobTypes } from './types-table.ts'
 import { validateCronJob, validateCronJobStatusUpdate, validateCronJobUpdate } from './validation.ts'
 
-export const door = defineDoor<CronJob>({
+export const implementation = defineImplementation<CronJob>({
   types: batchCronJobTypes,
   defaults: defaultCronJob,
   strategy: {

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Jobs that are made again and again, by the clock. */
-export const cronJobKind = lateKind(
+export const cronJobKind = lazyKind(
   {
     group: 'batch',
     kind: 'CronJob',

@@ -3,7 +3,7 @@ import type { DeleteOptions } from '../../../apimachinery/meta-types.ts'
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { podNameWarnings, podTemplateWarnings } from '../../core/pod/warnings.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { validateObjectMeta } from '../../object-meta-validation.ts'
 import { keepSpec, startGeneration, updateSpec } from '../../strategy.ts'
 import { containerColumns, selectorColumn } from '../../workload-columns.ts'
@@ -12,7 +12,7 @@ import { defaultJob, withGeneratedSelector, withoutGeneratedLabels } from './def
 import { batchJobTypes } from './types-table.ts'
 import { validateJob, validateJobStatusUpdate, validateJobUpdate } from './validation.ts'
 
-export const door = defineDoor<Job>({
+export const implementation = defineImplementation<Job>({
   types: batchJobTypes,
   defaults: defaultJob,
   strategy: {

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Pods that run until enough of them have succeeded. */
-export const jobKind = lateKind(
+export const jobKind = lazyKind(
   {
     group: 'batch',
     kind: 'Job',

@@ -1,6 +1,6 @@
 import { humanDuration } from '../../../apimachinery/duration.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, keepStatus } from '../../strategy.ts'
 import type { CertificateSigningRequest, CertificateSigningRequestCondition } from '../types.ts'
 import { certificatesCertificateSigningRequestTypes } from './types-table.ts'
@@ -8,7 +8,7 @@ import { validateRequest, validateRequestUpdate } from './validation.ts'
 
 type Request = CertificateSigningRequest
 
-export const door = defineDoor<Request>({
+export const implementation = defineImplementation<Request>({
   types: certificatesCertificateSigningRequestTypes,
   defaults: (request) => request,
   strategy: {
@@ -17,8 +17,8 @@ export const door = defineDoor<Request>({
     prepareForUpdate: (request, old) => keepStatus(keepSpec(request, old), old),
     withRequester: (request, { name, uid, groups, extra }) => {
       const { uid: _uid, extra: _extra, ...spec } = request.spec
-      const told = Object.keys(extra).length === 0 ? {} : { extra }
-      return { ...request, spec: { ...spec, username: name, ...(uid ? { uid } : {}), groups, ...told } }
+      const extraFields = Object.keys(extra).length === 0 ? {} : { extra }
+      return { ...request, spec: { ...spec, username: name, ...(uid ? { uid } : {}), groups, ...extraFields } }
     },
     validate: validateRequest,
     validateUpdate: (request, old) => validateRequestUpdate(request, old, 'nothing'),

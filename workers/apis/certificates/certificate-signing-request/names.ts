@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** A wish for a certificate, to be approved and then signed. */
-export const certificateSigningRequestKind = lateKind(
+export const certificateSigningRequestKind = lazyKind(
   {
     group: 'certificates.k8s.io',
     kind: 'CertificateSigningRequest',

@@ -1,10 +1,10 @@
 import { nameColumn } from '../../columns.ts'
 import type { Column } from '../../define-kind.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import type { ComponentCondition, ComponentStatus } from '../types.ts'
 import { coreComponentStatusTypes } from './types-table.ts'
 
-export const door = defineDoor<ComponentStatus>({
+export const implementation = defineImplementation<ComponentStatus>({
   types: coreComponentStatusTypes,
   defaults: (status) => status,
   // Nobody can write one.

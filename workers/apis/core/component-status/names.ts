@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** How a part of the control plane is, by its own word. */
-export const componentStatusKind = lateKind(
+export const componentStatusKind = lazyKind(
   {
     group: '',
     kind: 'ComponentStatus',

@@ -1,13 +1,13 @@
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { mapShared, withFields } from '../../../apimachinery/share.ts'
 import { createdAtColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { LimitRange, LimitRangeItem } from '../types.ts'
 import { coreLimitRangeTypes } from './types-table.ts'
 import { validateLimits } from './validation.ts'
 
-export const door = defineDoor<LimitRange>({
+export const implementation = defineImplementation<LimitRange>({
   types: coreLimitRangeTypes,
   defaults: (range) =>
     range.spec.limits

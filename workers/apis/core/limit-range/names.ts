@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** What resources pods and claims of a namespace may ask for, and what they have when they do not say. */
-export const limitRangeKind = lateKind(
+export const limitRangeKind = lazyKind(
   {
     group: '',
     kind: 'LimitRange',

@@ -1,14 +1,14 @@
 import { milliValue } from '../../../apimachinery/quantity.ts'
 import { fillIn, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, keepStatus } from '../../strategy.ts'
 import type { PersistentVolumeClaim, PersistentVolumeClaimSpec, TypedLocalObjectReference } from '../types.ts'
 import { formatAccessModes, storageClassOf } from '../volume-columns.ts'
 import { corePersistentVolumeClaimTypes } from './types-table.ts'
 import { validateClaim, validateClaimStatusUpdate, validateClaimUpdate } from './validation.ts'
 
-export const door = defineDoor<PersistentVolumeClaim>({
+export const implementation = defineImplementation<PersistentVolumeClaim>({
   types: corePersistentVolumeClaimTypes,
   defaults: defaultClaim,
   strategy: {

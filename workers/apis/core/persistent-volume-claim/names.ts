@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** A wish for storage, which a PersistentVolume fulfils. */
-export const persistentVolumeClaimKind = lateKind(
+export const persistentVolumeClaimKind = lazyKind(
   {
     group: '',
     kind: 'PersistentVolumeClaim',

@@ -1,6 +1,6 @@
 import { fillIn, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { keepSpec, keepStatus } from '../../strategy.ts'
 import type { PersistentVolume } from '../types.ts'
@@ -9,7 +9,7 @@ import { corePersistentVolumeTypes } from './types-table.ts'
 import { validateVolume, validateVolumeUpdate } from './validation.ts'
 import { volumeWarnings } from './warnings.ts'
 
-export const door = defineDoor<PersistentVolume>({
+export const implementation = defineImplementation<PersistentVolume>({
   types: corePersistentVolumeTypes,
   defaults: defaultVolume,
   strategy: {

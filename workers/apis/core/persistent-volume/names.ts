@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** A piece of storage in the cluster. */
-export const persistentVolumeKind = lateKind(
+export const persistentVolumeKind = lazyKind(
   {
     group: '',
     kind: 'PersistentVolume',

@@ -2,7 +2,7 @@ import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { withFields } from '../../../apimachinery/share.ts'
 import { nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { withGeneration } from '../../strategy.ts'
 import { containerColumns, formatLabels } from '../../workload-columns.ts'
@@ -14,7 +14,7 @@ import { corePodTemplateTypes } from './types-table.ts'
 
 const [containers, images] = containerColumns<PodTemplate>(({ template }) => template)
 
-export const door = defineDoor<PodTemplate>({
+export const implementation = defineImplementation<PodTemplate>({
   types: corePodTemplateTypes,
   defaults: (object) =>
     object.template ? withFields(object, { template: defaultPodTemplate(object.template) }) : object,

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** A template on its own. No controller reads it. */
-export const podTemplateKind = lateKind(
+export const podTemplateKind = lazyKind(
   {
     group: '',
     kind: 'PodTemplate',

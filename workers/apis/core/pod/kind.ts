@@ -1,7 +1,7 @@
 import { interned } from '../../../apimachinery/interned.ts'
 import { joined, withFields } from '../../../apimachinery/share.ts'
 import { defineKind } from '../../define-kind.ts'
-import { lateUpdate } from '../../late-update.ts'
+import { lazyUpdate } from '../../lazy-update.ts'
 import { keepSpec, updateSpec } from '../../strategy.ts'
 import type { Pod, PodCondition } from '../types.ts'
 import { isPodTerminal } from './conditions.ts'
@@ -13,7 +13,7 @@ import { podColumns } from './table.ts'
 import { validatePod, validatePodStatusUpdate } from './validation.ts'
 import { podWarnings } from './warnings.ts'
 
-const update = lateUpdate<Pod>(async () => (await import('./update-validation.ts')).validatePodUpdate)
+const update = lazyUpdate<Pod>(async () => (await import('./update-validation.ts')).validatePodUpdate)
 
 /** Containers that live and die together on one node. */
 export const podKind = defineKind<Pod>({

@@ -98,8 +98,8 @@ export function appArmorWarnings({ metadata: { annotations }, spec }: Pod): stri
     const asked = annotations[appArmor + name]
     if (asked === undefined) return []
     const profile = securityContext?.appArmorProfile
-    const isTold = profile ? copied.has(profile) : profileFrom(asked) === undefined
-    return isTold ? [deprecated(appArmor + name, 'deprecated since v1.30', 'appArmorProfile')] : []
+    const isDeclared = profile ? copied.has(profile) : profileFrom(asked) === undefined
+    return isDeclared ? [deprecated(appArmor + name, 'deprecated since v1.30', 'appArmorProfile')] : []
   })
 }
 

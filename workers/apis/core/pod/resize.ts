@@ -8,7 +8,7 @@ import type { Strategy } from '../../define-kind.ts'
 import { keepObjectMeta, withGeneration } from '../../strategy.ts'
 import type { Container, Pod, ResourceRequirements } from '../types.ts'
 import { podQosClass } from './qos-class.ts'
-import { refusal } from './unsupported.ts'
+import { rejection } from './unsupported.ts'
 import { mirrorAnnotation, validatePodAsItIs } from './validation.ts'
 
 type Containers = readonly Container[]
@@ -45,7 +45,7 @@ function validateResize(pod: Pod, old: Pod): FieldError[] {
   if (old.metadata.annotations?.[mirrorAnnotation] !== undefined)
     return [forbidden('', 'static pods cannot be resized')]
   if (!deepEqual(pod.spec.resources, old.spec.resources))
-    return [refusal('spec.resources', 'resizing a pod as a whole')]
+    return [rejection('spec.resources', 'resizing a pod as a whole')]
   const errors = validatePodAsItIs(pod, old)
   const { containers, initContainers = [] } = pod.spec
   const before = { containers: old.spec.containers, initContainers: old.spec.initContainers ?? [] }

@@ -44,15 +44,15 @@ const volumeRules: readonly Rule<Volume>[] = [
 ]
 
 export function unsupportedInPod(spec: PodSpec, path: string): FieldError[] {
-  return refusals(podRules, spec, path)
+  return rejections(podRules, spec, path)
 }
 
 export function unsupportedVolume(volume: Volume, path: string): FieldError[] {
-  return refusals(volumeRules, volume, path)
+  return rejections(volumeRules, volume, path)
 }
 
 export function unsupportedInContainer(container: Container, path: string): FieldError[] {
-  return refusals(containerRules, container, path)
+  return rejections(containerRules, container, path)
 }
 
 /** For fields that are accepted, although a learner would look for their effect. */
@@ -69,12 +69,12 @@ export function noEffectWarnings(spec: PodSpec, path: string): string[] {
   return fields.map((field) => `${path}.${field} has no effect in this simulation`)
 }
 
-function refusals<T>(rules: readonly Rule<T>[], object: T, path: string): FieldError[] {
+function rejections<T>(rules: readonly Rule<T>[], object: T, path: string): FieldError[] {
   const errors: FieldError[] = []
-  for (const rule of rules) if (rule.isUsed(object)) errors.push(refusal(`${path}.${rule.field}`, rule.what))
+  for (const rule of rules) if (rule.isUsed(object)) errors.push(rejection(`${path}.${rule.field}`, rule.what))
   return errors
 }
 
-export function refusal(path: string, what: string): FieldError {
+export function rejection(path: string, what: string): FieldError {
   return forbidden(path, notSupported(what))
 }

@@ -2,7 +2,7 @@ import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
 import { formatSelector, fromLabels } from '../../../apimachinery/label-selector.ts'
 import { fillIn, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, keepStatus, startGeneration, withGeneration } from '../../strategy.ts'
 import { containerColumns, formatLabels } from '../../workload-columns.ts'
 import { defaultPodTemplate } from '../pod/defaults.ts'
@@ -11,7 +11,7 @@ import type { ReplicationController } from '../types.ts'
 import { coreReplicationControllerTypes } from './types-table.ts'
 import { validateController, validateControllerStatusUpdate, validateControllerUpdate } from './validation.ts'
 
-export const door = defineDoor<ReplicationController>({
+export const implementation = defineImplementation<ReplicationController>({
   types: coreReplicationControllerTypes,
   defaults: defaultController,
   strategy: {

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** So many pods of one template: what there was before ReplicaSets. */
-export const replicationControllerKind = lateKind(
+export const replicationControllerKind = lazyKind(
   {
     group: '',
     kind: 'ReplicationController',

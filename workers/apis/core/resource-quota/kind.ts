@@ -1,11 +1,11 @@
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, keepStatus } from '../../strategy.ts'
 import type { ResourceQuota } from '../types.ts'
 import { coreResourceQuotaTypes } from './types-table.ts'
 import { validateQuota, validateQuotaStatusUpdate, validateQuotaUpdate } from './validation.ts'
 
-export const door = defineDoor<ResourceQuota>({
+export const implementation = defineImplementation<ResourceQuota>({
   types: coreResourceQuotaTypes,
   defaults: (quota) => quota,
   strategy: {

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** How much the objects of a namespace may use in all. */
-export const resourceQuotaKind = lateKind(
+export const resourceQuotaKind = lazyKind(
   {
     group: '',
     kind: 'ResourceQuota',

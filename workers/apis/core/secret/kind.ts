@@ -2,14 +2,14 @@ import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { fillIn } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { validateObjectMeta } from '../../object-meta-validation.ts'
 import type { Secret } from '../types.ts'
 import { tlsProblem } from './tls-problem.ts'
 import { coreSecretTypes } from './types-table.ts'
 import { validateSecret, validateSecretUpdate } from './validation.ts'
 
-export const door = defineDoor<Secret>({
+export const implementation = defineImplementation<Secret>({
   types: coreSecretTypes,
   defaults: (secret) => fillIn(withStringData(secret), { type: 'Opaque' }),
   strategy: {

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** A ConfigMap whose values are not for everyone's eyes. They are not encrypted at rest here. */
-export const secretKind = lateKind(
+export const secretKind = lazyKind(
   {
     group: '',
     kind: 'Secret',

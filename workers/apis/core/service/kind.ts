@@ -1,7 +1,7 @@
 import { nameIsDnsLabel } from '../../../apimachinery/name-validation.ts'
 import { fillIn, mapShared, withFields } from '../../../apimachinery/share.ts'
 import { defineKind } from '../../define-kind.ts'
-import { lateUpdate } from '../../late-update.ts'
+import { lazyUpdate } from '../../lazy-update.ts'
 import { validateObjectMeta } from '../../object-meta-validation.ts'
 import { keepSpec, keepStatus } from '../../strategy.ts'
 import type { Service, ServiceSpec } from '../types.ts'
@@ -9,7 +9,7 @@ import { serviceColumns } from './table.ts'
 import { validateService, validateServiceStatusUpdate } from './validation.ts'
 import { serviceWarnings } from './warnings.ts'
 
-const update = lateUpdate<Service>(async () => (await import('./update-validation.ts')).validateServiceUpdate)
+const update = lazyUpdate<Service>(async () => (await import('./update-validation.ts')).validateServiceUpdate)
 
 /** One address for many pods. The API server gives it its cluster IP and node ports. */
 export const serviceKind = defineKind<Service>({

@@ -1,7 +1,7 @@
 import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
 import { withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, keepStatus, startGeneration, withGeneration } from '../../strategy.ts'
 import { validateConditions } from '../condition-validation.ts'
 import type { FlowSchema } from '../types.ts'
@@ -10,7 +10,7 @@ import { validateFlowSchema } from './validation.ts'
 
 const defaultPrecedence = 1000
 
-export const door = defineDoor<FlowSchema>({
+export const implementation = defineImplementation<FlowSchema>({
   types: flowcontrolFlowSchemaTypes,
   defaults: (schema) =>
     schema.spec.matchingPrecedence

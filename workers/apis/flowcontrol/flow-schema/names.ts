@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Which requests to the API server belong together, and how urgent they are. */
-export const flowSchemaKind = lateKind(
+export const flowSchemaKind = lazyKind(
   {
     group: 'flowcontrol.apiserver.k8s.io',
     kind: 'FlowSchema',

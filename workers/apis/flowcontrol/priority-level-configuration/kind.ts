@@ -2,14 +2,14 @@ import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
 import { fillIn, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import type { Column } from '../../define-kind.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, keepStatus, startGeneration, withGeneration } from '../../strategy.ts'
 import { validateConditions } from '../condition-validation.ts'
 import type { PriorityLevelConfiguration, PriorityLevelConfigurationSpec, QueuingConfiguration } from '../types.ts'
 import { flowcontrolPriorityLevelConfigurationTypes } from './types-table.ts'
 import { validatePriorityLevel } from './validation.ts'
 
-export const door = defineDoor<PriorityLevelConfiguration>({
+export const implementation = defineImplementation<PriorityLevelConfiguration>({
   types: flowcontrolPriorityLevelConfigurationTypes,
   defaults: (level) => withFields(level, { spec: defaultSpec(level.spec) }),
   strategy: {

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** How many requests of one urgency the API server serves at once. */
-export const priorityLevelConfigurationKind = lateKind(
+export const priorityLevelConfigurationKind = lazyKind(
   {
     group: 'flowcontrol.apiserver.k8s.io',
     kind: 'PriorityLevelConfiguration',

@@ -1,13 +1,13 @@
 import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
 import { fillIn, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { withGeneration } from '../../strategy.ts'
 import type { IngressClass } from '../types.ts'
 import { networkingIngressClassTypes } from './types-table.ts'
 import { validateIngressClass, validateIngressClassUpdate } from './validation.ts'
 
-export const door = defineDoor<IngressClass>({
+export const implementation = defineImplementation<IngressClass>({
   types: networkingIngressClassTypes,
   defaults: (ingressClass) => {
     const { parameters } = ingressClass.spec

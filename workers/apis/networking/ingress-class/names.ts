@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Which controller looks after an Ingress. */
-export const ingressClassKind = lateKind(
+export const ingressClassKind = lazyKind(
   {
     group: 'networking.k8s.io',
     kind: 'IngressClass',

@@ -1,12 +1,12 @@
 import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, keepStatus, startGeneration, withGeneration } from '../../strategy.ts'
 import type { Ingress } from '../types.ts'
 import { networkingIngressTypes } from './types-table.ts'
 import { validateIngress, validateIngressStatusUpdate, validateIngressUpdate } from './validation.ts'
 
-export const door = defineDoor<Ingress>({
+export const implementation = defineImplementation<Ingress>({
   types: networkingIngressTypes,
   defaults: (ingress) => ingress,
   strategy: {

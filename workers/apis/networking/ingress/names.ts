@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Which Service answers to which HTTP host and path from outside. */
-export const ingressKind = lateKind(
+export const ingressKind = lazyKind(
   {
     group: 'networking.k8s.io',
     kind: 'Ingress',

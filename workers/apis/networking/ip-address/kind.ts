@@ -3,12 +3,12 @@ import { type FieldError, invalid, required } from '../../../apimachinery/field-
 import { dns1123SubdomainErrors, nameIsPathSegment } from '../../../apimachinery/name-validation.ts'
 import { parseIp } from '../../../lib/ip.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { fieldIsImmutable, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { IPAddress, ParentReference } from '../types.ts'
 import { networkingIpAddressTypes } from './types-table.ts'
 
-export const door = defineDoor<IPAddress>({
+export const implementation = defineImplementation<IPAddress>({
   types: networkingIpAddressTypes,
   defaults: (address) => address,
   strategy: {

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** A cluster IP that is taken, and by whom. */
-export const ipAddressKind = lateKind(
+export const ipAddressKind = lazyKind(
   {
     group: 'networking.k8s.io',
     kind: 'IPAddress',

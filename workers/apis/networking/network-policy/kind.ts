@@ -2,13 +2,13 @@ import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
 import { formatLabelSelector } from '../../../apimachinery/label-selector.ts'
 import { fillIn, mapShared, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { withGeneration } from '../../strategy.ts'
 import type { NetworkPolicy, NetworkPolicyPort } from '../types.ts'
 import { networkingNetworkPolicyTypes } from './types-table.ts'
 import { validateNetworkPolicy, validateNetworkPolicyUpdate } from './validation.ts'
 
-export const door = defineDoor<NetworkPolicy>({
+export const implementation = defineImplementation<NetworkPolicy>({
   types: networkingNetworkPolicyTypes,
   defaults: defaultNetworkPolicy,
   strategy: {

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Who may talk to the pods that it selects, and to whom they may talk. */
-export const networkPolicyKind = lateKind(
+export const networkPolicyKind = lazyKind(
   {
     group: 'networking.k8s.io',
     kind: 'NetworkPolicy',

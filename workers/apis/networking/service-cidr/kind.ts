@@ -2,14 +2,14 @@ import { type FieldError, invalid, required } from '../../../apimachinery/field-
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { parseCidr } from '../../../lib/ip.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { fieldIsImmutable, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { keepSpec, keepStatus } from '../../strategy.ts'
 import { validateCidr } from '../cidr.ts'
 import type { ServiceCIDR } from '../types.ts'
 import { networkingServiceCidrTypes } from './types-table.ts'
 
-export const door = defineDoor<ServiceCIDR>({
+export const implementation = defineImplementation<ServiceCIDR>({
   types: networkingServiceCidrTypes,
   defaults: (range) => range,
   strategy: {

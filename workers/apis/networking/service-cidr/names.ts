@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** A range that cluster IPs are taken from. */
-export const serviceCIDRKind = lateKind(
+export const serviceCIDRKind = lazyKind(
   {
     group: 'networking.k8s.io',
     kind: 'ServiceCIDR',

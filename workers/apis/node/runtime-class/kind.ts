@@ -3,7 +3,7 @@ import { nameIsDnsLabel, nameIsDnsSubdomain } from '../../../apimachinery/name-v
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { validateResources } from '../../core/pod/resource-validation.ts'
 import { validateTolerations } from '../../core/pod/scheduling-validation.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import {
   validateImmutable,
   validateLabels,
@@ -13,7 +13,7 @@ import {
 import type { RuntimeClass } from '../types.ts'
 import { nodeRuntimeClassTypes } from './types-table.ts'
 
-export const door = defineDoor<RuntimeClass>({
+export const implementation = defineImplementation<RuntimeClass>({
   types: nodeRuntimeClassTypes,
   defaults: (runtimeClass) => runtimeClass,
   strategy: {

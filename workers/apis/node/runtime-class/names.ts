@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** A way to run containers, which nodes may offer. */
-export const runtimeClassKind = lateKind(
+export const runtimeClassKind = lazyKind(
   {
     group: 'node.k8s.io',
     kind: 'RuntimeClass',

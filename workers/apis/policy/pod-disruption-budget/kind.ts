@@ -1,5 +1,5 @@
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, startGeneration, updateSpec } from '../../strategy.ts'
 import type { PodDisruptionBudget } from '../types.ts'
 import { policyPodDisruptionBudgetTypes } from './types-table.ts'
@@ -7,7 +7,7 @@ import { validateBudget, validateBudgetStatusUpdate, validateBudgetUpdate } from
 
 const noStatus = { disruptionsAllowed: 0, currentHealthy: 0, desiredHealthy: 0, expectedPods: 0 }
 
-export const door = defineDoor<PodDisruptionBudget>({
+export const implementation = defineImplementation<PodDisruptionBudget>({
   types: policyPodDisruptionBudgetTypes,
   defaults: (budget) => budget,
   strategy: {

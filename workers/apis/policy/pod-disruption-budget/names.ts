@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** How many pods of a selection must stay when pods are evicted. */
-export const podDisruptionBudgetKind = lateKind(
+export const podDisruptionBudgetKind = lazyKind(
   {
     group: 'policy',
     kind: 'PodDisruptionBudget',

@@ -3,14 +3,14 @@ import { type FieldError, invalid, tooMany } from '../../../apimachinery/field-e
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { isExtendedResourceName } from '../../core/quota-resources.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { withGeneration } from '../../strategy.ts'
 import { validateOpaque, validateSelectors } from '../claim-validation.ts'
 import type { DeviceClass, DeviceClassSpec } from '../types.ts'
 import { resourceDeviceClassTypes } from './types-table.ts'
 
-export const door = defineDoor<DeviceClass>({
+export const implementation = defineImplementation<DeviceClass>({
   types: resourceDeviceClassTypes,
   defaults: (deviceClass) => deviceClass,
   strategy: {

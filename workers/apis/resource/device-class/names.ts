@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** A sort of devices. */
-export const deviceClassKind = lateKind(
+export const deviceClassKind = lazyKind(
   {
     group: 'resource.k8s.io',
     kind: 'DeviceClass',

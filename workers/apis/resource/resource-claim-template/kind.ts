@@ -3,7 +3,7 @@ import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import {
   validateAnnotations,
   validateImmutable,
@@ -15,7 +15,7 @@ import { defaultClaimSpec, validateClaimSpec } from '../claim-validation.ts'
 import type { ResourceClaimTemplate } from '../types.ts'
 import { resourceResourceClaimTemplateTypes } from './types-table.ts'
 
-export const door = defineDoor<ResourceClaimTemplate>({
+export const implementation = defineImplementation<ResourceClaimTemplate>({
   types: resourceResourceClaimTemplateTypes,
   defaults: (template) =>
     withFields(template, { spec: withFields(template.spec, { spec: defaultClaimSpec(template.spec.spec) }) }),

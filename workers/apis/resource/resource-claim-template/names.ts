@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** What the ResourceClaim of each pod is made from. */
-export const resourceClaimTemplateKind = lateKind(
+export const resourceClaimTemplateKind = lazyKind(
   {
     group: 'resource.k8s.io',
     kind: 'ResourceClaimTemplate',

@@ -1,7 +1,7 @@
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { validateImmutable, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { keepSpec, keepStatus } from '../../strategy.ts'
 import { validateClaimStatus, withoutLostDevices } from '../claim-status.ts'
@@ -9,7 +9,7 @@ import { defaultClaimSpec, validateClaimSpec } from '../claim-validation.ts'
 import type { ResourceClaim } from '../types.ts'
 import { resourceResourceClaimTypes } from './types-table.ts'
 
-export const door = defineDoor<ResourceClaim>({
+export const implementation = defineImplementation<ResourceClaim>({
   types: resourceResourceClaimTypes,
   defaults: (claim) => withFields(claim, { spec: defaultClaimSpec(claim.spec) }),
   strategy: {

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** A wish for devices. */
-export const resourceClaimKind = lateKind(
+export const resourceClaimKind = lazyKind(
   {
     group: 'resource.k8s.io',
     kind: 'ResourceClaim',

@@ -2,14 +2,14 @@ import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { fillIn, mapShared, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { validateImmutable, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { withGeneration } from '../../strategy.ts'
 import type { ResourceSlice } from '../types.ts'
 import { resourceResourceSliceTypes } from './types-table.ts'
 import { validateSlice } from './validation.ts'
 
-export const door = defineDoor<ResourceSlice>({
+export const implementation = defineImplementation<ResourceSlice>({
   types: resourceResourceSliceTypes,
   defaults: (slice) => slice,
   strategy: {

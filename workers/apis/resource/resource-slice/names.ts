@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Devices that a driver has to offer. */
-export const resourceSliceKind = lateKind(
+export const resourceSliceKind = lazyKind(
   {
     group: 'resource.k8s.io',
     kind: 'ResourceSlice',

@@ -1,13 +1,13 @@
 import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
 import { fillIn, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { withGeneration } from '../../strategy.ts'
 import type { CSIDriver } from '../types.ts'
 import { storageCsiDriverTypes } from './types-table.ts'
 import { validateDriver, validateDriverUpdate } from './validation.ts'
 
-export const door = defineDoor<CSIDriver>({
+export const implementation = defineImplementation<CSIDriver>({
   types: storageCsiDriverTypes,
   defaults: defaultDriver,
   strategy: {

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** What a storage driver can do. */
-export const csiDriverKind = lateKind(
+export const csiDriverKind = lazyKind(
   {
     group: 'storage.k8s.io',
     kind: 'CSIDriver',

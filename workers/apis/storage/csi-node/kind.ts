@@ -3,12 +3,12 @@ import { duplicate, type FieldError, invalid, repeats, required } from '../../..
 import { nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { validateDriverName } from '../../core/persistent-volume/sources.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { validateNonNegative, validateObjectMeta } from '../../object-meta-validation.ts'
 import type { CSINode, CSINodeDriver } from '../types.ts'
 import { storageCsiNodeTypes } from './types-table.ts'
 
-export const door = defineDoor<CSINode>({
+export const implementation = defineImplementation<CSINode>({
   types: storageCsiNodeTypes,
   defaults: (node) => node,
   strategy: { validate: validateNode, validateUpdate: validateNodeUpdate, allowUnconditionalUpdate: false },

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** Which storage drivers a node has. */
-export const csiNodeKind = lateKind(
+export const csiNodeKind = lazyKind(
   {
     group: 'storage.k8s.io',
     kind: 'CSINode',

@@ -3,7 +3,7 @@ import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { createdAtColumn, nameColumn } from '../../columns.ts'
 import { validateAmount } from '../../core/resource-amounts.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import {
   fieldIsImmutable,
   validateLabelSelector,
@@ -13,7 +13,7 @@ import {
 import type { CSIStorageCapacity } from '../types.ts'
 import { storageCsiStorageCapacityTypes } from './types-table.ts'
 
-export const door = defineDoor<CSIStorageCapacity>({
+export const implementation = defineImplementation<CSIStorageCapacity>({
   types: storageCsiStorageCapacityTypes,
   defaults: (capacity) => capacity,
   strategy: { validate: validateCapacity, validateUpdate: validateCapacityUpdate, allowUnconditionalUpdate: false },

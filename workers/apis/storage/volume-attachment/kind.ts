@@ -1,11 +1,11 @@
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, keepStatus } from '../../strategy.ts'
 import type { VolumeAttachment } from '../types.ts'
 import { storageVolumeAttachmentTypes } from './types-table.ts'
 import { validateAttachment, validateAttachmentUpdate } from './validation.ts'
 
-export const door = defineDoor<VolumeAttachment>({
+export const implementation = defineImplementation<VolumeAttachment>({
   types: storageVolumeAttachmentTypes,
   defaults: (attachment) => attachment,
   strategy: {

@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** A wish that a volume be attached to a node. */
-export const volumeAttachmentKind = lateKind(
+export const volumeAttachmentKind = lazyKind(
   {
     group: 'storage.k8s.io',
     kind: 'VolumeAttachment',

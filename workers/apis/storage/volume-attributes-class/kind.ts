@@ -2,13 +2,13 @@ import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { type FieldError, forbidden, required } from '../../../apimachinery/field-error.ts'
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
-import { defineDoor } from '../../late-kind.ts'
+import { defineImplementation } from '../../lazy-kind.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { validateParameters, validateProvisioner } from '../storage-class/validation.ts'
 import type { VolumeAttributesClass } from '../types.ts'
 import { storageVolumeAttributesClassTypes } from './types-table.ts'
 
-export const door = defineDoor<VolumeAttributesClass>({
+export const implementation = defineImplementation<VolumeAttributesClass>({
   types: storageVolumeAttributesClassTypes,
   defaults: (object) => object,
   strategy: { validate: validateClass, validateUpdate: validateClassUpdate },

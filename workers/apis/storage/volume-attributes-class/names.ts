@@ -1,7 +1,7 @@
-import { lateKind } from '../../late-kind.ts'
+import { lazyKind } from '../../lazy-kind.ts'
 
 /** What of a volume can be changed while it is in use. */
-export const volumeAttributesClassKind = lateKind(
+export const volumeAttributesClassKind = lazyKind(
   {
     group: 'storage.k8s.io',
     kind: 'VolumeAttributesClass',

@@ -20,7 +20,7 @@ import { verifyServer } from './handshake.ts'
 import { logLine } from './log.ts'
 import { RpcError, restated } from './rpc-error.ts'
 
-export type Answer<T extends EtcdResult['type']> = {
+export type ResponseOf<T extends EtcdResult['type']> = {
   readonly header: EtcdHeader
   readonly result: ResultOf<T>
 }
@@ -88,16 +88,18 @@ export class Client {
   }
 
   /** A call that --command-timeout bounds. */
-  command<R extends Request>(request: R, isDirect = false): Promise<Answer<R['type'] & EtcdResult['type']>> {
+  command<R extends Request>(request: R, isDirect = false): Promise<ResponseOf<R['type'] & EtcdResult['type']>> {
     return this.call(request, { timeoutMs: this.config.commandTimeoutMs, isDirect })
   }
 
-  async call<R extends Request>(request: R, call: Call = {}): Promise<Answer<R['type'] & EtcdResult['type']>> {
+  async call<R extends Request>(request: R, call: Call = {}): Promise<ResponseOf<R['type'] & EtcdResult['type']>> {
     const { clock } = this.host
     const deadlineMs = call.timeoutMs === undefined ? Number.POSITIVE_INFINITY : clock.nowMs() + call.timeoutMs
     for (let attempt = 0; ; attempt++)
       try {
-        return (await this.#ask(request, deadlineMs, call.isDirect === true)) as Answer<R['type'] & EtcdResult['type']>
+        return (await this.#ask(request, deadlineMs, call.isDirect === true)) as ResponseOf<
+          R['type'] & EtcdResult['type']
+        >
       } catch (error) {
         const failure = this.#failureOf(error, attempt, call)
         if (failure.rpcCode !== 'Unavailable' || !isRead(request) || attempt + 1 === mostAttempts) throw failure
@@ -143,8 +145,8 @@ export class Client {
   }
 
   /** A call of a stream, whose failures nobody logs. */
-  async quietly<R extends Request>(request: R): Promise<Answer<R['type'] & EtcdResult['type']>> {
-    return (await this.#ask(request, Number.POSITIVE_INFINITY, false)) as Answer<R['type'] & EtcdResult['type']>
+  async quietly<R extends Request>(request: R): Promise<ResponseOf<R['type'] & EtcdResult['type']>> {
+    return (await this.#ask(request, Number.POSITIVE_INFINITY, false)) as ResponseOf<R['type'] & EtcdResult['type']>
   }
 
   /** Opens a watch; `ended` is called when the connection is lost. */

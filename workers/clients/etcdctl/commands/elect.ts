@@ -54,7 +54,7 @@ async function observe(context: Context, client: Client, name: string): Promise<
   const range = { key: prefix, rangeEnd: prefixEnd(prefix) }
   const tell = (header: EtcdHeader, kv: KeyValue) =>
     context.printer().get(header, { type: 'range', kvs: [kv], more: false, count: 1 })
-  let told = 0
+  let printed = 0
   await client.watch(
     { type: 'watch', ...range },
     () => session.changed.notify(),
@@ -68,8 +68,8 @@ async function observe(context: Context, client: Client, name: string): Promise<
       sort: { order: 'ascend', target: 'create' },
     })
     const [leader] = result.kvs
-    if (leader && leader.modRevision !== told) {
-      told = leader.modRevision
+    if (leader && leader.modRevision !== printed) {
+      printed = leader.modRevision
       tell(header, leader)
     }
     await session.changed.wait()

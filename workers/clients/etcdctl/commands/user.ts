@@ -96,8 +96,8 @@ async function get(context: Context): Promise<undefined> {
   out(`User: ${name}\n`)
   for (const role of result.roles) {
     out('\n')
-    const answer = await client.call({ type: 'role-get', name: role })
-    context.printer().roleGet(answer.header, role, answer.result.permissions)
+    const response = await client.call({ type: 'role-get', name: role })
+    context.printer().roleGet(response.header, role, response.result.permissions)
   }
 }
 

@@ -8,7 +8,7 @@ import { plainLogLine } from '../client/log.ts'
 import { resolvePath } from '../snapshot/files.ts'
 import type { V2Command } from './cli.ts'
 import { type V2Context, V2Exit } from './context.ts'
-import { type V2Answer, V2Failure } from './http-client.ts'
+import { V2Failure, type V2HttpResponse } from './http-client.ts'
 
 type Command = V2Command<V2Context>
 type Member = {
@@ -100,7 +100,7 @@ async function isHealthy({ host, out }: V2Context, { id, clientURLs }: Member): 
 }
 
 async function membersOf(client: {
-  send(method: string, path: string): Promise<V2Answer>
+  send(method: string, path: string): Promise<V2HttpResponse>
 }): Promise<readonly Member[]> {
   const { body } = await client.send('GET', '/v2/members')
   return (body as { readonly members: readonly Member[] }).members
@@ -112,8 +112,8 @@ function stop({ err }: V2Context, message: string): never {
   throw new V2Exit(1)
 }
 
-async function changed(context: V2Context, answer: Promise<V2Answer>): Promise<V2Answer> {
-  const { status, body, index } = await answer
+async function changed(context: V2Context, response: Promise<V2HttpResponse>): Promise<V2HttpResponse> {
+  const { status, body, index } = await response
   if (status < 300) return { status, body, index }
   return stop(
     context,
@@ -141,12 +141,12 @@ async function listMembers(context: V2Context): Promise<undefined> {
   if (context.args.length > 0) stop(context, 'No arguments accepted')
   const client = await context.client()
   const members = await membersOf(client)
-  const answer = await client.send('GET', '/v2/members/leader')
-  if (answer.status >= 300) {
-    const { message = '' } = (answer.body ?? {}) as { readonly message?: string }
+  const response = await client.send('GET', '/v2/members/leader')
+  if (response.status >= 300) {
+    const { message = '' } = (response.body ?? {}) as { readonly message?: string }
     stop(context, `Failed to get leader:  ${message}`)
   }
-  const leader = answer.body as Member
+  const leader = response.body as Member
   for (const { id, name, peerURLs, clientURLs } of members)
     context.out(
       name === ''

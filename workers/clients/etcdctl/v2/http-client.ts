@@ -16,7 +16,7 @@ export class V2Failure extends Error {
   }
 }
 
-export type V2Answer = { readonly status: number; readonly body: unknown; readonly index: number }
+export type V2HttpResponse = { readonly status: number; readonly body: unknown; readonly index: number }
 
 export class V2Client {
   readonly #host: Host
@@ -48,18 +48,18 @@ export class V2Client {
     form: Readonly<Record<string, string>> = {},
     isPatient = false,
     json?: unknown,
-  ): Promise<V2Answer> {
+  ): Promise<V2HttpResponse> {
     const problems: string[] = []
     for (const endpoint of this.#endpoints) {
       const response = await this.#try(endpoint, method, path, form, isPatient, json)
       if (typeof response === 'string') problems.push(response)
       else return read(response)
     }
-    const told = problems.map((problem, index) => `error #${index}: ${problem}`)
+    const details = problems.map((problem, index) => `error #${index}: ${problem}`)
     throw new V2Failure(
-      `client: etcd cluster is unavailable or misconfigured; ${told.join('; ')}`,
+      `client: etcd cluster is unavailable or misconfigured; ${details.join('; ')}`,
       problems.every((problem) => problem.startsWith('dial')),
-      `${told.join('\n')}\n`,
+      `${details.join('\n')}\n`,
     )
   }
 
@@ -95,7 +95,7 @@ export class V2Client {
   }
 }
 
-function read({ status, headers, body }: HttpResponse): V2Answer {
+function read({ status, headers, body }: HttpResponse): V2HttpResponse {
   const index = Number(headers['x-etcd-index'] ?? 0)
   if (body === '') return { status, body: undefined, index }
   try {

@@ -1,6 +1,6 @@
 // An answer about a key, and how it is printed. Like etcdctl/ctlv2/command/format.go of etcd 3.4.
 import { jsonText } from '../printers/json-text.ts'
-import { type V2Answer, V2Failure } from './http-client.ts'
+import { V2Failure, type V2HttpResponse } from './http-client.ts'
 
 export type V2Node = {
   readonly key?: string
@@ -20,7 +20,7 @@ export type V2Response = {
 }
 
 /** Throws what the server refused with. */
-export function responseOf({ status, body, index }: V2Answer): V2Response {
+export function responseOf({ status, body, index }: V2HttpResponse): V2Response {
   if (status < 300) return { ...(body as Omit<V2Response, 'index'>), index }
   const refused = body as { errorCode?: number; message?: string; cause?: string; index?: number }
   if (refused.errorCode === undefined)

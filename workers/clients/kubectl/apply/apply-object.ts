@@ -38,13 +38,13 @@ export async function applyObject(client: Client, info: Info, options: ApplyOpti
 }
 
 async function currentObject(client: Client, info: Info): Promise<JsonObject | undefined> {
-  const told = `error when retrieving current configuration of:\n${describeInfo(info)}\nfrom server for: "${info.source}": `
-  if (info.name === '') fail(`${told}resource name may not be empty`)
+  const message = `error when retrieving current configuration of:\n${describeInfo(info)}\nfrom server for: "${info.source}": `
+  if (info.name === '') fail(`${message}resource name may not be empty`)
   try {
     return await getObject(client, info.resource, info.namespace, info.name)
   } catch (error) {
     if (isApiError(error, 'NotFound')) return undefined
-    throw withPrefix(told, error)
+    throw withPrefix(message, error)
   }
 }
 

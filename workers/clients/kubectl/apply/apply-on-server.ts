@@ -20,7 +20,7 @@ const maxConflicts = 5
 
 export async function applyOnServer(client: Client, info: Info, options: ApplyOptions): Promise<Applied> {
   const apply = () => sendApply(client, info, options)
-  let object = await apply().catch(explainRefusal)
+  let object = await apply().catch(explainRejection)
   const saved = await saveAnnotation(client, info, object, options).catch((error: unknown) =>
     warnOf(options, 'failed to migrate kubectl.kubernetes.io/last-applied-configuration for Server-Side Apply', error),
   )
@@ -69,7 +69,7 @@ function send(
   return client.request<JsonObject>('PATCH', target, { body, contentType, query })
 }
 
-function explainRefusal(error: unknown): never {
+function explainRejection(error: unknown): never {
   if (error instanceof ApiError && error.status.code === 415)
     fail(`Server-side apply not available on the server: (${plainMessage(error)})`)
   if (isApiError(error, 'Conflict')) throw new CommandError(`error: ${conflictHelp(plainMessage(error))}`)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { discoveryAnswer } from '../testing/discovery.ts'
+import { discoveryResponse } from '../testing/discovery.ts'
 import { Laptop } from '../testing/laptop.ts'
 
 const role = (rules: string) =>
@@ -13,20 +13,22 @@ it('kubectl auth reconcile tells which rules a role lacked, each as small as can
     'b.yaml': role('{apiGroups: ["", apps], resources: [pods], verbs: [get, list]}'),
   }
   const laptop = new Laptop(files, ({ method, path, body }) => {
-    const discovered = discoveryAnswer(path)
+    const discovered = discoveryResponse(path)
     if (discovered) return { status: 200, body: discovered }
     if (method !== 'GET') stored = body
     return path.startsWith(place) && stored ? { status: 200, body: stored } : { status: 404, body: undefined }
   })
-  const told = async (line: string) => (await laptop.run(`auth reconcile ${line}`)).stderr
+  const reconcile = async (line: string) => (await laptop.run(`auth reconcile ${line}`)).stderr
   const rule = (verb: string, group: string) =>
     `\t\t{Verbs:[${verb}] APIGroups:[${group}] Resources:[pods] ResourceNames:[] NonResourceURLs:[]}\n`
-  expect(await told('-f a.yaml')).toBe(`\treconciliation required create\n\tmissing rules added:\n${rule('get', '')}`)
-  expect(await told('-f a.yaml')).toBe('')
+  expect(await reconcile('-f a.yaml')).toBe(
+    `\treconciliation required create\n\tmissing rules added:\n${rule('get', '')}`,
+  )
+  expect(await reconcile('-f a.yaml')).toBe('')
   const more = [rule('list', ''), rule('get', 'apps'), rule('list', 'apps')].join('')
-  expect(await told('-f b.yaml')).toBe(`\treconciliation required update\n\tmissing rules added:\n${more}`)
-  expect(await told('-f a.yaml --remove-extra-permissions')).toBe(
+  expect(await reconcile('-f b.yaml')).toBe(`\treconciliation required update\n\tmissing rules added:\n${more}`)
+  expect(await reconcile('-f a.yaml --remove-extra-permissions')).toBe(
     `\treconciliation required update\n\textra rules removed:\n${more}`,
   )
-  expect(await told('-f a.yaml --dry-run=server')).toContain('is not supported yet')
+  expect(await reconcile('-f a.yaml --dry-run=server')).toContain('is not supported yet')
 })

@@ -63,11 +63,11 @@ async function canI(context: Context): Promise<void> {
       : { resourceAttributes: await attributes(context, verb, target) },
   }
   if (flags.bool('no-headers')) fail('--no-headers cannot be set without --list specified')
-  const answer = await client.request<JsonObject>('POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', {
+  const response = await client.request<JsonObject>('POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', {
     body,
   })
-  const allowed = at(answer, 'status', 'allowed') === true
-  const reasons = ['reason', 'evaluationError'].map((field) => stringAt(answer, 'status', field)).filter(Boolean)
+  const allowed = at(response, 'status', 'allowed') === true
+  const reasons = ['reason', 'evaluationError'].map((field) => stringAt(response, 'status', field)).filter(Boolean)
   if (!flags.bool('quiet')) context.out(allowed ? 'yes\n' : `${['no', ...reasons].join(' - ')}\n`)
   if (!allowed) throw new CommandError('')
 }
@@ -75,7 +75,7 @@ async function canI(context: Context): Promise<void> {
 /** Everything that the current user may do in the namespace. */
 async function listAccess(context: Context): Promise<void> {
   const client = context.client()
-  const answer = await client.request<JsonObject>('POST', '/apis/authorization.k8s.io/v1/selfsubjectrulesreviews', {
+  const response = await client.request<JsonObject>('POST', '/apis/authorization.k8s.io/v1/selfsubjectrulesreviews', {
     body: {
       kind: 'SelfSubjectRulesReview',
       apiVersion: 'authorization.k8s.io/v1',
@@ -83,9 +83,9 @@ async function listAccess(context: Context): Promise<void> {
       spec: { namespace: listNamespace(context) },
     },
   })
-  const rules = [...listAt(answer, 'status', 'resourceRules'), ...listAt(answer, 'status', 'nonResourceRules')]
-  if (at(answer, 'status', 'incomplete') === true) {
-    const why = stringAt(answer, 'status', 'evaluationError')
+  const rules = [...listAt(response, 'status', 'resourceRules'), ...listAt(response, 'status', 'nonResourceRules')]
+  if (at(response, 'status', 'incomplete') === true) {
+    const why = stringAt(response, 'status', 'evaluationError')
     context.err(`Warning: the list may be incomplete: ${why}\n`)
   }
   const heading = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs']
@@ -160,11 +160,11 @@ function inOrder({ kind, apiVersion, metadata, status }: JsonObject): JsonObject
 async function whoAmI(context: Context): Promise<void> {
   const print = objectPrinter(context, true)
   const body = { kind: 'SelfSubjectReview', apiVersion: 'authentication.k8s.io/v1', metadata: {} }
-  const answer = await context
+  const response = await context
     .client()
     .request<JsonObject>('POST', '/apis/authentication.k8s.io/v1/selfsubjectreviews', { body })
-  if (print) return context.out(print(inOrder(answer), 'selfsubjectreview.authentication.k8s.io/'))
-  const info = at(answer, 'status', 'userInfo')
+  if (print) return context.out(print(inOrder(response), 'selfsubjectreview.authentication.k8s.io/'))
+  const info = at(response, 'status', 'userInfo')
   const rows: string[][] = [['ATTRIBUTE', 'VALUE']]
   const add = (title: string, value: unknown): void => {
     if (typeof value === 'string' && value !== '') rows.push([title, value])

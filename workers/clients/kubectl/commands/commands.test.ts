@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { fromUtf8 } from '../../../apimachinery/utf8.ts'
 import type { Program } from '../../../simulation/host.ts'
-import { discoveryAnswer } from '../testing/discovery.ts'
-import { type Answer, Laptop } from '../testing/laptop.ts'
+import { discoveryResponse } from '../testing/discovery.ts'
+import { type FakeResponse, Laptop } from '../testing/laptop.ts'
 
 type Sent = { readonly method: string; readonly path: string; readonly body: unknown }
 
 /** A laptop whose server has these objects by path, and gives back what is sent. */
 function laptopWith(objects: Readonly<Record<string, unknown>>): { laptop: Laptop; sent: Sent[] } {
   const sent: Sent[] = []
-  const laptop = new Laptop({}, ({ method, path, body }): Answer => {
-    const discovered = discoveryAnswer(path)
+  const laptop = new Laptop({}, ({ method, path, body }): FakeResponse => {
+    const discovered = discoveryResponse(path)
     if (discovered) return { status: 200, body: discovered }
     const [place = ''] = path.split('?')
     if (method !== 'GET') {
@@ -124,8 +124,8 @@ describe('scale --current-replicas', () => {
   it('tries again when a controller has written in between', async () => {
     const body = { metadata: { name: 'web', resourceVersion: '7' }, spec: { replicas: 2 } }
     let conflicts = 2
-    const laptop = new Laptop({}, ({ method, path }): Answer => {
-      const discovered = discoveryAnswer(path)
+    const laptop = new Laptop({}, ({ method, path }): FakeResponse => {
+      const discovered = discoveryResponse(path)
       if (discovered) return { status: 200, body: discovered }
       if (method !== 'PUT' || conflicts-- === 0) return { status: 200, body }
       return { status: 409, body: { kind: 'Status', status: 'Failure', reason: 'Conflict', code: 409, message: 'no' } }
@@ -196,8 +196,8 @@ describe('label --list', () => {
 })
 
 describe('manifests of commands that know the types of Kubernetes', () => {
-  const refusal = async (command: string, manifest: string) => {
-    const laptop = new Laptop({ 'm.yaml': manifest }, ({ path }) => ({ status: 200, body: discoveryAnswer(path) }))
+  const rejection = async (command: string, manifest: string) => {
+    const laptop = new Laptop({ 'm.yaml': manifest }, ({ path }) => ({ status: 200, body: discoveryResponse(path) }))
     return (await laptop.run(command)).stderr
   }
   const wrong = 'apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {containers: 3}\n'
@@ -206,10 +206,10 @@ describe('manifests of commands that know the types of Kubernetes', () => {
   it.each(['set image -f m.yaml a=b', 'set env -f m.yaml --local A=b', 'expose -f m.yaml', 'rollout status -f m.yaml'])(
     'are refused for a wrong type or a strange kind before a server is asked: %s',
     async (command) => {
-      expect(await refusal(command, wrong)).toBe(
+      expect(await rejection(command, wrong)).toBe(
         'error: unable to decode "m.yaml": json: cannot unmarshal number into Go struct field PodSpec.spec.containers of type []v1.Container\n',
       )
-      expect(await refusal(command, strange)).toBe(
+      expect(await rejection(command, strange)).toBe(
         'error: unable to decode "m.yaml": no kind "Bee" is registered for version "example.com/v1" in scheme "pkg/scheme/scheme.go:28"\n',
       )
     },
@@ -218,11 +218,11 @@ describe('manifests of commands that know the types of Kubernetes', () => {
 
 describe('create service', () => {
   it('wants a target port to be a number or a name of a port', async () => {
-    const refusal = async (tcp: string) =>
+    const rejection = async (tcp: string) =>
       (await new Laptop().run(`create service clusterip s --tcp=${tcp} --dry-run=client`)).stderr
-    expect(await refusal('80:90000')).toBe('error: must be between 1 and 65535, inclusive\n')
-    expect(await refusal('80:')).toContain('must contain at least one letter (a-z)\n')
-    expect(await refusal('80:http')).toBe('')
+    expect(await rejection('80:90000')).toBe('error: must be between 1 and 65535, inclusive\n')
+    expect(await rejection('80:')).toContain('must contain at least one letter (a-z)\n')
+    expect(await rejection('80:http')).toBe('')
   })
 })
 
@@ -250,11 +250,11 @@ describe('taint', () => {
   it('takes names or all nodes or those of a selector, beside which names count for nothing', async () => {
     const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'worker-1' }, spec: {} }
     const { laptop } = laptopWith({ '/api/v1/nodes': { items: [node] } })
-    const refusal = async (rest: string) => (await laptop.run(`taint node ${rest} a:NoSchedule`)).stderr
-    expect(await refusal('')).toBe(
+    const rejection = async (rest: string) => (await laptop.run(`taint node ${rest} a:NoSchedule`)).stderr
+    expect(await rejection('')).toBe(
       "error: at least one resource name must be specified since 'all' parameter is not set\n",
     )
-    expect(await refusal('--all -l a=b')).toBe(
+    expect(await rejection('--all -l a=b')).toBe(
       "error: setting 'all' parameter with a non empty selector is prohibited\n",
     )
     expect((await laptop.run('taint node other -l a=b a:NoSchedule --dry-run=client')).stdout).toBe(
@@ -431,8 +431,8 @@ describe('drain', () => {
 
 describe('events --watch', () => {
   it('ends without a complaint when the time for requests is up', async () => {
-    const laptop = new Laptop({}, ({ path }, exchange): Answer | undefined => {
-      const discovered = discoveryAnswer(path)
+    const laptop = new Laptop({}, ({ path }, exchange): FakeResponse | undefined => {
+      const discovered = discoveryResponse(path)
       if (discovered) return { status: 200, body: discovered }
       exchange.respond({ status: 200, headers: {}, body: undefined })
       return undefined
@@ -444,8 +444,8 @@ describe('events --watch', () => {
 describe('create --edit', () => {
   it('creates what an editor has made of a manifest, and nothing when it was left alone', async () => {
     const files = { 'p.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n' }
-    const answer = ({ path, body }: { path: string; body?: unknown }): Answer => {
-      const discovered = discoveryAnswer(path)
+    const response = ({ path, body }: { path: string; body?: unknown }): FakeResponse => {
+      const discovered = discoveryResponse(path)
       return discovered ? { status: 200, body: discovered } : { status: 201, body }
     }
     // It is called as `bash -c 'KUBE_EDITOR FILE'`.
@@ -455,9 +455,9 @@ describe('create --edit', () => {
         disk.write(file, change(disk.readText(file) ?? ''))
       }
     }
-    const untouched = new Laptop(files, answer, {}, { bash: editor((text) => text) })
+    const untouched = new Laptop(files, response, {}, { bash: editor((text) => text) })
     expect((await untouched.run('create --edit -f p.yaml')).stderr).toBe('Edit cancelled, no changes made.\n')
-    const changed = new Laptop(files, answer, {}, { bash: editor((text) => text.replace('name: a', 'name: b')) })
+    const changed = new Laptop(files, response, {}, { bash: editor((text) => text.replace('name: a', 'name: b')) })
     expect((await changed.run('create --edit -f p.yaml')).stdout).toBe('configmap/b created\n')
   })
 })
@@ -502,10 +502,10 @@ metadata:
 describe('logs', () => {
   it('refuses amounts and times that are none', async () => {
     const { laptop } = laptopWith({ '/api/v1/namespaces/default/pods/p': pod })
-    const refusal = async (flag: string) => (await laptop.run(`logs p ${flag}`)).stderr.split('\n').at(-2)
-    expect(await refusal('--limit-bytes=-1')).toBe('error: --limit-bytes must be greater than 0')
-    expect(await refusal('--since=-1s')).toBe('error: --since must be greater than 0')
-    expect(await refusal('--since-time=x')).toBe(
+    const rejection = async (flag: string) => (await laptop.run(`logs p ${flag}`)).stderr.split('\n').at(-2)
+    expect(await rejection('--limit-bytes=-1')).toBe('error: --limit-bytes must be greater than 0')
+    expect(await rejection('--since=-1s')).toBe('error: --since must be greater than 0')
+    expect(await rejection('--since-time=x')).toBe(
       'error: parsing time "x" as "2006-01-02T15:04:05Z07:00": cannot parse "x" as "2006"',
     )
   })
@@ -513,9 +513,9 @@ describe('logs', () => {
 
 describe('get --server-print=false', () => {
   it('asks for no table, and shows names and ages', async () => {
-    const laptop = new Laptop({}, ({ path, headers }): Answer => {
+    const laptop = new Laptop({}, ({ path, headers }): FakeResponse => {
       const found = headers['accept']?.includes('as=Table') ? { kind: 'Table' } : { items: [pod] }
-      return { status: 200, body: discoveryAnswer(path) ?? found }
+      return { status: 200, body: discoveryResponse(path) ?? found }
     })
     expect((await laptop.run('get pods --server-print=false')).stdout).toMatch(/^NAME +AGE\np /)
   })

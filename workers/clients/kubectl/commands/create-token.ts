@@ -29,9 +29,9 @@ export const createToken: Command = {
     const body = { kind: 'TokenRequest', apiVersion: 'authentication.k8s.io/v1', metadata: {}, spec }
     try {
       const path = pathOf(serviceAccountKind, client.namespace, name, 'token')
-      const answer = await client.request<JsonObject>('POST', path, { body })
+      const response = await client.request<JsonObject>('POST', path, { body })
       context.out(
-        print?.(answer, `tokenrequest.authentication.k8s.io/${name}`) ?? `${stringAt(answer, 'status', 'token')}\n`,
+        print?.(response, `tokenrequest.authentication.k8s.io/${name}`) ?? `${stringAt(response, 'status', 'token')}\n`,
       )
     } catch (error) {
       throw new CommandError(`error: failed to create token: ${plainMessage(error)}`)

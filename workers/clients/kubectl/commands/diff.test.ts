@@ -1,18 +1,21 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
 import recording from '../testdata/diff-recording.json' with { type: 'json' }
-import { discoveryAnswer } from '../testing/discovery.ts'
-import { type Answer, Laptop } from '../testing/laptop.ts'
+import { discoveryResponse } from '../testing/discovery.ts'
+import { type FakeResponse, Laptop } from '../testing/laptop.ts'
 
 const missing = {
   status: 404,
   body: { kind: 'Status', status: 'Failure', reason: 'NotFound', message: 'no', code: 404 },
 }
 
-function laptopWith(files: Readonly<Record<string, string>>, answer: (request: KubeApiRequest) => Answer): Laptop {
+function laptopWith(
+  files: Readonly<Record<string, string>>,
+  respond: (request: KubeApiRequest) => FakeResponse,
+): Laptop {
   return new Laptop(files, (request) => {
-    const discovered = discoveryAnswer(request.path)
-    return discovered ? { status: 200, body: discovered } : answer(request)
+    const discovered = discoveryResponse(request.path)
+    return discovered ? { status: 200, body: discovered } : respond(request)
   })
 }
 

@@ -44,8 +44,8 @@ export const drain: Command = {
       } catch (error) {
         if (!(error instanceof CommandError) && !isApiError(error)) throw error
         const problem = plainMessage(error).replace(/^error: /, '')
-        const told = problem.includes('\n') ? `[${problem.replaceAll('\n', ', ')}]` : problem
-        context.err(`error: unable to drain node "${name}" due to error: ${told}, continuing command...\n`)
+        const message = problem.includes('\n') ? `[${problem.replaceAll('\n', ', ')}]` : problem
+        context.err(`error: unable to drain node "${name}" due to error: ${message}, continuing command...\n`)
         failed.push({ name, problem })
       }
     if (failed.length === 0) return
@@ -82,7 +82,7 @@ async function sortOut(
   const verdicts: Verdict[] = []
   for (const pod of found)
     if (pod.metadata.annotations?.[mirrorAnnotation] === undefined) verdicts.push(await judge(context, pod))
-  const told = (kind: 'warning' | 'fatal'): string => {
+  const reported = (kind: 'warning' | 'fatal'): string => {
     const groups = new Map<string, string[]>()
     for (const verdict of verdicts) {
       const message = verdict[kind]
@@ -98,8 +98,8 @@ async function sortOut(
   }
   return {
     evicted: verdicts.filter(({ skip, fatal }) => !skip && fatal === undefined).map(({ pod }) => pod),
-    warnings: told('warning'),
-    fatal: told('fatal'),
+    warnings: reported('warning'),
+    fatal: reported('fatal'),
   }
 }
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Program } from '../../../simulation/host.ts'
-import { discoveryAnswer } from '../testing/discovery.ts'
-import { type Answer, Laptop } from '../testing/laptop.ts'
+import { discoveryResponse } from '../testing/discovery.ts'
+import { type FakeResponse, Laptop } from '../testing/laptop.ts'
 
 const configMap = (name: string, color = 'red') => ({
   apiVersion: 'v1',
@@ -13,16 +13,16 @@ const configMap = (name: string, color = 'red') => ({
 
 /** Runs `kubectl edit configmaps` with an editor that saves what `change` returns. */
 function editAll(names: readonly string[], change: (text: string) => string) {
-  const answer = ({ method, path }: { method: string; path: string }): Answer => ({
+  const response = ({ method, path }: { method: string; path: string }): FakeResponse => ({
     status: 200,
-    body: discoveryAnswer(path) ?? (method === 'GET' ? { items: names.map((name) => configMap(name)) } : {}),
+    body: discoveryResponse(path) ?? (method === 'GET' ? { items: names.map((name) => configMap(name)) } : {}),
   })
   // The editor is called as `bash -c 'KUBE_EDITOR FILE'`.
   const bash: Program = async ({ args, disk }) => {
     const file = args[1]?.split(' ').at(-1) ?? ''
     disk.write(file, change(disk.readText(file) ?? ''))
   }
-  return new Laptop({}, answer, {}, { bash }).run('edit configmaps')
+  return new Laptop({}, response, {}, { bash }).run('edit configmaps')
 }
 
 it('opens every object of a type that has no name, and patches those that were changed', async () => {

@@ -207,7 +207,7 @@ async function getTables(context: Context): Promise<void> {
   const requests = await requestsOf(context, client, errors)
   const sortBy = context.flags.string('sort-by')
   const tables: { resource: ApiResource; table: Table }[] = []
-  const answers: ApiResource[] = []
+  const responses: ApiResource[] = []
   for (const { resource, namespace, name } of requests.list)
     await gatherFound(context, errors, async () => {
       const table = name
@@ -216,7 +216,7 @@ async function getTables(context: Context): Promise<void> {
             ageOf(context),
           )
         : await listTable(context, client, resource, namespace)
-      answers.push(resource)
+      responses.push(resource)
       const last = tables.at(-1)
       if (last && name && last.resource === resource)
         tables[tables.length - 1] = {
@@ -226,8 +226,8 @@ async function getTables(context: Context): Promise<void> {
       else if (table.rows.length > 0) tables.push({ resource, table })
     })
   // kubectl sorts within one answer only, and of several says that it cannot find the field.
-  if (sortBy !== '' && answers.length > 1) failWithoutField(sortBy)
-  const options = tableOptions(context, requests.mixed && new Set(answers.map(({ plural }) => plural)).size > 1)
+  if (sortBy !== '' && responses.length > 1) failWithoutField(sortBy)
+  const options = tableOptions(context, requests.mixed && new Set(responses.map(({ plural }) => plural)).size > 1)
   const sorted = tables
     .map(({ resource, table }) => ({ resource, table: { ...table, rows: sortedRows(context, table.rows, sortBy) } }))
     .filter(({ table }) => table.rows.length > 0)

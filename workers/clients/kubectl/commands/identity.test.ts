@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { discoveryAnswer } from '../testing/discovery.ts'
+import { discoveryResponse } from '../testing/discovery.ts'
 import { Laptop } from '../testing/laptop.ts'
 
 const deployment = {
@@ -10,7 +10,7 @@ const deployment = {
 }
 
 function laptop(): Laptop {
-  return new Laptop({}, ({ path }) => ({ status: 200, body: discoveryAnswer(path) ?? deployment }))
+  return new Laptop({}, ({ path }) => ({ status: 200, body: discoveryResponse(path) ?? deployment }))
 }
 
 describe('kubectl as whom, and what for', () => {

@@ -58,9 +58,9 @@ const view: Command = {
     const text = read(context, path)
     if (text === undefined) {
       if (asked) fail(`kuberc file not found at ${path}`)
-      const answer = await offerDefault(context, path)
-      if (answer === '') return
-      if (answer === 'y') return save(context, path, recommended)
+      const response = await offerDefault(context, path)
+      if (response === '') return
+      if (response === 'y') return save(context, path, recommended)
     }
     const preference = preferenceOf(text ?? '')
     // As upstream: without any document there is nothing to point to.

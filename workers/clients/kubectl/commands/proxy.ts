@@ -48,14 +48,14 @@ export const proxy: Command = {
       host.network.listen<Http>('http', port, async (exchange) => {
         const { method, path, body, headers } = exchange.request
         if (!methods.has(method)) return exchange.respond({ status: 405, headers: {}, body: 'Method Not Allowed\n' })
-        const answer = await client.raw(method as KubeApiRequest['method'], path, {
+        const response = await client.raw(method as KubeApiRequest['method'], path, {
           ...(body === '' ? {} : { body: parseBody(body) }),
           ...(headers['content-type'] ? { contentType: headers['content-type'] } : {}),
         })
-        const text = typeof answer.body === 'string' ? answer.body : `${JSON.stringify(answer.body, null, 2)}\n`
+        const text = typeof response.body === 'string' ? response.body : `${JSON.stringify(response.body, null, 2)}\n`
         exchange.respond({
-          status: answer.status,
-          headers: { 'content-type': 'application/json', ...answer.headers },
+          status: response.status,
+          headers: { 'content-type': 'application/json', ...response.headers },
           body: text,
         })
       })

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { discoveryAnswer } from '../testing/discovery.ts'
+import { discoveryResponse } from '../testing/discovery.ts'
 import { Laptop } from '../testing/laptop.ts'
 
 const items = ['web-1', 'web-2', 'db-0'].map((name) => ({ metadata: { name } }))
-const laptop = (): Laptop => new Laptop({}, ({ path }) => ({ status: 200, body: discoveryAnswer(path) ?? { items } }))
+const laptop = (): Laptop => new Laptop({}, ({ path }) => ({ status: 200, body: discoveryResponse(path) ?? { items } }))
 const complete = async (...words: readonly string[]) =>
   (await laptop().runArgs(['__completeNoDesc', ...words])).stdout.trim().split('\n')
 

@@ -85,8 +85,8 @@ export function checkCharts(value: JsonObject): void {
   if (!chart) return
   const shared = at(value, 'helmGlobals')
   const all = { ...(isObject(shared) ? shared : {}), ...chart }
-  const told = Object.entries(all).filter(([, one]) => one !== undefined && one !== '' && one !== false)
-  const config = printYaml(sortKeys(Object.fromEntries(told)))
+  const defined = Object.entries(all).filter(([, one]) => one !== undefined && one !== '' && one !== false)
+  const config = printYaml(sortKeys(Object.fromEntries(defined)))
   fail(
     `trouble configuring builtin HelmChartInflationGenerator with config: \`\n${config}\`: must specify --enable-helm`,
   )

@@ -37,7 +37,7 @@ const groups: Readonly<Record<string, readonly Row[]>> = {
   'rbac.authorization.k8s.io': [['clusterroles', 'ClusterRole', '', false]],
 }
 
-export function discoveryAnswer(path: string): unknown {
+export function discoveryResponse(path: string): unknown {
   if (path.startsWith('/api?')) return list([['', core]])
   return path.startsWith('/apis?') ? list(Object.entries(groups)) : undefined
 }

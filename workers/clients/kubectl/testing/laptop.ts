@@ -5,12 +5,12 @@ import { Simulation } from '../../../simulation/simulation.ts'
 import { settle } from '../../../simulation/testing/settle.ts'
 import { kubectl } from '../main.ts'
 
-export type Answer = {
+export type FakeResponse = {
   readonly status: number
   readonly body: unknown
   readonly headers?: Readonly<Record<string, string>>
 }
-export type Handler = (request: KubeApiRequest, exchange: ServerExchange<KubeApi>) => Answer | undefined
+export type Handler = (request: KubeApiRequest, exchange: ServerExchange<KubeApi>) => FakeResponse | undefined
 
 export type Ran = { readonly stdout: string; readonly stderr: string; readonly exit: number }
 
@@ -46,8 +46,8 @@ export class Laptop {
     server.start('kube-apiserver', async (host) => {
       host.network.listen<KubeApi>('kube-api', 6443, (exchange) => {
         this.requests.push(exchange.request)
-        const answer = handler(exchange.request, exchange)
-        if (answer) exchange.respond({ headers: {}, ...answer })
+        const response = handler(exchange.request, exchange)
+        if (response) exchange.respond({ headers: {}, ...response })
       })
       await host.signal().wait()
     })

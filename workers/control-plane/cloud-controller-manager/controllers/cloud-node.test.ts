@@ -42,13 +42,13 @@ test('a provider ID that the kubelet was given stays', () => {
 })
 
 test('a node has the address that its kubelet was told, if the provider knows it, and keeps its host name', () => {
-  const told = (ip: string): Node => ({
+  const nodeWithIp = (ip: string): Node => ({
     metadata: { name: 'worker-1', annotations: { 'alpha.kubernetes.io/provided-node-ip': ip } },
     status: { addresses: [{ type: 'Hostname', address: 'worker-1' }] },
   })
-  expect(addressesOf(told('192.168.1.101'), instance)).toEqual([
+  expect(addressesOf(nodeWithIp('192.168.1.101'), instance)).toEqual([
     { type: 'InternalIP', address: '192.168.1.101' },
     { type: 'Hostname', address: 'worker-1' },
   ])
-  expect(() => addressesOf(told('10.0.0.1'), instance)).toThrow('matches ip: 10.0.0.1')
+  expect(() => addressesOf(nodeWithIp('10.0.0.1'), instance)).toThrow('matches ip: 10.0.0.1')
 })

@@ -116,9 +116,9 @@ async function updateAddresses(client: RestClient, node: Node, addresses: readon
 
 /** The provider's, with the host name that the kubelet gave. An address that the kubelet was told to use has to be among them. */
 export function addressesOf({ metadata, status }: Node, { address }: CloudInstance): readonly NodeAddress[] {
-  const told = metadata.annotations?.[providedIp]
-  if (told !== undefined && told !== address)
-    throw new RetryLater(`failed to get node address from cloud provider that matches ip: ${told}`)
+  const providedAddress = metadata.annotations?.[providedIp]
+  if (providedAddress !== undefined && providedAddress !== address)
+    throw new RetryLater(`failed to get node address from cloud provider that matches ip: ${providedAddress}`)
   const hostnames = (status?.addresses ?? []).filter(({ type }) => type === 'Hostname')
   return [{ type: 'InternalIP', address }, ...hostnames]
 }

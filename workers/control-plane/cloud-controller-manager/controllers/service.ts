@@ -23,7 +23,7 @@ import {
 
 const minRetryMs = 5_000
 const maxRetryMs = 300_000
-const mostNamesTold = 20
+const maxListedNames = 20
 
 export function startServiceController(context: ControllerContext): void {
   const { host } = context
@@ -176,12 +176,12 @@ class Balancers {
       if (!(await this.#context.cloud.updateLoadBalancer(balancerName(service), names))) return true
     } catch (error) {
       if (!isRetriable(error)) throw error
-      const more = names.length > mostNamesTold ? [`<${names.length - mostNamesTold} more>`] : []
-      const told = [...names.slice(0, mostNamesTold).sort(), ...more].join(' ')
+      const more = names.length > maxListedNames ? [`<${names.length - maxListedNames} more>`] : []
+      const listed = [...names.slice(0, maxListedNames).sort(), ...more].join(' ')
       this.#warn(
         service,
         'UpdateLoadBalancerFailed',
-        `Error updating load balancer with new hosts [${told}] [node names limited, total number of nodes: ${names.length}], error: ${error.message}`,
+        `Error updating load balancer with new hosts [${listed}] [node names limited, total number of nodes: ${names.length}], error: ${error.message}`,
       )
       return false
     }

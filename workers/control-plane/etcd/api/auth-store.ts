@@ -14,7 +14,7 @@ export type AuthSnapshot = {
 }
 
 const root = 'root'
-type Answer = AuthResult | ApiErrorName
+type AuthOutcome = AuthResult | ApiErrorName
 
 export class AuthStore {
   readonly #users = new Map<string, User>()
@@ -40,11 +40,11 @@ export class AuthStore {
   }
 
   apply(request: AuthRequest): AuthResult | EtcdError {
-    const answer = this.#apply(request)
-    return typeof answer === 'string' ? apiError(answer) : answer
+    const response = this.#apply(request)
+    return typeof response === 'string' ? apiError(response) : response
   }
 
-  #apply(request: AuthRequest): Answer {
+  #apply(request: AuthRequest): AuthOutcome {
     switch (request.type) {
       case 'authenticate':
         return this.#authenticate(request.name, request.password)
@@ -74,7 +74,7 @@ export class AuthStore {
     }
   }
 
-  #authenticate(name: string, password: string): Answer {
+  #authenticate(name: string, password: string): AuthOutcome {
     if (!this.#isEnabled) return 'auth-not-enabled'
     const user = this.#users.get(name)
     if (!user || user.noPassword || user.password !== password) return 'auth-failed'
@@ -83,7 +83,7 @@ export class AuthStore {
     return { type: 'authenticate', token }
   }
 
-  #enable(): Answer {
+  #enable(): AuthOutcome {
     if (!this.#isEnabled) {
       const user = this.#users.get(root)
       if (!user) return 'root-user-missing'
@@ -93,7 +93,7 @@ export class AuthStore {
     return { type: 'auth-enable' }
   }
 
-  #disable(): Answer {
+  #disable(): AuthOutcome {
     if (this.#isEnabled) {
       this.#isEnabled = false
       this.#revision++
@@ -102,7 +102,7 @@ export class AuthStore {
     return { type: 'auth-disable' }
   }
 
-  #applyToUser(request: Extract<AuthRequest, { readonly type: `user-${string}`; readonly name: string }>): Answer {
+  #applyToUser(request: Extract<AuthRequest, { readonly type: `user-${string}`; readonly name: string }>): AuthOutcome {
     const { type, name } = request
     const user = this.#users.get(name)
     if (type === 'user-add') {
@@ -143,7 +143,7 @@ export class AuthStore {
     name: string,
     user: User,
     type: 'user-add' | 'user-change-password' | 'user-grant-role' | 'user-revoke-role',
-  ): Answer {
+  ): AuthOutcome {
     this.#users.set(name, user)
     this.#revision++
     return { type }
@@ -153,7 +153,7 @@ export class AuthStore {
     for (const [token, user] of this.#tokens) if (user === name) this.#tokens.delete(token)
   }
 
-  #applyToRole(request: Extract<AuthRequest, { readonly type: `role-${string}`; readonly name: string }>): Answer {
+  #applyToRole(request: Extract<AuthRequest, { readonly type: `role-${string}`; readonly name: string }>): AuthOutcome {
     const { type, name } = request
     const permissions = this.#roles.get(name)
     if (type === 'role-add') {
@@ -187,13 +187,13 @@ export class AuthStore {
     name: string,
     permissions: readonly Permission[],
     type: 'role-add' | 'role-grant-permission' | 'role-revoke-permission',
-  ): Answer {
+  ): AuthOutcome {
     this.#roles.set(name, permissions)
     this.#revision++
     return { type }
   }
 
-  #deleteRole(name: string): Answer {
+  #deleteRole(name: string): AuthOutcome {
     this.#roles.delete(name)
     for (const [user, value] of this.#users)
       if (value.roles.includes(name))

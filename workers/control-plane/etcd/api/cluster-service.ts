@@ -93,14 +93,14 @@ function change(
   server: ConnectedMember,
   type: ConfChangeType,
   context: MemberContext,
-  answer: Exclude<ClusterRequest['type'], 'member-list'>,
+  response: Exclude<ClusterRequest['type'], 'member-list'>,
   reply: Reply,
 ): void {
   const { member } = context
   server.proposeChange({ type, nodeId: raftIdOf(member.id) }, context, (result) => {
     if (result.type === 'error') return reply(result)
     const { members } = server
-    reply(answer === 'member-add' ? { type: answer, member, members } : { type: answer, members })
+    reply(response === 'member-add' ? { type: response, member, members } : { type: response, members })
   })
 }
 

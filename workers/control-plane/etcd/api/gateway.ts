@@ -15,22 +15,23 @@ export function handleGateway(
   minor: number,
   respond: (response: HttpResponse) => void,
 ): void {
-  const answer = (status: number, value: unknown) =>
+  const sendResponse = (status: number, value: unknown) =>
     respond({ status, headers: { 'content-type': 'application/json' }, body: write(value, minor < 5 ? ',' : ', ') })
-  if (method !== 'POST') return answer(501, { error: 'Method Not Allowed', code: 12, message: 'Method Not Allowed' })
+  if (method !== 'POST')
+    return sendResponse(501, { error: 'Method Not Allowed', code: 12, message: 'Method Not Allowed' })
   let asked: Body
   try {
     const parsed: unknown = JSON.parse(body)
     asked = typeof parsed === 'object' && parsed !== null ? (parsed as Body) : {}
   } catch {
-    return answer(400, { error: 'invalid character', code: 3, message: 'invalid character' })
+    return sendResponse(400, { error: 'invalid character', code: 3, message: 'invalid character' })
   }
   const request = requestOf(path.split('?', 1)[0] ?? '', asked)
-  if (!request) return answer(404, { error: 'Not Found', code: 5, message: 'Not Found' })
+  if (!request) return sendResponse(404, { error: 'Not Found', code: 5, message: 'Not Found' })
   server.handle(request, (response) => {
     const { result } = response
-    if (result.type === 'error') answer(400, { error: result.message, code: 3, message: result.message })
-    else answer(200, shown(response))
+    if (result.type === 'error') sendResponse(400, { error: result.message, code: 3, message: result.message })
+    else sendResponse(200, shown(response))
   })
 }
 

@@ -16,7 +16,7 @@ export function guardOf(
     if (!auth.isEnabled) return undefined
     const user = userOf(auth, request.caller, clientCertAuth)
     if (user === undefined) return apiError('invalid-token')
-    return refusal(auth, machine(), user, request)
+    return rejection(auth, machine(), user, request)
   }
 }
 
@@ -27,7 +27,7 @@ function userOf(auth: AuthStore, caller: EtcdCaller | undefined, clientCertAuth:
   return certificate?.subject.commonName ?? ''
 }
 
-function refusal(auth: AuthStore, machine: StateMachine, user: string, request: EtcdRequest): EtcdError | undefined {
+function rejection(auth: AuthStore, machine: StateMachine, user: string, request: EtcdRequest): EtcdError | undefined {
   const permits = (kind: 'read' | 'write', key: string, rangeEnd?: string) =>
     user === ''
       ? apiError('user-empty')
@@ -43,7 +43,7 @@ function refusal(auth: AuthStore, machine: StateMachine, user: string, request: 
     case 'put':
     case 'delete-range':
     case 'txn':
-      return refusalOfOps([request], permits)
+      return rejectionOfOps([request], permits)
     case 'lease-revoke': {
       const keys = machine.lessor.get(request.id)?.keys ?? []
       for (const key of keys) if (permits('write', key)) return permits('write', key)
@@ -83,15 +83,15 @@ function refusal(auth: AuthStore, machine: StateMachine, user: string, request: 
 
 type Permits = (kind: 'read' | 'write', key: string, rangeEnd?: string) => EtcdError | undefined
 
-function refusalOfOps(ops: readonly RequestOp[], permits: Permits): EtcdError | undefined {
+function rejectionOfOps(ops: readonly RequestOp[], permits: Permits): EtcdError | undefined {
   for (const op of ops) {
-    const found = refusalOfOp(op, permits)
+    const found = rejectionOfOp(op, permits)
     if (found) return found
   }
   return undefined
 }
 
-function refusalOfOp(op: RequestOp, permits: Permits): EtcdError | undefined {
+function rejectionOfOp(op: RequestOp, permits: Permits): EtcdError | undefined {
   switch (op.type) {
     case 'range':
       return permits('read', op.key, op.rangeEnd)
@@ -104,6 +104,6 @@ function refusalOfOp(op: RequestOp, permits: Permits): EtcdError | undefined {
         const found = permits('read', key)
         if (found) return found
       }
-      return refusalOfOps(op.success, permits) ?? refusalOfOps(op.failure, permits)
+      return rejectionOfOps(op.success, permits) ?? rejectionOfOps(op.failure, permits)
   }
 }

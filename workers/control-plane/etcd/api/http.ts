@@ -10,7 +10,7 @@ import { handleKeys } from '../v2/keys-handler.ts'
 import { handleMembers } from '../v2/members-handler.ts'
 import { handshake } from './connect.ts'
 import { handleGateway } from './gateway.ts'
-import { ServicesState } from './late-state.ts'
+import { ServicesState } from './lazy-state.ts'
 import { metricsOf } from './metrics.ts'
 
 const text = { 'content-type': 'text/plain; charset=utf-8' }
@@ -65,23 +65,23 @@ function handshakeError({ config, host }: EtcdServer, request: HttpRequest): str
   return result.type === 'error' ? result.message.replace(/^.*?(?=remote error)/, '') : undefined
 }
 
-/** The v2 store is part of what is fetched late; whoever asks for it first has it. */
+/** The v2 store is in the lazy part, which its first user creates. */
 function stateOf(server: EtcdServer): ServicesState {
   const { machine } = server
-  machine.late ??= new ServicesState(server, machine.lateSnapshot)
-  return machine.late as ServicesState
+  machine.lazy ??= new ServicesState(server, machine.lazySnapshot)
+  return machine.lazy as ServicesState
 }
 
 function health(server: EtcdServer, minor: number, respond: (response: HttpResponse) => void): void {
-  const answer = (isHealthy: boolean, reason: string) =>
+  const sendResponse = (isHealthy: boolean, reason: string) =>
     respond({
       status: isHealthy ? 200 : 503,
       headers: json,
       // A failure is written by http.Error, which ends the line.
       body: JSON.stringify({ health: `${isHealthy}`, ...(minor < 5 ? {} : { reason }) }) + (isHealthy ? '' : '\n'),
     })
-  if (server.raft.soft.lead === none) return answer(false, 'RAFT NO LEADER')
-  server.read((error) => (error ? answer(false, `RANGE ERROR:${error.message}`) : answer(true, '')))
+  if (server.raft.soft.lead === none) return sendResponse(false, 'RAFT NO LEADER')
+  server.read((error) => (error ? sendResponse(false, `RANGE ERROR:${error.message}`) : sendResponse(true, '')))
 }
 
 function urlsOf(members: readonly EtcdMember[]): string[] {
@@ -103,18 +103,18 @@ function selfStats(server: EtcdServer): object {
 
 /** Users and roles of the v2 API: there are none but root's role, and none can be made. */
 function authOf(path: string, method: string): HttpResponse {
-  const answer = (status: number, body: unknown) => ({ status, headers: json, body: JSON.stringify(body) })
+  const respond = (status: number, body: unknown) => ({ status, headers: json, body: JSON.stringify(body) })
   if (method !== 'GET') {
-    if (path === '/v2/auth/enable') return answer(400, { message: 'auth: No root user available, please create one' })
-    return answer(501, { message: 'auth: this etcd keeps no users of the v2 API: use those of v3' })
+    if (path === '/v2/auth/enable') return respond(400, { message: 'auth: No root user available, please create one' })
+    return respond(501, { message: 'auth: this etcd keeps no users of the v2 API: use those of v3' })
   }
-  if (path === '/v2/auth/enable') return answer(200, { enabled: false })
-  if (path === '/v2/auth/users') return answer(200, { users: null })
+  if (path === '/v2/auth/enable') return respond(200, { enabled: false })
+  if (path === '/v2/auth/users') return respond(200, { users: null })
   const every = { kv: { read: ['/*'], write: ['/*'] } }
-  if (path === '/v2/auth/roles') return answer(200, { roles: [{ role: 'root', permissions: every }] })
-  if (path === '/v2/auth/roles/root') return answer(200, { role: 'root', permissions: every })
+  if (path === '/v2/auth/roles') return respond(200, { roles: [{ role: 'root', permissions: every }] })
+  if (path === '/v2/auth/roles/root') return respond(200, { role: 'root', permissions: every })
   const name = path.slice(path.lastIndexOf('/') + 1)
-  return answer(404, {
+  return respond(404, {
     message: path.includes('/users/') ? `auth: User ${name} does not exist.` : `auth: Role ${name} does not exist.`,
   })
 }

@@ -2,10 +2,10 @@
 import type { EtcdRequest } from '../../../protocols/etcd.ts'
 import type { ConnectedMember } from '../peers.ts'
 import type { Reply } from '../proposals.ts'
-import type { LateState } from '../state-machine.ts'
+import type { LazyState } from '../state-machine.ts'
 import { apiError } from './api-error.ts'
 import { handleCluster } from './cluster-service.ts'
-import { ServicesState } from './late-state.ts'
+import { ServicesState } from './lazy-state.ts'
 import { handleMaintenance } from './maintenance-service.ts'
 
 export function handleService(server: ConnectedMember, request: EtcdRequest, reply: Reply): void {
@@ -53,8 +53,8 @@ export function noSpace(server: ConnectedMember, reply: Reply): void {
 
 function statusOf(server: ConnectedMember): Parameters<Reply>[0] {
   const { status, config, machine, memberId } = server
-  const late = machine.late as ServicesState | undefined
-  const alarms = (late?.alarms ?? []).map((one) => `memberID:${BigInt(`0x${one.memberId}`)} alarm:${one.alarm} `)
+  const lazy = machine.lazy as ServicesState | undefined
+  const alarms = (lazy?.alarms ?? []).map((one) => `memberID:${BigInt(`0x${one.memberId}`)} alarm:${one.alarm} `)
   const errors = [...status.errors, ...(memberId === '' ? [] : alarms)]
   return { type: 'status', version: config.version, dbSizeQuotaBytes: config.quotaBytes, ...status, errors }
 }
@@ -68,6 +68,6 @@ function asBefore({ config }: ConnectedMember, result: Parameters<Reply>[0]): Pa
 }
 
 /** State that few groups have. `snapshot` is what it was when the state was saved, undefined at its beginning. */
-export function lateState(server: ConnectedMember, snapshot: unknown): LateState {
+export function lazyState(server: ConnectedMember, snapshot: unknown): LazyState {
   return new ServicesState(server, snapshot)
 }

@@ -11,9 +11,10 @@ export function appliedTo(raft: Raft, index: number, bytes: number): void {
   raft.log.appliedTo(applied, bytes)
   if (!raft.tracker.group.autoLeave || applied < raft.pendingConfIndex || raft.role !== 'StateLeader') return
   // This proposal is dropped only during a leadership transfer. The next leader, or the next applied entry, retries it.
-  const refusal = propose(raft, [leaveJoint])
+  const rejection = propose(raft, [leaveJoint])
   const joint = describeGroup(raft.tracker.group)
-  if (refusal) raft.logger.debug(`not initiating automatic transition out of joint configuration ${joint}: ${refusal}`)
+  if (rejection)
+    raft.logger.debug(`not initiating automatic transition out of joint configuration ${joint}: ${rejection}`)
   else raft.logger.info(`initiating automatic transition out of joint configuration ${joint}`)
 }
 

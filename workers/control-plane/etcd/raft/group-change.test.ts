@@ -24,8 +24,8 @@ describe('a simple change', () => {
   })
 
   it('is refused when more than one voter would change, or none would be left', () => {
-    const refusal = 'more than one voter changed without entering joint config'
-    expect(textOf(changeSimply(groupOf(1), [add(2), add(3)], begin))).toBe(refusal)
+    const rejection = 'more than one voter changed without entering joint config'
+    expect(textOf(changeSimply(groupOf(1), [add(2), add(3)], begin))).toBe(rejection)
     expect(textOf(changeSimply(groupOf(1), [remove(1)], begin))).toBe('removed all voters')
   })
 

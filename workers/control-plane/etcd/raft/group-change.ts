@@ -9,8 +9,8 @@ import type { Progress } from './tracker/progress.ts'
 export type Membership = { readonly group: Group; readonly progress: ReadonlyMap<number, Progress> }
 /** Creates the initial progress of a new member. */
 export type BeginProgress = (isLearner: boolean) => Progress
-type Refusal = { readonly error: string }
-type Outcome = Membership | Refusal
+type Rejection = { readonly error: string }
+type Outcome = Membership | Rejection
 
 export function changeSimply(from: Membership, changes: readonly ConfChangeSingle[], begin: BeginProgress): Outcome {
   if (isJoint(from.group)) return { error: "can't apply simple config change in joint config" }

@@ -361,9 +361,9 @@ describe('a member with asynchronous storage', () => {
 describe('a member', () => {
   it('takes no message that only itself may say, and no answer from strangers', () => {
     const { node } = three().member(1)
-    const refusal = (type: 'MsgHup' | 'MsgAppResp') => node.step(makeMessage({ type, from: 9, to: 1, term: 1 }))
-    expect(refusal('MsgHup')).toBe('raft: cannot step raft local message')
-    expect(refusal('MsgAppResp')).toBe('raft: cannot step as peer not found')
+    const rejection = (type: 'MsgHup' | 'MsgAppResp') => node.step(makeMessage({ type, from: 9, to: 1, term: 1 }))
+    expect(rejection('MsgHup')).toBe('raft: cannot step raft local message')
+    expect(rejection('MsgAppResp')).toBe('raft: cannot step as peer not found')
   })
 
   it('forgets its leader when it is told, and may then be elected', () => {

@@ -28,7 +28,7 @@ import type { Group } from './tracker/group.ts'
 import type { Progress } from './tracker/progress.ts'
 
 /** Why a message was rejected. */
-export type StepRefusal =
+export type StepRejection =
   | ProposalDropped
   | 'raft: cannot step raft local message'
   | 'raft: cannot step as peer not found'
@@ -67,15 +67,15 @@ export class RawNode {
   }
 
   /** `bytes` is the encoded size of `data`. */
-  propose(data: unknown, bytes: number): StepRefusal | undefined {
+  propose(data: unknown, bytes: number): StepRejection | undefined {
     return this.#proposePayload({ type: 'EntryNormal', data, bytes })
   }
 
-  proposeConfChange(change: ConfChange | ConfChangeV2): StepRefusal | undefined {
+  proposeConfChange(change: ConfChange | ConfChangeV2): StepRejection | undefined {
     return this.#proposePayload(confChangePayload(change))
   }
 
-  #proposePayload(payload: Payload): StepRefusal | undefined {
+  #proposePayload(payload: Payload): StepRejection | undefined {
     const message = newMessage('MsgProp', none)
     message.from = this.raft.id
     message.entries = [proposedEntry(payload)]
@@ -88,7 +88,7 @@ export class RawNode {
   }
 
   /** Processes a message from another member or from a storage thread. */
-  step(message: Message): StepRefusal | undefined {
+  step(message: Message): StepRejection | undefined {
     const { type, from } = message
     if (!isStorageThread(from)) {
       if (localTypes.has(type)) return 'raft: cannot step raft local message'
@@ -121,7 +121,7 @@ export class RawNode {
     this.#stepOwn({ type: 'MsgReadIndex', entries })
   }
 
-  #stepOwn(draft: Draft): StepRefusal | undefined {
+  #stepOwn(draft: Draft): StepRejection | undefined {
     return step(this.raft, makeMessage(draft))
   }
 

@@ -7,7 +7,7 @@ import type { Raft } from './raft.ts'
 import { broadcastHeartbeat } from './replication.ts'
 
 export function onReadIndex(raft: Raft, request: Message): void {
-  if (raft.tracker.isSingleton) answer(raft, request, raft.log.committed)
+  if (raft.tracker.isSingleton) respond(raft, request, raft.log.committed)
   // A new leader knows the true commit index only after it has committed an entry in its own term.
   else if (hasCommittedInTerm(raft)) confirm(raft, request)
   else raft.pendingReads.push(request)
@@ -25,18 +25,18 @@ export function releasePendingReads(raft: Raft): void {
 export function onHeartbeatContext(raft: Raft, { from, context }: Message): void {
   if (raft.config.readOnly !== 'safe' || typeof context !== 'number') return
   raft.readOnly.ack(from, context)
-  for (const { request, index } of raft.readOnly.takeConfirmed(raft.tracker.group.voters)) answer(raft, request, index)
+  for (const { request, index } of raft.readOnly.takeConfirmed(raft.tracker.group.voters)) respond(raft, request, index)
 }
 
 function confirm(raft: Raft, request: Message): void {
   const { committed } = raft.log
-  if (raft.config.readOnly === 'lease-based') return answer(raft, request, committed)
+  if (raft.config.readOnly === 'lease-based') return respond(raft, request, committed)
   raft.readOnly.add(request, committed)
   raft.readOnly.ack(raft.id, raft.readOnly.position ?? 0)
   broadcastHeartbeat(raft)
 }
 
-function answer(raft: Raft, { from, entries }: Message, index: number): void {
+function respond(raft: Raft, { from, entries }: Message, index: number): void {
   if (from !== none && from !== raft.id) raft.send({ type: 'MsgReadIndexResp', to: from, index, entries })
   else for (const { data } of entries) raft.readStates.push({ index, request: data })
 }

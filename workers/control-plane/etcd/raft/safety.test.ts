@@ -40,13 +40,13 @@ function expectPromises(begin: (random: Random) => Story): void {
   fc.assert(
     fc.property(fc.nat(), fc.integer({ min: 300, max: 900 }), (seed, steps) => {
       const random = new Random(seed)
-      const told = begin(random)
+      const story = begin(random)
       for (let step = 0; step < steps; step++)
-        told.do({ what: random.below(100), who: random.below(1000), which: random.below(1000) })
-      told.settle()
-      expect(told.isInAgreement).toBe(true)
-      committed += told.committedCount
-      leaders += told.leaderCount
+        story.do({ what: random.below(100), who: random.below(1000), which: random.below(1000) })
+      story.settle()
+      expect(story.isInAgreement).toBe(true)
+      committed += story.committedCount
+      leaders += story.leaderCount
     }),
     { numRuns: 60 },
   )

@@ -1,6 +1,6 @@
 // /v2/keys over HTTP: reads, writes and waits. Like etcdserver/api/v2http/client.go of etcd 3.4.
 import type { HttpRequest, HttpResponse } from '../../../protocols/http.ts'
-import type { ServicesState } from '../api/late-state.ts'
+import type { ServicesState } from '../api/lazy-state.ts'
 import type { EtcdServer } from '../server.ts'
 import type { V2Event } from './event.ts'
 import type { V2Proposal } from './proposal.ts'
@@ -25,18 +25,18 @@ export function handleKeys(
   const form = parametersOf(query, request.method === 'GET' ? '' : request.body)
   const path = cleaned(decodeURIComponent(rawPath))
   const index = v2.index
-  const answer = (outcome: V2Outcome, status = 200) => respond(responseOf(server, outcome, status, index))
+  const sendResponse = (outcome: V2Outcome, status = 200) => respond(responseOf(server, outcome, status, index))
   const read = readForm(form)
-  if ('errorCode' in read) return answer(v2Error(read.errorCode, read.cause, index))
+  if ('errorCode' in read) return sendResponse(v2Error(read.errorCode, read.cause, index))
   const nowMs = server.host.clock.unixMs()
   if (request.method === 'GET' || request.method === 'HEAD') {
     if (!read.wait) {
-      const show = () => answer(v2.get(path, read.recursive, read.sorted, nowMs))
+      const show = () => sendResponse(v2.get(path, read.recursive, read.sorted, nowMs))
       return read.quorum ? server.read(show) : show()
     }
-    const stop = v2.watch(path, read.recursive, read.waitIndex, (event) => answer(event))
+    const stop = v2.watch(path, read.recursive, read.waitIndex, (event) => sendResponse(event))
     if (typeof stop === 'function') return onClose(stop)
-    return answer(stop)
+    return sendResponse(stop)
   }
   if (!['PUT', 'POST', 'DELETE'].includes(request.method))
     return respond({ status: 405, headers: { allow: 'GET,PUT,POST,DELETE' }, body: 'Method Not Allowed\n' })

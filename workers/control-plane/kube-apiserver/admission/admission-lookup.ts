@@ -5,7 +5,7 @@ import { apiVersionOf } from '../../../apis/define-kind.ts'
 import type { Host } from '../../../simulation/host.ts'
 import type { Authorizer } from '../authorization/authorizer.ts'
 import { comparedManagedFields } from '../field-manager/managed-fields.ts'
-import type { LateParts } from '../late-parts.ts'
+import type { LazyParts } from '../lazy-parts.ts'
 import type { Registries } from '../registry/registry.ts'
 import type { WatchCache } from '../storage/watch-cache.ts'
 import type { AccessRequest, Attributes, Lookup } from './admission.ts'
@@ -14,7 +14,7 @@ type Server = Registries & {
   readonly host: Host
   readonly authorizer: Authorizer
   readonly kinds: readonly Kind[]
-  readonly parts: LateParts
+  readonly parts: LazyParts
 }
 
 export function admissionLookup(server: Server): Omit<Lookup, 'answer'> {
@@ -42,7 +42,7 @@ export function admissionLookup(server: Server): Omit<Lookup, 'answer'> {
     suffix: (subject) => host.choices.choose('name', subject, host.random.suffix()),
     may: (context, request) => may(server, context, request),
     rulesFor: ({ user }, namespace) => server.authorizer.rbac.rulesFor(user, namespace).rules,
-    late: (code) => server.parts.need(code),
+    lazy: (code) => server.parts.need(code),
     writeStatus: (plural, group, key, change, done) => {
       const registry = server.registry(group, plural)
       if (!registry) return done(undefined)

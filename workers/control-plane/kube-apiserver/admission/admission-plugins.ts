@@ -1,7 +1,7 @@
 // The default admission plugins, in the order in which they run. A new plugin is one file in admission/ and one line
 // here. Like pkg/kubeapiserver/options/plugins.go.
 
-import { type AdmissionPlugin, latePlugin } from './admission.ts'
+import { type AdmissionPlugin, lazyPlugin } from './admission.ts'
 import {
   concernsCertificates,
   concernsClaims,
@@ -26,36 +26,36 @@ import { taintNodesByCondition } from './taint-nodes-by-condition.ts'
 
 export const admissionPlugins: readonly AdmissionPlugin[] = [
   rarePodFields,
-  latePlugin('RBACEscalation', ['admit'], concernsEscalation, () => import('../authorization/escalation.ts')),
+  lazyPlugin('RBACEscalation', ['admit'], concernsEscalation, () => import('../authorization/escalation.ts')),
   namespaceLifecycle,
-  latePlugin('LimitRanger', ['admit', 'validate'], concernsLimits, () => import('./limit-ranger.ts')),
+  lazyPlugin('LimitRanger', ['admit', 'validate'], concernsLimits, () => import('./limit-ranger.ts')),
   serviceAccount,
-  latePlugin('NodeRestriction', ['admit', 'validate'], concernsNodes, () => import('./node-restriction.ts')),
+  lazyPlugin('NodeRestriction', ['admit', 'validate'], concernsNodes, () => import('./node-restriction.ts')),
   taintNodesByCondition,
-  latePlugin('PodSecurity', ['validate'], concernsPodSecurity, () => import('./pod-security.ts')),
+  lazyPlugin('PodSecurity', ['validate'], concernsPodSecurity, () => import('./pod-security.ts')),
   priority,
   defaultTolerationSeconds(),
-  latePlugin('Certificates', ['validate'], concernsCertificates, () => import('./certificates.ts')),
-  latePlugin('DefaultStorageClass', ['admit'], concernsClaims, () => import('./default-storage-class.ts')),
-  latePlugin(
+  lazyPlugin('Certificates', ['validate'], concernsCertificates, () => import('./certificates.ts')),
+  lazyPlugin('DefaultStorageClass', ['admit'], concernsClaims, () => import('./default-storage-class.ts')),
+  lazyPlugin(
     'StorageObjectInUseProtection',
     ['admit'],
     concernsClaims,
     () => import('./storage-object-in-use-protection.ts'),
   ),
-  latePlugin(
+  lazyPlugin(
     'PersistentVolumeClaimResize',
     ['validate'],
     concernsClaims,
     () => import('./persistent-volume-claim-resize.ts'),
   ),
-  latePlugin('DRAAdminAccess', ['validate'], concernsDevices, () => import('./device-admin-access.ts')),
-  latePlugin('RuntimeClass', ['admit', 'validate'], concernsRuntime, () => import('./runtime-class.ts')),
-  latePlugin('DefaultIngressClass', ['admit'], concernsIngresses, () => import('./default-ingress-class.ts')),
+  lazyPlugin('DRAAdminAccess', ['validate'], concernsDevices, () => import('./device-admin-access.ts')),
+  lazyPlugin('RuntimeClass', ['admit', 'validate'], concernsRuntime, () => import('./runtime-class.ts')),
+  lazyPlugin('DefaultIngressClass', ['admit'], concernsIngresses, () => import('./default-ingress-class.ts')),
   podTopologyLabels,
-  latePlugin('PodResizeValidator', ['validate'], concernsResize, () => import('./pod-resize-validator.ts')),
+  lazyPlugin('PodResizeValidator', ['validate'], concernsResize, () => import('./pod-resize-validator.ts')),
   {
-    ...latePlugin(
+    ...lazyPlugin(
       'MutatingAdmissionPolicy',
       ['admit'],
       isConfigured('mutatingadmissionpolicybindings'),
@@ -64,21 +64,21 @@ export const admissionPlugins: readonly AdmissionPlugin[] = [
     mayReinvoke: true,
   },
   {
-    ...latePlugin('MutatingAdmissionWebhook', ['admit'], isConfigured('mutatingwebhookconfigurations'), async () => ({
+    ...lazyPlugin('MutatingAdmissionWebhook', ['admit'], isConfigured('mutatingwebhookconfigurations'), async () => ({
       plugin: (await import('./webhooks.ts')).mutating,
     })),
     mayReinvoke: true,
   },
   // Runs again, because policies and webhooks may have added such fields.
   rarePodFields,
-  latePlugin(
+  lazyPlugin(
     'ValidatingAdmissionPolicy',
     ['validate'],
     isConfigured('validatingadmissionpolicybindings'),
     () => import('./validating-admission-policy.ts'),
   ),
-  latePlugin('ValidatingAdmissionWebhook', ['validate'], isConfigured('validatingwebhookconfigurations'), async () => ({
+  lazyPlugin('ValidatingAdmissionWebhook', ['validate'], isConfigured('validatingwebhookconfigurations'), async () => ({
     plugin: (await import('./webhooks.ts')).validating,
   })),
-  latePlugin('ResourceQuota', ['validate'], concernsQuota, () => import('./resource-quota.ts')),
+  lazyPlugin('ResourceQuota', ['validate'], concernsQuota, () => import('./resource-quota.ts')),
 ]

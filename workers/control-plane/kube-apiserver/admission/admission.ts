@@ -49,12 +49,12 @@ export type Lookup = {
   /** The rules of roles that apply to the user in a namespace. */
   rulesFor(context: Attributes['context'], namespace: string): readonly PolicyRule[]
   /** Returns a lazily loaded part of a plugin, or pauses the write until it has loaded. */
-  late<T>(code: () => Promise<T>): T
+  lazy<T>(code: () => Promise<T>): T
   /**
    * Returns the response to an asynchronous call. The first time, it starts `ask` and pauses the write, and the plugin
    * is called again once the response has arrived. `key` identifies the call.
    */
-  answer<T>(attributes: Attributes, key: string, ask: (answered: (answer: T) => void) => void): T
+  answer<T>(attributes: Attributes, key: string, ask: (answered: (response: T) => void) => void): T
   /** Updates an object's status, unless `change` returns undefined. `done` receives the error, if any. */
   writeStatus(
     plural: string,
@@ -119,7 +119,7 @@ function pluginFor(name: string, concerns: Concerns, { admit, validate }: Steps)
 }
 
 /** A plugin whose code is loaded lazily, for the first write that `concerns` selects. */
-export function latePlugin(
+export function lazyPlugin(
   name: string,
   steps: readonly ('admit' | 'validate')[],
   concerns: Concerns,
@@ -127,10 +127,10 @@ export function latePlugin(
 ): AdmissionPlugin {
   return pluginFor(name, concerns, {
     ...(steps.includes('admit') && {
-      admit: (attributes, object, lookup) => lookup.late(code).plugin.admit?.(attributes, object, lookup) ?? object,
+      admit: (attributes, object, lookup) => lookup.lazy(code).plugin.admit?.(attributes, object, lookup) ?? object,
     }),
     ...(steps.includes('validate') && {
-      validate: (attributes, lookup) => lookup.late(code).plugin.validate?.(attributes, lookup),
+      validate: (attributes, lookup) => lookup.lazy(code).plugin.validate?.(attributes, lookup),
     }),
   })
 }
@@ -153,7 +153,7 @@ export class AdmissionChain {
 
   constructor(plugins: readonly AdmissionPlugin[], lookup: Omit<Lookup, 'answer'>) {
     this.#plugins = plugins
-    this.#lookup = { ...lookup, answer: (attributes, key, ask) => this.#answer(attributes, key, ask) }
+    this.#lookup = { ...lookup, answer: (attributes, key, ask) => this.#callOnce(attributes, key, ask) }
   }
 
   /**
@@ -213,13 +213,13 @@ export class AdmissionChain {
     all.set(keyOf(attributes), { ...(this.#progressOf(attributes) ?? none), ...changed })
   }
 
-  #answer<T>(attributes: Attributes, key: string, ask: (answered: (answer: T) => void) => void): T {
-    const answers = this.#progressOf(attributes)?.answers
-    if (answers?.has(key)) return answers.get(key) as T
+  #callOnce<T>(attributes: Attributes, key: string, ask: (answered: (response: T) => void) => void): T {
+    const responses = this.#progressOf(attributes)?.answers
+    if (responses?.has(key)) return responses.get(key) as T
     throw new Pause((resume) =>
-      ask((answer) => {
+      ask((response) => {
         const known = this.#progressOf(attributes)?.answers ?? []
-        this.#remember(attributes, { answers: new Map([...known, [key, answer]]) })
+        this.#remember(attributes, { answers: new Map([...known, [key, response]]) })
         resume()
       }),
     )

@@ -62,11 +62,11 @@ export function valuesOf(attributes: Attributes, lookup: Lookup): Values {
 }
 
 function authorizerFor({ kind, subresource, namespace, name, context }: Attributes, lookup: Lookup): CelAuthorizer {
-  const answer: Answering = (question, account) => {
+  const response: Answering = (question, account) => {
     const asking = account ? { ...context, user: serviceAccountUser(account) } : context
     return lookup.may(asking, 'path' in question ? { group: '', resource: '', ...question } : question)
   }
-  return new CelAuthorizer(answer, { group: kind.group, resource: kind.plural, subresource, namespace, name })
+  return new CelAuthorizer(response, { group: kind.group, resource: kind.plural, subresource, namespace, name })
 }
 
 function serviceAccountUser({ namespace, name }: { readonly namespace: string; readonly name: string }) {

@@ -41,17 +41,17 @@ function withDefaults(pod: Pod, limits: readonly LimitRangeItem[]): Pod {
     requests: new Map(ofContainers.flatMap((item) => Object.entries(item.defaultRequest ?? {}))),
     limits: new Map(ofContainers.flatMap((item) => Object.entries(item.default ?? {}))),
   }
-  const told: string[] = []
-  const fill = (what: string) => (container: Container) => withAmounts(container, given, what, told)
+  const messages: string[] = []
+  const fill = (what: string) => (container: Container) => withAmounts(container, given, what, messages)
   const containers = pod.spec?.containers?.map(fill('container')) ?? []
   const initContainers = pod.spec?.initContainers?.map(fill('init container'))
-  if (told.length === 0) return pod
-  const annotations = { ...pod.metadata.annotations, [annotation]: `LimitRanger plugin set: ${told.join('; ')}` }
+  if (messages.length === 0) return pod
+  const annotations = { ...pod.metadata.annotations, [annotation]: `LimitRanger plugin set: ${messages.join('; ')}` }
   const spec = { ...pod.spec, containers, ...(initContainers ? { initContainers } : {}) }
   return { ...pod, metadata: { ...pod.metadata, annotations }, spec }
 }
 
-function withAmounts(container: Container, given: Given, what: string, told: string[]): Container {
+function withAmounts(container: Container, given: Given, what: string, messages: string[]): Container {
   const { requests, limits } = container.resources ?? {}
   const missing = (from: ReadonlyMap<string, string>, present: Readonly<Record<string, string>> | undefined) =>
     [...from].filter(([name]) => present?.[name] === undefined)
@@ -59,7 +59,7 @@ function withAmounts(container: Container, given: Given, what: string, told: str
   const newLimits = missing(given.limits, limits)
   const tell = (added: readonly (readonly [string, string])[], which: string) => {
     const names = added.map(([name]) => name).sort()
-    if (names.length > 0) told.push(`${names.join(', ')} ${which} for ${what} ${container.name}`)
+    if (names.length > 0) messages.push(`${names.join(', ')} ${which} for ${what} ${container.name}`)
   }
   tell(newRequests, 'request')
   tell(newLimits, 'limit')

@@ -38,8 +38,8 @@ function check(attributes: Attributes, object: KubeObject | undefined, node: str
   if (what !== '/persistentvolumeclaims') return
   only(subresource === 'status', 'may only update PVC status')
   only(operation === 'UPDATE', `unexpected operation ${JSON.stringify(operation)}`)
-  const told = `node ${shown} is not allowed to update fields other than status.capacity and status.conditions`
-  only(sameJson(withoutOwn(attributes.old), withoutOwn(object)), told)
+  const message = `node ${shown} is not allowed to update fields other than status.capacity and status.conditions`
+  only(sameJson(withoutOwn(attributes.old), withoutOwn(object)), message)
 }
 
 function forbid({ kind, name }: Attributes, detail: string): never {

@@ -188,16 +188,16 @@ describe('what admission refuses', () => {
     const world = await ApiWorld.ready()
     await world.as('test', async (client) => {
       await countedQuota(client, { pods: '0' })
-      const refusal = async (spec: object) => {
+      const rejection = async (spec: object) => {
         const { metadata, ...pod } = podNamed('x', spec as never)
         const unnamed = { ...pod, metadata: { ...metadata, name: undefined, generateName: 'web-' } }
         return (await client.request('POST', '/api/v1/namespaces/default/pods', unnamed)).body as { message: string }
       }
       const containers = [{ name: 'c', image: 'nginx' }]
-      expect((await refusal({ containers, serviceAccountName: 'none' })).message).toBe(
+      expect((await rejection({ containers, serviceAccountName: 'none' })).message).toBe(
         'pods "web-" is forbidden: error looking up service account default/none: serviceaccount "none" not found',
       )
-      expect((await refusal({ containers })).message).toMatch(/^pods "web-\w{5}" is forbidden: exceeded quota: q,/)
+      expect((await rejection({ containers })).message).toMatch(/^pods "web-\w{5}" is forbidden: exceeded quota: q,/)
     })
   })
 })
@@ -247,9 +247,9 @@ describe('PodSecurity', () => {
       const spec = { selector: { matchLabels: { a: 'b' } }, template }
       const deployment = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'e' }, spec }
       const path = `/apis/apps/v1/namespaces/default/${deployments.plural}`
-      const answer = await client.request('POST', path, deployment)
-      expect(answer.status).toBe(201)
-      expect(answer.headers['warning']).toContain(
+      const response = await client.request('POST', path, deployment)
+      expect(response.status).toBe(201)
+      expect(response.headers['warning']).toContain(
         'would violate PodSecurity \\"restricted:latest\\": allowPrivilegeEscalation != false (container \\"main\\" must set',
       )
     })

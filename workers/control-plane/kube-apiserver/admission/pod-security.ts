@@ -90,10 +90,10 @@ function existingViolations(namespace: string, rule: Rule, lookup: Lookup): stri
     const reason = found.map((one) => one.reason).join(', ')
     namesByReason.set(reason, [...(namesByReason.get(reason) ?? []), pod.metadata.name])
   }
-  const told = [...namesByReason].map(([reason, names]) => `${firstOf(names)}: ${reason}`).sort()
+  const messages = [...namesByReason].map(([reason, names]) => `${firstOf(names)}: ${reason}`).sort()
   const few = `new PodSecurity enforce level only checked against the first ${checked.length} of ${pods.length} existing pods`
   const all = `existing pods in namespace "${namespace}" violate the new PodSecurity enforce level "${textOf(rule)}"`
-  return [...(checked.length < pods.length ? [few] : []), ...(told.length > 0 ? [all] : []), ...told]
+  return [...(checked.length < pods.length ? [few] : []), ...(messages.length > 0 ? [all] : []), ...messages]
 }
 
 /** `a (and 2 other pods)`. */

@@ -15,7 +15,7 @@ export const rarePodFields: AdmissionPlugin = {
     const template = path?.reduce<Part | undefined>((part, field) => part?.[field], object as unknown as Part)
     const spec = template?.['spec'] as PodSpec | undefined
     if (!spec || !hasRareFields(spec)) return object
-    const rules = lookup.late(openRareFieldRules)
+    const rules = lookup.lazy(openRareFieldRules)
     return kind.plural === 'pods' ? rules.withPodRequests(object as Pod) : object
   },
 }

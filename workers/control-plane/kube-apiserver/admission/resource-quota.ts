@@ -17,10 +17,10 @@ export const plugin: Omit<AdmissionPlugin, 'name'> = {
   validate: (attributes, lookup) => {
     if (interestingQuotas(attributes, lookup).length === 0) return
     if (attributes.dryRun) return void planCharges(attributes, lookup)
-    const refusal = lookup.answer<Status | undefined>(attributes, 'quota', (answered) =>
+    const rejection = lookup.answer<Status | undefined>(attributes, 'quota', (answered) =>
       enqueue({ attributes, answered, attempt: 1 }, lookup),
     )
-    if (refusal) refuse(refusal)
+    if (rejection) refuse(rejection)
   },
 }
 
@@ -29,7 +29,7 @@ const queues = new WeakMap<Lookup, Map<string, Waiter[]>>()
 
 type Waiter = {
   readonly attributes: Attributes
-  readonly answered: (refusal: Status | undefined) => void
+  readonly answered: (rejection: Status | undefined) => void
   readonly attempt: number
 }
 
@@ -46,9 +46,9 @@ function enqueue(waiter: Waiter, lookup: Lookup): void {
 function chargeFirst(queue: Waiter[], lookup: Lookup): void {
   const [waiter] = queue
   if (!waiter) return
-  chargeOne(waiter, lookup, (refusal) => {
+  chargeOne(waiter, lookup, (rejection) => {
     queue.shift()
-    waiter.answered(refusal)
+    waiter.answered(rejection)
     chargeFirst(queue, lookup)
   })
 }
@@ -100,14 +100,14 @@ function missingAmounts({ spec }: Pod, names: readonly string[]): string {
   if (spec?.resources?.requests) return ''
   const containers = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]
   const wanted = names.filter((name) => required.has(name)).sort()
-  const told = wanted.flatMap((name) => {
+  const messages = wanted.flatMap((name) => {
     const without = containers.filter(
       ({ resources }) => !computeUsage(amountsOf(resources?.requests), amountsOf(resources?.limits)).has(name),
     )
     const who = [...new Set(without.map((container) => container.name))].sort()
     return who.length === 0 ? [] : [`${name} for: ${who.join(',')}`]
   })
-  return told.join('; ')
+  return messages.join('; ')
 }
 
 function planCharge({ kind, name }: Attributes, quota: ResourceQuota, delta: Amounts): Charge[] {
@@ -147,7 +147,7 @@ function withoutZeros(amounts: Amounts): Amounts {
 }
 
 /** If a later quota rejects the write, earlier charges remain until the controller recounts. */
-function chargeOne(waiter: Waiter, lookup: Lookup, done: (refusal: Status | undefined) => void): void {
+function chargeOne(waiter: Waiter, lookup: Lookup, done: (rejection: Status | undefined) => void): void {
   const { attributes, attempt } = waiter
   let planned: readonly Charge[]
   try {
@@ -158,7 +158,7 @@ function chargeOne(waiter: Waiter, lookup: Lookup, done: (refusal: Status | unde
   }
   writeCharges(planned, lookup, (error) => {
     if (error === undefined) return done(undefined)
-    if (error !== 'outdated' || attempt >= mostAttempts) return done(refusalOf(attributes, error))
+    if (error !== 'outdated' || attempt >= mostAttempts) return done(rejectionOf(attributes, error))
     chargeOne({ ...waiter, attempt: attempt + 1 }, lookup, done)
   })
 }
@@ -180,7 +180,7 @@ function writeCharges(charges: readonly Charge[], lookup: Lookup, done: (error: 
   })
 }
 
-function refusalOf({ kind, name }: Attributes, error: unknown): Status {
+function rejectionOf({ kind, name }: Attributes, error: unknown): Status {
   if (error instanceof StatusError) return error.status
   return forbiddenStatus(kind, name, 'resource quota evaluation timed out')
 }

@@ -85,7 +85,7 @@ function denialsOf(policy: Policy, binding: Binding, values: Values, attributes:
 
 function messageOf({ expression, message, messageExpression }: Validation, values: Values): string {
   const outcome = messageExpression ? evaluate(messageExpression, values) : undefined
-  const told = outcome && 'value' in outcome && typeof outcome.value === 'string' ? outcome.value.trim() : ''
-  if (told !== '' && !told.includes('\n')) return told
+  const reported = outcome && 'value' in outcome && typeof outcome.value === 'string' ? outcome.value.trim() : ''
+  if (reported !== '' && !reported.includes('\n')) return reported
   return message?.trim() || `failed expression: ${expression.trim()}`
 }

@@ -7,7 +7,7 @@ import { hostnameError, serverCertificateError } from '../../../lib/x509/verify.
 import type { Handshake, Http } from '../../../protocols/http.ts'
 import type { Lookup } from './admission.ts'
 
-export type Answer = { readonly body: string; readonly status: number } | { readonly error: string }
+export type WebhookResponse = { readonly body: string; readonly status: number } | { readonly error: string }
 export type Caller = Pick<Lookup, 'get' | 'host'>
 
 /** `ip` is the address of the URL's host, if the caller has looked it up. */
@@ -18,7 +18,7 @@ export function callWebhook(
   seconds: number,
   review: object,
   lookup: Caller,
-  answered: (answer: Answer) => void,
+  answered: (response: WebhookResponse) => void,
 ): void {
   const place = placeOf(clientConfig, seconds, lookup)
   const failed = (why: string) => answered({ error: `Post "${place.url}": ${why}` })

@@ -17,7 +17,7 @@ import { refuse } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 import { meets, requestOf, typed, valuesOf } from './cel-conditions.ts'
 import { isExempt, matchesRule, matchesSelectors } from './matching.ts'
-import { type Answer, callWebhook, readReview } from './webhook-client.ts'
+import { callWebhook, readReview, type WebhookResponse } from './webhook-client.ts'
 
 type Hook = MutatingWebhook | ValidatingWebhook
 type Review = {
@@ -52,13 +52,13 @@ export const mutating: Omit<AdmissionPlugin, 'name'> = {
         const key = `${operation} ${namespace}/${name} ${metadata.name} ${hook.name}`
         if (isSecondRound && !isAskedAgain(hook, left.get(key), changed)) continue
         if (!isFor(hook, present, lookup)) continue
-        const ask = (answered: (answer: Answer) => void) => call(hook, present, lookup, answered)
-        const answer = lookup.answer<Answer>(
+        const ask = (answered: (response: WebhookResponse) => void) => call(hook, present, lookup, answered)
+        const response = lookup.answer<WebhookResponse>(
           attributes,
           `mutating ${isSecondRound ? 'again ' : ''}${metadata.name} ${hook.name}`,
           ask,
         )
-        changed = patched(hook, present, changed, verdictOf(hook, present, answer))
+        changed = patched(hook, present, changed, verdictOf(hook, present, response))
         left.set(key, changed)
       }
     return changed
@@ -74,15 +74,15 @@ export const validating: Omit<AdmissionPlugin, 'name'> = {
       .flatMap(({ webhooks = [] }) => webhooks)
       .filter((hook) => isFor(hook, attributes, lookup))
     if (hooks.length === 0) return
-    const answers = lookup.answer<readonly Answer[]>(attributes, 'validating', (answered) => {
-      const collected = new Map<number, Answer>()
+    const responses = lookup.answer<readonly WebhookResponse[]>(attributes, 'validating', (answered) => {
+      const collected = new Map<number, WebhookResponse>()
       for (const [index, hook] of hooks.entries())
-        call(hook, attributes, lookup, (answer) => {
-          collected.set(index, answer)
-          if (collected.size === hooks.length) answered(hooks.map((_, i) => collected.get(i) as Answer))
+        call(hook, attributes, lookup, (response) => {
+          collected.set(index, response)
+          if (collected.size === hooks.length) answered(hooks.map((_, i) => collected.get(i) as WebhookResponse))
         })
     })
-    for (const [index, hook] of hooks.entries()) verdictOf(hook, attributes, answers[index] as Answer)
+    for (const [index, hook] of hooks.entries()) verdictOf(hook, attributes, responses[index] as WebhookResponse)
   },
 }
 
@@ -101,10 +101,10 @@ function isFor(hook: Hook, attributes: Attributes, lookup: Lookup): boolean {
   return refuse(internalErrorStatus(`failed evaluating match conditions of webhook "${hook.name}": ${condition.error}`))
 }
 
-function call(hook: Hook, attributes: Attributes, lookup: Lookup, answered: (answer: Answer) => void): void {
+function call(hook: Hook, attributes: Attributes, lookup: Lookup, answered: (response: WebhookResponse) => void): void {
   const { dryRun, object, old } = attributes
   if (dryRun && hook.sideEffects !== 'None' && hook.sideEffects !== 'NoneOnDryRun')
-    return answered({ status: 200, body: refusal(`admission webhook "${hook.name}" does not support dry run`) })
+    return answered({ status: 200, body: rejection(`admission webhook "${hook.name}" does not support dry run`) })
   const request = {
     uid: uidOf(attributes),
     ...requestOf(attributes),
@@ -121,14 +121,14 @@ function uidOf({ object, old, operation }: Attributes): string {
 }
 
 /** Returns the response if it allows the write, and undefined if a failure is ignored. Otherwise it throws. */
-function verdictOf(hook: Hook, { context }: Attributes, answer: Answer): Review['response'] {
+function verdictOf(hook: Hook, { context }: Attributes, reply: WebhookResponse): Review['response'] {
   const ignored = hook.failurePolicy === 'Ignore'
   const failed = (why: string): undefined => {
     if (!ignored) refuse(internalErrorStatus(`failed calling webhook "${hook.name}": ${why}`))
   }
-  if ('error' in answer) return failed(`failed to call webhook: ${answer.error}`)
-  const response = readReview<Review>(answer.body)?.response
-  if (answer.status >= 400)
+  if ('error' in reply) return failed(`failed to call webhook: ${reply.error}`)
+  const response = readReview<Review>(reply.body)?.response
+  if (reply.status >= 400)
     return failed('failed to call webhook: the server rejected our request for an unknown reason')
   if (!response)
     return failed(
@@ -154,7 +154,7 @@ function denial(name: string, given: Partial<Status>): Status {
   }
 }
 
-function refusal(message: string): string {
+function rejection(message: string): string {
   return JSON.stringify({ response: { allowed: false, status: { message } } })
 }
 

@@ -1,7 +1,7 @@
 // Hands APIServices that somebody has added over to what calls their servers, which is fetched with the first one.
 // Like kube-aggregator's place in kube-apiserver.
 import type { APIService } from '../../../apis/apiregistration/types.ts'
-import { Late } from '../../../simulation/late.ts'
+import { Lazy } from '../../../simulation/lazy.ts'
 import type { Server } from '../server.ts'
 import { type AggregatedApis, isAdded } from './added-apis.ts'
 
@@ -9,7 +9,7 @@ export function followApiServices(server: Server): void {
   const registry = server.registry('apiregistration.k8s.io', 'apiservices')
   if (registry === undefined) return
   const { cache } = registry.storage
-  const part = new Late(server.host, () => import('./aggregator.ts'))
+  const part = new Lazy(server.host, () => import('./aggregator.ts'))
   let aggregator: (AggregatedApis & { look(): void }) | undefined
   const hasAdded = () => {
     let found = false

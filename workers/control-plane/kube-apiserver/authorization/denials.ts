@@ -89,6 +89,6 @@ function ownReason({ group, resource, verb, subresource, namespace }: Attributes
 
 /** Like utilerrors.Aggregate. */
 function aggregate(errors: readonly string[]): string {
-  const told = [...new Set(errors)]
-  return told.length === 1 ? (told[0] ?? '') : `[${told.join(', ')}]`
+  const distinct = [...new Set(errors)]
+  return distinct.length === 1 ? (distinct[0] ?? '') : `[${distinct.join(', ')}]`
 }

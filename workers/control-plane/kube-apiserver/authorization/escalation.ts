@@ -50,8 +50,8 @@ function confirm({ kind, name, namespace, context }: Attributes, rules: readonly
   if (missing.length === 0) return
   const { user } = context
   const who = `user ${JSON.stringify(user.name)} (groups=${list(user.groups)})`
-  const told = [...new Set(compact(missing).map(describe))].sort().join('\n')
-  const detail = `${who} is attempting to grant RBAC permissions not currently held:\n${told}`
+  const missingRules = [...new Set(compact(missing).map(describe))].sort().join('\n')
+  const detail = `${who} is attempting to grant RBAC permissions not currently held:\n${missingRules}`
   refuse(forbiddenStatus(kind, name, detail))
 }
 
@@ -122,10 +122,10 @@ function describe({ apiGroups, resources, nonResourceURLs, resourceNames, verbs 
     NonResourceURLs: nonResourceURLs,
     ResourceNames: resourceNames,
   }
-  const told = Object.entries({ ...parts, Verbs: verbs }).flatMap(([name, values]) =>
+  const missingRules = Object.entries({ ...parts, Verbs: verbs }).flatMap(([name, values]) =>
     values?.length ? [`${name}:${list(values)}`] : [],
   )
-  return `{${told.join(', ')}}`
+  return `{${missingRules.join(', ')}}`
 }
 
 function list(values: readonly string[]): string {

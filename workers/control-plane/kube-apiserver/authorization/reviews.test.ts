@@ -19,12 +19,12 @@ const server = '192.168.1.10:6443'
 const rbac = 'rbac.authorization.k8s.io/v1'
 const alice = { 'x-client-cert': 'alice;O=dev' }
 
-type Answer = { readonly status: unknown }
+type ReviewResult = { readonly status: unknown }
 
 async function ask(client: RestClient, group: string, plural: string, body: object): Promise<unknown> {
-  const answer = await client.request('POST', `/apis/${group}/v1/${plural}`, { metadata: {}, ...body })
-  expect(answer.status, JSON.stringify(answer.body)).toBe(201)
-  return (answer.body as Answer).status
+  const response = await client.request('POST', `/apis/${group}/v1/${plural}`, { metadata: {}, ...body })
+  expect(response.status, JSON.stringify(response.body)).toBe(201)
+  return (response.body as ReviewResult).status
 }
 
 const mayI = (client: RestClient, verb: string, resource: string, more: object = {}) =>
@@ -86,8 +86,8 @@ describe('access reviews', () => {
       expect(elsewhere.status).toBe(422)
     })
     await world.asUser(alice, async (client) => {
-      const answer = await client.request('POST', '/apis/authorization.k8s.io/v1/subjectaccessreviews', { spec })
-      expect(answer.status).toBe(403)
+      const response = await client.request('POST', '/apis/authorization.k8s.io/v1/subjectaccessreviews', { spec })
+      expect(response.status).toBe(403)
     })
   })
 
@@ -136,8 +136,8 @@ describe('access reviews', () => {
   it('say who oneself is', async () => {
     const world = await ApiWorld.ready()
     await world.asUser(alice, async (client) => {
-      const answer = await client.request('POST', '/apis/authentication.k8s.io/v1/selfsubjectreviews', {})
-      expect(answer.body).toMatchObject({
+      const response = await client.request('POST', '/apis/authentication.k8s.io/v1/selfsubjectreviews', {})
+      expect(response.body).toMatchObject({
         kind: 'SelfSubjectReview',
         status: { userInfo: { username: 'alice', groups: ['dev', 'system:authenticated'] } },
       })
@@ -248,8 +248,8 @@ describe('impersonation', () => {
       })
     })
     await world.asUser({ 'x-client-cert': 'bob' }, async (client) => {
-      const answer = await client.request('GET', '/api/v1/namespaces/default/pods', undefined, asAlice)
-      expect(answer.body).toMatchObject({
+      const response = await client.request('GET', '/api/v1/namespaces/default/pods', undefined, asAlice)
+      expect(response.body).toMatchObject({
         code: 403,
         message:
           'users "alice" is forbidden: User "bob" cannot impersonate resource "users" in API group "" at the cluster scope',

@@ -25,7 +25,7 @@ import { reasonToRefuse } from './denials.ts'
 import { nodeOf } from './node-authorizer.ts'
 import { judge } from './rbac.ts'
 
-type Answer = {
+type ReviewResult = {
   readonly spec?: unknown
   readonly status: unknown
   readonly metadata?: object
@@ -52,20 +52,20 @@ export function serveReview(server: Server, kind: Kind, context: RequestContext)
   const errors = kind.strategy.validate(review)
   // Upstream's decoded review has no kind, so the error has none either.
   if (errors.length > 0) refuse(invalidStatus({ group: kind.group, kind: '' }, metadata.name ?? '', errors))
-  const answer = answerTo(server, kind, context.user, review)
+  const response = reviewResult(server, kind, context.user, review)
   const by = { manager: options.manager, subresource: '', time: server.host.clock.timestamp() }
   const asked = { ...review, status: undefined } as KubeObject
-  const managedFields = answer.isNew ? undefined : updatedManagedFields(kind, by, undefined, asked)
+  const managedFields = response.isNew ? undefined : updatedManagedFields(kind, by, undefined, asked)
   context.respond(201, {
     kind: kind.kind,
     apiVersion: apiVersionOf(kind),
-    metadata: { ...metadata, ...answer.metadata, ...(managedFields && { managedFields }) },
-    spec: answer.spec,
-    status: answer.status,
+    metadata: { ...metadata, ...response.metadata, ...(managedFields && { managedFields }) },
+    spec: response.spec,
+    status: response.status,
   })
 }
 
-function answerTo(server: Server, kind: Kind, user: User, review: KubeObject): Answer {
+function reviewResult(server: Server, kind: Kind, user: User, review: KubeObject): ReviewResult {
   const { spec } = review as unknown as LocalSubjectAccessReview
   switch (kind.plural) {
     case 'selfsubjectaccessreviews':
@@ -115,8 +115,8 @@ type What = {
 function decide(server: Server, user: User, what: What): SubjectAccessReviewStatus {
   const attributes = attributesOf(user, what)
   const allowed = server.authorizer.allows(attributes)
-  const told = allowed ? reasonToAllow(server, attributes) : reasonToRefuse(server, attributes)
-  return { allowed, ...(told === '' ? {} : { reason: told }) }
+  const reason = allowed ? reasonToAllow(server, attributes) : reasonToRefuse(server, attributes)
+  return { allowed, ...(reason === '' ? {} : { reason: reason }) }
 }
 
 function attributesOf(user: User, { resourceAttributes, nonResourceAttributes }: What): Attributes {
@@ -144,16 +144,16 @@ function rulesOf(server: Server, user: User, namespace: string) {
     nonResourceURLs?.length ? [{ verbs, nonResourceURLs }] : [],
   )
   const isNode = nodeOf(user) !== undefined
-  const told = [...(isNode ? ['node authorizer does not support user rule resolution'] : []), ...errors].join(', ')
+  const reason = [...(isNode ? ['node authorizer does not support user rule resolution'] : []), ...errors].join(', ')
   return {
     resourceRules,
     nonResourceRules,
     incomplete: (isNode && !everything) || errors.length > 0,
-    ...(told === '' ? {} : { evaluationError: told }),
+    ...(reason === '' ? {} : { evaluationError: reason }),
   }
 }
 
-function reviewToken(server: Server, spec: TokenReview['spec']): Answer {
+function reviewToken(server: Server, spec: TokenReview['spec']): ReviewResult {
   const audiences = spec.audiences?.length ? spec.audiences : server.credentials.tokens.audiences
   const user = userOfToken(server, spec.token, audiences)
   if (!user) return { spec, status: { user: {}, error: 'invalid bearer token' } }

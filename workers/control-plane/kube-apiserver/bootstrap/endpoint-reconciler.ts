@@ -32,10 +32,10 @@ export function keepEndpoints(server: Server, { address, securePort }: Kubernete
   server.host.clock.every(periodMs, renew)
 }
 
-type Answer = Parameters<Parameters<Server['etcd']['call']>[1]>[0]['result']
+type EtcdOutcome = Parameters<Parameters<Server['etcd']['call']>[1]>[0]['result']
 
 /** What goes wrong now is done again at the next look. */
-function ask(server: Server, request: EtcdRequest, done: (result: Answer) => void): void {
+function ask(server: Server, request: EtcdRequest, done: (result: EtcdOutcome) => void): void {
   server.etcd.call(
     request,
     ({ result }) => done(result),

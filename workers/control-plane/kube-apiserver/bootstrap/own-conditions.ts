@@ -103,7 +103,7 @@ export function withCondition({ host }: Server, object: KubeObject, wanted: Cond
   if (old && old.status === wanted.status && old.reason === wanted.reason && old.message === wanted.message)
     return object
   const since = old?.status === wanted.status ? old.lastTransitionTime : undefined
-  const told = { ...wanted, lastTransitionTime: since ?? formatTime(host.clock.unixMs()) }
+  const condition = { ...wanted, lastTransitionTime: since ?? formatTime(host.clock.unixMs()) }
   const others = conditions.filter((one) => one !== old)
-  return { ...object, status: { ...status, conditions: [...others, told] } } as KubeObject
+  return { ...object, status: { ...status, conditions: [...others, condition] } } as KubeObject
 }

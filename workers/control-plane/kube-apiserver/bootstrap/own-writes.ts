@@ -22,9 +22,15 @@ export class OwnWrites {
     return write
   }
 
-  /** etcd has stored it; `object` is what is answered. What the watch has told already, up to `toldRevision`, is done with. */
-  finish(key: string, write: OwnWrite, object: KubeObject | undefined, revision: number, toldRevision: number): void {
-    if (revision <= toldRevision) return this.forget(key, write)
+  /** etcd has stored it; `object` is what is answered. What the watch has told already, up to `watchedRevision`, is done with. */
+  finish(
+    key: string,
+    write: OwnWrite,
+    object: KubeObject | undefined,
+    revision: number,
+    watchedRevision: number,
+  ): void {
+    if (revision <= watchedRevision) return this.forget(key, write)
     write.revision = revision
     write.object = object
   }

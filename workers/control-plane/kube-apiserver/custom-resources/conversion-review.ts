@@ -7,7 +7,7 @@ import { plainErrorStatus } from '../../../apimachinery/status-error.ts'
 import type { WebhookConversion } from '../../../apis/apiextensions/types.ts'
 import { decode } from '../../../apis/decode.ts'
 import { validateAnnotations, validateLabels } from '../../../apis/object-meta-validation.ts'
-import { type Answer, type Caller, callWebhook, readReview } from '../admission/webhook-client.ts'
+import { type Caller, callWebhook, readReview, type WebhookResponse } from '../admission/webhook-client.ts'
 import { StatusError } from '../status-error.ts'
 
 export type Converted = readonly KubeObject[] | StatusError
@@ -45,8 +45,8 @@ export function converterOf(
     if (!first) return done(all)
     const request = { uid: caller.host.random.uuid(), desiredAPIVersion, objects }
     const question = { kind: 'ConversionReview', apiVersion: `apiextensions.k8s.io/${version}`, request }
-    callWebhook(clientConfig, timeoutSeconds, question, caller, (answer) => {
-      const made = objectsIn(answer, question)
+    callWebhook(clientConfig, timeoutSeconds, question, caller, (response) => {
+      const made = objectsIn(response, question)
       if (typeof made !== 'string') return done(all.map((object) => made.get(object) ?? object))
       const error = new StatusError(plainErrorStatus(`conversion webhook for ${typeOf(first)} ${made}`))
       // That there is no such Service is known at once, when a watch is not yet ready to be ended.
@@ -56,10 +56,10 @@ export function converterOf(
 }
 
 /** What has become of each object, or what went wrong. */
-function objectsIn(answer: Answer, question: Question): ReadonlyMap<KubeObject, KubeObject> | string {
-  if ('error' in answer) return `failed: ${answer.error}`
-  const review = readReview<Review>(answer.body) ?? {}
-  const failure = failureOf(answer.status, review, question)
+function objectsIn(response: WebhookResponse, question: Question): ReadonlyMap<KubeObject, KubeObject> | string {
+  if ('error' in response) return `failed: ${response.error}`
+  const review = readReview<Review>(response.body) ?? {}
+  const failure = failureOf(response.status, review, question)
   if (failure) return `failed: ${failure}`
   const { objects, desiredAPIVersion } = question.request
   const given = review.response?.convertedObjects

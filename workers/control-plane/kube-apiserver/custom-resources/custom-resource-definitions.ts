@@ -2,7 +2,7 @@
 // Like apiextensions-apiserver's place in kube-apiserver.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { formatTime } from '../../../apimachinery/time.ts'
-import { Late } from '../../../simulation/late.ts'
+import { Lazy } from '../../../simulation/lazy.ts'
 import type { RegistryHooks } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 
@@ -41,7 +41,7 @@ export function followDefinitions(server: Server): void {
   const registry = server.registry('apiextensions.k8s.io', 'customresourcedefinitions')
   if (registry === undefined) return
   const { cache } = registry.storage
-  const part = new Late(server.host, () => import('./custom-resources.ts'))
+  const part = new Lazy(server.host, () => import('./custom-resources.ts'))
   let serving: { look(): void } | undefined
   const look = () =>
     part.use(({ CustomResources }) => {

@@ -369,8 +369,8 @@ describe('a custom resource', () => {
     await withCronTabs(async (client) => {
       const path = '/apis/stable.example.com/v1/namespaces/crd/crontabs'
       const sent = async (body: object) => {
-        const answer = await client.request('POST', path, body)
-        return (answer.body as { readonly message?: string }).message
+        const response = await client.request('POST', path, body)
+        return (response.body as { readonly message?: string }).message
       }
       const metadata = { name: 'a' }
       expect(await sent({ metadata })).toBe(
@@ -397,8 +397,8 @@ describe('a custom resource', () => {
       })
       const patched = async (body: object) => {
         const type = { 'content-type': 'application/merge-patch+json' }
-        const answer = await client.request('PATCH', `${path}/a`, body, type)
-        return `${answer.status} ${(answer.body as { readonly message?: string }).message}`
+        const response = await client.request('PATCH', `${path}/a`, body, type)
+        return `${response.status} ${(response.body as { readonly message?: string }).message}`
       }
       expect(await patched({ apiVersion: null })).toBe(
         "500 Internal error occurred: Object 'apiVersion' is missing in 'object has no apiVersion field'",

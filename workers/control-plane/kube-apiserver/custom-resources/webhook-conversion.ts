@@ -87,17 +87,17 @@ function selectingLater(
 
 /** The registry for one write. */
 function pausing(registry: Registry, custom: CustomType, convert: Convert): Registry {
-  const answers = new Map<string, Converted>()
+  const responses = new Map<string, Converted>()
   const into = (apiVersion: string, object: KubeObject): KubeObject => {
     if (object.apiVersion === apiVersion) return object
     // A write that goes on makes its object anew, at a later time.
     const key = JSON.stringify([apiVersion, { ...object, metadata: { ...object.metadata, managedFields: undefined } }])
-    const answer = answers.get(key)
-    if (answer instanceof StatusError) throw answer
-    if (answer?.[0]) return withMetadataOf(object, answer[0])
+    const response = responses.get(key)
+    if (response instanceof StatusError) throw response
+    if (response?.[0]) return withMetadataOf(object, response[0])
     throw new Pause((resume) =>
       convert([object], apiVersion, (made) => {
-        answers.set(key, made)
+        responses.set(key, made)
         resume()
       }),
     )

@@ -54,11 +54,11 @@ function serveDelete(server: Server, registry: Registry, context: RequestContext
   const write = deletionRequest(context, options)
   const { kind } = registry
   for (const text of kind.strategy.deletionWarnings?.(options) ?? []) warn(context, text)
-  const answer = ({ object, removed }: Updated) => {
+  const response = ({ object, removed }: Updated) => {
     if (!removed || (!kind.custom && returnDeleted.has(kind.plural))) return context.respond(200, shown.object(object))
     context.respond(200, deletedStatus(kind, object.metadata.name, object.metadata.uid))
   }
-  deleteObject(registry, write, options, server.host.clock.unixMs(), answer, context.fail)
+  deleteObject(registry, write, options, server.host.clock.unixMs(), response, context.fail)
 }
 
 /** Deletes the matching objects page by page, and responds with their list. Like Store.DeleteCollection. */

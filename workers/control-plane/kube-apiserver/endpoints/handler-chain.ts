@@ -17,7 +17,7 @@ import type { Server } from '../server.ts'
 import { StatusError } from '../status-error.ts'
 import { serveDiscovery } from './discovery.ts'
 import { mediaTypes, takesJson } from './media-types.ts'
-import { type RequestContext, toldWarnings } from './request-context.ts'
+import { type RequestContext, responseWarnings } from './request-context.ts'
 import { isServedMethod, type RequestInfo, requestInfo } from './request-info.ts'
 import { serveResource } from './resource-handlers.ts'
 import { stepReporter } from './step-reporter.ts'
@@ -42,13 +42,13 @@ export function handle(server: Server, securePort: number, connection: ServerExc
   const respond = (status: number, body: unknown, headers?: Readonly<Record<string, string>>) => {
     if (answered) return
     answered = true
-    server.countAnswer(isRead, info, status, clock.nowMs() - startedMs)
+    server.countResponse(isRead, info, status, clock.nowMs() - startedMs)
     audit?.responded(info, status, body)
     report?.({ type: 'responded', status, body })
     const { accept } = request.headers
-    const told = headersOf(headers, warnings)
-    if (takesJson(accept)) exchange.respond({ status, headers: told, body })
-    else encode(server, request, { status, headers: told, body }, (response) => exchange.respond(response))
+    const responseHeaders = headersOf(headers, warnings)
+    if (takesJson(accept)) exchange.respond({ status, headers: responseHeaders, body })
+    else encode(server, request, { status, headers: responseHeaders, body }, (response) => exchange.respond(response))
   }
   const fail = (error: unknown) => {
     const status = statusOf(server, error)
@@ -195,8 +195,8 @@ function headersOf(
   warnings: readonly string[],
 ): Readonly<Record<string, string>> {
   if (warnings.length === 0) return more === undefined ? jsonHeaders : { ...jsonHeaders, ...more }
-  const told = toldWarnings(warnings).map((text) => `299 - ${JSON.stringify(text)}`)
-  return { ...jsonHeaders, ...more, warning: told.join('\n') }
+  const responseHeaders = responseWarnings(warnings).map((text) => `299 - ${JSON.stringify(text)}`)
+  return { ...jsonHeaders, ...more, warning: responseHeaders.join('\n') }
 }
 
 /** Any error but a StatusError is a bug. The client gets the response to a panic, and the stack goes to the log. */

@@ -37,7 +37,7 @@ export function patcherOf(server: Server, kind: Kind, context: RequestContext, v
     const patched = applied(apply, existing)
     if (patched === existing && found.length === 0) return existing
     if (typeof patched !== 'object' || patched === null || Array.isArray(patched))
-      server.parts.need(refusals).refusePatched(patched)
+      server.parts.need(rejections).refusePatched(patched)
     return decodePatched(server, kind, patched as Plain, existing, context, validation, found)
   }
 }
@@ -52,7 +52,7 @@ function findingsIn(server: Server, { request }: RequestContext): readonly strin
   const twice = duplicates.map((path) => `duplicate field ${JSON.stringify(path)}`)
   if (!isJsonPatch) return twice
   const operations = bodyOf(server, body, 'error decoding patch: ')
-  const unknown = server.parts.need(refusals).unknownFields(operations)
+  const unknown = server.parts.need(rejections).unknownFields(operations)
   return [...unknown, ...twice].map((one) => `json patch ${one}`)
 }
 
@@ -145,9 +145,9 @@ function decodePatched(
   validation: FieldValidation,
   found: readonly string[],
 ): KubeObject {
-  const told = (unknown: readonly string[]) => [...found, ...unknown.map(unknownField)]
+  const fieldErrors = (unknown: readonly string[]) => [...found, ...unknown.map(unknownField)]
   if (!kind.custom && !patched['apiVersion'] && mediaTypeOf(context.request) !== strategicMerge) {
-    const unknown = validation === 'Ignore' ? [] : told(fieldsWithoutVersion(patched))
+    const unknown = validation === 'Ignore' ? [] : fieldErrors(fieldsWithoutVersion(patched))
     if (validation === 'Strict') refusePatch(server, kind, context, existing, patched, strictDecodingError(unknown))
     warnOf(context, unknown)
     return { apiVersion: '', kind: kind.kind, metadata: { name: '' } }
@@ -156,7 +156,7 @@ function decodePatched(
   if (kind.custom && !patched['apiVersion'])
     refuse(internalErrorStatus("Object 'apiVersion' is missing in 'object has no apiVersion field'"))
   try {
-    return decodeObject(kind, patched, context, validation, existing, told)
+    return decodeObject(kind, patched, context, validation, existing, fieldErrors)
   } catch (error) {
     if (!(error instanceof StatusError) || error.status.reason === 'Invalid') throw error
     // Drop a custom resource's `metadata:` prefix, which upstream reports only for objects that were sent whole.
@@ -180,7 +180,7 @@ function refusePatch(
   reason: string | undefined,
 ): never {
   const sent = mediaTypeOf(request) === strategicMerge ? bodyOf(server, request.body) : undefined
-  return server.parts.need(refusals).refusePatch(kind, sent, existing, patched, reason)
+  return server.parts.need(rejections).refusePatch(kind, sent, existing, patched, reason)
 }
 
-const refusals = () => import('./patch-refusals.ts')
+const rejections = () => import('./patch-rejections.ts')

@@ -45,7 +45,7 @@ export function warn({ warnings }: Pick<RequestContext, 'warnings'>, text: strin
 }
 
 /** The warnings to send, truncated if they exceed the limit. */
-export function toldWarnings(warnings: readonly string[]): readonly string[] {
+export function responseWarnings(warnings: readonly string[]): readonly string[] {
   return areTooLong(warnings) ? warnings.map((text) => text.slice(0, mostLettersOfOne)) : warnings
 }
 

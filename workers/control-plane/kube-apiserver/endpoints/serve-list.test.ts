@@ -40,8 +40,8 @@ describe('a list', () => {
     const world = await ApiWorld.ready()
     await world.as('reflector', async (client) => {
       for (const name of ['a', 'b', 'c']) await client.create(configMaps, 'default', configMap(name))
-      const answer = await client.request('GET', '/api/v1/namespaces/default/configmaps?limit=1&resourceVersion=0')
-      const { items, metadata } = answer.body as { items: unknown[]; metadata: { continue?: string } }
+      const response = await client.request('GET', '/api/v1/namespaces/default/configmaps?limit=1&resourceVersion=0')
+      const { items, metadata } = response.body as { items: unknown[]; metadata: { continue?: string } }
       expect([items.length, metadata.continue]).toEqual([3, undefined])
     })
   })

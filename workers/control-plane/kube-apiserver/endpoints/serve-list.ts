@@ -16,13 +16,13 @@ import type { RequestContext } from './request-context.ts'
 export function serveGet(server: Server, registry: Registry, context: RequestContext, shown: Representation): void {
   const { namespace, name } = context.info
   const key = registry.keyOf(namespace, name)
-  const answer = (object: KubeObject | undefined) => {
+  const respond = (object: KubeObject | undefined) => {
     if (object) context.respond(200, shown.object(object))
     else context.fail(new StatusError(notFoundStatus(registry.kind, name)))
   }
   const resourceVersion = resourceVersionOf(context.info.query.get('resourceVersion') ?? '', true)
-  if (resourceVersion === undefined) return registry.storage.get(key, answer, (error) => context.fail(error))
-  whenFresh(server, registry, context, resourceVersion, () => answer(registry.storage.peek(key)))
+  if (resourceVersion === undefined) return registry.storage.get(key, respond, (error) => context.fail(error))
+  whenFresh(server, registry, context, resourceVersion, () => respond(registry.storage.peek(key)))
 }
 
 export function serveList(server: Server, registry: Registry, context: RequestContext, shown: Representation): void {
@@ -37,13 +37,13 @@ export function readList(
   done: (list: KubeList) => void,
 ): void {
   const { filterList } = context
-  const answer = filterList ? (list: KubeList) => filterList(list, done) : done
+  const respond = filterList ? (list: KubeList) => filterList(list, done) : done
   const options = listOptionsOf(context.info, false)
   const selection = selectionOf(registry.kind, context.info)
   registry.storage.checkReadable(context.info.namespace)
   if (options.limit > 0 || options.continue !== '' || options.match === 'Exact')
-    return server.parts.need(listPages).servePage(server, registry, context, options, selection, answer)
-  readCache(server, registry, context, options.resourceVersion, () => answer(listCached(registry, selection)))
+    return server.parts.need(listPages).servePage(server, registry, context, options, selection, respond)
+  readCache(server, registry, context, options.resourceVersion, () => respond(listCached(registry, selection)))
 }
 
 const listPages = () => import('../storage/list-pages.ts')

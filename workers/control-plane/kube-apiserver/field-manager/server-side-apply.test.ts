@@ -4,14 +4,14 @@ import type { KubeObject } from '../../../apimachinery/object.ts'
 import { ApiWorld } from '../testing/api-world.ts'
 
 type Json = Readonly<Record<string, unknown>>
-type Answer = { readonly status: number; readonly body: KubeObject & { readonly message?: string } }
+type TestResponse = { readonly status: number; readonly body: KubeObject & { readonly message?: string } }
 type Send = (
   method: 'GET' | 'POST' | 'PUT' | 'PATCH',
   path: string,
   body?: unknown,
   type?: string,
   agent?: string,
-) => Promise<Answer>
+) => Promise<TestResponse>
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments'
 const configMaps = '/api/v1/namespaces/default/configmaps'
@@ -22,7 +22,7 @@ async function talk(conversation: (send: Send, world: ApiWorld) => Promise<void>
   const world = await ApiWorld.ready()
   await world.as('test', async (client) => {
     const send: Send = async (method, path, body, type = 'application/json', agent = 'test') =>
-      (await client.request(method, path, body, { 'content-type': type, 'user-agent': agent })) as Answer
+      (await client.request(method, path, body, { 'content-type': type, 'user-agent': agent })) as TestResponse
     await conversation(send, world)
   })
 }
@@ -48,9 +48,9 @@ const web = (replicas: number | undefined, image: string, ports: readonly Json[]
   },
 })
 
-const owners = ({ body }: Answer): string[] =>
+const owners = ({ body }: TestResponse): string[] =>
   (body.metadata.managedFields ?? []).map(({ manager, operation }: ManagedFieldsEntry) => `${manager} ${operation}`)
-const fieldsOf = ({ body }: Answer, manager: string): unknown =>
+const fieldsOf = ({ body }: TestResponse, manager: string): unknown =>
   body.metadata.managedFields?.find((entry) => entry.manager === manager)?.fieldsV1
 
 it('whoever creates something with an empty list owns that list, although nothing of it is stored', () =>
@@ -250,8 +250,8 @@ describe('server-side apply', () => {
   it('says what is wrong with a configuration', () =>
     talk(async (send) => {
       const attempt = async (body: unknown, query = 'fieldManager=me') => {
-        const answer = await send('PATCH', `${deployments}/web?${query}`, body, applyType)
-        return [answer.status, answer.body.message]
+        const response = await send('PATCH', `${deployments}/web?${query}`, body, applyType)
+        return [response.status, response.body.message]
       }
       const typed = 'failed to create typed patch object (/web; apps/v1, Kind=Deployment)'
       expect(await attempt(web(1, 'nginx'), '')).toEqual([

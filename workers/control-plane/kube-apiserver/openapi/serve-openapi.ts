@@ -30,7 +30,7 @@ function serveIndex(server: Server, context: RequestContext): void {
   })
   const entries = [...groupVersions(server).map(entry), ...others]
   const paths = Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)))
-  answer(context, { paths }, digest(JSON.stringify(paths)))
+  respond(context, { paths }, digest(JSON.stringify(paths)))
 }
 
 function serveDocument(server: Server, context: RequestContext, path: string): boolean {
@@ -43,7 +43,7 @@ function serveDocument(server: Server, context: RequestContext, path: string): b
     return true
   }
   const forever = { 'cache-control': 'public, immutable', expires: expiry(server) }
-  answer(
+  respond(
     context,
     where ? openapiV3(server.version.gitVersion, server.kinds, where) : openapiOfPath(server.version.gitVersion, path),
     hash,
@@ -57,7 +57,7 @@ function serveV2(server: Server, context: RequestContext): void {
   const accept = context.request.headers['accept'] ?? ''
   if (accept !== '' && !/json|\*\/\*/.test(accept.replace(/application\/com\.github\.[^,]*/g, '')))
     refuse({ ...plainErrorStatus('only application/json is served here'), code: 406, reason: 'NotAcceptable' })
-  answer(
+  respond(
     context,
     openapiV2(server.version.gitVersion, server.kinds),
     digest(
@@ -68,7 +68,7 @@ function serveV2(server: Server, context: RequestContext): void {
   )
 }
 
-function answer(
+function respond(
   context: RequestContext,
   body: object,
   hash: string,

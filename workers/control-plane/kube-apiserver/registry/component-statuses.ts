@@ -25,7 +25,7 @@ export function serveComponentStatuses(server: Server, kind: Kind, context: Requ
   const { matches } = selectionOf(kind, context.info)
   const known = ['etcd-0', ...Object.keys(ports)]
   if (name !== '' && !known.includes(name)) refuse(plainErrorStatus(`Component not found: ${name}`))
-  const answer = async () => {
+  const respond = async () => {
     const found: KubeObject[] = []
     for (const one of name === '' ? known : [name]) {
       const status = statusOf(one, await complaintOf(server, one))
@@ -36,7 +36,7 @@ export function serveComponentStatuses(server: Server, kind: Kind, context: Requ
     const list = { kind: 'ComponentStatusList', apiVersion: 'v1', metadata: {}, items: found }
     context.respond(200, shown.list(list))
   }
-  answer().catch(context.fail)
+  respond().catch(context.fail)
 }
 
 async function complaintOf({ host, etcdReachable }: Server, name: string): Promise<Complaint> {

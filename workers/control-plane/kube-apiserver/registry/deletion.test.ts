@@ -43,8 +43,8 @@ describe('a deletion', () => {
     const world = await ApiWorld.ready()
     await world.as('test', async (client) => {
       for (const name of ['a', 'b', 'c']) await client.create(configMaps, 'default', configMap(name))
-      const answer = await client.request('DELETE', '/api/v1/namespaces/default/configmaps?limit=1')
-      expect(answer.body).toMatchObject({ metadata: { remainingItemCount: 2 }, items: [{ metadata: { name: 'a' } }] })
+      const response = await client.request('DELETE', '/api/v1/namespaces/default/configmaps?limit=1')
+      expect(response.body).toMatchObject({ metadata: { remainingItemCount: 2 }, items: [{ metadata: { name: 'a' } }] })
       const { items } = await client.list(configMaps, 'default')
       expect(items.map(({ metadata }) => metadata.name)).toEqual(['b', 'c'])
     })
@@ -54,8 +54,8 @@ describe('a deletion', () => {
     const world = await ApiWorld.ready()
     await world.as('test', async (client) => {
       for (let i = 0; i < 501; i++) await client.create(configMaps, 'default', configMap(`c${i}`))
-      const answer = await client.request('DELETE', '/api/v1/namespaces/default/configmaps')
-      expect(answer.body).toHaveProperty('items.length', 501)
+      const response = await client.request('DELETE', '/api/v1/namespaces/default/configmaps')
+      expect(response.body).toHaveProperty('items.length', 501)
       expect((await client.list(configMaps, 'default')).items).toEqual([])
     })
   })
@@ -194,8 +194,8 @@ describe('a deletion', () => {
       await client.create(configMaps, 'default', configMap('kept'))
       const path = '/api/v1/namespaces/default/configmaps/kept'
       const refused = async (url: string, body?: unknown) => {
-        const { status, body: answer } = await client.request('DELETE', url, body)
-        return `${status} ${(answer as { message?: string }).message}`
+        const { status, body: response } = await client.request('DELETE', url, body)
+        return `${status} ${(response as { message?: string }).message}`
       }
       const scheme = 'in scheme "pkg/apis/meta/internalversion/scheme/register.go:27"'
       expect(await refused(path, { apiVersion: 'v1', kind: 'Pod' })).toBe(

@@ -21,7 +21,7 @@ import type { Metrics } from '../metrics.ts'
 import { EtcdConnections } from './etcd-connections.ts'
 
 type Result<T extends EtcdRequest['type']> = Extract<EtcdResult, { type: T }>
-export type EtcdAnswer<T extends EtcdRequest['type']> = {
+export type EtcdReply<T extends EtcdRequest['type']> = {
   readonly header: EtcdHeader
   readonly result: Result<T> | EtcdError
 }
@@ -106,7 +106,7 @@ export class EtcdClient {
   /** `failed` is called if etcd cannot be reached before the deadline, or if the connection breaks during a write. */
   call<R extends EtcdRequest>(
     request: R,
-    done: (answer: EtcdAnswer<R['type']>) => void,
+    done: (response: EtcdReply<R['type']>) => void,
     failed: (error: NetworkError) => void,
     deadlineMs = this.#host.clock.nowMs() + patienceMs,
   ): void {
@@ -127,7 +127,7 @@ export class EtcdClient {
           return failed(new NetworkError('dial-timeout', 'context deadline exceeded'))
         }
         this.#metrics.countEtcd(request, clock.nowMs() - startedMs)
-        done(response as unknown as EtcdAnswer<R['type']>)
+        done(response as unknown as EtcdReply<R['type']>)
       },
       (error) => {
         this.#isWell = false

@@ -47,18 +47,18 @@ export class LeaseManager {
       // Extend the TTL by the reuse period, so that the last object to attach still gets its full TTL.
       { type: 'lease-grant', ttlSeconds: ttlSeconds + reuseSeconds, id: 0 },
       ({ result }) => {
-        if (result.type === 'error') return this.#answer((one) => one.failed(new NetworkError('reset', result.message)))
+        if (result.type === 'error') return this.#notify((one) => one.failed(new NetworkError('reset', result.message)))
         this.#lease = result.id
         this.#ttlSeconds = ttlSeconds
         this.#reuseUntilMs = this.#host.clock.nowMs() + reuseSeconds * 1000
         this.#objects = this.#waiting?.length ?? 0
-        this.#answer((one) => one.run(result.id))
+        this.#notify((one) => one.run(result.id))
       },
-      (error) => this.#answer((one) => one.failed(error)),
+      (error) => this.#notify((one) => one.failed(error)),
     )
   }
 
-  #answer(tell: (one: Waiting) => void): void {
+  #notify(tell: (one: Waiting) => void): void {
     const all = this.#waiting ?? []
     this.#waiting = undefined
     for (const one of all) {

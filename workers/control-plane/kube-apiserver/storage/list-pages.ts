@@ -18,14 +18,14 @@ export function servePage(
   context: RequestContext,
   options: ListOptions,
   selection: Selection,
-  answer: (list: KubeList) => void,
+  respond: (list: KubeList) => void,
 ): void {
   const { limit, resourceVersion, match } = options
   if (options.continue !== '') {
     const { revision, after } = readContinueToken(options.continue)
     const start = selection.namespace === '' ? after : `${selection.namespace}/${after}`
     const where = { revision: Math.max(0, revision), after: start }
-    return listAt(registry, selection, where, limit, answer, (error) => {
+    return listAt(registry, selection, where, limit, respond, (error) => {
       const isExpired = error instanceof StatusError && error.reason === 'Expired'
       context.fail(isExpired ? tooOldToContinue(after) : error)
     })
@@ -35,10 +35,10 @@ export function servePage(
     const where = { revision: resourceVersion, after: '' }
     // Wait for a revision that has not been reached, instead of reporting it as too old.
     return readCache(server, registry, context, resourceVersion, () =>
-      listAt(registry, selection, where, limit, answer, context.fail),
+      listAt(registry, selection, where, limit, respond, context.fail),
     )
   }
-  readCache(server, registry, context, resourceVersion, () => answer(firstPage(registry, selection, limit)))
+  readCache(server, registry, context, resourceVersion, () => respond(firstPage(registry, selection, limit)))
 }
 
 /** Serves the first page from the watch cache. */

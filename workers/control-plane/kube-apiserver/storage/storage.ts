@@ -174,10 +174,10 @@ export class Storage {
       this.#tryUpdate(key, current, true, change, options, done, failed)
     // A result that is not written, such as an error, may stem from a stale cache. Check etcd, and recompute only if it
     // differs.
-    const whenCurrent = (answer: () => void) => {
-      if (isCurrent) return answer()
+    const whenCurrent = (respond: () => void) => {
+      if (isCurrent) return respond()
       const sameOrAgain = (current: KubeObject | undefined) =>
-        current?.metadata.resourceVersion === existing?.metadata.resourceVersion ? answer() : again(current)
+        current?.metadata.resourceVersion === existing?.metadata.resourceVersion ? respond() : again(current)
       this.get(key, sameOrAgain, failed)
     }
     let changed: Change

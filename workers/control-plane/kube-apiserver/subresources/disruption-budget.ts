@@ -14,7 +14,7 @@ const group = 'policy'
 const plural = 'poddisruptionbudgets'
 const mostTries = 4
 const mostDisrupted = 2000
-const refusal = "Cannot evict pod as it would violate the pod's disruption budget."
+const rejection = "Cannot evict pod as it would violate the pod's disruption budget."
 
 type Guard = {
   readonly budgets: Registry
@@ -142,7 +142,7 @@ function tooMany(cause: string, retryAfterSeconds = 0): Status {
     apiVersion: 'v1',
     metadata: {},
     status: 'Failure',
-    message: refusal,
+    message: rejection,
     reason: 'TooManyRequests',
     details: {
       causes: [{ reason: 'DisruptionBudget', message: cause }],

@@ -144,7 +144,7 @@ function proxy(
       onResponse: (response) => {
         responded = true
         if (response.status < 400) return context.respond(response.status, response.body, response.headers)
-        context.fail(new StatusError(kubeletRefusal(response.status, String(response.body))))
+        context.fail(new StatusError(kubeletRejection(response.status, String(response.body))))
         stream.close()
       },
       onEvent: (event) => exchange.push(event),
@@ -159,7 +159,7 @@ function proxy(
 }
 
 /** Like genericrest.GenericHttpResponseChecker. */
-function kubeletRefusal(code: number, text: string): Status {
+function kubeletRejection(code: number, text: string): Status {
   if (code === 400) return badRequestStatus(text)
   if (code === 401)
     return {

@@ -12,8 +12,8 @@ async function ask(run: (client: RestClient) => Promise<void>): Promise<void> {
 const path = (subresource: string) => `/api/v1/namespaces/default/pods/web/${subresource}`
 const strategic = { 'content-type': 'application/strategic-merge-patch+json' }
 const patch = async (client: RestClient, subresource: string, body: unknown) => {
-  const { status, body: answer } = await client.request('PATCH', path(subresource), body, strategic)
-  return { status, answer: answer as Pod & { readonly message?: string } }
+  const { status, body: response } = await client.request('PATCH', path(subresource), body, strategic)
+  return { status, answer: response as Pod & { readonly message?: string } }
 }
 const debugger1 = (more: object = {}) => ({
   spec: { ephemeralContainers: [{ name: 'dbg', image: 'busybox', targetContainerName: 'main', ...more }] },

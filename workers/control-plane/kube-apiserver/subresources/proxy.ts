@@ -83,9 +83,9 @@ function pass(server: Server, context: RequestContext, address: string): void {
       body: typeof body === 'string' ? body : body === undefined ? '' : JSON.stringify(body),
       handshake: isSecure ? { serverName: '', authorities: undefined } : undefined,
     },
-    (answer) => {
-      if (answer.status === 0) return context.fail(unreachable(new Error(answer.body)))
-      const rewritten = rewriteLinks(answer, prefix)
+    (response) => {
+      if (response.status === 0) return context.fail(unreachable(new Error(response.body)))
+      const rewritten = rewriteLinks(response, prefix)
       context.respond(rewritten.status, rewritten.body, rewritten.headers)
     },
     (error) => context.fail(unreachable(error)),

@@ -157,9 +157,15 @@ describe('serviceaccounts/token', () => {
   it('gives a token by which the API server knows its bearer', async () => {
     const world = await ApiWorld.ready()
     await world.as('kubelet', async (client, host) => {
-      type Answer = { readonly status: { readonly token: string; readonly expirationTimestamp: string } }
+      type TestResponse = { readonly status: { readonly token: string; readonly expirationTimestamp: string } }
       const request = { spec: { expirationSeconds: 600 } }
-      const { status } = await client.createSubresource<Answer>(serviceAccounts, 'default', 'default', 'token', request)
+      const { status } = await client.createSubresource<TestResponse>(
+        serviceAccounts,
+        'default',
+        'default',
+        'token',
+        request,
+      )
       expect(status.expirationTimestamp).toBe('2026-01-01T00:10:00Z')
       const server = '192.168.1.10:6443'
       const asAccount = new RestClient(host, {

@@ -25,30 +25,30 @@ export type Subresource = {
 const readWrite = ['get', 'patch', 'update']
 
 /** A handler whose code is loaded lazily, on the first request. */
-function late<T>(code: () => Promise<T>, pick: (part: T) => SubresourceHandler): SubresourceHandler {
+function lazy<T>(code: () => Promise<T>, pick: (part: T) => SubresourceHandler): SubresourceHandler {
   return (server, registry, context) => pick(server.parts.need(code))(server, registry, context)
 }
 const kubeletProxy = () => import('./kubelet-proxy.ts')
-const serveAttach = late(kubeletProxy, (part) => part.serveAttach)
-const serveExec = late(kubeletProxy, (part) => part.serveExec)
-const serveLog = late(kubeletProxy, (part) => part.serveLog)
-const servePortForward = late(kubeletProxy, (part) => part.servePortForward)
-const serveScale = late(
+const serveAttach = lazy(kubeletProxy, (part) => part.serveAttach)
+const serveExec = lazy(kubeletProxy, (part) => part.serveExec)
+const serveLog = lazy(kubeletProxy, (part) => part.serveLog)
+const servePortForward = lazy(kubeletProxy, (part) => part.servePortForward)
+const serveScale = lazy(
   () => import('./scale.ts'),
   (part) => part.serveScale,
 )
-const serveEviction = late(
+const serveEviction = lazy(
   () => import('./eviction.ts'),
   (part) => part.serveEviction,
 )
-const serveFinalize = late(
+const serveFinalize = lazy(
   () => import('./finalize.ts'),
   (part) => part.serveFinalize,
 )
 const proxies = () => import('./proxy.ts')
 const podParts = () => import('./pod-parts.ts')
-const serveEphemeralContainers = late(podParts, (part) => part.serveEphemeralContainers)
-const serveResize = late(podParts, (part) => part.serveResize)
+const serveEphemeralContainers = lazy(podParts, (part) => part.serveEphemeralContainers)
+const serveResize = lazy(podParts, (part) => part.serveResize)
 
 const ofPods: readonly Subresource[] = [
   { name: 'attach', kind: 'PodAttachOptions', verbs: ['create', 'get'], serve: serveAttach },
@@ -62,7 +62,7 @@ const ofPods: readonly Subresource[] = [
     name: 'proxy',
     kind: 'PodProxyOptions',
     verbs: ['create', 'delete', 'get', 'patch', 'update'],
-    serve: late(proxies, (part) => part.servePodProxy),
+    serve: lazy(proxies, (part) => part.servePodProxy),
   },
   { name: 'resize', kind: 'Pod', verbs: readWrite, serve: serveResize },
 ]
@@ -74,7 +74,7 @@ const special: Readonly<Record<string, readonly Subresource[]>> = {
       name: 'proxy',
       kind: 'NodeProxyOptions',
       verbs: ['create', 'delete', 'get', 'patch', 'update'],
-      serve: late(proxies, (part) => part.serveNodeProxy),
+      serve: lazy(proxies, (part) => part.serveNodeProxy),
     },
   ],
   pods: ofPods,
@@ -93,7 +93,7 @@ const special: Readonly<Record<string, readonly Subresource[]>> = {
       name: 'proxy',
       kind: 'ServiceProxyOptions',
       verbs: ['create', 'delete', 'get', 'patch', 'update'],
-      serve: late(proxies, (part) => part.serveServiceProxy),
+      serve: lazy(proxies, (part) => part.serveServiceProxy),
     },
   ],
 }

@@ -28,16 +28,16 @@ export class Collection {
 
   async send(method: Method, path: string, body?: unknown, type = json, accept = json) {
     const headers = { 'content-type': type, accept, 'user-agent': 'vec' }
-    const answer = await this.#client.request(method, `${this.path}${path}`, body, headers)
-    if (!isFault(answer.body)) return answer
-    throw new Error(`${method} ${path}: ${JSON.stringify(answer.body)} to ${JSON.stringify(body)}`)
+    const response = await this.#client.request(method, `${this.path}${path}`, body, headers)
+    if (!isFault(response.body)) return response
+    throw new Error(`${method} ${path}: ${JSON.stringify(response.body)} to ${JSON.stringify(body)}`)
   }
 
   /** Returns the object in the response. Throws if the request is rejected. */
   async must(method: Method, path: string, body?: unknown, type = json): Promise<NamedObject> {
-    const { status, body: answer } = await this.send(method, path, body, type)
-    if (status < 300) return answer as NamedObject
-    throw new Error(`${method} ${path}: ${(answer as Refused).message} to ${JSON.stringify(body)}`)
+    const { status, body: response } = await this.send(method, path, body, type)
+    if (status < 300) return response as NamedObject
+    throw new Error(`${method} ${path}: ${(response as Refused).message} to ${JSON.stringify(body)}`)
   }
 
   /** A random object that the server accepts. Fields that it rejects are removed. */

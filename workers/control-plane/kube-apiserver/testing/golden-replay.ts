@@ -42,9 +42,9 @@ export class GoldenReplay {
     })
     this.#learn(exchange.response, response.body)
     const warnings = [exchange.warning ?? []].flat()
-    const told = response.headers['warning']?.split('\n') ?? []
+    const reported = response.headers['warning']?.split('\n') ?? []
     return {
-      actual: normalised({ status: response.status, body: response.body, warnings: told }),
+      actual: normalised({ status: response.status, body: response.body, warnings: reported }),
       expected: normalised({ status: exchange.status, body: this.#translate(exchange.response), warnings }),
     }
   }

@@ -5,7 +5,7 @@ import type { CertificateSigningRequest } from '../../../apis/certificates/types
 import { certificateSigningRequests } from '../../../apis/resources.ts'
 import { readCertificate } from '../../../lib/x509/certificate.ts'
 import type { ControllerContext } from '../controller-context.ts'
-import { isRefusal } from '../pod-control.ts'
+import { isRejection } from '../pod-control.ts'
 
 const hourMs = 3_600_000
 const pendingMs = 24 * hourMs
@@ -21,7 +21,7 @@ export function startCsrCleanerController(context: ControllerContext): void {
       try {
         await client.delete(certificateSigningRequests, '', request.metadata.name)
       } catch (error) {
-        if (!isRefusal(error)) throw error
+        if (!isRejection(error)) throw error
       }
     }
   }

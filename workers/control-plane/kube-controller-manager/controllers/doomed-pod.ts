@@ -5,7 +5,7 @@ import { pods } from '../../../apis/resources.ts'
 import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { traceRef } from '../controller-context.ts'
-import { isRefusal } from '../pod-control.ts'
+import { isRejection } from '../pod-control.ts'
 
 /** With a message, the pod is marked as failed first. */
 export type Doomed = { readonly pod: Pod; readonly message: string; readonly why: string }
@@ -20,7 +20,7 @@ export async function deleteDoomed(host: Host, client: RestClient, { pod, messag
       ...(uid ? { preconditions: { uid } } : {}),
     })
   } catch (error) {
-    if (!isRefusal(error)) throw error
+    if (!isRejection(error)) throw error
     if (!isApiError(error, 'NotFound', 'Conflict'))
       host.trace.decision('retry', traceRef(pod), { error: error.message })
   }

@@ -18,9 +18,9 @@ import type { Informer } from '../../../client-go/informer.ts'
 import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
 import { WorkQueue } from '../../../client-go/work-queue.ts'
 import { md5 } from '../../../lib/hash.ts'
-import { Late } from '../../../simulation/late.ts'
+import { Lazy } from '../../../simulation/lazy.ts'
 import type { ControllerContext } from '../controller-context.ts'
-import { isNamespaceTerminating, isRefusal } from '../pod-control.ts'
+import { isNamespaceTerminating, isRejection } from '../pod-control.ts'
 import { podInformer } from '../pod-indexes.ts'
 import {
   hostnameBehind,
@@ -61,7 +61,7 @@ class EndpointsController {
   readonly #capacity
 
   constructor(context: ControllerContext) {
-    this.#capacity = new Late(context.host, () => import('./endpoints-capacity.ts'))
+    this.#capacity = new Lazy(context.host, () => import('./endpoints-capacity.ts'))
     this.#client = context.client('endpoint-controller')
     this.#recorder = context.recorder('endpoint-controller', this.#client)
     this.queue = new WorkQueue(context.host, 'endpoint')
@@ -125,7 +125,7 @@ class EndpointsController {
       else await this.#client.create<Endpoints>(endpoints, next.metadata.namespace ?? '', next)
     } catch (error) {
       if (!current && isNamespaceTerminating(error)) return
-      if (isRefusal(error) && !isApiError(error, 'Conflict', 'AlreadyExists')) {
+      if (isRejection(error) && !isApiError(error, 'Conflict', 'AlreadyExists')) {
         const [reason, what] = current ? ['FailedToUpdateEndpoint', 'update'] : ['FailedToCreateEndpoint', 'create']
         const about = { ...next, metadata: { ...next.metadata, uid: next.metadata.uid ?? '' } }
         const message = `Failed to ${what} endpoint for service ${keyOf(service)}: ${error.message}`

@@ -11,7 +11,7 @@ import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
 import { WorkQueue } from '../../../client-go/work-queue.ts'
 import { type ApiResource, can, discoverResources } from '../api-resources.ts'
 import { type ControllerContext, traceRef } from '../controller-context.ts'
-import { isRefusal } from '../pod-control.ts'
+import { isRejection } from '../pod-control.ts'
 import { parseTime } from '../pod-state.ts'
 import { namespaceConditions, type Remains } from './namespace-conditions.ts'
 
@@ -87,7 +87,7 @@ class NamespaceDeletion {
     try {
       resources = await discoverResources(this.#client, undefined, remains.failedGroups)
     } catch (error) {
-      if (!isRefusal(error)) throw error
+      if (!isRejection(error)) throw error
       remains.discoveryError = error
       remains.errors.push(error)
       return remains
@@ -138,7 +138,7 @@ class NamespaceDeletion {
       const { items } = await this.#client.list(resource, this.#name)
       this.#noteRemains(resource, items, remains)
     } catch (error) {
-      if (!isRefusal(error)) throw error
+      if (!isRejection(error)) throw error
       remains.errors.push(error)
     }
   }

@@ -10,7 +10,7 @@ import { isApiError } from '../../../client-go/rest-client.ts'
 import { WorkQueue } from '../../../client-go/work-queue.ts'
 import type { ControllerContext } from '../controller-context.ts'
 
-type TokenAnswer = { readonly status: { readonly token: string } }
+type TokenResponse = { readonly status: { readonly token: string } }
 
 const nameAnnotation = 'kubernetes.io/service-account.name'
 const uidAnnotation = 'kubernetes.io/service-account.uid'
@@ -76,7 +76,7 @@ export function startServiceAccountTokenController(context: ControllerContext): 
         spec: { boundObjectRef, expirationSeconds },
       }
       const where = [serviceAccounts, namespace, account.metadata.name, 'token'] as const
-      const { status } = await client.createSubresource<TokenAnswer>(...where, body)
+      const { status } = await client.createSubresource<TokenResponse>(...where, body)
       await write({ ...secret.data, ...wanted, token: encodeBase64(status.token) })
     } catch (error) {
       if (!isApiError(error, 'NotFound', 'Conflict')) throw error

@@ -12,9 +12,11 @@ export function readiness({ metadata, status }: ResourceClaim): boolean | string
   for (const result of status?.allocation?.devices?.results ?? []) {
     const { bindingConditions = [], bindingFailureConditions = [], driver, pool, device } = result
     if (bindingConditions.length === 0) continue
-    const told = status?.devices?.find((one) => one.device === device && one.driver === driver && one.pool === pool)
+    const deviceStatus = status?.devices?.find(
+      (one) => one.device === device && one.driver === driver && one.pool === pool,
+    )
     const find = (type: string): Condition | undefined =>
-      told?.conditions?.find((one) => one.type === type && one.status === 'True')
+      deviceStatus?.conditions?.find((one) => one.type === type && one.status === 'True')
     const failed = bindingFailureConditions.map(find).find((condition) => condition !== undefined)
     if (failed)
       return `claim ${metadata.name} binding failed: reason=${failed.reason}, message=${JSON.stringify(failed.message)}`

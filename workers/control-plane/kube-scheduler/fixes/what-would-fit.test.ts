@@ -47,7 +47,7 @@ const allocation = { devices: { results: [{ request: 'gpu', driver, pool: pool.n
 const wantsDevice = pod('render', { resourceClaims: [{ name: 'gpu', resourceClaimName: 'mine' }] })
 
 const fixes = (one: Pod, ...others: readonly object[]) => whatWouldFit(one, others as KubeObject[])
-const told = (one: Pod, ...others: readonly object[]) =>
+const suggestionsFor = (one: Pod, ...others: readonly object[]) =>
   fixes(one, ...others).map(({ change, nodes }) => ({ change, nodes }))
 
 describe('what would let a Pod fit', () => {
@@ -65,7 +65,7 @@ describe('what would let a Pod fit', () => {
   })
 
   it('is a bigger node where no node could ever hold it', () => {
-    expect(told(pod('huge', {}, { memory: '10Gi' }), node('n1'))).toEqual([
+    expect(suggestionsFor(pod('huge', {}, { memory: '10Gi' }), node('n1'))).toEqual([
       { change: { type: 'smaller-request', resource: 'memory', from: '10Gi', to: '8Gi' }, nodes: ['n1'] },
       { change: { type: 'bigger-node', node: 'n1', resource: 'memory', needed: '10Gi', has: '8Gi' }, nodes: ['n1'] },
     ])
@@ -73,16 +73,16 @@ describe('what would let a Pod fit', () => {
 
   it('is no smaller request where something else is in the way too', () => {
     const tainted = node('n1', { taints: [{ key: 'gpu', value: 'yes', effect: 'NoSchedule' }] })
-    expect(told(pod('huge', {}, { cpu: '8' }), tainted)).toEqual([])
+    expect(suggestionsFor(pod('huge', {}, { cpu: '8' }), tainted)).toEqual([])
   })
 
   it('is nothing that leads to a node whose devices others have', () => {
     const tainted = node('n1', { taints: [{ key: 'gpu', value: 'yes', effect: 'NoSchedule' }] })
     const others = [tainted, ...oneDevice, claimOf('mine')]
-    expect(told(wantsDevice, ...others)).toEqual([
+    expect(suggestionsFor(wantsDevice, ...others)).toEqual([
       { change: { type: 'toleration', key: 'gpu', value: 'yes', effect: 'NoSchedule' }, nodes: ['n1'] },
     ])
-    expect(told(wantsDevice, ...others, claimOf('theirs', { allocation }))).toEqual([])
+    expect(suggestionsFor(wantsDevice, ...others, claimOf('theirs', { allocation }))).toEqual([])
   })
 
   it('is that a pod goes which has the device, unless its controller would make it anew', () => {
@@ -175,7 +175,7 @@ describe('what would let a Pod fit', () => {
     const nodes = Array.from({ length: 1000 }, (_, i) => node(`n${i}`, { unschedulable: i % 50 === 0 }))
     const full = nodes.map(({ metadata }) => pod(`on-${metadata.name}`, { nodeName: metadata.name }, { cpu: '3' }))
     const began = process.cpuUsage()
-    const found = told(pod('web', { nodeSelector: { a: 'b' } }, { cpu: '2' }), ...nodes, ...full)
+    const found = suggestionsFor(pod('web', { nodeSelector: { a: 'b' } }, { cpu: '2' }), ...nodes, ...full)
     expect(process.cpuUsage(began).user / 1000).toBeLessThan(2000)
     expect(found).toEqual([])
   })

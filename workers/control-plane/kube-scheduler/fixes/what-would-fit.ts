@@ -140,12 +140,12 @@ function* fewerPods(copy: ClusterCopy, pod: PodInfo): Generator<Tried> {
 }
 
 function* anotherNode(copy: ClusterCopy, pod: PodInfo): Generator<Tried> {
-  const told = new Set<string>()
+  const seen = new Set<string>()
   for (const { like, resource, needed, node } of biggerNodes(copy.cache.list, pod)) {
-    if (told.has(resource)) continue
+    if (seen.has(resource)) continue
     const nodes = copy.withNode(node, (info) => fitting(copy, pod, [info]))
     if (nodes.length === 0) continue
-    told.add(resource)
+    seen.add(resource)
     const has = quantityText(resource, amountIn(like.allocatable, resource)).text
     const change: Change = { type: 'bigger-node', node: like.name, resource, needed, has }
     yield { change, nodes: [like.name] }

@@ -38,8 +38,8 @@ export function withResources(pod: Pod, given: Allocations): Pod {
 /** After a kubelet restart, recovers the allocated resources of a pod with a pending resize from its status. */
 export function givenBefore({ status }: Pod): Allocations {
   if (!status?.conditions?.some(({ type }) => type === 'PodResizePending')) return new Map()
-  const told = [...(status.containerStatuses ?? []), ...(status.initContainerStatuses ?? [])]
-  return new Map(told.flatMap(({ name, resources }) => (resources ? [[name, resources] as const] : [])))
+  const statuses = [...(status.containerStatuses ?? []), ...(status.initContainerStatuses ?? [])]
+  return new Map(statuses.flatMap(({ name, resources }) => (resources ? [[name, resources] as const] : [])))
 }
 
 function resizable({ spec }: Pod): readonly Container[] {

@@ -3,7 +3,7 @@
 import type { Container, Pod } from '../../../apis/core/types.ts'
 import type { ContainerConfig, PodSandboxConfig, Container as RuntimeContainer } from '../../../protocols/cri.ts'
 import type { Host } from '../../../simulation/host.ts'
-import type { Late } from '../../../simulation/late.ts'
+import type { Lazy } from '../../../simulation/lazy.ts'
 import { type CriClient, CriError } from '../cri-client.ts'
 import type { DynamicResources } from '../dynamic-resources.ts'
 import type { ImageManager } from '../image-manager.ts'
@@ -39,8 +39,8 @@ export class ContainerStarter {
   readonly #cri: CriClient
   readonly #events: PodEvents
   readonly #images: ImageManager
-  readonly #killer: Late<PodKiller>
-  readonly #devices: Late<DynamicResources>
+  readonly #killer: Lazy<PodKiller>
+  readonly #devices: Lazy<DynamicResources>
   readonly #sources: EnvironmentSources
   readonly #backOff = new ItemBackOff(initialBackOffMs, maxBackOffMs)
   #standIns: StandIns | undefined
@@ -50,8 +50,8 @@ export class ContainerStarter {
     cri: CriClient,
     events: PodEvents,
     images: ImageManager,
-    killer: Late<PodKiller>,
-    devices: Late<DynamicResources>,
+    killer: Lazy<PodKiller>,
+    devices: Lazy<DynamicResources>,
     sources: EnvironmentSources,
   ) {
     this.#host = host

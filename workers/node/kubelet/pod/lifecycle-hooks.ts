@@ -60,10 +60,10 @@ async function runCommand(
   command: readonly string[],
 ): Promise<string | undefined> {
   try {
-    const answer = await cri.call<'ExecSync'>({ type: 'ExecSync', containerId, command, timeoutSeconds: 0 })
-    if (answer.exitCode === 0) return undefined
-    const output = JSON.stringify(answer.stdout + answer.stderr)
-    return `command '${command.join(' ')}' exited with ${answer.exitCode}: ${answer.stderr}, message: ${output}`
+    const response = await cri.call<'ExecSync'>({ type: 'ExecSync', containerId, command, timeoutSeconds: 0 })
+    if (response.exitCode === 0) return undefined
+    const output = JSON.stringify(response.stdout + response.stderr)
+    return `command '${command.join(' ')}' exited with ${response.exitCode}: ${response.stderr}, message: ${output}`
   } catch (error) {
     if (error instanceof CriError) return `${error.message}, message: ""`
     throw error

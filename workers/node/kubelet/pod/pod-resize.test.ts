@@ -32,11 +32,11 @@ describe('other resources for a pod that runs', () => {
     await ask(more)
     expect(status()).toMatchObject({ resources: more, restartCount: 0, containerID: id })
     expect(conditions().filter(({ type }) => type.startsWith('PodResize'))).toEqual([])
-    const told =
+    const reported =
       '{"containers":[{"name":"c","resources":{"limits":{"cpu":"300m","memory":"256Mi"},"requests":{"cpu":"100m","memory":"64Mi"}}}],"generation":2}'
     expect(events()).toEqual([
-      `ResizeStarted Pod resize started: ${told}`,
-      `ResizeCompleted Pod resize completed: ${told}`,
+      `ResizeStarted Pod resize started: ${reported}`,
+      `ResizeCompleted Pod resize completed: ${reported}`,
     ])
   })
 

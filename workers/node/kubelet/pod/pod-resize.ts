@@ -38,13 +38,13 @@ function resizeProblem(
 
 /** `Pod resize started: {"containers":[…],"generation":2}` */
 function resizeText(what: string, { metadata, spec }: Pod, error?: string): string {
-  const told = (containers: readonly Container[]) =>
+  const describe = (containers: readonly Container[]) =>
     containers.length === 0
       ? undefined
       : containers.map(({ name, resources = {} }) => ({ name, resources: scalable(resources) }))
   const value = {
-    initContainers: told((spec.initContainers ?? []).filter(isSidecar)),
-    containers: told(spec.containers),
+    initContainers: describe((spec.initContainers ?? []).filter(isSidecar)),
+    containers: describe(spec.containers),
     generation: metadata.generation,
     error,
   }

@@ -3,21 +3,21 @@ import { addQuantities, compareQuantities, formatQuantity, parseQuantity } from 
 import type { Container, PodSpec, PodStatus } from '../../../apis/core/types.ts'
 
 type Amounts = Readonly<Record<string, string>>
-type Told = Pick<PodStatus, 'resources' | 'allocatedResources'>
+type ReportedResources = Pick<PodStatus, 'resources' | 'allocatedResources'>
 
-const known = new WeakMap<object, Told>()
-const none: Told = { resources: {} }
+const known = new WeakMap<object, ReportedResources>()
+const none: ReportedResources = { resources: {} }
 
-export function podResources(spec: PodSpec): Told {
+export function podResources(spec: PodSpec): ReportedResources {
   const { containers, initContainers, resources } = spec
   // Replicas have distinct container objects, since each mounts its own token, but share `resources`, so cache by that.
   const alone = containers.length === 1 && !initContainers && !resources ? containers[0]?.resources : undefined
   const source = alone ?? (resources ? spec : containers)
   const found = known.get(source)
   if (found) return found
-  const told = compute(spec)
-  known.set(source, told)
-  return told
+  const computed = compute(spec)
+  known.set(source, computed)
+  return computed
 }
 
 /** A container without a limit of its own has the pod's. */
@@ -25,7 +25,7 @@ export function limitOf(spec: PodSpec, { resources }: Container, name: string): 
   return resources?.limits?.[name] ?? spec.resources?.limits?.[name]
 }
 
-function compute({ containers, initContainers = [], resources }: PodSpec): Told {
+function compute({ containers, initContainers = [], resources }: PodSpec): ReportedResources {
   const requests = { ...aggregate(containers, initContainers, 'requests'), ...resources?.requests }
   const limits = { ...aggregate(containers, initContainers, 'limits'), ...resources?.limits }
   const [hasRequests, hasLimits] = [Object.keys(requests).length > 0, Object.keys(limits).length > 0]

@@ -10,7 +10,7 @@ import type { Container, Pod, PodStatus } from '../../../apis/core/types.ts'
 import type { PodSandboxConfig, Container as RuntimeContainer } from '../../../protocols/cri.ts'
 import type { Timer } from '../../../simulation/agenda.ts'
 import type { Host } from '../../../simulation/host.ts'
-import type { Late } from '../../../simulation/late.ts'
+import type { Lazy } from '../../../simulation/lazy.ts'
 import type { KubeletConfig } from '../config.ts'
 import { type CriClient, CriError } from '../cri-client.ts'
 import type { DynamicResources } from '../dynamic-resources.ts'
@@ -41,11 +41,11 @@ export type PodTools = {
   readonly statuses: StatusManager
   readonly volumes: VolumeManager
   readonly prober: Prober
-  readonly killer: Late<PodKiller>
-  readonly resizer: Late<typeof import('./pod-resize.ts')>
+  readonly killer: Lazy<PodKiller>
+  readonly resizer: Lazy<typeof import('./pod-resize.ts')>
   readonly starter: ContainerStarter
   /** Loaded for the first pod with resource claims. */
-  readonly devices: Late<DynamicResources>
+  readonly devices: Lazy<DynamicResources>
   /** Resolves the handler of the pod's RuntimeClass. */
   runtimeHandler(pod: Pod): Promise<string>
   networkReady(): boolean
@@ -344,8 +344,8 @@ export class PodWorker {
 
   #nextAttempt(container: Container, lastRun: RuntimeContainer | undefined): number {
     if (lastRun) return lastRun.config.metadata.attempt + 1
-    const told = this.#tools.statuses.get(this.uid)
-    const all = [...(told?.containerStatuses ?? []), ...(told?.initContainerStatuses ?? [])]
+    const lastStatus = this.#tools.statuses.get(this.uid)
+    const all = [...(lastStatus?.containerStatuses ?? []), ...(lastStatus?.initContainerStatuses ?? [])]
     const before = all.find((one) => one.name === container.name)
     // The status of a lost container already includes this restart.
     if (before?.state?.terminated?.reason === 'ContainerStatusUnknown') return before.restartCount

@@ -17,9 +17,11 @@ export async function checkHealth(
   // Whoever does not speak gRPC is tried again until the time is up.
   const unreached = `timeout: failed to connect service "${address}" within ${timeoutMs / 1000}s: context deadline exceeded`
   try {
-    const answer = await host.network.call<Http>('http', address, request, { timeoutMs })
-    if (answer.headers['grpc-status'] !== '0') return unreached
-    return answer.body === 'SERVING' ? undefined : `service unhealthy (responded with ${JSON.stringify(answer.body)})`
+    const response = await host.network.call<Http>('http', address, request, { timeoutMs })
+    if (response.headers['grpc-status'] !== '0') return unreached
+    return response.body === 'SERVING'
+      ? undefined
+      : `service unhealthy (responded with ${JSON.stringify(response.body)})`
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error
     return unreached

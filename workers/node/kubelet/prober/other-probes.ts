@@ -49,8 +49,8 @@ async function execProbe(
   timeoutSeconds: number,
 ): Promise<ProbeOutcome> {
   try {
-    const answer = await cri.call<'ExecSync'>({ type: 'ExecSync', containerId, command, timeoutSeconds })
-    return answer.exitCode === 0 ? success : failure(answer.stdout + answer.stderr)
+    const response = await cri.call<'ExecSync'>({ type: 'ExecSync', containerId, command, timeoutSeconds })
+    return response.exitCode === 0 ? success : failure(response.stdout + response.stderr)
   } catch (error) {
     if (!(error instanceof CriError)) throw error
     if (error.code === 'DeadlineExceeded')

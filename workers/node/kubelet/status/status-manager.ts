@@ -119,10 +119,10 @@ export class StatusManager {
     const known =
       entry.known && entry.known.resourceVersion > Number(resourceVersion) ? entry.known.status : (pod.status ?? {})
     const sent = entry.status
-    const told = this.#mayRun(uid) ? withoutEnd(sent, known) : sent
-    const patch = statusPatch(known, merged(told, known))
+    const reported = this.#mayRun(uid) ? withoutEnd(sent, known) : sent
+    const patch = statusPatch(known, merged(reported, known))
     if (patch) {
-      const answer = await this.#client.patch<Pod>(
+      const response = await this.#client.patch<Pod>(
         pods,
         namespace,
         name,
@@ -131,8 +131,8 @@ export class StatusManager {
         'status',
       )
       // From here on the API server's copy is ours too: one is enough.
-      if (entry.status === sent && told === sent && answer.status) entry.status = answer.status
-      entry.known = { status: answer.status ?? {}, resourceVersion: Number(answer.metadata.resourceVersion ?? 0) }
+      if (entry.status === sent && reported === sent && response.status) entry.status = response.status
+      entry.known = { status: response.status ?? {}, resourceVersion: Number(response.metadata.resourceVersion ?? 0) }
     }
     if (entry.finished && pod.metadata.deletionTimestamp !== undefined)
       await this.#client.delete(pods, namespace, name, { gracePeriodSeconds: 0, preconditions: { uid } })

@@ -88,10 +88,10 @@ export class FakeApi {
       exchange.onClose(() => this.#watches.delete(watch))
       return
     }
-    exchange.respond(this.#answer(request, path, fits))
+    exchange.respond(this.#handle(request, path, fits))
   }
 
-  #answer({ method, body }: KubeApiRequest, path: string, fits: (object: KubeObject) => boolean): KubeApiResponse {
+  #handle({ method, body }: KubeApiRequest, path: string, fits: (object: KubeObject) => boolean): KubeApiResponse {
     const parts = path.split('/')
     const last = parts.at(-1) ?? ''
     if (last === 'token') return ok({ status: { token: `token-of-${parts.at(-2)}` } })
@@ -99,20 +99,26 @@ export class FakeApi {
     const object = this.objects.get(target)
     switch (method) {
       case 'GET':
-        return object ? ok(object) : isCollection(path) ? ok(this.#list(path, fits)) : refusal(404, 'NotFound', target)
+        return object
+          ? ok(object)
+          : isCollection(path)
+            ? ok(this.#list(path, fits))
+            : rejection(404, 'NotFound', target)
       case 'POST': {
         const place = `${path}/${(body as KubeObject).metadata.name}`
-        return this.objects.has(place) ? refusal(409, 'AlreadyExists', place) : ok(this.put(place, body as KubeObject))
+        return this.objects.has(place)
+          ? rejection(409, 'AlreadyExists', place)
+          : ok(this.put(place, body as KubeObject))
       }
       case 'DELETE': {
-        if (!object) return refusal(404, 'NotFound', target)
+        if (!object) return rejection(404, 'NotFound', target)
         this.#delete(target, (body as { gracePeriodSeconds?: number }).gracePeriodSeconds ?? 30)
         return ok(object)
       }
       case 'PUT':
         return ok(this.put(target, body as KubeObject))
       case 'PATCH':
-        return object ? ok(this.put(target, patched(object, body as KubeObject))) : refusal(404, 'NotFound', target)
+        return object ? ok(this.put(target, patched(object, body as KubeObject))) : rejection(404, 'NotFound', target)
     }
   }
 
@@ -204,7 +210,7 @@ function ok(body: unknown): KubeApiResponse {
   return { status: 200, headers: {}, body }
 }
 
-function refusal(code: number, reason: string, path: string): KubeApiResponse {
+function rejection(code: number, reason: string, path: string): KubeApiResponse {
   const [, plural = '', name = ''] = /\/([^/]+)\/([^/]+)$/.exec(path) ?? []
   return {
     status: code,

@@ -9,7 +9,7 @@ import { persistentVolumeClaims, persistentVolumes } from '../../../apis/resourc
 import type { RestClient } from '../../../client-go/rest-client.ts'
 import { isApiError } from '../../../client-go/rest-client.ts'
 import type { FileSystem } from '../../../os/fs/file-system.ts'
-import type { Late } from '../../../simulation/late.ts'
+import type { Lazy } from '../../../simulation/lazy.ts'
 import { NetworkError } from '../../../simulation/network-error.ts'
 import type { CsiVolumes } from './csi-volumes.ts'
 import { MountError } from './mount-error.ts'
@@ -18,7 +18,7 @@ import { MountError } from './mount-error.ts'
 export async function setUpClaim(
   client: RestClient,
   fs: FileSystem,
-  csi: Late<CsiVolumes>,
+  csi: Lazy<CsiVolumes>,
   pod: Pod,
   volume: Volume,
 ): Promise<Volume> {
@@ -33,7 +33,7 @@ export async function setUpClaim(
 async function find(
   client: RestClient,
   fs: FileSystem,
-  csi: Late<CsiVolumes>,
+  csi: Lazy<CsiVolumes>,
   pod: Pod,
   volume: Volume,
 ): Promise<Volume> {

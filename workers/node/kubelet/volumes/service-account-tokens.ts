@@ -58,14 +58,14 @@ export class ServiceAccountTokens {
       },
     }
     try {
-      const answer = await this.#client.createSubresource<TokenRequest>(
+      const response = await this.#client.createSubresource<TokenRequest>(
         serviceAccounts,
         namespace,
         account,
         'token',
         request,
       )
-      return answer.status?.token ?? ''
+      return response.status?.token ?? ''
     } catch (error) {
       if (isApiError(error) || error instanceof NetworkError)
         throw new MountError(`failed to fetch token: ${error.message}`)

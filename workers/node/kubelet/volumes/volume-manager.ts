@@ -10,7 +10,7 @@ import { epochMs } from '../../../os/fs/file-system.ts'
 import { csiPluginType } from '../../../protocols/csi.ts'
 import type { Timer } from '../../../simulation/agenda.ts'
 import type { Host } from '../../../simulation/host.ts'
-import { Late } from '../../../simulation/late.ts'
+import { Lazy } from '../../../simulation/lazy.ts'
 import type { PodEvents } from '../pod/pod-events.ts'
 import { NotSyncedError } from '../watched-objects.ts'
 import { writeAtomically } from './atomic-writer.ts'
@@ -40,12 +40,12 @@ export class VolumeManager {
   readonly #mounted = new Map<string, Mounted>()
   readonly #claimed = new Map<string, Claimed>()
   readonly #client: RestClient
-  readonly #csi: Late<CsiVolumes>
+  readonly #csi: Lazy<CsiVolumes>
   #usesCsi = false
   #nfs: NfsVolumes | undefined
 
   constructor(host: Host, sources: ContentSources, events: PodEvents, client: RestClient, nodeName: string) {
-    this.#csi = new Late(host, async () => {
+    this.#csi = new Lazy(host, async () => {
       const { CsiVolumes } = await import('./csi-volumes.ts')
       this.#usesCsi = true
       return new CsiVolumes(host, client, events, nodeName)

@@ -119,26 +119,26 @@ export async function transfer(
   }
   const sent = { ...request, headers: { ...headers, ...clientHeaders(host, ip) } }
   try {
-    const { headers: received, ...answer } = isSecure
+    const { headers: received, ...response } = isSecure
       ? await askOverHttps(host, `${ip}:${port}`, sent, rest.onText, timeoutMs)
       : await host.network.call<Http>('http', `${ip}:${port}`, sent, {
           ...(timeoutMs > 0 && { timeoutMs }),
           source: rest.source,
         })
     const { [noticeHeader]: notice, [failureHeader]: failure, [savedCopyHeader]: savedCopy, ...shown } = received
-    if (answer.status === 0 && answer.certificate === undefined)
+    if (response.status === 0 && response.certificate === undefined)
       throw new NetworkError('tls', 'error:0A00010B:SSL routines::wrong version number')
     // The public sites of the simulated internet show no certificate and are trusted.
-    const isChecked = isSecure && authorities !== undefined && answer.certificate !== undefined
+    const isChecked = isSecure && authorities !== undefined && response.certificate !== undefined
     const problem =
-      isChecked && certificateProblem(answer.certificate ?? '', url.host, authorities, host.clock.unixMs())
-    if (!problem && answer.status === 0 && answer.body.startsWith(alertPrefix))
-      throw new NetworkError('tls', answer.body)
-    if (problem || answer.status === 0)
+      isChecked && certificateProblem(response.certificate ?? '', url.host, authorities, host.clock.unixMs())
+    if (!problem && response.status === 0 && response.body.startsWith(alertPrefix))
+      throw new NetworkError('tls', response.body)
+    if (problem || response.status === 0)
       return {
         type: 'untrusted',
         ip,
-        certificate: answer.certificate,
+        certificate: response.certificate,
         problem: problem || 'SSL certificate problem: unable to get local issuer certificate',
       }
     notify(notice)
@@ -146,7 +146,7 @@ export async function transfer(
     const error = realNetworkError(received)
     if (error) return { type: 'failed', ip, error }
     if (isUnknown && notice && !failure) return { type: 'unresolved' }
-    return { type: 'response', ip, request, response: { ...answer, headers: shown } }
+    return { type: 'response', ip, request, response: { ...response, headers: shown } }
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error
     return { type: 'failed', ip, error }

@@ -43,8 +43,8 @@ async function speakHttp({ host }: Context, address: string, input: string): Pro
   })
   const request = { method: method ?? 'HEAD', path, headers: Object.fromEntries(fields), body: body.join('\r\n\r\n') }
   try {
-    const answer = await host.network.call<Http>('http', address, request)
-    const response = method ? answer : { status: 400, headers: { connection: 'close' }, body: '400 Bad Request' }
+    const reply = await host.network.call<Http>('http', address, request)
+    const response = method ? reply : { status: 400, headers: { connection: 'close' }, body: '400 Bad Request' }
     host.stdio.stdout(`${responseHead(response).join('\r\n')}\r\n\r\n${response.body}`)
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error
@@ -68,13 +68,13 @@ const nc = tool(
     const timeoutMs = io.count('w', 0) * 1000
     const line = options.has('z') ? '' : (await io.stdin.readAll()).replace(/\n$/, '')
     try {
-      const answer = await host.network.call<Tcp | Udp>(
+      const response = await host.network.call<Tcp | Udp>(
         options.has('u') ? 'udp' : 'tcp',
         address,
         { line },
         timeoutMs > 0 ? { timeoutMs } : {},
       )
-      if (answer.line !== '' && !options.has('z')) io.print(answer.line)
+      if (response.line !== '' && !options.has('z')) io.print(response.line)
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
       // A server of another protocol accepts the connection and then resets it.

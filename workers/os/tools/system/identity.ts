@@ -43,7 +43,7 @@ const hostname = tool(
     }
     const entries = (io.fs.tryRead('/etc/hosts') ?? '').split('\n').map((line) => line.replace(/#.*/, '').split(/\s+/))
     const full = entries.find((names) => names.includes(host.hostname, 1))?.[1] ?? host.hostname
-    const answers = {
+    const responses = {
       i: host.address,
       I: `${host.address} `,
       s: host.hostname.replace(/\..*/, ''),
@@ -51,7 +51,7 @@ const hostname = tool(
       f: full,
     }
     const asked = options.last('i', 'I', 's', 'd', 'f')
-    io.print(asked ? answers[asked] : host.hostname)
+    io.print(asked ? responses[asked] : host.hostname)
   },
 )
 

@@ -38,7 +38,7 @@ export function inspectMessage(
   const parts = all.filter((one): one is Message => one.type === 'message' && one.exchange === record.exchange)
   const request = parts.find(({ part }) => part === 'request') ?? (record.part === 'request' ? record : undefined)
   // For a stream, show the selected message. For a unary call, show its response.
-  const answer = record.part === 'request' ? parts.find(({ part }) => part !== 'request') : record
+  const response = record.part === 'request' ? parts.find(({ part }) => part !== 'request') : record
   const isApi = record.protocol === 'kube-api' && request !== undefined
   return {
     type: 'message',
@@ -48,20 +48,20 @@ export function inspectMessage(
     title: labelOf(record),
     request: bodyText(isApi ? (request.payload as KubeApiRequest).body : request?.payload),
     response: bodyText(
-      isApi && answer?.part === 'response' ? (answer.payload as KubeApiResponse).body : answer?.payload,
+      isApi && response?.part === 'response' ? (response.payload as KubeApiResponse).body : response?.payload,
     ),
     from: projector.names.of(record.from),
     to: projector.names.of(record.to),
     addresses: `${record.from.address} → ${record.to.address}`,
     latencyMs: record.arrivesAtMs - record.sentAtMs,
-    ...(request && answer?.part === 'response' ? { answeredAfterMs: answer.arrivesAtMs - request.sentAtMs } : {}),
-    ...(isApi ? { api: apiPart(request, answer, all, projector) } : {}),
+    ...(request && response?.part === 'response' ? { answeredAfterMs: response.arrivesAtMs - request.sentAtMs } : {}),
+    ...(isApi ? { api: apiPart(request, response, all, projector) } : {}),
   }
 }
 
 function apiPart(
   request: Message,
-  answer: Message | undefined,
+  reply: Message | undefined,
   all: readonly TraceRecord[],
   projector: Projector,
 ): NonNullable<Opened['api']> {
@@ -71,7 +71,7 @@ function apiPart(
   const asked = parseRequestPath({ method, path })
   const attributes = { ...asked, user: { ...user, extra: {} }, path: path.split('?')[0] ?? '', fieldSelector: '' }
   const verb = asked.isResource ? asked.verb : method.toLowerCase()
-  const response = answer?.part === 'response' ? (answer.payload as KubeApiResponse) : undefined
+  const response = reply?.part === 'response' ? (reply.payload as KubeApiResponse) : undefined
   const status = response?.status ?? 0
   const write = status > 0 && status < 400 && method !== 'GET' ? writeOf(request, all) : undefined
   const before = write && objectBefore(write, all)
@@ -85,7 +85,7 @@ function apiPart(
     headers: headersThatMatter(headers),
     user,
     allowedBy: describeRule(allowedBy({ ...attributes, verb }, objects), status),
-    revision: write?.resourceVersion ?? revisionIn(answer),
+    revision: write?.resourceVersion ?? revisionIn(reply),
     diff: before && stored ? unifiedHunks(toYaml(bare(before)), toYaml(bare(stored))).slice(0, maxBodyText) : '',
     added:
       method === 'POST' && stored && isObject(body) && body['kind'] === stored.kind ? addedFields(body, stored) : [],
@@ -160,8 +160,8 @@ function describeRule(found: ReturnType<typeof allowedBy>, status: number): NonN
   return { type: 'rbac', binding: found.binding, role: found.role, rule }
 }
 
-function revisionIn(answer: Message | undefined): number {
-  const body = (answer?.payload as { body?: { metadata?: { resourceVersion?: string } } } | undefined)?.body
+function revisionIn(response: Message | undefined): number {
+  const body = (response?.payload as { body?: { metadata?: { resourceVersion?: string } } } | undefined)?.body
   return Number(body?.metadata?.resourceVersion ?? 0) || 0
 }
 

@@ -26,15 +26,15 @@ const components: Readonly<Record<string, Sentence>> = {
 const recoveryMs = 45_000
 
 export function* controlPlaneProblems(survey: Survey): Iterable<Finding> {
-  const { picture, atMs } = survey.context
-  for (const machine of picture.machines.values()) {
+  const { viewState, atMs } = survey.context
+  for (const machine of viewState.machines.values()) {
     const report = survey.reportOf(machine.name)
     if (!machine.on || !report || (machine.setup && !machine.setup.member)) continue
     const mirrorPods = Object.keys(components).flatMap(
       (name) => survey.get<Pod>('Pod', 'kube-system', `${name}-${machine.name}`) ?? [],
     )
     for (const [name, advice] of Object.entries(components)) {
-      const component = picture.components.get(`${machine.name}/${name}`)
+      const component = viewState.components.get(`${machine.name}/${name}`)
       if (!component) continue
       const exit = report.exits.find(({ container, pod }) => container === name && pod.startsWith('kube-system/'))
       const isCrashing = exit !== undefined && exit.count > 1 && exit.code !== 0 && atMs - exit.atMs < recoveryMs
@@ -81,7 +81,7 @@ export function wrongServer(survey: Survey, machine: string, program: string): s
   )
   if (!route || latestFailures(route).length === 0) return undefined
   const { ip, port } = splitAddress(route.target)
-  const server = [...survey.context.picture.machines.values()].find(({ address }) => address === ip)
+  const server = [...survey.context.viewState.machines.values()].find(({ address }) => address === ip)
   const sockets = survey.reportOf(server?.name ?? '')?.sockets.filter((socket) => socket.namespace === ip) ?? []
   const isUp = sockets.some((socket) => socket.program === 'kube-apiserver')
   return isUp && sockets.every((socket) => socket.port !== port) ? route.target : undefined

@@ -60,7 +60,7 @@ function pinnedEffect(survey: Survey, pod: Pod): ProblemEffect[] {
 }
 
 function causeOf(survey: Survey, node: Node): Cause | undefined {
-  const { machines, renamed } = survey.context.picture
+  const { machines, renamed } = survey.context.viewState
   const machineName = renamed.get(node.metadata.name) ?? node.metadata.name
   const machine = machines.get(machineName)
   const name = code(node.metadata.name)

@@ -15,7 +15,7 @@ import type { Survey } from '../survey.ts'
 type Cause = Pick<Finding, 'cause' | 'title'> & Partial<Finding>
 
 export function* rejectionProblems(survey: Survey): Iterable<Finding> {
-  const reports = [...survey.context.picture.manifests.values()]
+  const reports = [...survey.context.viewState.manifests.values()]
   for (const [index, report] of reports.entries())
     for (const rejection of report.rejections) {
       const document = documentFor(report, rejection)

@@ -54,7 +54,7 @@ function causeOf(survey: Survey, app: App, pod: Pod, message: string): Cause | u
   }
   // The claim was bound or created since the last attempt.
   if (/unbound immediate|persistentvolumeclaim "[^"]+" not found/.test(message)) return undefined
-  const objects = [...survey.context.picture.objects.values()].map(({ object }) => object)
+  const objects = [...survey.context.viewState.objects.values()].map(({ object }) => object)
   const fixes = fixesOfPods.get(pod) ?? schedulingFixes(pod, objects) ?? []
   fixesOfPods.set(pod, fixes)
   const advice = isPinned(message) ? pinnedByVolume(app) : undefined

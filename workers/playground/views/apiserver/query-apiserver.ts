@@ -19,7 +19,7 @@ type Latest = { readonly server: string; readonly request: ApiRequest } | undefi
 const settled = new WeakMap<Projector, { readonly atMs: number; readonly latest: Latest }>()
 
 export function queryApiServer(context: ViewContext): ViewContent<ApiServerModel> | undefined {
-  const components = [...context.picture.components.values()]
+  const components = [...context.viewState.components.values()]
   const servers = components.filter(({ name }) => name === 'kube-apiserver')
   const latest = latestRequest(context)
   const server = servers.find(({ id }) => id === latest?.server) ?? servers[0]

@@ -3,8 +3,8 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { AppModel } from '../../../contract/view-models/app.ts'
-import { Picture } from '../../projection/picture.ts'
 import type { Projector } from '../../projection/projector.ts'
+import { ViewState } from '../../projection/view-state.ts'
 import { TestRun } from '../../saved/testing/test-run.ts'
 import { ViewContext } from '../view-context.ts'
 import { queryApp } from './query-app.ts'
@@ -16,7 +16,7 @@ const arrowsOf = ({ arrows }: AppModel): string[] =>
 describe('the map of stored objects', () => {
   /** An object's UID is its name. */
   function mapOf(documents: readonly string[], subject = ''): AppModel | undefined {
-    const shown = new Picture()
+    const shown = new ViewState()
     const namespaces = ['default', 'team', 'kube-system'].map((name) => `{kind: Namespace, metadata: {name: ${name}}}`)
     for (const document of parseAllDocuments([...namespaces, ...documents].join('\n---\n'))) {
       const { metadata, ...rest } = document.toJS() as KubeObject

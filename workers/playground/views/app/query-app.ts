@@ -129,7 +129,7 @@ function addService(
   const summary: AppService = {
     ...nameOf(service),
     ports: ports.map(({ port, targetPort = port }) => (targetPort === port ? `${port}` : `${port} → ${targetPort}`)),
-    hasEndpoints: context.picture.endpoints.of(service).addresses.length > 0,
+    hasEndpoints: context.viewState.endpoints.of(service).addresses.length > 0,
   }
   const only = selected.length === 1 ? graph.cards.get(selected[0] ?? '') : undefined
   // Behind an Ingress, a node port is only how a cloud's load balancer reaches the pods.
@@ -159,7 +159,12 @@ function addEntry(context: ViewContext, graph: Graph, { card, routes }: Entry): 
 /** A Service of a namespace that is not shown, or one that does not exist. Returns the card's ID. */
 function addOutsideService(context: ViewContext, graph: Graph, key: string): string {
   const [namespace = '', name = ''] = key.split('/')
-  const card = plainCard('service', { uid: context.picture.services.get(key) ?? '', kind: 'Service', namespace, name })
+  const card = plainCard('service', {
+    uid: context.viewState.services.get(key) ?? '',
+    kind: 'Service',
+    namespace,
+    name,
+  })
   graph.add(card)
   return card.id
 }
@@ -171,14 +176,14 @@ function addReferences(context: ViewContext, graph: Graph, workload: Workload): 
     name ? context.find<ConfigMap>(['ConfigMap'], `${namespace}/${name}`) : undefined
   if (!spec) return
   const called = [...(spec.initContainers ?? []), ...spec.containers].flatMap((container) =>
-    calledHosts(container, context.picture.callingImages.get(container.image ?? '') ?? {}, configMap),
+    calledHosts(container, context.viewState.callingImages.get(container.image ?? '') ?? {}, configMap),
   )
   for (const [type, hosts] of [
     ['reference', namedHosts(spec, configMap)],
     ['call', called],
   ] as const)
     for (const { host, source } of hosts) {
-      const key = serviceKeysOf(host, namespace).find((one) => context.picture.services.has(one))
+      const key = serviceKeysOf(host, namespace).find((one) => context.viewState.services.has(one))
       if (!key || key === 'default/kubernetes' || key === 'kube-system/kube-dns') continue
       graph.connect(idOf(workload), graph.backends.get(key) ?? addOutsideService(context, graph, key), type, source)
     }
@@ -195,7 +200,7 @@ function hasSampleShop(workloads: readonly Workload[]): boolean {
 function addOwnerArrows(context: ViewContext, graph: Graph): void {
   const byUid = new Map([...graph.cards.values()].map(({ id, object }) => [object.uid, id]))
   for (const [uid, id] of byUid)
-    for (const owner of context.picture.objects.get(uid)?.object.metadata.ownerReferences ?? []) {
+    for (const owner of context.viewState.objects.get(uid)?.object.metadata.ownerReferences ?? []) {
       const from = byUid.get(owner.uid)
       if (from) graph.connect(from, id, 'owner')
     }

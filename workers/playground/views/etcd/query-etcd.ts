@@ -34,10 +34,12 @@ const reportedEntries = 16
 const messageSpanMs = 10_000
 
 export function queryEtcd(context: ViewContext): ViewContent<EtcdModel> | undefined {
-  const all = [...context.picture.machines.keys()].flatMap(
-    (name) => context.picture.components.get(`${name}/etcd`) ?? [],
+  const all = [...context.viewState.machines.keys()].flatMap(
+    (name) => context.viewState.components.get(`${name}/etcd`) ?? [],
   )
-  const started = [...context.picture.components.values()].filter((one) => all.includes(one) && stateOf(one).clusterId)
+  const started = [...context.viewState.components.values()].filter(
+    (one) => all.includes(one) && stateOf(one).clusterId,
+  )
   const newest = started.findLast(({ alive }) => alive) ?? started.at(-1)
   if (!newest) return undefined
   const { clusterId } = stateOf(newest)
@@ -56,7 +58,7 @@ export function queryEtcd(context: ViewContext): ViewContent<EtcdModel> | undefi
   const term = Math.max(...available.map((member) => member.term))
   const leader = available.find((member) => member.role === 'leader' && member.term === term)
   const isKubernetes = components.some(({ machine }) =>
-    /^(control-plane|etcd)$/.test(context.picture.machines.get(machine)?.role ?? ''),
+    /^(control-plane|etcd)$/.test(context.viewState.machines.get(machine)?.role ?? ''),
   )
   const registry = isKubernetes ? registryTree(context) : undefined
   return {
@@ -77,10 +79,10 @@ function stateOf({ state }: ComponentView): MemberState {
   return state as MemberState
 }
 
-function describeMember({ picture }: ViewContext, component: ComponentView, learners: readonly string[]): RaftMember {
+function describeMember({ viewState }: ViewContext, component: ComponentView, learners: readonly string[]): RaftMember {
   const { id, machine, alive } = component
   const { name = machine, role = '', term = 0, vote = '', commit = 0, last = 0, terms } = stateOf(component)
-  const { on = false, partition = 'none', role: machineRole } = picture.machines.get(machine) ?? {}
+  const { on = false, partition = 'none', role: machineRole } = viewState.machines.get(machine) ?? {}
   return {
     id,
     name,

@@ -11,7 +11,7 @@ export function registryTree(context: ViewContext): Registry | undefined {
   const directoryOf = directoryNames(context)
   const counts = new Map<string, number>()
   let newest: KnownObject | undefined
-  for (const known of context.picture.objects.values()) {
+  for (const known of context.viewState.objects.values()) {
     const { kind = '' } = known.object
     const directory = directoryOf.get(`${known.group}/${kind}`)
     if (directory === undefined) continue

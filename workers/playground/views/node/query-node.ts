@@ -1,6 +1,6 @@
 // node:NAME. NAME is a machine or its Node, so a machine that has not joined a cluster has this view too.
 import type { Node, Pod } from '../../../apis/core/types.ts'
-import { nodeWorkings } from '../../../cluster/explain/node.ts'
+import { nodeDetails } from '../../../cluster/explain/node.ts'
 import type { MachineReport } from '../../../cluster/explain/report-machines.ts'
 import type { Heartbeat, NodeModel, NodePod } from '../../../contract/view-models/node.ts'
 import type { ViewContent } from '../../../contract/view-models/view-result.ts'
@@ -13,15 +13,15 @@ const startsShownMs = 3000
 const systemPodKey = /^(kube-|local-path-storage\/)/
 
 export function queryNode(context: ViewContext, subject: string): ViewContent<NodeModel> | undefined {
-  const { picture } = context
-  const machineOf = (node: string): string => picture.renamed.get(node) ?? node
-  const machine = picture.machines.get(machineOf(subject))
+  const { viewState } = context
+  const machineOf = (node: string): string => viewState.renamed.get(node) ?? node
+  const machine = viewState.machines.get(machineOf(subject))
   if (!machine) return undefined
   const { name, address, role, on, partition } = machine
   const node = context.list<Node>('Node').find(({ metadata }) => machineOf(metadata.name) === name)
-  const isAlive = (program: string): boolean => picture.components.get(`${name}/${program}`)?.alive === true
+  const isAlive = (program: string): boolean => viewState.components.get(`${name}/${program}`)?.alive === true
   // Machines report once the cluster has booted.
-  const report = (picture.reports.get(name) as MachineReport | undefined) ?? {
+  const report = (viewState.reports.get(name) as MachineReport | undefined) ?? {
     chain: (['kubelet', 'containerd'] as const).map((one) => ({
       name: one,
       state: isAlive(one) ? 'running' : 'stopped',
@@ -94,7 +94,7 @@ function startsOn(context: ViewContext, machine: string): NodeModel['starts'] {
 
 function heartbeatOf(context: ViewContext, node: Node): Heartbeat {
   const { projector, atMs } = context
-  const { ready, renewedAtMs, graceSeconds, isWatched, pods } = nodeWorkings(
+  const { ready, renewedAtMs, graceSeconds, isWatched, pods } = nodeDetails(
     node,
     [...context.list('Node'), ...context.list('Pod')],
     (name) => lastLease(projector.history, atMs, name),

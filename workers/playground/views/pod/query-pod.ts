@@ -16,7 +16,7 @@ import { containerReportOf, podRecords } from './pod-records.ts'
 const shownAfterDeletionMs = 120_000
 
 export function queryPod(context: ViewContext, subject: string): ViewContent<PodModel> | undefined {
-  const { picture, projector, atMs } = context
+  const { viewState, projector, atMs } = context
   const [name = '', namespace] = subject.split('/').reverse()
   const named = podRecords(projector.history, name, atMs)
   const existing = context.find<Pod>(['Pod'], subject)
@@ -27,10 +27,10 @@ export function queryPod(context: ViewContext, subject: string): ViewContent<Pod
     return newest && queryPod(context, `${newest.namespace}/${newest.name}`)
   }
   const { metadata, spec } = pod
-  const machine = picture.renamed.get(spec.nodeName ?? '') ?? spec.nodeName ?? ''
+  const machine = viewState.renamed.get(spec.nodeName ?? '') ?? spec.nodeName ?? ''
   // The kubelet knows a static pod by the hash of its manifest.
   const uids = [metadata.uid, metadata.annotations?.['kubernetes.io/config.mirror']].filter(Boolean)
-  const report = picture.reports.get(machine) as MachineReport | undefined
+  const report = viewState.reports.get(machine) as MachineReport | undefined
   const volumes = volumesOf(context, pod)
   const facts = {
     pod,
@@ -97,12 +97,12 @@ function uidOf(record: TraceRecord): string | undefined {
   return record.type === 'runtime' ? record.pod.uid : containerReportOf(record)?.pod.uid
 }
 
-function machineStateOf({ picture }: ViewContext, name: string): PodModel['machineState'] {
-  const machine = picture.machines.get(name)
+function machineStateOf({ viewState }: ViewContext, name: string): PodModel['machineState'] {
+  const machine = viewState.machines.get(name)
   if (!machine) return name === '' ? 'up' : 'off'
   if (!machine.on) return 'off'
   if (machine.partition !== 'none') return 'cut-off'
-  return picture.components.get(`${name}/kubelet`)?.alive ? 'up' : 'no-kubelet'
+  return viewState.components.get(`${name}/kubelet`)?.alive ? 'up' : 'no-kubelet'
 }
 
 function problemOf(context: ViewContext, { metadata, status }: Pod, { look }: PodSummary): string {

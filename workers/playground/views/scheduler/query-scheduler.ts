@@ -24,7 +24,7 @@ export function queryScheduler(context: ViewContext, subject: string): ViewConte
   if (!pod) return undefined
   const { spec, metadata, status } = pod
   const pods = context.list<Pod>('Pod')
-  const verdict = context.picture.verdicts.get(metadata.uid ?? '')
+  const verdict = context.viewState.verdicts.get(metadata.uid ?? '')
   const state = stateOf(pod, verdict)
   const results = new Map(verdict?.nodes.map((result) => [result.name, result]))
   const nodes = nodeFits(pod, context.list<Node>('Node'), pods)
@@ -116,7 +116,7 @@ function preemptedFor(context: ViewContext, { metadata }: Pod, verdict: Scheduli
 
 /** Trying the fixes runs every filter many times, so the result is kept until something changes that a filter reads. */
 function fixesFor(context: ViewContext, pod: Pod): readonly SchedulingFix[] {
-  const known = [...context.picture.objects.values()]
+  const known = [...context.viewState.objects.values()]
   const inputs = known
     .flatMap(({ object, record }) => {
       const { kind = '', metadata } = object

@@ -24,7 +24,7 @@ export function queryService(context: ViewContext, subject: string): ViewContent
     key,
     value,
   }))
-  const endpoints = context.picture.endpoints.of(service)
+  const endpoints = context.viewState.endpoints.of(service)
   const ready = new Set(endpoints.pods)
   const neighbors = context.list<Pod>('Pod', owner.namespace).filter(isUnfinished)
   const selected = neighbors.filter(
@@ -77,7 +77,7 @@ export function queryService(context: ViewContext, subject: string): ViewContent
     siblings: context
       .list('Service')
       .filter((one) => one !== service && routed.has(one.metadata.uid))
-      .map((one) => ({ ...nameOf(one), endpoints: context.picture.endpoints.of(one).pods })),
+      .map((one) => ({ ...nameOf(one), endpoints: context.viewState.endpoints.of(one).pods })),
     policies,
     isPolicyEnforced: policies.length > 0 && context.list<Pod>('Pod').some(isPolicyAgent),
   }
@@ -117,7 +117,7 @@ function formatPeer({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPe
 type CloudBalancer = { readonly address: string; readonly healthy: readonly string[] }
 
 /** As addons/cloud/load-balancers.ts reports them. */
-function cloudBalancers({ picture }: ViewContext): readonly CloudBalancer[] {
-  const cloud = [...picture.components.values()].find(({ name }) => name === 'cloud')
+function cloudBalancers({ viewState }: ViewContext): readonly CloudBalancer[] {
+  const cloud = [...viewState.components.values()].find(({ name }) => name === 'cloud')
   return (cloud?.state['loadBalancers'] ?? []) as readonly CloudBalancer[]
 }

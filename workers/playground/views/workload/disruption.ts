@@ -10,7 +10,7 @@ import { templateOf, type Workload } from './workload.ts'
 
 const maxNodes = 4
 /** kubectl tries again after five seconds. */
-const refusalShownMs = 5500
+const rejectionShownMs = 5500
 
 export function disruptionOf(
   context: ViewContext,
@@ -55,7 +55,7 @@ function isReserved({ spec }: Node): boolean {
 function refusedEvictions(context: ViewContext, namespace: string): readonly string[] {
   const exchanges = new Set<number>()
   const names: string[] = []
-  for (const record of context.recent(refusalShownMs)) {
+  for (const record of context.recent(rejectionShownMs)) {
     if (record.type !== 'message' || record.protocol !== 'kube-api') continue
     if (isBlockedEviction(record)) exchanges.add(record.exchange)
     if (record.part !== 'request' || !exchanges.has(record.exchange)) continue

@@ -46,7 +46,7 @@ export function queryWorkload(context: ViewContext, subject: string): ViewConten
     actions: controllerActions(context, uids, groups),
     ...disruptionOf(context, workload, groups),
     ...(autoscaler && { autoscaler: autoscalerOf(autoscaler) }),
-    ...(service && { service: { ...nameOf(service), endpoints: context.picture.endpoints.of(service).pods } }),
+    ...(service && { service: { ...nameOf(service), endpoints: context.viewState.endpoints.of(service).pods } }),
     ...(kind === 'Job' && {
       job: { parallelism: spec.parallelism ?? 1, failed: status?.failed ?? 0, backoffLimit: spec.backoffLimit ?? 6 },
     }),

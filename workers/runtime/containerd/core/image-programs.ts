@@ -1,7 +1,7 @@
 // The contents of images that are not cluster components. Loaded when the first such container starts.
 
 import { memoize } from '../../../apimachinery/memoize.ts'
-import type { ImageBehaviour } from '../../../images/behaviour.ts'
+import type { ImageBehavior } from '../../../images/behavior.ts'
 import {
   busybox,
   cachedContents,
@@ -11,7 +11,7 @@ import {
   ownProgram,
   userlands,
 } from '../../../images/image-contents.ts'
-import { behaviourOf } from '../../../images/images.ts'
+import { behaviorOf } from '../../../images/images.ts'
 import { alpine } from '../../../images/operating-systems/image.ts'
 import { assumedFiles, standInProgram, watchForMissingFiles } from '../../../images/stand-in/assumed-files.ts'
 import { standIn } from '../../../images/stand-in/server.ts'
@@ -25,7 +25,7 @@ import { applyLayers } from '../layers/layer-files.ts'
 
 export { withMachineParts } from '../runc/confinement.ts'
 
-const unknownImage: ImageBehaviour = {
+const unknownImage: ImageBehavior = {
   repositories: [],
   userland: 'debian',
   commands: {},
@@ -35,15 +35,15 @@ const unknownImage: ImageBehaviour = {
 /** Unknown images often have these; a missing one would be taken for the image's server. */
 const likelyTools = ['wget', 'nc', 'nslookup', 'dig', 'ping', 'jq', 'openssl', 'ps', 'pgrep', 'ip', 'ss', 'netstat']
 
-function modelOf({ repository, config }: StoredImage): ImageBehaviour {
+function modelOf({ repository, config }: StoredImage): ImageBehavior {
   if (repository === 'scratch') return { repositories: [], userland: 'none', commands: {}, memoryBytes: 1 << 18 }
   if (config.Labels?.[registeredLabel]) return unknownImage
   if (repository.endsWith('/kubectl'))
     return { repositories: [], userland: 'debian', commands: {}, tools: ['kubectl', 'jq'], memoryBytes: 12 << 20 }
-  return behaviourOf(repository) ?? unknownImage
+  return behaviorOf(repository) ?? unknownImage
 }
 
-export function standInKind(image: StoredImage): ImageBehaviour['standIn'] {
+export function standInKind(image: StoredImage): ImageBehavior['standIn'] {
   const base = withoutLayers(image)
   return !base.config.Labels?.[registeredLabel] && componentContents(base) ? undefined : modelOf(base).standIn
 }

@@ -3,7 +3,7 @@ import { componentContents, type ImageContents } from '../../../images/image-con
 import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
 import type { RegistryOptions, StoredImage } from '../../../protocols/containerd.ts'
 import type { Host } from '../../../simulation/host.ts'
-import { Late } from '../../../simulation/late.ts'
+import { Lazy } from '../../../simulation/lazy.ts'
 import { RunningContainer, type SavedContainer } from './container.ts'
 import { PullError, pullImage } from './image-puller.ts'
 import { ImageStore } from './image-store.ts'
@@ -14,7 +14,7 @@ export const criNamespace = 'k8s.io'
 export class Namespace {
   readonly name: string
   readonly images: ImageStore
-  readonly imagePrograms: Late<typeof import('./image-programs.ts')>
+  readonly imagePrograms: Lazy<typeof import('./image-programs.ts')>
   /** containerd's configuration sets it for the CRI, and dockerd for its own namespace. */
   cgroupDriver: CgroupDriver = 'cgroupfs'
   /** Set like `cgroupDriver`. */
@@ -27,7 +27,7 @@ export class Namespace {
     this.#socket = socket
     this.name = name
     this.images = new ImageStore(host, name)
-    this.imagePrograms = new Late(host, () => import('./image-programs.ts'))
+    this.imagePrograms = new Lazy(host, () => import('./image-programs.ts'))
   }
 
   /** The containers that an earlier containerd left on the disk. */

@@ -15,7 +15,7 @@ import type {
   PodSandboxConfig,
 } from '../../../protocols/cri.ts'
 import type { Host, ServerExchange } from '../../../simulation/host.ts'
-import { Late } from '../../../simulation/late.ts'
+import { Lazy } from '../../../simulation/lazy.ts'
 import { ContainerError, RunningContainer, sandboxFolder } from '../core/container.ts'
 import { PullError } from '../core/image-puller.ts'
 import type { ImageStore } from '../core/image-store.ts'
@@ -49,11 +49,11 @@ export class CriService {
   readonly #sandboxes = new Map<string, Sandbox>()
   readonly #containers = new Map<string, RunningContainer>()
   readonly #watchers = new Set<Exchange>()
-  readonly #exec: Late<typeof import('../core/exec.ts')>
-  readonly #logs: Late<typeof import('../core/read-logs.ts')>
-  readonly #stats: Late<typeof import('./container-stats.ts')>
+  readonly #exec: Lazy<typeof import('../core/exec.ts')>
+  readonly #logs: Lazy<typeof import('../core/read-logs.ts')>
+  readonly #stats: Lazy<typeof import('./container-stats.ts')>
   #pulling = 0
-  #told = { containers: -1, pulling: -1 }
+  #reported = { containers: -1, pulling: -1 }
   #telling = false
   #syncing = false
 
@@ -63,9 +63,9 @@ export class CriService {
     this.#config = config
     this.#images = namespace.images
     this.#network = new PodNetwork(host)
-    this.#exec = new Late(host, () => import('../core/exec.ts'))
-    this.#logs = new Late(host, () => import('../core/read-logs.ts'))
-    this.#stats = new Late(host, () => import('./container-stats.ts'))
+    this.#exec = new Lazy(host, () => import('../core/exec.ts'))
+    this.#logs = new Lazy(host, () => import('../core/read-logs.ts'))
+    this.#stats = new Lazy(host, () => import('./container-stats.ts'))
   }
 
   get sandboxes(): ReadonlyMap<string, Readonly<Sandbox>> {
@@ -226,12 +226,12 @@ export class CriService {
         exchange.onClose(() => this.#watchers.delete(exchange))
         return exchange.respond({ type: 'OK' })
       default:
-        return exchange.respond(this.#answer(request))
+        return exchange.respond(this.#handle(request))
     }
   }
 
   /** The methods that only look something up. */
-  #answer(request: CriRequest): CriResponse {
+  #handle(request: CriRequest): CriResponse {
     switch (request.type) {
       case 'Version':
         return { type: 'Version', runtimeName: 'containerd', runtimeVersion: `v${this.#config.version}` }
@@ -586,8 +586,8 @@ export class CriService {
     this.#host.clock.after(cardMs, () => {
       this.#telling = false
       const state = { containers: this.#containers.size, pulling: this.#pulling }
-      if (state.containers === this.#told.containers && state.pulling === this.#told.pulling) return
-      this.#told = state
+      if (state.containers === this.#reported.containers && state.pulling === this.#reported.pulling) return
+      this.#reported = state
       this.#host.trace.state(state)
     })
   }

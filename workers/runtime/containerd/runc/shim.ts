@@ -1,7 +1,7 @@
 // The running side of a container: its namespaces, root file system, cgroup and processes. Like containerd-shim with runc,
 // it outlives containerd.
 
-import type { ContainerContext } from '../../../images/behaviour.ts'
+import type { ContainerContext } from '../../../images/behavior.ts'
 import type { ImageContents } from '../../../images/image-contents.ts'
 import type { Credentials } from '../../../os/fs/credentials.ts'
 import { attempt, ErrnoError } from '../../../os/fs/errno.ts'

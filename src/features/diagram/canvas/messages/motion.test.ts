@@ -42,9 +42,9 @@ describe('a message', () => {
 
   test('of the background is left out when time slows down for a story', () => {
     const hum = message(1, { shownForMs: 6000 })
-    const told = message(2, { shownForMs: 6000, root: 9 })
-    expect(inFlight([hum, told], 102, 12).singles).toHaveLength(2)
-    expect(inFlight([hum, told], 102, 0.001).singles).toEqual([told])
+    const narrated = message(2, { shownForMs: 6000, root: 9 })
+    expect(inFlight([hum, narrated], 102, 12).singles).toHaveLength(2)
+    expect(inFlight([hum, narrated], 102, 0.001).singles).toEqual([narrated])
   })
 
   test('is one of a stream when there are many of its kind on the same way', () => {

@@ -1,4 +1,4 @@
-import { useLateText } from '../../../../i18n/late-text.ts'
+import { useLazyText } from '../../../../i18n/lazy-text.ts'
 import { useText } from '../../../../i18n/text.ts'
 import { useCluster, useObject } from '../../../../state/cluster-store.ts'
 import { gatewaysPlural, routesOf } from '../../../../state/gateways.ts'
@@ -35,11 +35,11 @@ export function ServiceList({ card }: { readonly card: NonNullable<Layout['objec
 }
 
 function GatewayPanelFrame({ panel }: { readonly panel: ObjectPanel<ObjectRow> }) {
-  return <PanelFrame title={useLateText('gateway')?.gatewaysAndServices ?? ''} panel={panel} />
+  return <PanelFrame title={useLazyText('gateway')?.gatewaysAndServices ?? ''} panel={panel} />
 }
 
 function GatewayChip({ uid, box }: ObjectRow) {
-  const text = useLateText('gateway')
+  const text = useLazyText('gateway')
   const object = useObject(uid)
   const selectable = useSelectable({ type: 'object', uid })
   const isDimmed = useSelection(({ search }) => search !== '' && object !== undefined && !matches(object, search))

@@ -14,7 +14,7 @@ import { lookUp } from '../../../../os/net/name-lookup.ts'
 import type { Host } from '../../../../simulation/host.ts'
 import { readConfigFile } from '../../options/config-file.ts'
 import type { Attributes, Lookup } from '../admission.ts'
-import { type Answer, callWebhook, readReview } from '../webhook-client.ts'
+import { callWebhook, readReview, type WebhookResponse } from '../webhook-client.ts'
 import { forbid, type OptionalPlugin, writes } from './optional-plugin.ts'
 
 type Verdict = { readonly allowed?: boolean; readonly reason?: string }
@@ -34,7 +34,7 @@ export const imagePolicyWebhook: OptionalPlugin = (config, host) => {
     const cached = cache.get(key)
     if (cached && cached.untilMs > host.clock.nowMs()) return cached.verdict
     const request = { kind: 'ImageReview', apiVersion: 'imagepolicy.k8s.io/v1alpha1', spec }
-    const answer = lookup.answer<Answer>(attributes, `ImagePolicyWebhook ${key}`, (answered) =>
+    const response = lookup.answer<WebhookResponse>(attributes, `ImagePolicyWebhook ${key}`, (answered) =>
       host.spawn(async () => {
         const found = await lookUp(host, /^https:\/\/([^:/]*)/.exec(backend.url ?? '')?.[1] ?? '')
         callWebhook(
@@ -46,9 +46,9 @@ export const imagePolicyWebhook: OptionalPlugin = (config, host) => {
         )
       }),
     )
-    if ('error' in answer) return answer.error
-    const verdict = answer.status < 300 && readReview<{ status?: Verdict }>(answer.body)?.status
-    if (!verdict) return `the backend responded with ${answer.status} and no ImageReview`
+    if ('error' in response) return response.error
+    const verdict = response.status < 300 && readReview<{ status?: Verdict }>(response.body)?.status
+    if (!verdict) return `the backend responded with ${response.status} and no ImageReview`
     if (cache.size >= maxCached) cache.clear()
     cache.set(key, { verdict, untilMs: host.clock.nowMs() + (verdict.allowed ? allowMs : denyMs) })
     return verdict

@@ -200,12 +200,12 @@ const seLinuxOptions: Check = {
     if (setters.length === 0) return undefined
     const options = [ofPod, ...containers.map(({ securityContext }) => securityContext?.seLinuxOptions)].filter(isBad)
     const types = sortedSet(options.map((one) => one?.type ?? '').filter((type) => !isFine(type)))
-    const told = [
+    const details = [
       ...(types.length > 0 ? [`${plural('type', 'types', types.length)} ${quoted(types)}`] : []),
       ...(options.some((one) => one?.user) ? ['user may not be set'] : []),
       ...(options.some((one) => one?.role) ? ['role may not be set'] : []),
     ]
-    const detail = `${setters.join(' and ')} set forbidden securityContext.seLinuxOptions: ${told.join('; ')}`
+    const detail = `${setters.join(' and ')} set forbidden securityContext.seLinuxOptions: ${details.join('; ')}`
     return { reason: 'seLinuxOptions', detail }
   },
 }
@@ -285,11 +285,11 @@ const capabilitiesRestricted: Check = {
     const { containers } = subject
     const keeps = containers.filter(({ securityContext }) => !securityContext?.capabilities?.drop?.includes('ALL'))
     const added = addedBeyond(containers, (capability) => capability === 'NET_BIND_SERVICE')
-    const told = [
+    const details = [
       ...(keeps.length > 0 ? [`${named(keeps)} must set securityContext.capabilities.drop=["ALL"]`] : []),
       ...(added === undefined ? [] : [added]),
     ]
-    return told.length === 0 ? undefined : { reason: 'unrestricted capabilities', detail: told.join('; ') }
+    return details.length === 0 ? undefined : { reason: 'unrestricted capabilities', detail: details.join('; ') }
   },
 }
 

@@ -13,7 +13,7 @@ import type { EventRecorder } from '../../../../client-go/event-recorder.ts'
 import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
 import type { Host } from '../../../../simulation/host.ts'
 import { traceRef } from '../../controller-context.ts'
-import { controllerReference, isNamespaceTerminating, isRefusal } from '../../pod-control.ts'
+import { controllerReference, isNamespaceTerminating, isRejection } from '../../pod-control.ts'
 import {
   annotationNumber,
   desiredReplicasAnnotation,
@@ -273,7 +273,7 @@ export class DeploymentSync {
   }
 
   async #noteFailedCreate(draft: ReplicaSet, error: unknown): Promise<void> {
-    if (!isRefusal(error) || isNamespaceTerminating(error)) return
+    if (!isRejection(error) || isNamespaceTerminating(error)) return
     const reason = 'ReplicaSetCreateError'
     const message = `Failed to create new replica set "${draft.metadata.name}": ${error.message}`
     if (hasProgressDeadline(this.#deployment))

@@ -119,8 +119,8 @@ describe('the Deployment controller', () => {
     const fromMs = world.nowMs
     await world.patch(deployments, 'web', { spec: { replicas: 4 } })
     await world.pass(3000)
-    const told = world.statuses('Deployment', 'web', fromMs).map(counts)
-    const unavailable = told.filter(({ observedGeneration }) => observedGeneration === 2)
+    const history = world.statuses('Deployment', 'web', fromMs).map(counts)
+    const unavailable = history.filter(({ observedGeneration }) => observedGeneration === 2)
     expect(unavailable.slice(0, 2).map(({ unavailableReplicas }) => unavailableReplicas)).toEqual([undefined, 2])
   })
 

@@ -11,7 +11,7 @@ import { isApiError, type RestClient } from '../../../../client-go/rest-client.t
 import { WorkQueue } from '../../../../client-go/work-queue.ts'
 import type { Host } from '../../../../simulation/host.ts'
 import type { ControllerContext } from '../../controller-context.ts'
-import { isNamespaceTerminating, isRefusal } from '../../pod-control.ts'
+import { isNamespaceTerminating, isRejection } from '../../pod-control.ts'
 import { podInformer } from '../../pod-indexes.ts'
 import { SelectedPods, serviceInformer, servicesToUpdate } from '../../services-of-pods.ts'
 import {
@@ -125,7 +125,7 @@ class EndpointSliceController {
     } catch (error) {
       this.#synced.delete(key)
       if (isNamespaceTerminating(error)) return
-      if (isRefusal(error) && !isApiError(error, 'Conflict', 'NotFound')) this.#tellFailure(service, error.message)
+      if (isRejection(error) && !isApiError(error, 'Conflict', 'NotFound')) this.#tellFailure(service, error.message)
       throw error
     }
     for (const { type, reason, message } of events) this.#recorder.event(service, type, reason, message)

@@ -48,13 +48,13 @@ it('endpoints of a Service with topology-mode Auto have hints when zones can be 
     const ofWeb = slices.filter(({ metadata }) => metadata.generateName === 'web-')
     return ofWeb.flatMap((slice) => (slice.endpoints ?? []).map((one) => one.hints?.forZones?.[0]?.name)).toSorted()
   }
-  const told = async () =>
+  const reported = async () =>
     (await world.list<Event>(events))
       .filter(({ involvedObject }) => involvedObject.name === 'web' && involvedObject.kind === 'Service')
       .map(({ type, reason, message }) => `${type} ${reason}: ${message}`)
   const lacking = 'allocatable CPU or zone not specified on one or more nodes'
   expect(await hints()).toEqual([undefined, undefined, undefined, undefined])
-  expect(await told()).toEqual([
+  expect(await reported()).toEqual([
     `Warning TopologyAwareHintsDisabled: Insufficient Node information: ${lacking}, addressType: IPv4`,
   ])
   const zones = { 'worker-1': 'a', 'worker-2': 'b' }
@@ -63,19 +63,19 @@ it('endpoints of a Service with topology-mode Auto have hints when zones can be 
   await world.patch(services, 'web', { metadata: { labels: { touched: 'yes' } } })
   await world.pass(1000)
   expect(await hints()).toEqual(['a', 'a', 'b', 'b'])
-  expect(await told()).toContain(
+  expect(await reported()).toContain(
     'Normal TopologyAwareHintsEnabled: Topology Aware Hints has been enabled, addressType: IPv4',
   )
   await world.patch(deployments, 'web', { spec: { replicas: 3 } })
   await world.pass(2000)
   expect(await hints()).toEqual([undefined, undefined, undefined])
-  expect((await told()).at(-1)).toContain('exceeding overload threshold (3 endpoints, 2 zones), addressType: IPv4')
+  expect((await reported()).at(-1)).toContain('exceeding overload threshold (3 endpoints, 2 zones), addressType: IPv4')
   await world.patch(deployments, 'web', { spec: { replicas: 4 } })
   await world.pass(2000)
   await world.patch(services, 'web', { metadata: { annotations: null } })
   await world.pass(1000)
   expect(await hints()).toEqual([undefined, undefined, undefined, undefined])
-  expect(await told()).toContain(
+  expect(await reported()).toContain(
     'Warning TopologyAwareHintsDisabled: Topology Aware Hints has been disabled, addressType: IPv4',
   )
 })

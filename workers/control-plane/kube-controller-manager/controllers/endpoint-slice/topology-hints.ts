@@ -57,14 +57,14 @@ export class TopologyHints {
     const hinted = changed.map((slice) =>
       withHints(slice, (endpoint) => (isReady(endpoint) ? { forZones: [{ name: zoneFor(endpoint) }] } : undefined)),
     )
-    const events = this.#counts.has(key) ? [] : [told('Enabled', 'Topology Aware Hints has been enabled')]
+    const events = this.#counts.has(key) ? [] : [topologyEvent('Enabled', 'Topology Aware Hints has been enabled')]
     this.#counts.set(key, counts)
     return { create: hinted.slice(0, create.length), update: hinted.slice(create.length), events }
   }
 
   /** The Service wants none any more. */
   forget(key: string): readonly TopologyEvent[] {
-    return this.#counts.delete(key) ? [told('Disabled', 'Topology Aware Hints has been disabled')] : []
+    return this.#counts.delete(key) ? [topologyEvent('Disabled', 'Topology Aware Hints has been disabled')] : []
   }
 
   #without(
@@ -77,11 +77,15 @@ export class TopologyHints {
     this.#counts.delete(key)
     const bare = (slice: EndpointSlice) => withHints(slice, () => undefined)
     const hinted = unchanged.filter(({ endpoints }) => endpoints?.some(({ hints }) => hints !== undefined))
-    return { create: create.map(bare), update: [...update, ...hinted].map(bare), events: [told('Disabled', why)] }
+    return {
+      create: create.map(bare),
+      update: [...update, ...hinted].map(bare),
+      events: [topologyEvent('Disabled', why)],
+    }
   }
 }
 
-function told(what: 'Enabled' | 'Disabled', why: string): TopologyEvent {
+function topologyEvent(what: 'Enabled' | 'Disabled', why: string): TopologyEvent {
   const type = what === 'Enabled' ? 'Normal' : 'Warning'
   return { type, reason: `TopologyAwareHints${what}`, message: `${why}, addressType: IPv4` }
 }

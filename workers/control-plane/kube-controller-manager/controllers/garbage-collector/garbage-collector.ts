@@ -7,10 +7,10 @@ import type { EventRecorder } from '../../../../client-go/event-recorder.ts'
 import type { RestClient } from '../../../../client-go/rest-client.ts'
 import { WorkQueue } from '../../../../client-go/work-queue.ts'
 import type { Host } from '../../../../simulation/host.ts'
-import { Late } from '../../../../simulation/late.ts'
+import { Lazy } from '../../../../simulation/lazy.ts'
 import { type ApiResource, can, discoverResources } from '../../api-resources.ts'
 import type { ControllerContext } from '../../controller-context.ts'
-import { isRefusal } from '../../pod-control.ts'
+import { isRejection } from '../../pod-control.ts'
 import type { Collection } from './collection.ts'
 import { type GraphNode, OwnerGraph } from './graph.ts'
 
@@ -31,7 +31,7 @@ export function startGarbageCollector(context: ControllerContext): void {
 class GarbageCollector {
   readonly deletions: WorkQueue
   /** What is done about an object whose owners are gone. */
-  readonly collection: Late<Collection>
+  readonly collection: Lazy<Collection>
   readonly #orphanings: WorkQueue
   readonly #context: ControllerContext
   readonly #host: Host
@@ -56,7 +56,7 @@ class GarbageCollector {
       attemptToOrphan: ({ uid }) => this.#orphanings.add(uid),
       foreignOwner: (node, owner) => this.#refuse(node, owner),
     })
-    this.collection = new Late(this.#host, async () => {
+    this.collection = new Lazy(this.#host, async () => {
       const { Collection } = await import('./collection.ts')
       const resourceOf = (apiVersion: string, kind: string) =>
         this.#resources.get(kindKey(parseApiVersion(apiVersion).group, kind))
@@ -142,7 +142,7 @@ class GarbageCollector {
       try {
         return await discoverResources(this.#client)
       } catch (error) {
-        if (!isRefusal(error)) throw error
+        if (!isRejection(error)) throw error
         await this.#host.clock.sleep(discoveryRetryMs)
       }
     }

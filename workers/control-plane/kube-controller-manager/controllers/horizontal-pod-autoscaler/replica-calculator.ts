@@ -71,11 +71,11 @@ function calculate(
   const { metrics, ready, unready, missing } = grouped(question)
   if (metrics.size === 0)
     throw new CalculationError('did not receive metrics for targeted pods (pods might be unready)')
-  const { ratio, ...told } = ratioOf(metrics)
+  const { ratio, ...reported } = ratioOf(metrics)
   const isEnough = (one: number) => 1 - tolerances.down <= one && one <= 1 + tolerances.up
   const countsUnready = unready.length > 0 && ratio > 1
   if (!countsUnready && missing.length === 0)
-    return { ...told, replicas: isEnough(ratio) ? current : Math.ceil(ratio * ready) }
+    return { ...reported, replicas: isEnough(ratio) ? current : Math.ceil(ratio * ready) }
   const nothing = { value: 0, timestampMs: 0, windowMs: 0 }
   // Who is not heard of is taken to use all when there would be fewer, and nothing when there would be more.
   for (const name of missing)
@@ -84,10 +84,10 @@ function calculate(
   if (countsUnready) for (const name of unready) metrics.set(name, nothing)
   const { ratio: changed } = ratioOf(metrics)
   if (isEnough(changed) || (ratio < 1 && changed > 1) || (ratio > 1 && changed < 1))
-    return { ...told, replicas: current }
+    return { ...reported, replicas: current }
   const replicas = Math.ceil(changed * metrics.size)
   const isBackwards = (changed < 1 && replicas > current) || (changed > 1 && replicas < current)
-  return { ...told, replicas: isBackwards ? current : replicas }
+  return { ...reported, replicas: isBackwards ? current : replicas }
 }
 
 /** Like groupPods; the metrics are those of pods that count as ready. */

@@ -164,10 +164,10 @@ describe('the node lifecycle controller', () => {
     await world.pass(500)
     await report(pressure('DiskPressure', 'False'), pressure('MemoryPressure', 'True'))
     await world.pass(500)
-    const told = world.changes
+    const reported = world.changes
       .filter(({ object, atMs }) => object.metadata.name === 'worker-1' && object.kind === 'Node' && atMs > fromMs)
       .map(({ object }) => taints(object as Node).join(' '))
-    expect(told.filter((text, i) => text !== told[i - 1])).toEqual([
+    expect(reported.filter((text, i) => text !== reported[i - 1])).toEqual([
       '',
       'disk-pressure:NoSchedule',
       'disk-pressure:NoSchedule memory-pressure:NoSchedule',

@@ -12,7 +12,7 @@ import type { Host } from '../../../../simulation/host.ts'
 import { type ControllerContext, traceRef } from '../../controller-context.ts'
 import type { ManagerFlags } from '../../manager-flags.ts'
 import { hasTaint, isSameTaint, notReadyTaint, swapTaints, unreachableTaint } from '../../node-taints.ts'
-import { isRefusal } from '../../pod-control.ts'
+import { isRejection } from '../../pod-control.ts'
 import { podInformer } from '../../pod-indexes.ts'
 import { type NodeHealth, observeHealth, readyCondition, silentConditions, zoneOf, zoneState } from './node-health.ts'
 import { ZoneTainter } from './zone-tainter.ts'
@@ -123,7 +123,7 @@ class NodeLifecycleController {
       try {
         observed = await this.#checkNode(node)
       } catch (error) {
-        if (!isRefusal(error)) throw error
+        if (!isRejection(error)) throw error
         observed = readyCondition(node)
       }
       const zone = zones.get(zoneOf(node)) ?? { ready: 0, notReady: 0 }

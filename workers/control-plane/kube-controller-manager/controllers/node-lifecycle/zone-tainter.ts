@@ -2,7 +2,7 @@
 // in pkg/controller/nodelifecycle/scheduler.
 import type { Timer } from '../../../../simulation/agenda.ts'
 import type { Host } from '../../../../simulation/host.ts'
-import { isRefusal } from '../../pod-control.ts'
+import { isRejection } from '../../pod-control.ts'
 
 /** How often the line is looked at: by then a node's new condition has come round. Like NodeEvictionPeriod. */
 const passMs = 100
@@ -57,7 +57,7 @@ export class ZoneTainter {
     try {
       await this.#taint(name)
     } catch (error) {
-      if (!isRefusal(error)) throw error
+      if (!isRejection(error)) throw error
       this.#nextMs = 0
       this.add(name)
     }

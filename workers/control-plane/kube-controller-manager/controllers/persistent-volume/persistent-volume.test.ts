@@ -155,7 +155,7 @@ describe('claims and volumes', () => {
     await world.create(persistentVolumes, volume())
     await world.create(persistentVolumeClaims, claim())
     await world.pass(1000)
-    const told = async () =>
+    const reported = async () =>
       (await world.events('PersistentVolumeClaim')).filter((event) => event.includes('ExternalExpanding'))
     const ask = async (storage: string) => {
       const patch = { spec: { resources: { requests: { storage } } } }
@@ -163,9 +163,9 @@ describe('claims and volumes', () => {
       await world.pass(1000)
     }
     await ask('2Gi')
-    expect(await told()).toEqual([])
+    expect(await reported()).toEqual([])
     await ask('3Gi')
-    expect(await told()).toEqual(['Normal ExternalExpanding waiting for an external controller to expand this PVC'])
+    expect(await reported()).toEqual(['Normal ExternalExpanding waiting for an external controller to expand this PVC'])
   })
 
   it.each([
@@ -244,8 +244,8 @@ describe('claims and volumes', () => {
       const message = 'No recycler plugin found for the volume!'
       expect((await stateOf(world))?.status).toMatchObject({ phase: 'Failed', message })
       await world.pass(40_000)
-      const told = await world.list<Event>(events)
-      expect(told.find(({ reason }) => reason === 'VolumeFailedRecycle')).toMatchObject({ count: 1, message })
+      const reported = await world.list<Event>(events)
+      expect(reported.find(({ reason }) => reason === 'VolumeFailedRecycle')).toMatchObject({ count: 1, message })
     })
   })
 })

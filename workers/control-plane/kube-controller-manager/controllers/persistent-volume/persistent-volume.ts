@@ -14,7 +14,7 @@ import { isApiError, type RestClient } from '../../../../client-go/rest-client.t
 import { WorkQueue } from '../../../../client-go/work-queue.ts'
 import type { Host } from '../../../../simulation/host.ts'
 import { type ControllerContext, traceRef } from '../../controller-context.ts'
-import { isRefusal } from '../../pod-control.ts'
+import { isRejection } from '../../pod-control.ts'
 import { podInformer } from '../../pod-indexes.ts'
 import { WrittenVersions } from '../../written-versions.ts'
 import {
@@ -293,7 +293,7 @@ class PersistentVolumeController {
         this.#recorder.event(volume, 'Normal', 'VolumeRecycled', 'Volume recycled')
         await this.#unbind(current)
       } catch (error) {
-        if (!isRefusal(error)) throw error
+        if (!isRejection(error)) throw error
       } finally {
         this.#recycling.set(uid, 'over')
       }

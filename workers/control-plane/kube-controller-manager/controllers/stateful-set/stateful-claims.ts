@@ -8,7 +8,7 @@ import { RetryLater } from '../../../../client-go/controller.ts'
 import type { EventRecorder } from '../../../../client-go/event-recorder.ts'
 import type { Informer } from '../../../../client-go/informer.ts'
 import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
-import { controllerReference, isRefusal } from '../../pod-control.ts'
+import { controllerReference, isRejection } from '../../pod-control.ts'
 import { claimsOf, ordinalOf, podNameOf } from './stateful-pods.ts'
 
 /** What keeps a pod from its claims, for now. */
@@ -39,7 +39,7 @@ export class StatefulClaims {
         this.#recorder.event(set, 'Normal', 'SuccessfulCreate', message)
       } catch (error) {
         if (isApiError(error, 'AlreadyExists')) continue
-        if (isRefusal(error)) {
+        if (isRejection(error)) {
           const message = `Create Claim ${name} for Pod ${pod} in StatefulSet ${set.metadata.name} failed error: ${error.message}`
           this.#recorder.event(set, 'Warning', 'FailedCreate', message)
           throw new ClaimError(`failed to create PVC ${name}: ${error.message}`)
@@ -80,7 +80,7 @@ export class StatefulClaims {
       try {
         await this.#client.update<PersistentVolumeClaim>(persistentVolumeClaims, { ...known, metadata })
       } catch (error) {
-        if (!isRefusal(error)) throw error
+        if (!isRejection(error)) throw error
         throw new ClaimError(
           `could not update claim ${known.metadata.name} for delete policy ownerRefs: ${error.message}`,
         )

@@ -10,7 +10,7 @@ import type { EventRecorder } from '../../../../client-go/event-recorder.ts'
 import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
 import type { Host } from '../../../../simulation/host.ts'
 import { traceRef } from '../../controller-context.ts'
-import { isRefusal } from '../../pod-control.ts'
+import { isRejection } from '../../pod-control.ts'
 import { isPodAvailable } from '../../pod-state.ts'
 import { ClaimError, type StatefulClaims } from './stateful-claims.ts'
 import {
@@ -237,7 +237,7 @@ export class StatefulSync {
     const about = `${verb} Pod ${metadata.name} in StatefulSet ${this.#set.metadata.name}`
     const { recorder } = this.#tools
     if (error === undefined) recorder.event(this.#set, 'Normal', `Successful${verb}`, `${about} successful`)
-    else if (isRefusal(error) || error instanceof ClaimError)
+    else if (isRejection(error) || error instanceof ClaimError)
       recorder.event(this.#set, 'Warning', `Failed${verb}`, `${about} failed error: ${error.message}`)
   }
 }

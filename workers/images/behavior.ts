@@ -31,16 +31,16 @@ export type ContainerContext = {
 }
 
 /** Makes the program for `argv` (the command itself first). */
-export type Behaviour = (argv: readonly string[], context: ContainerContext) => Program
+export type Behavior = (argv: readonly string[], context: ContainerContext) => Program
 
 /** Which everyday commands an image has: those of busybox, those of a Debian with or (`debian-base`) without curl, or none at all. */
 type Userland = 'busybox' | 'debian' | 'debian-base' | 'none'
 
-export type ImageBehaviour = {
+export type ImageBehavior = {
   readonly repositories: readonly string[]
   readonly userland: Userland
   /** Programs by their file name: `nginx`. */
-  readonly commands: Readonly<Record<string, Behaviour>>
+  readonly commands: Readonly<Record<string, Behavior>>
   /** Where those programs are installed; default: /usr/local/bin. */
   readonly binDirectory?: string
   /** Programs of the catalog that it has beyond its userland. */

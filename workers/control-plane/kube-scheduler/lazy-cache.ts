@@ -3,7 +3,7 @@
 import type { InformerFactory } from '../../client-go/informer-factory.ts'
 import type { Host } from '../../simulation/host.ts'
 
-export class LateCache<T> {
+export class LazyCache<T> {
   readonly #host: Host
   readonly #informers: InformerFactory
   readonly #code: () => Promise<T>

@@ -54,10 +54,10 @@ export function refusePatch(
   patched: object,
   reason: string | undefined,
 ): never {
-  const told = sent === undefined ? patchedJson(openapi, kind.schema, patched, existing) : goFormat(sent)
+  const patchedText = sent === undefined ? patchedJson(openapi, kind.schema, patched, existing) : goFormat(sent)
   // An undefined reason means that the object has no kind.
-  const why = reason ?? `Object 'Kind' is missing in '${told}'`
-  const cause = invalid('patch', told, sent === undefined ? why : (conversionErrorIn(kind, patched) ?? why))
+  const why = reason ?? `Object 'Kind' is missing in '${patchedText}'`
+  const cause = invalid('patch', patchedText, sent === undefined ? why : (conversionErrorIn(kind, patched) ?? why))
   return refuse(invalidStatus({ group: '', kind: '' }, '', [cause]))
 }
 

@@ -3,6 +3,7 @@
 import { useEffect, useMemo } from 'react'
 import { create } from 'zustand'
 import type { builder } from './en/builder.ts'
+import type { details } from './en/details.ts'
 import type { embed } from './en/embed.ts'
 import type { examples } from './en/examples.ts'
 import type { explanation } from './en/explanation.ts'
@@ -19,11 +20,10 @@ import type { steps } from './en/steps.ts'
 import type { time } from './en/time.ts'
 import type { tour } from './en/tour.ts'
 import type { why } from './en/why.ts'
-import type { workings } from './en/workings.ts'
 import type { Language } from './language.ts'
 import { type Translated, useLanguage, useRespelling } from './text.ts'
 
-export type LateMessages = Translated<{
+export type LazyMessages = Translated<{
   builder: typeof builder
   embed: typeof embed
   examples: typeof examples
@@ -41,10 +41,10 @@ export type LateMessages = Translated<{
   time: typeof time
   tour: typeof tour
   why: typeof why
-  workings: typeof workings
+  details: typeof details
 }>
-type Part = keyof LateMessages
-type Loaders = { readonly [P in Part]: () => Promise<LateMessages[P]> }
+type Part = keyof LazyMessages
+type Loaders = { readonly [P in Part]: () => Promise<LazyMessages[P]> }
 
 /** One line a part and language. */
 const loaders: Readonly<Record<Language, Loaders>> = {
@@ -66,7 +66,7 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     time: async () => (await import('./en/time.ts')).time,
     tour: async () => (await import('./en/tour.ts')).tour,
     why: async () => (await import('./en/why.ts')).why,
-    workings: async () => (await import('./en/workings.ts')).workings,
+    details: async () => (await import('./en/details.ts')).details,
   },
   ko: {
     builder: async () => (await import('./ko/builder.ts')).builder,
@@ -86,26 +86,26 @@ const loaders: Readonly<Record<Language, Loaders>> = {
     time: async () => (await import('./ko/time.ts')).time,
     tour: async () => (await import('./ko/tour.ts')).tour,
     why: async () => (await import('./ko/why.ts')).why,
-    workings: async () => (await import('./ko/workings.ts')).workings,
+    details: async () => (await import('./ko/details.ts')).details,
   },
 }
 
-type Loaded = { readonly [P in Part]?: { readonly language: Language; readonly messages: LateMessages[P] } }
+type Loaded = { readonly [P in Part]?: { readonly language: Language; readonly messages: LazyMessages[P] } }
 
 const useLoaded = create<Loaded>(() => ({}))
 
 /** The texts of one part; undefined until they are there. Another language takes the place of this one when it has come. */
-export function useLateText<P extends Part>(part: P): LateMessages[P] | undefined {
+export function useLazyText<P extends Part>(part: P): LazyMessages[P] | undefined {
   const language = useLanguage()
   useEffect(() => {
-    void loadLateText(part, language)
+    void loadLazyText(part, language)
   }, [part, language])
   const messages = useLoaded((state) => state[part]?.messages)
   const respell = useRespelling()
   return useMemo(() => messages && respell(messages), [messages, respell])
 }
 
-export async function loadLateText<P extends Part>(part: P, language: Language): Promise<void> {
+export async function loadLazyText<P extends Part>(part: P, language: Language): Promise<void> {
   if (useLoaded.getState()[part]?.language === language) return
   const messages = await loaders[language][part]()
   useLoaded.setState({ [part]: { language, messages } })

@@ -7,7 +7,7 @@ import type { KubeApiResponse, StreamChunk, WatchEvent } from '../../workers/pro
 import { bytesOfText } from './bytes-as-text.ts'
 import { protobufType } from './protobuf-types.ts'
 import { encodeProtobuf, encodeProtobufEvent } from './protobuf-writer.ts'
-import { refusal } from './refusal.ts'
+import { rejection } from './rejection.ts'
 
 type Json = Readonly<Record<string, unknown>>
 
@@ -30,7 +30,7 @@ export function wishesOf({ path, headers }: OutsideRequest, encodings: string): 
 }
 
 /** Writes an answer that has an end. */
-export function writeAnswer(outgoing: ServerResponse, response: KubeApiResponse, path: string, wishes: Wishes): void {
+export function writeResponse(outgoing: ServerResponse, response: KubeApiResponse, path: string, wishes: Wishes): void {
   if (outgoing.destroyed) return
   const { status, headers, body } = encodable(response)
   const bytes = bytesOf(headers['content-type'], body, path, wishes.isForPeople)
@@ -72,7 +72,7 @@ function encodable(response: KubeApiResponse): KubeApiResponse {
   const { apiVersion = '', kind = '' } = body as Json
   const what = `object ${apiVersion}, Kind=${kind}`
   const message = `${what} does not implement the protobuf marshalling interface and cannot be encoded to a protobuf message`
-  return { status: 406, headers: {}, body: refusal(406, 'NotAcceptable', message) }
+  return { status: 406, headers: {}, body: rejection(406, 'NotAcceptable', message) }
 }
 
 function bytesOf(type: string | undefined, body: unknown, path: string, isForPeople: boolean): Buffer {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { CauseStep, FactKey } from '../../workers/contract/causes.ts'
 import { facts as english } from '../i18n/en/facts.ts'
 import { facts as korean } from '../i18n/ko/facts.ts'
-import { sentenceOf, toldSteps } from './telling.ts'
+import { sentenceOf, visibleSteps } from './visible-steps.ts'
 
 let id = 0
 function step(key: FactKey, values: CauseStep['fact']['values'] = {}): CauseStep {
@@ -33,8 +33,8 @@ const chain = [
 
 describe('a chain of causes', () => {
   it('tells a beginner of doings and decisions, and how much it left out', () => {
-    const told = toldSteps(chain, 'beginner').map(({ step: { fact }, hiddenBefore }) => [fact.key, hiddenBefore])
-    expect(told).toEqual([
+    const visible = visibleSteps(chain, 'beginner').map(({ step: { fact }, hiddenBefore }) => [fact.key, hiddenBefore])
+    expect(visible).toEqual([
       ['typed', 0],
       ['created', 3],
       ['scheduled', 1],
@@ -43,7 +43,7 @@ describe('a chain of causes', () => {
   })
 
   it('tells a practitioner of every message but those that only the API server sees', () => {
-    expect(toldSteps(chain, 'practitioner').map(({ step: { fact } }) => fact.key)).toEqual([
+    expect(visibleSteps(chain, 'practitioner').map(({ step: { fact } }) => fact.key)).toEqual([
       'typed',
       'request',
       'created',
@@ -51,7 +51,7 @@ describe('a chain of causes', () => {
       'scheduled',
       'store',
     ])
-    expect(toldSteps(chain, 'source')).toHaveLength(chain.length)
+    expect(visibleSteps(chain, 'source')).toHaveLength(chain.length)
   })
 
   it('is told in words of the reader, at each depth', () => {

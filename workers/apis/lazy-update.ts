@@ -3,7 +3,7 @@ import type { FieldError } from '../apimachinery/field-error.ts'
 type UpdateRule<T> = (object: T, old: T) => FieldError[]
 
 /** What may change of a kind, for its `openForUpdate` and `validateUpdate`: fetched for the first change. */
-export function lateUpdate<T>(load: () => Promise<UpdateRule<T>>): {
+export function lazyUpdate<T>(load: () => Promise<UpdateRule<T>>): {
   readonly open: () => Promise<unknown>
   readonly validate: UpdateRule<T>
 } {

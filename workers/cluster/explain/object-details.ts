@@ -2,20 +2,20 @@
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { DaemonSet, Deployment, StatefulSet } from '../../apis/apps/types.ts'
 import type { Node, Service } from '../../apis/core/types.ts'
-import type { Workings } from '../../contract/workings.ts'
+import type { ObjectDetails } from '../../contract/object-details.ts'
 import { daemonSetRollout } from './daemon-set.ts'
 import { deploymentRollout } from './deployment.ts'
-import { type Leases, nodeWorkings } from './node.ts'
-import { serviceWorkings } from './service.ts'
+import { type Leases, nodeDetails } from './node.ts'
+import { serviceDetails } from './service.ts'
 import { statefulSetRollout } from './stateful-set.ts'
 
 /** `objects` is all that the API server has, at `nowMs` of Unix time. Undefined: the kind has none. */
-export async function workingsOf(
+export async function objectDetails(
   object: KubeObject,
   objects: readonly KubeObject[],
   leases: Leases,
   nowMs: number,
-): Promise<Workings | undefined> {
+): Promise<ObjectDetails | undefined> {
   switch (object.kind) {
     case 'Deployment':
       return deploymentRollout(object as Deployment, objects, nowMs)
@@ -24,9 +24,9 @@ export async function workingsOf(
     case 'DaemonSet':
       return daemonSetRollout(object as DaemonSet, objects, nowMs)
     case 'Service':
-      return serviceWorkings(object as Service, objects)
+      return serviceDetails(object as Service, objects)
     case 'Node':
-      return nodeWorkings(object as Node, objects, leases, nowMs)
+      return nodeDetails(object as Node, objects, leases, nowMs)
     default:
       return undefined
   }

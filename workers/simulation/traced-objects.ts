@@ -28,15 +28,15 @@ export type ObjectList = {
 }
 
 /** The part of an object's latest write record that is retained for the object's lifetime. */
-type Told = Pick<WriteRecord, 'id' | 'atMs' | 'resourceVersion' | 'object'>
-type Kind = { resourceVersion: number; toldAtMs: number; readonly objects: Map<string, Told> }
+type TracedWrite = Pick<WriteRecord, 'id' | 'atMs' | 'resourceVersion' | 'object'>
+type Kind = { resourceVersion: number; reportedAtMs: number; readonly objects: Map<string, TracedWrite> }
 
 /** How many deleted objects are remembered, for servers that report a deletion after a delay. */
 const mostDeleted = 8192
 
-export class ToldObjects {
+export class TracedObjects {
   readonly #kinds = new Map<string, Kind>()
-  readonly #deleted = new Map<string, Told>()
+  readonly #deleted = new Map<string, TracedWrite>()
 
   /**
    * The ID of the record that covers this write or a newer one. 0 if that is forgotten, and undefined for a new write.
@@ -44,23 +44,23 @@ export class ToldObjects {
   recordOf({ ref, resourceVersion }: Omit<Write, 'type'>): number | undefined {
     const kind = this.#kindOf(ref)
     if (resourceVersion > kind.resourceVersion) return undefined
-    const told = kind.objects.get(ref.uid) ?? this.#deleted.get(ref.uid)
+    const traced = kind.objects.get(ref.uid) ?? this.#deleted.get(ref.uid)
     // A transaction can write many objects at one revision. Each of them is recorded once.
-    if (resourceVersion === kind.resourceVersion && (told?.resourceVersion ?? 0) < resourceVersion) return undefined
-    return told?.id ?? 0
+    if (resourceVersion === kind.resourceVersion && (traced?.resourceVersion ?? 0) < resourceVersion) return undefined
+    return traced?.id ?? 0
   }
 
   add({ id, atMs, ref, verb, resourceVersion, object }: WriteRecord): void {
-    const told = { id, atMs, resourceVersion, object }
+    const traced = { id, atMs, resourceVersion, object }
     const kind = this.#kindOf(ref)
     kind.resourceVersion = Math.max(kind.resourceVersion, resourceVersion)
-    kind.toldAtMs = atMs
+    kind.reportedAtMs = atMs
     if (verb !== 'deleted') {
-      kind.objects.set(ref.uid, told)
+      kind.objects.set(ref.uid, traced)
       return
     }
     kind.objects.delete(ref.uid)
-    this.#deleted.set(ref.uid, told)
+    this.#deleted.set(ref.uid, traced)
     if (this.#deleted.size > mostDeleted) this.#deleted.delete(this.#deleted.keys().next().value ?? '')
   }
 
@@ -72,24 +72,24 @@ export class ToldObjects {
   takeIn(list: ObjectList): readonly Write[] {
     const { resourceVersion, askedAtMs } = list
     const kind = this.#kindOf(list)
-    const isNewer = (told: Told | undefined) =>
-      told !== undefined && told.atMs >= askedAtMs && told.resourceVersion > resourceVersion
+    const isNewer = (traced: TracedWrite | undefined) =>
+      traced !== undefined && traced.atMs >= askedAtMs && traced.resourceVersion > resourceVersion
     const news: Write[] = []
     const listed = new Set<string>()
     for (const entry of list.objects) {
       const { uid } = entry.ref
       listed.add(uid)
-      const told = kind.objects.get(uid)
-      if (told?.resourceVersion === entry.resourceVersion || isNewer(told ?? this.#deleted.get(uid))) continue
-      news.push({ ...entry, type: 'write', verb: told ? 'modified' : 'created' })
+      const traced = kind.objects.get(uid)
+      if (traced?.resourceVersion === entry.resourceVersion || isNewer(traced ?? this.#deleted.get(uid))) continue
+      news.push({ ...entry, type: 'write', verb: traced ? 'modified' : 'created' })
     }
     news.sort((a, b) => a.resourceVersion - b.resourceVersion)
-    for (const [uid, told] of kind.objects) {
-      if (listed.has(uid) || isNewer(told)) continue
-      const object = list.lastState(told.object)
+    for (const [uid, traced] of kind.objects) {
+      if (listed.has(uid) || isNewer(traced)) continue
+      const object = list.lastState(traced.object)
       news.push({ type: 'write', verb: 'deleted', ref: list.refOf(object), resourceVersion, object, manager: '' })
     }
-    if (resourceVersion > kind.resourceVersion || kind.toldAtMs < askedAtMs) kind.resourceVersion = resourceVersion
+    if (resourceVersion > kind.resourceVersion || kind.reportedAtMs < askedAtMs) kind.resourceVersion = resourceVersion
     return news
   }
 
@@ -97,7 +97,7 @@ export class ToldObjects {
     const name = `${kind}.${group}`
     const known = this.#kinds.get(name)
     if (known) return known
-    const created: Kind = { resourceVersion: 0, toldAtMs: 0, objects: new Map() }
+    const created: Kind = { resourceVersion: 0, reportedAtMs: 0, objects: new Map() }
     this.#kinds.set(name, created)
     return created
   }

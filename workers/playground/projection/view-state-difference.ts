@@ -1,11 +1,11 @@
-import { type Changes, isTold } from './changes.ts'
-import type { Picture } from './picture.ts'
+import { type Changes, isReported } from './changes.ts'
+import type { ViewState } from './view-state.ts'
 
 /** Adds to `changes` everything that differs between two view states, however far apart in time they are. */
-export function addDifference(changes: Changes, before: Picture, after: Picture): void {
+export function addDifference(changes: Changes, before: ViewState, after: ViewState): void {
   addDifferent(before.machines, after.machines, changes.machines)
   addDifferent(before.components, after.components, changes.components)
-  addDifferent(before.objects, after.objects, changes.objects, isTold)
+  addDifferent(before.objects, after.objects, changes.objects, isReported)
   addDifferent(before.sandboxes, after.sandboxes, changes.sandboxes)
   addDifferent(before.colours, after.colours, changes.colours)
   addDifferent(new Map(before.berths.entries()), new Map(after.berths.entries()), changes.berths)

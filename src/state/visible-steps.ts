@@ -1,6 +1,6 @@
 // Which steps of a chain are told at which depth, and in which words. Pure.
 import type { CauseStep, FactKey } from '../../workers/contract/causes.ts'
-import type { LateMessages } from '../i18n/late-text.ts'
+import type { LazyMessages } from '../i18n/lazy-text.ts'
 import type { Depth } from './preferences.ts'
 
 /** What a beginner is told of: doings, decisions, what came to be. */
@@ -54,7 +54,7 @@ const isBookkeeping = new Set(['Event', 'Lease', 'EndpointSlice', 'Endpoints'])
 /** Calls of the container runtime that a beginner can follow. */
 const plainCalls = new Set(['RunPodSandbox', 'PullImage', 'StartContainer', 'StopContainer'])
 
-export function isTold({ fact }: Pick<CauseStep, 'fact'>, depth: Depth): boolean {
+export function isVisibleStep({ fact }: Pick<CauseStep, 'fact'>, depth: Depth): boolean {
   if (depth === 'source') return true
   // Events tell what is told already, Leases that all is well.
   if (isBookkeeping.has(String(fact.values['kind'] ?? '')) && fact.key !== 'refusal') return false
@@ -68,24 +68,24 @@ export function isTold({ fact }: Pick<CauseStep, 'fact'>, depth: Depth): boolean
   return plain.has(fact.key)
 }
 
-export type ToldStep = { readonly step: CauseStep; readonly hiddenBefore: number }
+export type VisibleStep = { readonly step: CauseStep; readonly hiddenBefore: number }
 
 /** The steps that are told, each with how many were left out before it. The last one always is: it was asked about. */
-export function toldSteps(steps: readonly CauseStep[], depth: Depth): readonly ToldStep[] {
-  const told: ToldStep[] = []
+export function visibleSteps(steps: readonly CauseStep[], depth: Depth): readonly VisibleStep[] {
+  const visible: VisibleStep[] = []
   let hidden = 0
   for (const [index, step] of steps.entries()) {
-    if (index !== steps.length - 1 && index !== 0 && !isTold(step, depth)) {
+    if (index !== steps.length - 1 && index !== 0 && !isVisibleStep(step, depth)) {
       hidden++
       continue
     }
-    told.push({ step, hiddenBefore: hidden })
+    visible.push({ step, hiddenBefore: hidden })
     hidden = 0
   }
-  return told
+  return visible
 }
 
-export function sentenceOf({ fact }: Pick<CauseStep, 'fact'>, depth: Depth, text: LateMessages['facts']): string {
+export function sentenceOf({ fact }: Pick<CauseStep, 'fact'>, depth: Depth, text: LazyMessages['facts']): string {
   const { plain: simply, exact } = text[fact.key]
   return depth === 'beginner' ? simply(fact.values) : exact(fact.values)
 }

@@ -1,7 +1,7 @@
 // State that few groups have: users and roles, alarms, and the v2 store. Fetched when the first entry about it is to be applied.
 import type { AlarmMember, EtcdError, EtcdResult } from '../../../protocols/etcd.ts'
 import type { ConnectedMember } from '../peers.ts'
-import type { LateProposal, LateState, Proposal } from '../state-machine.ts'
+import type { LazyProposal, LazyState, Proposal } from '../state-machine.ts'
 import { type V2Snapshot, V2Store } from '../v2/store.ts'
 import { apiError } from './api-error.ts'
 import { type AuthSnapshot, AuthStore } from './auth-store.ts'
@@ -18,7 +18,7 @@ type Member = Pick<ConnectedMember, 'guard' | 'machine' | 'members'> & {
   readonly config: Pick<ConnectedMember['config'], 'flags'>
 }
 
-export class ServicesState implements LateState {
+export class ServicesState implements LazyState {
   readonly auth: AuthStore
   readonly #server: Member
   #alarms: AlarmMember[]
@@ -62,7 +62,7 @@ export class ServicesState implements LateState {
     return grows ? apiError('no-space') : undefined
   }
 
-  apply(proposal: LateProposal): EtcdResult | EtcdError {
+  apply(proposal: LazyProposal): EtcdResult | EtcdError {
     switch (proposal.type) {
       case 'alarm':
         return this.#applyAlarm(proposal)
@@ -75,7 +75,7 @@ export class ServicesState implements LateState {
     }
   }
 
-  #applyAlarm({ action, memberId, alarm }: Extract<LateProposal, { readonly type: 'alarm' }>): EtcdResult {
+  #applyAlarm({ action, memberId, alarm }: Extract<LazyProposal, { readonly type: 'alarm' }>): EtcdResult {
     const isMeant = (one: AlarmMember) =>
       (memberId === '' || one.memberId === memberId) && (alarm === undefined || one.alarm === alarm)
     const found = this.#alarms.filter(isMeant)

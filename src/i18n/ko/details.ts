@@ -1,8 +1,8 @@
-import type { workings as english } from '../en/workings.ts'
+import type { details as english } from '../en/details.ts'
 import type { Translated } from '../messages.ts'
 import { josa } from './josa.ts'
 
-export const workings: Translated<typeof english> = {
+export const details: Translated<typeof english> = {
   inTime: (time) => `${time} 뒤`,
   seconds: (n) => `${n}초`,
   more: (n) => `외 ${n}개`,

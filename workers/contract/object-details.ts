@@ -2,7 +2,7 @@
 import type { PodFate } from './walkthrough.ts'
 
 /** An explanation of an object's state, computed with the controllers' own functions. */
-export type Workings = DeploymentRollout | PodwiseRollout | ServiceWorkings | NodeWorkings
+export type ObjectDetails = DeploymentRollout | PodwiseRollout | ServiceDetails | NodeDetails
 
 /** A limit as written (`25%`), as an exact number of pods (0.75), and rounded to whole pods. */
 export type Bound = { readonly written: string; readonly exact: number; readonly pods: number }
@@ -69,7 +69,7 @@ export type WaitedFor = {
 }
 
 /** The consequences of a node's missed heartbeats, and their timing. */
-export type NodeWorkings = {
+export type NodeDetails = {
   readonly type: 'node'
   readonly ready: 'True' | 'False' | 'Unknown'
   readonly readySinceMs: number
@@ -98,7 +98,7 @@ export type NodeWorkings = {
 }
 
 /** A Service's EndpointSlices and its rules on the nodes. */
-export type ServiceWorkings = {
+export type ServiceDetails = {
   readonly type: 'service'
   readonly isExternalName: boolean
   readonly isHeadless: boolean

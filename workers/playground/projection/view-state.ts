@@ -24,7 +24,7 @@ const maxManifests = 500
 
 type Write = Extract<TraceRecord, { type: 'write' }>
 
-export class Picture {
+export class ViewState {
   readonly machines: Map<string, MachineView>
   readonly components: Map<string, ComponentView>
   readonly objects: Map<string, KnownObject>
@@ -49,7 +49,7 @@ export class Picture {
   /** The colors of root owners by UID, assigned in order of appearance. */
   readonly colours: Map<string, number>
 
-  constructor(from?: Picture) {
+  constructor(from?: ViewState) {
     this.machines = new Map(from?.machines)
     this.components = new Map(from?.components)
     this.objects = new Map(from?.objects)
@@ -68,11 +68,11 @@ export class Picture {
   }
 
   /** The initial state, with all machines powered off. */
-  static of(topology: Topology): Picture {
-    const picture = new Picture()
+  static of(topology: Topology): ViewState {
+    const viewState = new ViewState()
     for (const machine of topology.machines)
-      picture.machines.set(machine.name, { ...machine, on: false, partition: 'none', extraLatencyMs: 0 })
-    return picture
+      viewState.machines.set(machine.name, { ...machine, on: false, partition: 'none', extraLatencyMs: 0 })
+    return viewState
   }
 
   /** The number of entries that a copy holds. */

@@ -14,7 +14,7 @@ const strategic = 'application/strategic-merge-patch+json'
 const asMetadata = 'application/json;as=PartialObjectMetadata;v=v1;g=meta.k8s.io'
 
 /** `409 Conflict: what is wrong`. */
-async function answer(client: RestClient, method: Method, path: string, sent: Sent = {}): Promise<string> {
+async function respond(client: RestClient, method: Method, path: string, sent: Sent = {}): Promise<string> {
   const { body, type = 'application/json', accept = 'application/json' } = sent
   const headers = { accept, ...(body === undefined ? {} : { 'content-type': type }) }
   const got = await client.request(method, path, body, headers)
@@ -26,17 +26,17 @@ it('what is no resourceVersion is the fault of a list, and otherwise the server�
   const world = await ApiWorld.ready()
   await world.as('vec', async (client) => {
     const wrong = 'resourceVersion: Invalid value: "a": strconv.ParseUint: parsing "a": invalid syntax'
-    const list = await answer(client, 'GET', `${configMaps}?resourceVersion=a`)
+    const list = await respond(client, 'GET', `${configMaps}?resourceVersion=a`)
     expect(list).toBe(`400 BadRequest: invalid resource version: ${wrong}`)
-    expect(await answer(client, 'GET', `${configMaps}?resourceVersion=a&watch=1`)).toBe(`500 : ${wrong}`)
-    expect(await answer(client, 'GET', `${configMaps}/a?resourceVersion=a`)).toBe(`500 : ${wrong}`)
+    expect(await respond(client, 'GET', `${configMaps}?resourceVersion=a&watch=1`)).toBe(`500 : ${wrong}`)
+    expect(await respond(client, 'GET', `${configMaps}/a?resourceVersion=a`)).toBe(`500 : ${wrong}`)
   })
 })
 
 it('a watch is told which options go together', async () => {
   const world = await ApiWorld.ready()
   await world.as('vec', async (client) => {
-    const watch = (query: string) => answer(client, 'GET', `${configMaps}?watch=1&${query}`)
+    const watch = (query: string) => respond(client, 'GET', `${configMaps}?watch=1&${query}`)
     const invalid = '422 Invalid: ListOptions.meta.k8s.io "" is invalid: '
     const needsMatch =
       'resourceVersionMatch: Forbidden: sendInitialEvents requires setting resourceVersionMatch to NotOlderThan'
@@ -47,7 +47,7 @@ it('a watch is told which options go together', async () => {
     expect(await watch('resourceVersion=1&resourceVersionMatch=NotOlderThan')).toBe(
       `${invalid}resourceVersionMatch: Forbidden: resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided`,
     )
-    expect(await answer(client, 'GET', '/api/v1/componentstatuses?watch=1')).toBe(
+    expect(await respond(client, 'GET', '/api/v1/componentstatuses?watch=1')).toBe(
       '405 MethodNotAllowed: watch is not supported on resources of kind "componentstatuses"',
     )
   })
@@ -56,11 +56,11 @@ it('a watch is told which options go together', async () => {
 it('metadata of a list are asked for as a list, those of one object as one', async () => {
   const world = await ApiWorld.ready()
   await world.as('vec', async (client) => {
-    expect(await answer(client, 'GET', configMaps, { accept: asMetadata })).toBe(
+    expect(await respond(client, 'GET', configMaps, { accept: asMetadata })).toBe(
       '406 NotAcceptable: you requested PartialObjectMetadata, but the requested object is a list (*core.ConfigMapList)',
     )
     const asList = asMetadata.replace('Metadata;', 'MetadataList;')
-    expect(await answer(client, 'GET', `${configMaps}/a`, { accept: asList })).toBe(
+    expect(await respond(client, 'GET', `${configMaps}/a`, { accept: asList })).toBe(
       '406 NotAcceptable: you requested PartialObjectMetadataList, but the requested object is not a list (*core.ConfigMap)',
     )
   })
@@ -71,11 +71,11 @@ it('another uid is a conflict for who sends the whole object, and forbidden to w
   await world.as('vec', async (client) => {
     await client.request('POST', configMaps, { metadata: { name: 'a' } }, { 'content-type': 'application/json' })
     const other = { metadata: { name: 'a', uid: '1' } }
-    const put = await answer(client, 'PUT', `${configMaps}/a`, { body: other })
+    const put = await respond(client, 'PUT', `${configMaps}/a`, { body: other })
     expect(put).toMatch(
       /^409 Conflict: .* Precondition failed: UID in precondition: 1, UID in object meta: [-0-9a-f]+$/,
     )
-    expect(await answer(client, 'PATCH', `${configMaps}/a`, { body: other, type: merge })).toBe(
+    expect(await respond(client, 'PATCH', `${configMaps}/a`, { body: other, type: merge })).toBe(
       '422 Invalid: ConfigMap "a" is invalid: metadata.uid: Invalid value: "1": field is immutable',
     )
   })
@@ -143,7 +143,7 @@ it('who holds back an object of Kubernetes itself says from which domain', async
   const world = await ApiWorld.ready()
   await world.as('vec', async (client) => {
     const body = { metadata: { name: 'a', finalizers: ['mine', 'orphan', 'example.com/mine'] } }
-    expect(await answer(client, 'POST', configMaps, { body })).toBe(
+    expect(await respond(client, 'POST', configMaps, { body })).toBe(
       '422 Invalid: ConfigMap "a" is invalid: metadata.finalizers[0]: Invalid value: "mine": name is neither a standard finalizer name nor is it fully qualified',
     )
   })
@@ -155,7 +155,7 @@ it('a scale has a table of its own, and the name on the URL', async () => {
     const replicaSets = '/apis/apps/v1/namespaces/default/replicasets'
     const template = { metadata: { labels: { app: 'a' } }, spec: { containers: [{ name: 'c', image: 'nginx' }] } }
     const spec = { replicas: 2, selector: { matchLabels: { app: 'a' } }, template }
-    await answer(client, 'POST', replicaSets, { body: { metadata: { name: 'a' }, spec } })
+    await respond(client, 'POST', replicaSets, { body: { metadata: { name: 'a' }, spec } })
     const accept = 'application/json;as=Table;v=v1;g=meta.k8s.io'
     const { body } = await client.request('GET', `${replicaSets}/a/scale`, undefined, { accept })
     expect(body).toMatchObject({
@@ -163,7 +163,7 @@ it('a scale has a table of its own, and the name on the URL', async () => {
       rows: [{ cells: ['a', 2, 0, expect.stringMatching(/^\d+s$/)] }],
     })
     const other = { metadata: { name: 'b', namespace: 'default' }, spec: { replicas: 3 } }
-    expect(await answer(client, 'PUT', `${replicaSets}/a/scale`, { body: other })).toBe(
+    expect(await respond(client, 'PUT', `${replicaSets}/a/scale`, { body: other })).toBe(
       '400 BadRequest: the name of the object (b) does not match the name on the URL (a)',
     )
   })
@@ -181,7 +181,7 @@ it('a Pod that no node has has logged nothing, and is not waited for', async () 
     })
     await host.clock.sleep(50)
     expect(heard).toEqual([204, '', 'end'])
-    expect(await answer(client, 'GET', `${log}?tailLines=-1`)).toBe(
+    expect(await respond(client, 'GET', `${log}?tailLines=-1`)).toBe(
       '422 Invalid: PodLogOptions "web" is invalid: tailLines: Invalid value: -1: must be greater than or equal to 0',
     )
   })
@@ -192,7 +192,7 @@ it('a strategic merge patch is refused in the words of the converter that it end
   await world.as('vec', async (client) => {
     await client.create(pods, 'default', podNamed('web'))
     const patched = (body: object) =>
-      answer(client, 'PATCH', '/api/v1/namespaces/default/pods/web', { body, type: strategic })
+      respond(client, 'PATCH', '/api/v1/namespaces/default/pods/web', { body, type: strategic })
     const refused = ' "" is invalid: patch: Invalid value: '
     expect(await patched({ spec: { containers: 'a' } })).toBe(
       `422 Invalid: ${refused}"map[spec:map[containers:a]]": cannot restore slice from string`,
@@ -225,18 +225,18 @@ it('what is sent to change an object says which, and of which version', async ()
   await world.as('vec', async (client) => {
     const sent = (metadata: object) => ({ body: { metadata, data: {} } })
     await client.request('POST', configMaps, sent({ name: 'a' }).body)
-    expect(await answer(client, 'PUT', `${configMaps}/a`, sent({}))).toBe(
+    expect(await respond(client, 'PUT', `${configMaps}/a`, sent({}))).toBe(
       '400 BadRequest: the name of the object (a based on URL) was undeterminable: name must be provided',
     )
-    expect(await answer(client, 'PUT', `${configMaps}/a`, sent({ name: 'a', resourceVersion: 'x' }))).toBe(
+    expect(await respond(client, 'PUT', `${configMaps}/a`, sent({ name: 'a', resourceVersion: 'x' }))).toBe(
       '500 : strconv.ParseUint: parsing "x": invalid syntax',
     )
     const versionless = [{ op: 'remove', path: '/apiVersion' }]
     const jsonPatch = { body: versionless, type: 'application/json-patch+json' }
-    expect(await answer(client, 'PATCH', `${configMaps}/a`, jsonPatch)).toBe(
+    expect(await respond(client, 'PATCH', `${configMaps}/a`, jsonPatch)).toBe(
       '400 BadRequest: the name of the object (a based on URL) was undeterminable: name must be provided',
     )
-    expect(await answer(client, 'PATCH', `${configMaps}/a?fieldValidation=Strict`, jsonPatch)).toContain(
+    expect(await respond(client, 'PATCH', `${configMaps}/a?fieldValidation=Strict`, jsonPatch)).toContain(
       'strict decoding error: unknown field "metadata"',
     )
   })
@@ -261,7 +261,7 @@ it('a subresource takes no object of another kind, nor one that is meant for ano
   await world.as('vec', async (client) => {
     await client.create(pods, 'default', podNamed('web'))
     const pod = '/api/v1/namespaces/default/pods/web'
-    const sent = (path: string, body: object) => answer(client, 'POST', path, { body })
+    const sent = (path: string, body: object) => respond(client, 'POST', path, { body })
     expect(
       await sent(`${pod}/eviction`, { apiVersion: 'policy/v2', kind: 'Eviction', metadata: { name: 'web' } }),
     ).toBe(
@@ -281,8 +281,8 @@ it('the status of a Pod has one address, the older field’s, and tells of its o
     await client.create(pods, 'default', podNamed('web'))
     const patched = (status: object) =>
       client.request('PATCH', '/api/v1/namespaces/default/pods/web/status', { status }, { 'content-type': merge })
-    const told = await patched({ podIP: '10.0.0.1', podIPs: [{ ip: '10.0.0.2' }] })
-    expect(told.body).toMatchObject({ status: { podIP: '10.0.0.1', podIPs: [{ ip: '10.0.0.1' }] } })
+    const updated = await patched({ podIP: '10.0.0.1', podIPs: [{ ip: '10.0.0.2' }] })
+    expect(updated.body).toMatchObject({ status: { podIP: '10.0.0.1', podIPs: [{ ip: '10.0.0.1' }] } })
     expect((await patched({ resourceClaimStatuses: [{ name: 'gpu' }] })).body).toMatchObject({
       message: expect.stringContaining('must match the name of an entry in `spec.resourceClaims`'),
     })
@@ -293,7 +293,7 @@ it('a list as of a revision that is yet to come is not too old', async () => {
   const world = await ApiWorld.ready()
   await world.as('vec', async (client) => {
     const exact = 'resourceVersion=99999&resourceVersionMatch=Exact'
-    expect(await answer(client, 'GET', `${configMaps}?${exact}`)).toMatch(
+    expect(await respond(client, 'GET', `${configMaps}?${exact}`)).toMatch(
       /^504 Timeout: Timeout: Too large resource version: 99999, current: \d+$/,
     )
   })
@@ -306,10 +306,10 @@ it('a patch that says nothing, or not what to do, is told as Go’s decoder tell
     const path = `${configMaps}/a`
     const type = 'application/json-patch+json'
     const unreadable = '400 BadRequest: error decoding patch: '
-    expect(await answer(client, 'PATCH', path, { body: [5], type })).toBe(
+    expect(await respond(client, 'PATCH', path, { body: [5], type })).toBe(
       `${unreadable}json: cannot unmarshal number into Go value of type handlers.jsonPatchOp`,
     )
-    expect(await answer(client, 'PATCH', path, { body: [{ op: 'add', path: 5 }], type })).toBe(
+    expect(await respond(client, 'PATCH', path, { body: [{ op: 'add', path: 5 }], type })).toBe(
       `${unreadable}json: cannot unmarshal number into Go struct field jsonPatchOp.path of type string`,
     )
     const empty = await client.request('PATCH', path, undefined, { 'content-type': merge })

@@ -2,12 +2,12 @@
 // its own instance, so a run never depends on which modules another process or run has already loaded.
 import type { Host } from './host.ts'
 
-export class Late<T> {
+export class Lazy<T> {
   readonly #host: Host
   readonly #code: () => Promise<T>
   #part: T | undefined
 
-  /** `new Late(host, () => import('./job-sync.ts'))` */
+  /** `new Lazy(host, () => import('./job-sync.ts'))` */
   constructor(host: Host, code: () => Promise<T>) {
     this.#host = host
     this.#code = code

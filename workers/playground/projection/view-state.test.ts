@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { defaultTopology } from '../../cluster/topology.ts'
 import type { TraceEntry, TraceRecord } from '../../simulation/trace.ts'
 import { Changes } from './changes.ts'
-import { Picture } from './picture.ts'
-import { addDifference } from './picture-difference.ts'
+import { ViewState } from './view-state.ts'
+import { addDifference } from './view-state-difference.ts'
 
 function pictured() {
-  const picture = Picture.of(defaultTopology())
+  const viewState = ViewState.of(defaultTopology())
   const changes = new Changes()
   let id = 0
-  const see = (entry: TraceEntry) => picture.see({ id: ++id, atMs: id, cause: 0, ...entry } as TraceRecord, changes)
+  const see = (entry: TraceEntry) => viewState.see({ id: ++id, atMs: id, cause: 0, ...entry } as TraceRecord, changes)
   const write = (
     kind: string,
     name: string,
@@ -29,7 +29,7 @@ function pictured() {
   }
   const runtime = (machine: string, name: string, uid: string, change: string, container = '') =>
     see({ type: 'runtime', machine, pod: { namespace: 'default', name, uid }, container, change, detail: undefined })
-  return { picture, changes, see, write, runtime, hold: (name: string) => picture.berths.in(name) }
+  return { viewState, changes, see, write, runtime, hold: (name: string) => viewState.berths.in(name) }
 }
 
 describe('the picture', () => {
@@ -56,14 +56,14 @@ describe('the picture', () => {
   })
 
   it('takes a static pod and its mirror pod for one', () => {
-    const { write, runtime, hold, picture } = pictured()
+    const { write, runtime, hold, viewState } = pictured()
     runtime('worker-1', 'etcd-n', 'hash', 'sandbox-ready')
     expect(hold('worker-1')).toEqual(['hash'])
     write('Node', 'worker-1')
     write('Pod', 'etcd-n', { node: 'worker-1', owner: 'uid-worker-1' })
     expect(hold('worker-1')).toEqual(['uid-etcd-n'])
     runtime('worker-1', 'etcd-n', 'hash', 'started', 'etcd')
-    expect(picture.sandboxes.get('worker-1/hash')).toMatchObject({
+    expect(viewState.sandboxes.get('worker-1/hash')).toMatchObject({
       shownAs: 'uid-etcd-n',
       containers: [{ name: 'etcd', state: 'started' }],
     })
@@ -71,33 +71,33 @@ describe('the picture', () => {
   })
 
   it('gives owners a colour each in order of appearance; kube-system has its own', () => {
-    const { write, picture } = pictured()
+    const { write, viewState } = pictured()
     write('Pod', 'a', { owner: 'x' })
     write('Pod', 'b', { owner: 'y' })
     write('Pod', 'c', { owner: 'z', namespace: 'kube-system' })
-    expect([...picture.colours]).toEqual([
+    expect([...viewState.colours]).toEqual([
       ['x', 0],
       ['y', 1],
     ])
   })
 
   it('shows a machine cut off or slow from when somebody made it so', () => {
-    const { see, picture } = pictured()
+    const { see, viewState } = pictured()
     const fault = { type: 'partition', machine: 'worker-1', direction: 'incoming', cut: true }
     see({ type: 'input', input: 'chaos', detail: fault })
-    expect(picture.machines.get('worker-1')?.partition).toBe('incoming')
+    expect(viewState.machines.get('worker-1')?.partition).toBe('incoming')
     see({ type: 'input', input: 'chaos', detail: { type: 'slow-link', machine: 'worker-1', extraMs: 50, loss: 0 } })
-    expect(picture.machines.get('worker-1')).toMatchObject({ partition: 'none', extraLatencyMs: 50 })
+    expect(viewState.machines.get('worker-1')).toMatchObject({ partition: 'none', extraLatencyMs: 50 })
   })
 
   it('is left as it is when a copy of it goes on', () => {
-    const { write, picture } = pictured()
+    const { write, viewState } = pictured()
     write('Pod', 'a', { node: 'worker-1' })
-    const copy = new Picture(picture)
+    const copy = new ViewState(viewState)
     write('Pod', 'b', { node: 'worker-1' })
     expect(copy.berths.in('worker-1')).toEqual(['uid-a'])
     const changes = new Changes()
-    addDifference(changes, copy, picture)
+    addDifference(changes, copy, viewState)
     expect([[...changes.objects], [...changes.berths]]).toEqual([['uid-b'], ['uid-b']])
   })
 })

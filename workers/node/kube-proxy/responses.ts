@@ -3,7 +3,7 @@ import type { HttpRequest, HttpResponse } from '../../protocols/http.ts'
 
 const notFound = text(404, '404 page not found\n')
 
-export function healthAnswer({ path }: HttpRequest, unixMs: number, isHealthy: boolean): HttpResponse {
+export function healthResponse({ path }: HttpRequest, unixMs: number, isHealthy: boolean): HttpResponse {
   if (!/^\/(healthz|livez)(\?|$)/.test(path)) return notFound
   const now = goTime(unixMs)
   return {
@@ -13,7 +13,7 @@ export function healthAnswer({ path }: HttpRequest, unixMs: number, isHealthy: b
   }
 }
 
-export function modeAnswer({ path }: HttpRequest, mode: string): HttpResponse {
+export function modeResponse({ path }: HttpRequest, mode: string): HttpResponse {
   return path === '/proxyMode' ? text(200, mode) : notFound
 }
 

@@ -1,9 +1,9 @@
 import { GitBranch, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { returnTo } from '../../bridge/fork.ts'
-import { useLateText } from '../../i18n/late-text.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
+import { dismissNotice, useBranches } from '../../state/branches.ts'
 import { useConnection } from '../../state/connection.ts'
-import { dismissNotice, useFutures } from '../../state/futures.ts'
 import { timeText } from '../../state/time-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
@@ -13,9 +13,9 @@ import { compareWith } from './compared.ts'
 const shownMs = 20_000
 
 /** Says that the run was left for another, and that it is kept. */
-export function FutureNotice() {
-  const text = useLateText('time')
-  const { notice, others, current } = useFutures()
+export function BranchNotice() {
+  const text = useLazyText('time')
+  const { notice, others, current } = useBranches()
   const kept = others.at(-1)
   const element = useRef<HTMLDivElement>(null)
   const isLive = useConnection(({ connection }) => connection.phase === 'live')
@@ -31,7 +31,7 @@ export function FutureNotice() {
     returned: text.returned(current),
   }[notice.type]
   return (
-    <div ref={element} className="future-notice" role="status">
+    <div ref={element} className="branch-notice" role="status">
       <GitBranch aria-hidden="true" />
       <span>
         {said} {notice.type !== 'returned' && text.kept(kept.name)}

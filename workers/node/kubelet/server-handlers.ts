@@ -15,13 +15,13 @@ const debuggingPaths = /^\/(attach|configz|containerLogs|debug|exec|logs|portFor
 /** The rest of the real kubelet's endpoints. */
 const unsupportedPaths = /^\/(checkpoint|debug|flagz|logs|metrics\/(cadvisor|probes|slis)|runningpods|statusz)\b/
 
-export function answer(host: Host, cri: CriClient, sources: ServerSources, exchange: Exchange): void {
+export function handleRequest(host: Host, cri: CriClient, sources: ServerSources, exchange: Exchange): void {
   const [path = '', query = ''] = exchange.request.path.split('?')
   const parts = path.split('/').slice(1).map(decodeURIComponentSafely)
   const options = readQuery(query)
   if (sources.config.fields['enableDebuggingHandlers'] === false && debuggingPaths.test(path))
-    return exchange.respond(refusal(405, 'Debug endpoints are disabled.'))
-  if (unsupportedPaths.test(path)) return exchange.respond(refusal(501, notSupported(`the kubelet's ${path}`)))
+    return exchange.respond(rejection(405, 'Debug endpoints are disabled.'))
+  if (unsupportedPaths.test(path)) return exchange.respond(rejection(501, notSupported(`the kubelet's ${path}`)))
   switch (parts[0]) {
     case 'configz':
       return host.spawn(async () => {
@@ -49,7 +49,7 @@ export function answer(host: Host, cri: CriClient, sources: ServerSources, excha
     case 'stats':
       return host.spawn(async () => {
         const { summary } = await host.load(() => import('./resource-usage.ts'))
-        exchange.respond(await answerOf(summary(host, cri, sources)))
+        exchange.respond(await responseOf(summary(host, cri, sources)))
       })
     case 'metrics':
       if (!parts[1])
@@ -57,15 +57,15 @@ export function answer(host: Host, cri: CriClient, sources: ServerSources, excha
           const { kubeletMetrics } = await host.load(() => import('./server-metrics.ts'))
           exchange.respond(ok(kubeletMetrics(sources)))
         })
-      if (parts[1] !== 'resource') return exchange.respond(refusal(404, '404 page not found'))
+      if (parts[1] !== 'resource') return exchange.respond(rejection(404, '404 page not found'))
       return host.spawn(async () => {
         const { resourceMetrics } = await host.load(() => import('./resource-usage.ts'))
-        exchange.respond(await answerOf(resourceMetrics(host, cri, sources)))
+        exchange.respond(await responseOf(resourceMetrics(host, cri, sources)))
       })
     case 'healthz':
       return exchange.respond(ok('ok'))
     default:
-      return exchange.respond(refusal(404, '404 page not found'))
+      return exchange.respond(rejection(404, '404 page not found'))
   }
 }
 
@@ -78,12 +78,12 @@ function containerLogs(
   options: Options,
 ): void {
   const pod = findPod(sources, namespace, podName)
-  if (!pod) return exchange.respond(refusal(404, `pod ${podName} does not exist`))
+  if (!pod) return exchange.respond(rejection(404, `pod ${podName} does not exist`))
   const runtime = sources.runtimeOf(pod)
   const previous = options['previous'] === 'true'
   const run = previous ? runsOf(runtime, containerName)[1] : latestRun(runtime, containerName)
   if (!run || (run.state === 'CONTAINER_CREATED' && !previous))
-    return exchange.respond(refusal(400, noLogs(sources, pod, containerName, previous)))
+    return exchange.respond(rejection(400, noLogs(sources, pod, containerName, previous)))
   const sinceSeconds = Number(options['sinceSeconds'] ?? 0)
   const sinceTime = options['sinceTime'] ? Date.parse(options['sinceTime']) : 0
   const limit = Number(options['limitBytes'] ?? Number.POSITIVE_INFINITY)
@@ -98,7 +98,7 @@ function containerLogs(
   let sent = 0
   const stream = cri.stream(request, {
     onResponse: (response) =>
-      exchange.respond(response.type === 'error' ? refusal(500, response.message) : ok(undefined)),
+      exchange.respond(response.type === 'error' ? rejection(500, response.message) : ok(undefined)),
     onEvent: (event) => {
       if (event.type !== 'log' || sent >= limit) return
       const line = `${withTime ? `${nanoTime(event.atMs)} ` : ''}${event.text}\n`
@@ -135,9 +135,9 @@ function exec(
 ): void {
   const pod = findPod(sources, namespace, podName)
   const run = pod && latestRun(sources.runtimeOf(pod), containerName)
-  if (!pod) return exchange.respond(refusal(404, `pod ${podName} does not exist`))
+  if (!pod) return exchange.respond(rejection(404, `pod ${podName} does not exist`))
   if (run?.state !== 'CONTAINER_RUNNING')
-    return exchange.respond(refusal(500, `container not found ("${containerName}")`))
+    return exchange.respond(rejection(500, `container not found ("${containerName}")`))
   const command = commandOf(exchange.request.path)
   streamOver(cri, exchange, { type: 'Exec', containerId: run.id, command, ...wanted(options) })
 }
@@ -150,9 +150,9 @@ function attach(
   options: Options,
 ): void {
   const pod = findPod(sources, namespace, podName)
-  if (!pod) return exchange.respond(refusal(404, `pod ${podName} does not exist`))
+  if (!pod) return exchange.respond(rejection(404, `pod ${podName} does not exist`))
   const run = latestRun(sources.runtimeOf(pod), containerName)
-  if (!run) return exchange.respond(refusal(500, `container not found ("${containerName}")`))
+  if (!run) return exchange.respond(rejection(500, `container not found ("${containerName}")`))
   streamOver(cri, exchange, { type: 'Attach', containerId: run.id, ...wanted(options) })
 }
 
@@ -168,7 +168,7 @@ function streamOver(cri: CriClient, exchange: Exchange, request: CriRequest): vo
     onResponse: (response) => {
       const error = response.type === 'error' ? response.message : undefined
       // A command starts after the connection is upgraded, so its failure to start arrives on the error channel.
-      if (error !== undefined && !error.startsWith('failed to exec')) return exchange.respond(refusal(500, error))
+      if (error !== undefined && !error.startsWith('failed to exec')) return exchange.respond(rejection(500, error))
       exchange.respond({ ...ok(undefined), status: 101 })
       if (error === undefined) return
       exchange.push({ channel: 'error', text: JSON.stringify(startFailureStatus(error)) })
@@ -194,9 +194,9 @@ function portForward(
   options: Options,
 ): void {
   const pod = findPod(sources, namespace, podName)
-  if (!pod) return exchange.respond(refusal(404, `pod ${podName} does not exist`))
+  if (!pod) return exchange.respond(rejection(404, `pod ${podName} does not exist`))
   const running = sources.runtimeOf(pod).sandboxes.find(({ sandbox }) => sandbox.state === 'SANDBOX_READY')
-  if (!running) return exchange.respond(refusal(500, `not able to find pod ${podName}'s sandbox`))
+  if (!running) return exchange.respond(rejection(500, `not able to find pod ${podName}'s sandbox`))
   const { id, ip } = running.sandbox
   forwardPort(host, exchange, { sandboxId: id, ip: ip || host.address, port: Number(options['port'] ?? 0) })
 }
@@ -219,12 +219,12 @@ function exitStatus(code: number): unknown {
   }
 }
 
-async function answerOf(body: Promise<unknown>) {
+async function responseOf(body: Promise<unknown>) {
   try {
     return ok(await body)
   } catch (error) {
     if (!(error instanceof CriError)) throw error
-    return refusal(500, error.message)
+    return rejection(500, error.message)
   }
 }
 
@@ -265,7 +265,7 @@ function ok(body: unknown) {
   return { status: 200, headers: {}, body }
 }
 
-function refusal(status: number, message: string) {
+function rejection(status: number, message: string) {
   return { status, headers: { 'content-type': 'text/plain' }, body: message }
 }
 

@@ -10,6 +10,6 @@ export type Status = {
   readonly code: number
 }
 
-export function refusal(code: number, reason: string, message: string): Status {
+export function rejection(code: number, reason: string, message: string): Status {
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason, code }
 }

@@ -1,4 +1,4 @@
-export const workings = {
+export const details = {
   inTime: (time: string) => `in ${time}`,
   seconds: (n: number) => `${n} s`,
   more: (n: number) => `and ${n} more`,

@@ -4,20 +4,20 @@ import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Resource } from '../../apimachinery/resource.ts'
 import type { ControllerContext, NamedController, StartController } from './controller-context.ts'
 
-type LateController = {
+type LazyController = {
   /** As on the program's card. */
   readonly name: string
   /** What wakes it: the first object of one of these resources, or the first that `concerns` it. */
   readonly wokenBy: readonly { readonly resource: Resource; concerns?(object: KubeObject): boolean }[]
   readonly load: () => Promise<StartController>
   /** The garbage collector watches these resources anyway: who waits for it costs a booting cluster no watch. */
-  readonly listensLate?: true
+  readonly delaysWatches?: true
 }
 
 /** By then the garbage collector has found out what there is. */
-const lateMs = 10_000
+const watchDelayMs = 10_000
 
-export function lateController({ name, wokenBy, load, listensLate }: LateController): NamedController {
+export function lazyController({ name, wokenBy, load, delaysWatches }: LazyController): NamedController {
   const start = (context: ControllerContext) => {
     let isAsleep = true
     const wake = () => {
@@ -34,9 +34,9 @@ export function lateController({ name, wokenBy, load, listensLate }: LateControl
         context.informers.informer(resource).addHandler({ onAdd: look, onUpdate: (_, object) => look(object) })
       }
     }
-    if (!listensLate) return listen()
+    if (!delaysWatches) return listen()
     context.whenSynced(() => {
-      context.host.clock.after(lateMs, () => {
+      context.host.clock.after(watchDelayMs, () => {
         listen()
         context.informers.start()
       })

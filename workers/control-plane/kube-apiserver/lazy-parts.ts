@@ -1,9 +1,9 @@
 // Lazily loads the parts of the server that few clusters need. Each part is keyed by its import function.
 import type { Host } from '../../simulation/host.ts'
-import { Late } from '../../simulation/late.ts'
+import { Lazy } from '../../simulation/lazy.ts'
 import { Pause } from './admission/admission.ts'
 
-export class LateParts {
+export class LazyParts {
   readonly #host: Host
   readonly #present = new Map<() => Promise<unknown>, unknown>()
 
@@ -22,7 +22,7 @@ export class LateParts {
   /** Calls `goOn` with the part, synchronously if it is already loaded. */
   use<T>(code: () => Promise<T>, goOn: (part: T) => void): void {
     if (this.#present.has(code)) return goOn(this.#present.get(code) as T)
-    new Late(this.#host, code).use((part) => {
+    new Lazy(this.#host, code).use((part) => {
       this.#present.set(code, part)
       goOn(part)
     })
