@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
 
-const texts = new URL('../src/i18n/ko/', import.meta.url)
+const texts = new URL('../src/i18n/', import.meta.url)
 const hangul = /\p{Script=Hangul}/u
 
 export function koreanFont(): Plugin {
@@ -13,7 +13,9 @@ export function koreanFont(): Plugin {
     transform: {
       filter: { id: /noto-sans-kr\/wght\.css$/ },
       handler(css) {
-        const names = readdirSync(texts, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts'))
+        const names = readdirSync(texts, { recursive: true, encoding: 'utf8' }).filter((name) =>
+          /^(ko|bundled)\b.*\.ts$/.test(name),
+        )
         const used = new Set(names.map((name) => readFileSync(new URL(name, texts), 'utf8')).join(''))
         const isNeeded = (face: string): boolean => charactersOf(face).some((one) => hangul.test(one) || used.has(one))
         return css.replace(/@font-face \{[^}]*\}/g, (face) => (isNeeded(face) ? face : ''))

@@ -1,10 +1,11 @@
 // The architecture view: the control plane and the workers, with an explanation of whatever is selected.
+
 import { X } from 'lucide-react'
 import { type KeyboardEvent, lazy, type ReactNode } from 'react'
 import { Diagram } from '../src/features/diagram/diagram.tsx'
 import { LightSurface } from '../src/features/diagram/viewport/light-surface.tsx'
-import { playerText } from '../src/i18n/player-text.ts'
-import { useLanguage } from '../src/i18n/text.ts'
+import { playerText } from '../src/i18n/bundled/player.ts'
+import { useText } from '../src/i18n/text.ts'
 import { useObject } from '../src/state/cluster-store.ts'
 import { select, useSelection } from '../src/state/selection.ts'
 import { IconButton } from '../src/ui/icon-button.tsx'
@@ -14,7 +15,7 @@ import type { Target } from '../workers/contract/target.ts'
 const Explanation = lazy(async () => ({ default: (await import('../src/explain/explanation.tsx')).Explanation }))
 
 export function Architecture(): ReactNode {
-  const text = playerText(useLanguage())
+  const text = useText(playerText)
   const target = useSelection((selection) => selection.target)
   const name = useName(target)
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -47,7 +48,7 @@ export function Architecture(): ReactNode {
 }
 
 export function ArchitectureHint(): ReactNode {
-  return <p className="widget-hint">{playerText(useLanguage()).hint}</p>
+  return <p className="widget-hint">{useText(playerText).hint}</p>
 }
 
 function close(): void {

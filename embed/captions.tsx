@@ -2,13 +2,13 @@ import type { ReactNode } from 'react'
 import { LiveLog } from '../src/app/live-log.tsx'
 import { Caption } from '../src/explain/caption.tsx'
 import { StepViewSwitch } from '../src/features/views/step-view-switch.tsx'
-import { playerText } from '../src/i18n/player-text.ts'
-import { useLanguage } from '../src/i18n/text.ts'
+import { playerText } from '../src/i18n/bundled/player.ts'
+import { useText } from '../src/i18n/text.ts'
 import { useClip } from './clip.ts'
 
 /** The page's captions, and the same sentences for screen readers. */
 export function Captions({ followsSteps }: { readonly followsSteps: boolean }): ReactNode {
-  const text = playerText(useLanguage())
+  const text = useText(playerText)
   const sinceMs = useClip(({ range }) => range?.fromMs ?? 0)
   const idle = (
     <div className="caption">

@@ -2,15 +2,15 @@ import { ChevronLeft } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { performFault, useFaults } from '../src/bridge/faults.ts'
 import { FocusedView } from '../src/features/views/focused-view.tsx'
-import { playerText } from '../src/i18n/player-text.ts'
-import { useLanguage } from '../src/i18n/text.ts'
+import { playerText } from '../src/i18n/bundled/player.ts'
+import { useText } from '../src/i18n/text.ts'
 import { closeView, homeView, useShownView } from '../src/state/shown-view.ts'
 import { classNames } from '../src/ui/class-names.ts'
 import { IconButton } from '../src/ui/icon-button.tsx'
 
 /** The author's view, or the one that was opened from it, with a way back. */
 export function WidgetFocusedView({ name }: { readonly name: string }): ReactNode {
-  const text = playerText(useLanguage())
+  const text = useText(playerText)
   const place = useRef<HTMLDivElement>(null)
   const { name: opened, isPinned } = useShownView()
   const shown = opened === homeView ? name : opened

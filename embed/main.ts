@@ -1,5 +1,5 @@
 // The widget's page: a still picture that costs next to nothing, and the cluster once it is seen, clicked or asked for.
-import { embedText } from '../src/i18n/embed-text.ts'
+import { embedText } from '../src/i18n/bundled/embed.ts'
 import { address, isInline, siteFile } from './address.ts'
 import { startEarly } from './early-start.ts'
 import { isolateStorage } from './memory-storage.ts'
@@ -20,7 +20,7 @@ const showTheme = (): void => {
 }
 showTheme()
 document.documentElement.lang = options.language
-const text = embedText(options.language)
+const text = embedText[options.language]
 document.title = text.title
 
 /** The stock picture is of another cluster. Only a plain widget that waits for a click shows it; the others get a sketch. */

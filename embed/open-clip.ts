@@ -1,7 +1,7 @@
 // Prepares a player: shows the start point as soon as it is known, runs the author's script to its end, and finds the end point.
 import * as commands from '../src/bridge/commands.ts'
 import type { Connected } from '../src/bridge/connect.ts'
-import { type PlayerText, playerText } from '../src/i18n/player-text.ts'
+import { type PlayerText, playerText } from '../src/i18n/bundled/player.ts'
 import { timeText } from '../src/state/time-text.ts'
 import { ownInputs } from '../src/state/welcome.ts'
 import { address } from './address.ts'
@@ -48,7 +48,7 @@ async function openClip(
   parts: Promise<unknown>,
   { connected, isRequested, show }: Stage,
 ): Promise<void> {
-  const text = playerText(options.language)
+  const text = playerText[options.language]
   const { setup, played, actions } = scriptOf(address.hash)
   const problems = mistakesOf(address.hash, text)
   // The manifest is applied first, so it belongs to the setup if there is one.

@@ -1,11 +1,12 @@
 // The parts of the widget that only a player shows.
+
 import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { pause } from '../src/bridge/commands.ts'
 import { seekTo } from '../src/features/timeline/seeker.ts'
-import { embedText } from '../src/i18n/embed-text.ts'
-import { playerText } from '../src/i18n/player-text.ts'
-import { useLanguage } from '../src/i18n/text.ts'
+import { embedText } from '../src/i18n/bundled/embed.ts'
+import { playerText } from '../src/i18n/bundled/player.ts'
+import { useText } from '../src/i18n/text.ts'
 import { useCluster } from '../src/state/cluster-store.ts'
 import { onShownTime } from '../src/state/shown-time.ts'
 import { timeText } from '../src/state/time-text.ts'
@@ -14,7 +15,7 @@ import { type Range, useClip } from './clip.ts'
 import { leavePoster } from './clip-playback.ts'
 
 export function Scrubber({ range: { fromMs, toMs } }: { readonly range: Range }): ReactNode {
-  const label = playerText(useLanguage()).position
+  const label = useText(playerText).position
   const isBounded = useClip((clip) => clip.isBounded)
   const endMs = useCluster(({ headMs }) => (isBounded ? toMs : Math.max(toMs, headMs)))
   const [atMs, setAtMs] = useState(fromMs)
@@ -48,7 +49,7 @@ export function Scrubber({ range: { fromMs, toMs } }: { readonly range: Range })
 }
 
 export function Problems(): ReactNode {
-  const text = playerText(useLanguage())
+  const text = useText(playerText)
   const problems = useClip((clip) => clip.problems)
   return (
     <div className="widget-problems">
@@ -64,7 +65,7 @@ export function Problems(): ReactNode {
 
 /** Covers the paused cluster until the reader starts it. */
 export function PosterButton({ isPaused }: { readonly isPaused: boolean }): ReactNode {
-  const text = embedText(useLanguage())
+  const text = useText(embedText)
   const start = async (): Promise<void> => {
     await leavePoster(isPaused)
     // The button is gone, and the keyboard focus with it.

@@ -3,7 +3,7 @@
 import * as commands from '../src/bridge/commands.ts'
 import { defaultRequestsPerSecond } from '../src/bridge/faults.ts'
 import { onTerminalOutput } from '../src/bridge/terminal-output.ts'
-import type { PlayerText } from '../src/i18n/player-text.ts'
+import type { PlayerText } from '../src/i18n/bundled/player.ts'
 import { seekAndWait } from './clip-playback.ts'
 import { parseTrafficTarget, type ScriptStep } from './script.ts'
 import { podStatuses, workerTimes } from './worker-progress.ts'

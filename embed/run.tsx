@@ -4,7 +4,7 @@ import { defaultRecording } from '../src/app/default-recording.ts'
 import * as commands from '../src/bridge/commands.ts'
 import { type Connected, connect, openWorker } from '../src/bridge/connect.ts'
 import type { SharedRun } from '../src/features/share/run-link.ts'
-import { embedText } from '../src/i18n/embed-text.ts'
+import { embedText } from '../src/i18n/bundled/embed.ts'
 import { currentText, loadLanguage } from '../src/i18n/text.ts'
 import { currentCluster, followCluster, resetCluster } from '../src/state/cluster-store.ts'
 import { showPageView } from '../src/state/page-view.ts'
@@ -47,7 +47,7 @@ export async function run(
   useClip.setState({ hasCaptions: options.hasCaptions })
   usePreferences.setState({ theme: options.theme, language: options.language })
   const { recording, view } = await askedFor(scene).catch(() => {
-    throw new Error(embedText(options.language).notARun)
+    throw new Error(embedText[options.language].notARun)
   })
   if (options.view.some(isFocusedView))
     import('./preload-views.ts').then(({ preloadViews }) => preloadViews(options.view)).catch(() => undefined)

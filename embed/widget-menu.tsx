@@ -2,8 +2,8 @@ import { ExternalLink, RotateCcw } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useDisplayItems } from '../src/features/diagram/controls/display-menu.tsx'
 import { usePlaybackItems } from '../src/features/timeline/use-playback-items.ts'
-import { embedText } from '../src/i18n/embed-text.ts'
-import { playerText } from '../src/i18n/player-text.ts'
+import { embedText } from '../src/i18n/bundled/embed.ts'
+import { playerText } from '../src/i18n/bundled/player.ts'
 import { useLanguage } from '../src/i18n/text.ts'
 import { type MenuEntry, MenuPopup, type MenuPopupProps } from '../src/ui/popups.tsx'
 import { hasApplication } from './address.ts'
@@ -14,7 +14,7 @@ import { openInApplication } from './open-in-application.ts'
 /** Everything that the widget offers besides play and the scrubber. */
 export function WidgetMenu(props: MenuPopupProps): ReactNode {
   const language = useLanguage()
-  const text = playerText(language)
+  const text = playerText[language]
   const { range, isLooping, hasCaptions } = useClip()
   const playback = usePlaybackItems()
   const display = useDisplayItems()
@@ -31,7 +31,7 @@ export function WidgetMenu(props: MenuPopupProps): ReactNode {
         onSelect: () => useClip.setState({ hasCaptions: !hasCaptions }),
       },
       ...(hasApplication
-        ? [{ name: 'open', label: embedText(language).open, icon: <ExternalLink />, onSelect: openInApplication }]
+        ? [{ name: 'open', label: embedText[language].open, icon: <ExternalLink />, onSelect: openInApplication }]
         : []),
     ],
   }

@@ -6,8 +6,8 @@ import { Diagram } from '../src/features/diagram/diagram.tsx'
 import { LightSurface } from '../src/features/diagram/viewport/light-surface.tsx'
 import { PlayButton } from '../src/features/timeline/play-button.tsx'
 import { VirtualTime } from '../src/features/timeline/virtual-time.tsx'
-import { embedText } from '../src/i18n/embed-text.ts'
-import { currentText } from '../src/i18n/text.ts'
+import { embedText } from '../src/i18n/bundled/embed.ts'
+import { currentText, useText } from '../src/i18n/text.ts'
 import { usePlayback } from '../src/state/playback.ts'
 import { usePreferences, useTheme } from '../src/state/preferences.ts'
 import { homeView, openView, useShownView } from '../src/state/shown-view.ts'
@@ -42,7 +42,7 @@ export function Widget({ options }: { readonly options: Options }) {
   useEffect(() => {
     document.documentElement.dataset['theme'] = theme
   }, [theme])
-  const text = embedText(usePreferences((preferences) => preferences.language))
+  const text = useText(embedText)
   const { range, hasCaptions, isPoster, isPreparing, problems, actions } = useClip()
   const { view } = options
   const isWide = useMedia('(min-width: 700px)')
@@ -124,7 +124,7 @@ function Views(props: {
   readonly onChoose: (name: Viewable | undefined) => void
 }) {
   const { names, chosen, onChoose } = props
-  const text = embedText(usePreferences((preferences) => preferences.language))
+  const text = useText(embedText)
   const selected = names.find((name) => name === chosen) ?? names[0] ?? 'diagram'
   const view = <View name={selected} />
   return (

@@ -1,11 +1,11 @@
 import { savePicture } from '../features/picture/actions.ts'
 import { PicturePanel } from '../features/picture/picture-panel.tsx'
-import { pictureText } from '../features/picture/text.ts'
 import { saveRun } from '../features/sessions/save-run.ts'
 import { EmbedPanel, focusedViews } from '../features/share/embed-panel.tsx'
 import { ShareDialog, type ShareTab } from '../features/share/share-dialog.tsx'
+import { pictureText } from '../i18n/bundled/picture.ts'
 import { useLazyText } from '../i18n/lazy-text.ts'
-import { useBundledText } from '../i18n/use-bundled-text.ts'
+import { useText } from '../i18n/text.ts'
 import { useSession } from '../state/session.ts'
 import type { OverlayProps } from './overlay-props.ts'
 
@@ -14,7 +14,7 @@ export function PictureOverlay(props: OverlayProps) {
 }
 
 export function ShareOverlay({ onClose, initialTab = 'link' }: OverlayProps & { readonly initialTab?: string }) {
-  const picture = useBundledText(pictureText)
+  const picture = useText(pictureText)
   const text = useLazyText('embed')
   // Ways to share beside the link: one entry each.
   const more: readonly ShareTab[] = text

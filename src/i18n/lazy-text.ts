@@ -1,6 +1,6 @@
 // Texts of parts that are opened rarely: each comes with the part that shows it, not with the page.
 
-import { useEffect, useMemo } from 'react'
+import { useEffect } from 'react'
 import { create } from 'zustand'
 import type { builder } from './en/builder.ts'
 import type { details } from './en/details.ts'
@@ -102,7 +102,7 @@ export function useLazyText<P extends Part>(part: P): LazyMessages[P] | undefine
   }, [part, language])
   const messages = useLoaded((state) => state[part]?.messages)
   const respell = useRespelling()
-  return useMemo(() => messages && respell(messages), [messages, respell])
+  return respell(messages)
 }
 
 export async function loadLazyText<P extends Part>(part: P, language: Language): Promise<void> {

@@ -11,3 +11,6 @@ export type Translated<T> = {
 }
 
 export type Messages = Translated<typeof en>
+
+/** A part of the catalog that loads with the lazy code that imports it, in both languages. */
+export type BundledTexts<T> = { readonly en: T; readonly ko: Translated<T> }

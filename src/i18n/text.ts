@@ -1,9 +1,10 @@
-// The frame of all visible text: catalogs by feature, typed by the English one. Korean is fetched when it is first needed.
+// The translation catalog. Every part has the type of its English texts, and every reader gets the same language and spelling.
+// The first load has the parts in en.ts. A part in bundled/ loads with its feature, and one in lazy-text.ts on first use.
 
 import { create } from 'zustand'
 import { en } from './en.ts'
 import type { Language } from './language.ts'
-import type { Messages, Translated } from './messages.ts'
+import type { BundledTexts, Messages, Translated } from './messages.ts'
 
 export type { Messages, Translated }
 
@@ -18,8 +19,16 @@ const asTheyAre: Spoken['respell'] = (texts) => texts
 const useMessages = create<Spoken>(() => ({ language: 'en', messages: en, respell: asTheyAre }))
 
 /** The texts of one feature, in the reader's language. */
-export function useText<K extends keyof Messages>(feature: K): Messages[K] {
-  return useMessages((state) => state.messages[feature])
+export function useText<K extends keyof Messages>(part: K): Messages[K]
+export function useText<T>(part: BundledTexts<T>): Translated<T>
+export function useText(part: keyof Messages | BundledTexts<unknown>): unknown {
+  return useMessages((state) => (typeof part === 'string' ? state.messages[part] : textOf(part)))
+}
+
+/** Like `useText`, for code outside components. */
+export function textOf<T>(part: BundledTexts<T>): Translated<T> {
+  const { language, respell } = useMessages.getState()
+  return respell(part[language] as Translated<T>)
 }
 
 /** All texts as they are now, for code outside components. */

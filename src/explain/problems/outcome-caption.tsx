@@ -1,14 +1,16 @@
 // The caption after an apply: what was stored, and then whether it works.
+
 import { type ReactNode, useCallback } from 'react'
 import type { ViewResult } from '../../../workers/contract/view-models/view-result.ts'
 import { queryView } from '../../bridge/commands.ts'
 import { useFrameQuery } from '../../bridge/use-frame-query.ts'
+import { problemText } from '../../i18n/bundled/problems.ts'
+import { useText } from '../../i18n/text.ts'
 import { useApplyOutcome } from '../../state/apply-outcome.ts'
 import { useShownView } from '../../state/shown-view.ts'
 import { Button } from '../../ui/button.tsx'
 import { MarkedSentence } from './marked-sentence.tsx'
 import { showProblems } from './show-problems.ts'
-import { useProblemText } from './text.ts'
 import './problem-list.css'
 
 type Props = {
@@ -20,7 +22,7 @@ type Props = {
 const periodMs = 700
 
 export function OutcomeCaption({ isAlways, children }: Props): ReactNode {
-  const text = useProblemText()
+  const text = useText(problemText)
   const counts = useApplyOutcome((outcome) => outcome.counts)
   const view = useShownView(({ name }) => name)
   const isOnMap = /^app(:|$)/.test(view)

@@ -1,7 +1,10 @@
 // Root causes, each with its effects, its line in the manifest and the command that shows it.
+
 import { ChevronRight, Play } from 'lucide-react'
 import { type ReactNode, useId, useState } from 'react'
 import type { Problem } from '../../../workers/contract/problems.ts'
+import { problemText } from '../../i18n/bundled/problems.ts'
+import { useText } from '../../i18n/text.ts'
 import { runInTerminal } from '../../state/command-request.ts'
 import { useOpenFiles } from '../../state/open-files.ts'
 import { requestView } from '../../state/view-request.ts'
@@ -10,7 +13,6 @@ import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { CommandText } from '../command-text.tsx'
 import { MarkedSentence } from './marked-sentence.tsx'
-import { useProblemText } from './text.ts'
 import { useStandIns } from './use-stand-ins.ts'
 import './problem-list.css'
 
@@ -26,7 +28,7 @@ const maxEffects = 4
 const maxWithOneOpen = 2
 
 export function ProblemList({ problems, canAct }: Props): ReactNode {
-  const text = useProblemText()
+  const text = useText(problemText)
   const heading = useId()
   const [chosen, choose] = useState<ReadonlyMap<string, boolean>>(new Map())
   const [limit, setLimit] = useState(pageSize)
@@ -93,7 +95,7 @@ export function ProblemList({ problems, canAct }: Props): ReactNode {
 function Details(props: Pick<Props, 'canAct'> & { readonly problem: Problem; readonly children: ReactNode }) {
   const { problem, canAct, children } = props
   const { advice, effects, evidence, source, command } = problem
-  const text = useProblemText()
+  const text = useText(problemText)
   const hasTerminal = useOpenFiles(({ hasWorkspace }) => hasWorkspace)
   const sentences = [...(advice ? [advice] : []), ...effects.slice(0, maxEffects).map((effect) => effect.text)]
   return (
@@ -130,7 +132,7 @@ function Details(props: Pick<Props, 'canAct'> & { readonly problem: Problem; rea
 
 /** A file that was applied in the terminal may not be open in the editor. */
 function SourceLink({ source: { file, line } }: { readonly source: NonNullable<Problem['source']> }) {
-  const text = useProblemText()
+  const text = useText(problemText)
   const isOpen = useOpenFiles(({ names }) => names.includes(file))
   if (!isOpen) return <span className="problem-source">{text.lineOf(file, line)}</span>
   const show = (): void => {

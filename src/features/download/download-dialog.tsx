@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react'
 import { cloneHosts, cloneOf } from '../../../download/url-policy.ts'
-import { download as en } from '../../i18n/en/download.ts'
-import { download as ko } from '../../i18n/ko/download.ts'
-import { useLanguage } from '../../i18n/text.ts'
+import { downloadText } from '../../i18n/bundled/download.ts'
+import { useText } from '../../i18n/text.ts'
 import { useLesson } from '../../state/lesson.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
@@ -11,7 +10,7 @@ import './download.css'
 
 /** The close button gets the focus, so that keys typed ahead for the terminal cannot give consent. */
 export function DownloadDialog(): ReactNode {
-  const text = useLanguage() === 'ko' ? ko : en
+  const text = useText(downloadText)
   const current = useDownload((state) => state.current)
   if (!current) return null
   if (current.phase === 'fetching')

@@ -1,12 +1,13 @@
 import { type ReactNode, useState } from 'react'
 import type { Term } from '../../explain/find-terms.ts'
+import { helpText } from '../../i18n/bundled/help.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
+import { useText } from '../../i18n/text.ts'
 import { SearchField } from '../../ui/search-field.tsx'
-import { useHelpText } from './use-help-text.ts'
 
 /** Every term by group. The search also matches API names, so "Pod" finds 파드. */
 export function Glossary(): ReactNode {
-  const text = useHelpText()
+  const text = useText(helpText)
   const glossary = useLazyText('glossary')
   const [query, setQuery] = useState('')
   if (!glossary) return null

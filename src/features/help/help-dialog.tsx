@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react'
+import { helpText } from '../../i18n/bundled/help.ts'
 import { currentText, useText } from '../../i18n/text.ts'
 import type { Action } from '../../state/action.ts'
 import { useWorkspace } from '../../state/workspace.ts'
@@ -8,7 +9,6 @@ import { keyNames } from '../../ui/key-names.ts'
 import { Tabs } from '../../ui/tabs.tsx'
 import { Glossary } from './glossary.tsx'
 import { Legend, type Signs } from './legend.tsx'
-import { useHelpText } from './use-help-text.ts'
 import './help.css'
 
 /** Shortcuts, legend, glossary, and what is simulated and what is not. */
@@ -17,7 +17,7 @@ export function HelpDialog(props: {
   readonly signs: Signs
   readonly onClose: () => void
 }) {
-  const text = useHelpText()
+  const text = useText(helpText)
   const app = useText('app')
   const [tab, setTab] = useState(useWorkspace.getState().overlay === 'glossary' ? 'glossary' : 'keys')
   const panels: Readonly<Record<string, () => ReactNode>> = {
@@ -48,7 +48,7 @@ export function HelpDialog(props: {
 }
 
 function Keys({ actions }: { readonly actions: readonly Action[] }) {
-  const text = useHelpText()
+  const text = useText(helpText)
   const groups = [
     ['time', text.groupTime],
     ['view', text.groupView],
@@ -110,7 +110,7 @@ function KeyList(props: { readonly heading: string; readonly keys: readonly (rea
 }
 
 function Truth() {
-  const text = useHelpText()
+  const text = useText(helpText)
   return (
     <div className="help-truth">
       <p>{text.truthIntro}</p>

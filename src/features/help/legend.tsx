@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import type { MessageShape, PodLook } from '../../../workers/contract/views.ts'
-import { useHelpText } from './use-help-text.ts'
+import { helpText } from '../../i18n/bundled/help.ts'
+import { useText } from '../../i18n/text.ts'
 
 /** How the diagram draws its signs: given by the page, which knows the diagram. */
 export type Signs = {
@@ -10,7 +11,7 @@ export type Signs = {
 
 /** What the shapes and glyphs of the diagram mean, in whole sentences. */
 export function Legend({ signs }: { readonly signs: Signs }) {
-  const text = useHelpText()
+  const text = useText(helpText)
   const pods: readonly (readonly [PodLook, string])[] = [
     ['pending', text.podPending],
     ['creating', text.podCreating],

@@ -1,17 +1,18 @@
 import type { Inspection } from '../../../workers/contract/inspection.ts'
 import { Explanation } from '../../explain/explanation.tsx'
+import { inspectorText } from '../../i18n/bundled/inspector.ts'
+import { useText } from '../../i18n/text.ts'
 import { useComponent } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
 import { Badge } from '../../ui/badge.tsx'
 import { Counters } from './counters.tsx'
 import { FaultButtons } from './fault-buttons.tsx'
 import { Facts, Head, Pages, Records } from './sections.tsx'
-import { useInspectorText } from './use-inspector-text.ts'
 
 type OfComponent = Extract<Inspection, { type: 'component' }>
 
 export function ComponentInspection({ inspection }: { readonly inspection: OfComponent }) {
-  const text = useInspectorText()
+  const text = useText(inspectorText)
   // The mirror is fresher than what was asked for.
   const view = useComponent(inspection.view.id) ?? inspection.view
   const isCommand = view.name === 'kubectl' || view.name === 'kubeadm'

@@ -1,13 +1,14 @@
 import type { Inspection } from '../../../workers/contract/inspection.ts'
 import type { Target } from '../../../workers/contract/target.ts'
 import { useInspection } from '../../bridge/use-inspection.ts'
+import { inspectorText } from '../../i18n/bundled/inspector.ts'
+import { useText } from '../../i18n/text.ts'
 import { useSelection } from '../../state/selection.ts'
 import { ComponentInspection } from './component-inspection.tsx'
 import { MachineInspection } from './machine-inspection.tsx'
 import { MessageInspection } from './message-inspection.tsx'
 import { ObjectInspection } from './object-inspection.tsx'
 import { Overview } from './overview.tsx'
-import { useInspectorText } from './use-inspector-text.ts'
 import { ViewButtons } from './view-buttons.tsx'
 import './inspector.css'
 
@@ -23,7 +24,7 @@ export function InspectorPanel() {
 }
 
 function Inspected({ target }: { readonly target: Target }) {
-  const text = useInspectorText()
+  const text = useText(inspectorText)
   const asked = useInspection(target)
   if (!asked) return <p className="inspector-note">{text.loading}</p>
   if (!asked.inspection) return <p className="inspector-note">{text.gone}</p>

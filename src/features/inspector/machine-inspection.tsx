@@ -1,5 +1,8 @@
 import type { Inspection } from '../../../workers/contract/inspection.ts'
 import { Explanation } from '../../explain/explanation.tsx'
+import { inspectorText } from '../../i18n/bundled/inspector.ts'
+import { machineText } from '../../i18n/bundled/machine.ts'
+import { useText } from '../../i18n/text.ts'
 import { useCluster, useMachine } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
 import { Badge } from '../../ui/badge.tsx'
@@ -9,14 +12,12 @@ import { MachineProcesses } from './machine/machine-processes.tsx'
 import { MachineUnits } from './machine/machine-units.tsx'
 import { Reference } from './object-inspection.tsx'
 import { Facts, Head, Pages, Records, Section } from './sections.tsx'
-import { useInspectorText } from './use-inspector-text.ts'
-import { useMachineText } from './use-machine-text.ts'
 
 type OfMachine = Extract<Inspection, { type: 'machine' }>
 
 export function MachineInspection({ inspection }: { readonly inspection: OfMachine }) {
-  const text = useInspectorText()
-  const machineText = useMachineText()
+  const text = useText(inspectorText)
+  const machineText = useText(machineText)
   const view = useMachine(inspection.view.name) ?? inspection.view
   const node = useCluster((cluster) => cluster.nodes.get(view.name))
   const components = useCluster((cluster) => cluster.componentsOf.get(view.name))

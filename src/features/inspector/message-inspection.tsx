@@ -1,5 +1,7 @@
 import type { ApiExchange, Inspection } from '../../../workers/contract/inspection.ts'
+import { inspectorText } from '../../i18n/bundled/inspector.ts'
 import { type LazyMessages, useLazyText } from '../../i18n/lazy-text.ts'
+import { useText } from '../../i18n/text.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
 import { timeText } from '../../state/time-text.ts'
@@ -7,7 +9,6 @@ import { applyViewName } from '../../state/views-of.ts'
 import { Badge } from '../../ui/badge.tsx'
 import { DiffText } from '../../ui/diff-text.tsx'
 import { Code, Facts, Head, type Page, Pages } from './sections.tsx'
-import { useInspectorText } from './use-inspector-text.ts'
 import { ViewLinks } from './view-buttons.tsx'
 
 type OfMessage = Extract<Inspection, { type: 'message' }>
@@ -15,7 +16,7 @@ type Text = LazyMessages['message']
 
 /** A message opened: what it says, who may say so by which rule, what the server made of it, and what it took. */
 export function MessageInspection({ inspection }: { readonly inspection: OfMessage }) {
-  const words = useInspectorText()
+  const words = useText(inspectorText)
   const text = useLazyText('message')
   if (!text) return null
   const { api, part, line, title } = inspection

@@ -2,6 +2,8 @@ import type { Inspection } from '../../../workers/contract/inspection.ts'
 import type { ObjectView } from '../../../workers/contract/views.ts'
 import { trafficTarget } from '../../bridge/faults.ts'
 import { Explanation } from '../../explain/explanation.tsx'
+import { inspectorText } from '../../i18n/bundled/inspector.ts'
+import { useText } from '../../i18n/text.ts'
 import { useCluster, useObject } from '../../state/cluster-store.ts'
 import { inspectTarget } from '../../state/selection.ts'
 import { timeText } from '../../state/time-text.ts'
@@ -9,12 +11,11 @@ import { Badge, type Tone } from '../../ui/badge.tsx'
 import { FromOutside } from './from-outside.tsx'
 import { Code, Facts, Head, type Page, Pages, Records, Section } from './sections.tsx'
 import { StandInSection } from './stand-in-section.tsx'
-import { useInspectorText } from './use-inspector-text.ts'
 
 type OfObject = Extract<Inspection, { type: 'object' }>
 
 export function ObjectInspection({ uid, inspection }: { readonly uid: string; readonly inspection: OfObject }) {
-  const text = useInspectorText()
+  const text = useText(inspectorText)
   const object = useObject(uid)
   const self = inspection.owners[0]
   const kind = object?.kind ?? self?.kind ?? ''
@@ -65,7 +66,7 @@ function StatusBadge({ object }: { readonly object: ObjectView }) {
 }
 
 function Summary({ object, inspection }: { readonly object: ObjectView | undefined; readonly inspection: OfObject }) {
-  const text = useInspectorText()
+  const text = useText(inspectorText)
   return (
     <>
       {object?.pod && object.pod.reason !== '' && <p className="inspector-reason">{object.pod.reason}</p>}
@@ -110,7 +111,7 @@ function Summary({ object, inspection }: { readonly object: ObjectView | undefin
 }
 
 function ObjectFacts({ object }: { readonly object: ObjectView }) {
-  const text = useInspectorText()
+  const text = useText(inspectorText)
   const { pod, node, service, labels } = object
   const labelList = Object.entries(labels)
   return (
@@ -185,7 +186,7 @@ export function Reference({ uid, label }: { readonly uid: string; readonly label
 }
 
 function Owned({ uid }: { readonly uid: string }) {
-  const text = useInspectorText()
+  const text = useText(inspectorText)
   const owned = useCluster((cluster) => {
     const found: string[] = []
     for (const object of cluster.objects.values()) if (object.owner === uid && found.length < 60) found.push(object.uid)
@@ -206,7 +207,7 @@ function Owned({ uid }: { readonly uid: string }) {
 }
 
 function Events({ inspection }: { readonly inspection: OfObject }) {
-  const text = useInspectorText()
+  const text = useText(inspectorText)
   if (inspection.events.length === 0) return <p className="inspector-note">{text.noEvents}</p>
   return (
     <ul className="events">

@@ -1,14 +1,14 @@
 import { FileCode2, Server, SquareTerminal, StepForward, Zap } from 'lucide-react'
+import { inspectorText } from '../../i18n/bundled/inspector.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { openOverlay, showPanel } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
 import { Facts } from './sections.tsx'
-import { useInspectorText } from './use-inspector-text.ts'
 
 /** Nothing is selected: the cluster in numbers, and what one could do. */
 export function Overview() {
-  const text = useInspectorText()
+  const text = useText(inspectorText)
   const { actionBuilder } = useText('app')
   const counts = useCluster((cluster) => {
     const of = (plural: string) => cluster.byPlural.get(plural) ?? []

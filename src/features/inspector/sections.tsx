@@ -3,6 +3,7 @@
 import { Check, CircleHelp, Copy } from 'lucide-react'
 import { Fragment, type ReactNode, useState } from 'react'
 import type { TraceLine } from '../../../workers/contract/views.ts'
+import { inspectorText } from '../../i18n/bundled/inspector.ts'
 import { useText } from '../../i18n/text.ts'
 import { askWhy, inspectTarget, openPage, useSelection } from '../../state/selection.ts'
 import { timeText } from '../../state/time-text.ts'
@@ -13,7 +14,6 @@ import { RecordRow } from '../../ui/record-row.tsx'
 import { Tabs } from '../../ui/tabs.tsx'
 import { highlightYaml } from './highlight-yaml.tsx'
 import { TerminalButton } from './terminal-button.tsx'
-import { useInspectorText } from './use-inspector-text.ts'
 
 export function Head(props: {
   readonly kind: string
@@ -22,7 +22,7 @@ export function Head(props: {
   /** The record to ask why about; 0: none. */
   readonly record?: number
 }) {
-  const text = useInspectorText()
+  const text = useText(inspectorText)
   const { record } = props
   return (
     <header className="inspector-head">
@@ -45,7 +45,7 @@ export type Page = { readonly name: string; readonly label: string; readonly con
 
 /** Pages of an inspection; the one last looked at stays open for the next thing. */
 export function Pages({ pages }: { readonly pages: readonly Page[] }) {
-  const text = useInspectorText()
+  const text = useText(inspectorText)
   const wanted = useSelection((selection) => selection.page)
   const page = pages.find((each) => each.name === wanted) ?? pages[0]
   if (!page) return null
@@ -84,7 +84,7 @@ export function Section({ title, children }: { readonly title: string; readonly 
 }
 
 export function Records({ lines }: { readonly lines: readonly TraceLine[] }) {
-  const text = useInspectorText()
+  const text = useText(inspectorText)
   const kinds = useText('timeline').kindsOf
   if (lines.length === 0) return <p className="inspector-note">{text.noTrace}</p>
   return (
@@ -106,7 +106,7 @@ export function Records({ lines }: { readonly lines: readonly TraceLine[] }) {
 }
 
 export function Code({ code }: { readonly code: string }) {
-  const text = useInspectorText()
+  const text = useText(inspectorText)
   const [isCopied, setIsCopied] = useState(false)
   if (code === '') return <p className="inspector-note">{text.noBody}</p>
   return (

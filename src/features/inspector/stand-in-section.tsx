@@ -1,13 +1,14 @@
 import { FilePenLine } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { inspectorText } from '../../i18n/bundled/inspector.ts'
+import { useText } from '../../i18n/text.ts'
 import { describeImages } from '../../state/describe-images.ts'
 import { Button } from '../../ui/button.tsx'
 import { Section } from './sections.tsx'
-import { useInspectorText } from './use-inspector-text.ts'
 
 /** Says which images of a pod run as stand-ins, and offers to describe them. */
 export function StandInSection({ images }: { readonly images: readonly string[] }): ReactNode {
-  const text = useInspectorText()
+  const text = useText(inspectorText)
   if (images.length === 0) return null
   return (
     <Section title={text.standIn}>

@@ -1,10 +1,11 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { ObjectView } from '../../../workers/contract/views.ts'
 import { columnsOf } from '../../bridge/commands.ts'
+import { objectsText } from '../../i18n/bundled/objects.ts'
+import { useText } from '../../i18n/text.ts'
 import { shownMs } from '../../state/playback.ts'
 import { inspectTarget, useSelection } from '../../state/selection.ts'
 import { ageText } from './age-text.ts'
-import { useObjectsText } from './use-objects-text.ts'
 
 type Column = Awaited<ReturnType<typeof columnsOf>>[number]
 
@@ -24,7 +25,7 @@ export function ObjectTable(props: {
   readonly rows: readonly ObjectView[]
   readonly isByNamespace: boolean
 }) {
-  const text = useObjectsText()
+  const text = useText(objectsText)
   const { rows, isByNamespace } = props
   const lines = useMemo<readonly Line[]>(() => (isByNamespace ? withHeadings(rows) : rows), [rows, isByNamespace])
   const columns = useColumns(props.plural)

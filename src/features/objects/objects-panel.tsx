@@ -2,12 +2,13 @@ import { ChevronDown } from 'lucide-react'
 import { useDeferredValue, useMemo, useState } from 'react'
 import type { ObjectView } from '../../../workers/contract/views.ts'
 import { kindEntry } from '../../explain/subject.ts'
+import { objectsText } from '../../i18n/bundled/objects.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
+import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster-store.ts'
 import { Menu } from '../../ui/menu.tsx'
 import { SearchField } from '../../ui/search-field.tsx'
 import { ObjectTable } from './object-table.tsx'
-import { useObjectsText } from './use-objects-text.ts'
 import { useRows } from './use-rows.ts'
 import './objects-panel.css'
 
@@ -28,7 +29,7 @@ const first = [
 ]
 /** The diagram's twin: every object in a table, with the columns of `kubectl get -o wide`. */
 export function ObjectsPanel() {
-  const text = useObjectsText()
+  const text = useText(objectsText)
   const [plural, setPlural] = useState('pods')
   const [namespace, setNamespace] = useState('')
   const [words, setWords] = useState('')
@@ -94,7 +95,7 @@ export function ObjectsPanel() {
 }
 
 function NamespaceMenu(props: { readonly chosen: string; readonly choose: (namespace: string) => void }) {
-  const text = useObjectsText()
+  const text = useText(objectsText)
   const names = useCluster((cluster) =>
     (cluster.byPlural.get('namespaces') ?? []).map((uid) => cluster.objects.get(uid)?.name ?? '').join(' '),
   )

@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect } from 'react'
-import { useLanguage, useText } from '../../i18n/text.ts'
+import { offlineText } from '../../i18n/bundled/offline.ts'
+import { useText } from '../../i18n/text.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { cancelDownload, checkOffline, downloadAll, type Register, useOffline } from './offline-download.ts'
-import { offlineText } from './text.ts'
 import './offline.css'
 
 /** "Make available offline": what is left to download, its progress and its result. */
@@ -11,7 +11,7 @@ export function OfflineDialog(props: { readonly register: Register; readonly onC
   const { register, onClose } = props
   const app = useText('app')
   const recovery = useText('recovery')
-  const text = offlineText[useLanguage()]
+  const text = useText(offlineText)
   const state = useOffline()
   useEffect(() => void checkOffline(register), [register])
   const start = (): void => void downloadAll(register)

@@ -1,11 +1,11 @@
 // Has the service worker cache every file of the build. The page asks for one file at a time, because a browser stops a service
 // worker that is busy with one request for minutes. The download goes on while the dialog is closed.
 import { create } from 'zustand'
+import { offlineText } from '../../i18n/bundled/offline.ts'
 import { currentText } from '../../i18n/text.ts'
 import { usePageProblems } from '../../state/page-problems.ts'
 import { usePreferences } from '../../state/preferences.ts'
 import { useWorkspace } from '../../state/workspace.ts'
-import { offlineText } from './text.ts'
 
 export type Failure = 'unsupported' | 'network' | 'storage' | 'updated' | 'server'
 

@@ -2,8 +2,8 @@ import { Download } from 'lucide-react'
 import { type ReactNode, useRef, useState } from 'react'
 import { parseTime } from '../../../embed/script.ts'
 import { snapshot } from '../../bridge/commands.ts'
+import { pictureText } from '../../i18n/bundled/picture.ts'
 import { type Translated, useText } from '../../i18n/text.ts'
-import { useBundledText } from '../../i18n/use-bundled-text.ts'
 import { currentCluster } from '../../state/cluster-store.ts'
 import { currentTheme } from '../../state/preferences.ts'
 import { homeView, useShownView } from '../../state/shown-view.ts'
@@ -16,7 +16,6 @@ import { type ClipRange, clipSeconds, defaultRange, rangeProblem } from './clip-
 import { exportClip } from './export-clip.ts'
 import { exportStill } from './export-still.ts'
 import { pictureSizes } from './picture-options.ts'
-import { pictureText } from './text.ts'
 import { useExport } from './use-export.ts'
 import './picture-panel.css'
 
@@ -29,7 +28,7 @@ const sizeNames = Object.fromEntries(
 
 /** Share's tab for stills and clips. `listViews` names the focused views to offer beside the diagram and the map. */
 export function PicturePanel({ listViews }: { readonly listViews: () => readonly string[] }): ReactNode {
-  const text = useBundledText(pictureText)
+  const text = useText(pictureText)
   const labels = useText('views')
   const [views] = useState(() => [...new Set([homeView, 'app', ...listViews()])])
   const [format, setFormat] = useState<keyof Text['formats']>('gif')

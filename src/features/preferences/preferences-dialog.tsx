@@ -1,4 +1,5 @@
 import { Minus, Plus } from 'lucide-react'
+import { preferencesText } from '../../i18n/bundled/preferences.ts'
 import { useText } from '../../i18n/text.ts'
 import { setSiteAllowed, useAllowedSites } from '../../state/allowed-sites.ts'
 import { scales, setPreference, textSizes, usePreferences } from '../../state/preferences.ts'
@@ -8,7 +9,6 @@ import { Dialog } from '../../ui/dialog.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Toggle } from '../../ui/toggle.tsx'
-import { usePreferencesText } from './use-preferences-text.ts'
 import './preferences.css'
 
 const themes = ['system', 'light', 'dark'] as const
@@ -28,7 +28,7 @@ const namings = [
 /** What the reader prefers: looks, language, motion, text sizes. */
 export function PreferencesDialog({ onClose }: { readonly onClose: () => void }) {
   const app = useText('app')
-  const text = usePreferencesText()
+  const text = useText(preferencesText)
   const preferences = usePreferences()
   const { sites } = useAllowedSites()
   return (
@@ -129,7 +129,7 @@ function Row(props: { readonly label: string; readonly hint?: string; readonly c
 }
 
 function Size(props: { readonly label: string; readonly value: number; readonly onChange: (size: number) => void }) {
-  const text = usePreferencesText()
+  const text = useText(preferencesText)
   const { label, value, onChange } = props
   return (
     <div className="preferences-size">

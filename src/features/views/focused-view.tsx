@@ -1,10 +1,11 @@
 // The frame of every focused view: a header with the way back and the direct actions, the picture, and the traffic strip.
+
 import { ChevronLeft, Pin } from 'lucide-react'
 import { lazy, type ReactNode, Suspense, use, useEffect, useRef } from 'react'
 import { parseViewName, viewSyntax } from '../../../lesson/view-name.ts'
 import type { ViewName } from '../../../workers/contract/view-models/view-result.ts'
+import { kitText } from '../../i18n/bundled/views/kit.ts'
 import { useText } from '../../i18n/text.ts'
-import { useBundledText } from '../../i18n/use-bundled-text.ts'
 import { useBranches } from '../../state/branches.ts'
 import { useLesson } from '../../state/lesson.ts'
 import { homeView, openView, pinView, useShownView } from '../../state/shown-view.ts'
@@ -16,7 +17,6 @@ import { CompareMenu } from './compare/compare-menu.tsx'
 import { DetailsButton } from './details/details-button.tsx'
 import { CommandContext } from './kit/command.tsx'
 import { NavigationContext } from './kit/navigation.ts'
-import { kitText } from './kit/text.ts'
 import { useSize } from './kit/use-size.ts'
 import type { ViewDefinition } from './kit/view-definition.ts'
 import { ViewScaleContext } from './kit/view-scale.ts'
@@ -80,7 +80,7 @@ export function FocusedView({ name, hasNavigation = true }: FocusedViewProps): R
 
 function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName & { readonly type: FocusedType } }) {
   const { name, view, hasNavigation } = props
-  const text = useBundledText(kitText)
+  const text = useText(kitText)
   const labels = useText('views')
   const loading = definitions.get(view.type) ?? (catalog[view.type]() as Promise<ViewDefinition<FocusedType>>)
   definitions.set(view.type, loading)
@@ -140,7 +140,7 @@ function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName
 }
 
 function Breadcrumb() {
-  const text = useBundledText(kitText)
+  const text = useText(kitText)
   const labels = useText('views')
   const trail = useShownView((shown) => shown.trail)
   return (
@@ -173,7 +173,7 @@ function ViewLabel({ label }: { readonly label: string }) {
 }
 
 function UnknownView({ name, hasNavigation }: Required<FocusedViewProps>) {
-  const text = useBundledText(kitText)
+  const text = useText(kitText)
   return (
     <>
       <div className="view-header">{hasNavigation && <Breadcrumb />}</div>

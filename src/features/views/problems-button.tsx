@@ -1,13 +1,14 @@
 import { TriangleAlert } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { showProblems } from '../../explain/problems/show-problems.ts'
-import { useProblemText } from '../../explain/problems/text.ts'
+import { problemText } from '../../i18n/bundled/problems.ts'
+import { useText } from '../../i18n/text.ts'
 import { useLesson } from '../../state/lesson.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 
 /** Leads from a view's one sentence to the whole list. A lesson keeps the view that its text refers to. */
 export function ProblemsButton({ count }: { readonly count: number }): ReactNode {
-  const text = useProblemText()
+  const text = useText(problemText)
   const isLesson = useLesson(({ mode }) => mode !== 'none')
   if (count === 0 || isLesson) return null
   return (

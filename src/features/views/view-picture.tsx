@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import type { ViewResult } from '../../../workers/contract/view-models/view-result.ts'
-import { useBundledText } from '../../i18n/use-bundled-text.ts'
+import { kitText } from '../../i18n/bundled/views/kit.ts'
+import { useText } from '../../i18n/text.ts'
 import type { FocusedType } from './catalog.ts'
 import { Stage } from './kit/stage.tsx'
-import { kitText } from './kit/text.ts'
 import type { ViewDefinition } from './kit/view-definition.ts'
 import { TrafficStrip } from './traffic/traffic-strip.tsx'
 import { useVisibleProblems } from './use-visible-problems.ts'
@@ -17,7 +17,7 @@ export type ViewPictureProps = {
 
 /** One branch's picture, with its traffic below. */
 export function ViewPicture({ definition: { Body, Placeholder }, result, label }: ViewPictureProps): ReactNode {
-  const text = useBundledText(kitText)
+  const text = useText(kitText)
   const problems = useVisibleProblems(result)
   const { content, traffic, atMs } = result
   return (

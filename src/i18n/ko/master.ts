@@ -2,12 +2,21 @@
 
 const particles: Readonly<Record<string, string>> = { 은: '는', 이: '가', 을: '를', 과: '와', 으로: '로' }
 
+/** Store selectors need the same result for the same texts. */
+const respelled = new WeakMap<object, unknown>()
+
 /** The same texts with 마스터 for 컨트롤 플레인, and the particles that go with it. */
 export function sayMaster<T>(texts: T): T {
   if (typeof texts === 'string') return respell(texts) as T
   if (typeof texts === 'function') return ((...values: unknown[]) => sayMaster(texts(...values))) as T
   if (typeof texts !== 'object' || texts === null) return texts
-  return Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, sayMaster(text)])) as T
+  const result =
+    respelled.get(texts) ??
+    (Array.isArray(texts)
+      ? texts.map(sayMaster)
+      : Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, sayMaster(text)])))
+  respelled.set(texts, result)
+  return result as T
 }
 
 function respell(text: string): string {

@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react'
 import type { MachineDetails } from '../../../../workers/contract/machine-details.ts'
+import { machineText } from '../../../i18n/bundled/machine.ts'
+import { useText } from '../../../i18n/text.ts'
 import { usePlayback } from '../../../state/playback.ts'
-import { useMachineText } from '../use-machine-text.ts'
 import './machine.css'
 
 /** What the three views share: errors, and the note that they have no history. */
@@ -12,7 +13,7 @@ export function DetailsFrame({
   readonly details: MachineDetails | undefined
   readonly children: ReactNode
 }): ReactNode {
-  const text = useMachineText()
+  const text = useText(machineText)
   const isPast = usePlayback((playback) => playback.isPast)
   return (
     <div className="machine-details" aria-busy={details === undefined}>

@@ -1,13 +1,14 @@
 import { type ReactNode, useRef, useState } from 'react'
 import type { FileView } from '../../../../workers/contract/machine-details.ts'
+import { machineText } from '../../../i18n/bundled/machine.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Code } from '../sections.tsx'
-import { useMachineText } from '../use-machine-text.ts'
 import { DetailsFrame, DetailsTable } from './details-frame.tsx'
 import { useMachineDetails } from './use-machine-details.ts'
 
 /** A read-only browser of a machine's disk, as root sees it. */
 export function MachineFiles({ machine, start }: { readonly machine: string; readonly start: string }): ReactNode {
-  const text = useMachineText()
+  const text = useText(machineText)
   const [names, setNames] = useState(() => start.split('/').filter(Boolean))
   const details = useMachineDetails(machine, 'path', `/${names.join('/')}`)
   const trail = useRef<HTMLElement>(null)

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
-import { useMachineText } from '../use-machine-text.ts'
+import { machineText } from '../../../i18n/bundled/machine.ts'
+import { useText } from '../../../i18n/text.ts'
 import { DetailsFrame, DetailsTable } from './details-frame.tsx'
 import { useMachineDetails } from './use-machine-details.ts'
 
@@ -9,7 +10,7 @@ const maxInlineLength = 60
 
 /** A machine's process tree, containers included. */
 export function MachineProcesses({ machine }: { readonly machine: string }): ReactNode {
-  const text = useMachineText()
+  const text = useText(machineText)
   const details = useMachineDetails(machine, 'processes')
   const processes = details?.type === 'processes' ? details.processes : undefined
   return (

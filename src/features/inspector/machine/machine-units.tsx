@@ -1,11 +1,12 @@
 import type { ReactNode } from 'react'
-import { useMachineText } from '../use-machine-text.ts'
+import { machineText } from '../../../i18n/bundled/machine.ts'
+import { useText } from '../../../i18n/text.ts'
 import { DetailsFrame, DetailsTable } from './details-frame.tsx'
 import { useMachineDetails } from './use-machine-details.ts'
 
 /** A machine's systemd units, with their states in the words of systemctl. */
 export function MachineUnits({ machine }: { readonly machine: string }): ReactNode {
-  const text = useMachineText()
+  const text = useText(machineText)
   const details = useMachineDetails(machine, 'units')
   const units = details?.type === 'units' ? details.units : undefined
   return (

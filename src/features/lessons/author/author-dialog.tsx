@@ -5,6 +5,7 @@ import { readLesson } from '../../../../lesson/read-lesson.ts'
 import { noteCards } from '../../../../lesson/talk/note-cards.ts'
 import { withoutNotes } from '../../../../lesson/without-notes.ts'
 import { incompletePart, type LessonDraft, writeLesson } from '../../../../lesson/write-lesson.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { useUnsavedKeys } from '../../../state/local-json.ts'
 import { storedNotes } from '../../../state/stored-notes.ts'
@@ -16,7 +17,6 @@ import { packedLink } from '../sources/lesson-link.ts'
 import { importKey } from '../sources/library.ts'
 import { treeOf } from '../sources/tree.ts'
 import { rememberReturn } from '../talk/start-talk.ts'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { BackToEditing, rememberTrial } from './back-to-editing.tsx'
 import { adoptStoredNotes, nameRun, newStep, openDraft, updateDraft, useDraft } from './draft.ts'
 import { loadRunChoices, maxObjects, type RunChoices } from './run-choices.ts'
@@ -25,7 +25,7 @@ import '../lessons.css'
 import './author.css'
 
 export function AuthorDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
-  const { author: text, close } = useLessonText()
+  const { author: text, close } = useText(lessonText)
   const frame = useText('lessonFrame')
   const { draft } = useDraft()
   const isUnsaved = useUnsavedKeys(({ keys }) => keys.some((key) => key.includes('lesson-draft')))
@@ -100,7 +100,7 @@ export function AuthorDialog({ onClose }: { readonly onClose: () => void }): Rea
 }
 
 function Actions({ draft: { actions, steps } }: { readonly draft: LessonDraft }): ReactNode {
-  const { author: text, player } = useLessonText()
+  const { author: text, player } = useText(lessonText)
   const move = (index: number, value: string): void => {
     const step = value === 'set-up' || value === 'none' ? value : Number(value)
     updateDraft({ actions: actions.map((action, at) => (at === index ? { ...action, step } : action)) })
@@ -138,7 +138,7 @@ function Actions({ draft: { actions, steps } }: { readonly draft: LessonDraft })
 }
 
 function Export({ draft }: { readonly draft: LessonDraft }): ReactNode {
-  const { author: text, share } = useLessonText()
+  const { author: text, share } = useText(lessonText)
   const [outcome, setOutcome] = useState<{
     readonly draft: LessonDraft
     readonly link?: string

@@ -1,6 +1,9 @@
 // Leads from a lesson that its author is trying back to the run that has its draft.
+
 import { PencilLine } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { readDraft } from '../../../state/lesson-drafts.ts'
 import { readLocal, updateLocal } from '../../../state/local-json.ts'
 import { useSession } from '../../../state/session.ts'
@@ -10,7 +13,6 @@ import { showProblem } from '../catalog/open-source.ts'
 import { abortSetUp } from '../player/player.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { runHost } from '../player/run-host.ts'
-import { useLessonText } from '../text/use-lesson-text.ts'
 
 /** The session of the draft, by the key of the lesson that was made from it. */
 type Trials = Readonly<Record<string, string>> | undefined
@@ -23,7 +25,7 @@ export function rememberTrial(lessonKey: string): void {
 }
 
 export function BackToEditing(): ReactNode {
-  const text = useLessonText().author
+  const text = useText(lessonText).author
   const lessonKey = usePlayer(({ attempt }) => attempt?.key)
   const sessionId = lessonKey && (readLocal(key) as Trials)?.[lessonKey]
   if (!sessionId || !readDraft(sessionId)) return null

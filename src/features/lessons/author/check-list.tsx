@@ -1,9 +1,11 @@
 import { Pencil, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { fillCheck, type ObjectCheck } from '../../../../lesson/object-checks.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { Toggle } from '../../../ui/toggle.tsx'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { useLocalize } from '../text/localize.ts'
 
 type Props = {
   readonly checks: readonly ObjectCheck[]
@@ -14,7 +16,7 @@ type Props = {
 const blankCheck: ObjectCheck = { text: { en: '' }, command: '' }
 
 export function CheckList({ checks, available, onChange }: Props): ReactNode {
-  const text = useLessonText().author
+  const text = useText(lessonText).author
   const localize = useLocalize()
   const [edited, setEdited] = useState<number>()
   const unused = available.filter(({ command }) => !checks.some((check) => check.command === command))
@@ -71,7 +73,7 @@ type RowProps = {
 }
 
 function CheckRow({ check, isEdited, onEdit, onChange, onRemove }: RowProps): ReactNode {
-  const text = useLessonText().author
+  const text = useText(lessonText).author
   const localize = useLocalize()
   const filled = fillCheck(check)
   const name = localize(filled.text)

@@ -1,15 +1,17 @@
 // The lesson that is being made from the run. Each run has its own, so the teacher can go on with the run or try the lesson.
+
 import { create } from 'zustand'
 import { runActions } from '../../../../lesson/run-actions.ts'
 import { addCards } from '../../../../lesson/talk/add-cards.ts'
 import type { DraftAction, LessonDraft, StepDraft } from '../../../../lesson/write-lesson.ts'
 import { keepRun, snapshot } from '../../../bridge/commands.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { textOf } from '../../../i18n/text.ts'
 import { readDraft, updateStoredDraft, watchDrafts } from '../../../state/lesson-drafts.ts'
 import { useUnsavedKeys } from '../../../state/local-json.ts'
 import { useSession } from '../../../state/session.ts'
 import { forgetStoredNotes, storedNotes } from '../../../state/stored-notes.ts'
 import { ownInputs } from '../../../state/welcome.ts'
-import { lessonText } from '../text/use-lesson-text.ts'
 
 export const useDraft = create<{ readonly draft: LessonDraft | undefined }>(() => ({ draft: undefined }))
 
@@ -55,7 +57,7 @@ export function nameRun(name: string): void {
 
 /** The cards are forgotten only once the draft that has them is stored. */
 export function adoptStoredNotes(draft: LessonDraft): void {
-  const { author, player } = lessonText()
+  const { author, player } = textOf(lessonText)
   const { steps, actions } = addCards(draft, storedNotes(), player.step)
   updateDraft({ steps, actions })
   nameRun(draft.title.trim() || author.untitled)
@@ -64,7 +66,7 @@ export function adoptStoredNotes(draft: LessonDraft): void {
 }
 
 export function newStep(number: number): StepDraft {
-  return { title: lessonText().player.step(number), text: '', notes: '', showsCommands: true, checks: [] }
+  return { title: textOf(lessonText).player.step(number), text: '', notes: '', showsCommands: true, checks: [] }
 }
 
 /** Its actions move to the step before. */

@@ -1,16 +1,17 @@
 import { draftOfLesson } from '../../../../lesson/draft-of-lesson.ts'
 import type { LessonFiles } from '../../../../lesson/lesson-files.ts'
 import { keepRun } from '../../../bridge/commands.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { textOf } from '../../../i18n/text.ts'
 import { updateStoredDraft } from '../../../state/lesson-drafts.ts'
 import { newSessionId, useSession } from '../../../state/session.ts'
 import { openOverlay } from '../../../state/workspace.ts'
 import { runHost } from '../player/run-host.ts'
-import { lessonText } from '../text/use-lesson-text.ts'
 
 /** Opens a lesson as the draft of a copy of its run, so that the dialog offers checks for the objects that exist by now. */
 export async function editLesson(files: LessonFiles): Promise<void> {
   const draft = draftOfLesson(files)
-  if (!draft) throw new Error(lessonText().author.cannotEdit)
+  if (!draft) throw new Error(textOf(lessonText).author.cannotEdit)
   const [run, sessionId] = [await keepRun(), newSessionId()]
   updateStoredDraft(sessionId, () => ({ ...draft, firstInput: run.inputs.length }))
   await runHost().open(run, draft.title, sessionId)

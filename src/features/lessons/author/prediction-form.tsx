@@ -1,9 +1,10 @@
 import { Plus, Trash2, X } from 'lucide-react'
 import { type ReactNode, useId } from 'react'
 import type { PredictionDraft } from '../../../../lesson/write-lesson.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { IconButton } from '../../../ui/icon-button.tsx'
-import { useLessonText } from '../text/use-lesson-text.ts'
 
 type Props = {
   readonly prediction: PredictionDraft | undefined
@@ -13,7 +14,7 @@ type Props = {
 const blankChoice = { text: '', reply: '' }
 
 export function PredictionForm({ prediction, onChange }: Props): ReactNode {
-  const text = useLessonText().author
+  const text = useText(lessonText).author
   const group = useId()
   if (!prediction)
     return (

@@ -1,11 +1,11 @@
 import { Trash2 } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { LessonDraft, StepDraft } from '../../../../lesson/write-lesson.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { viewLabel } from '../../../state/view-label.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { Toggle } from '../../../ui/toggle.tsx'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { CheckList } from './check-list.tsx'
 import { removeStep, updateDraft } from './draft.ts'
 import { PredictionForm } from './prediction-form.tsx'
@@ -19,7 +19,7 @@ type Props = {
 }
 
 export function StepForm({ draft, step, index, choices }: Props): ReactNode {
-  const { author: text, player } = useLessonText()
+  const { author: text, player } = useText(lessonText)
   const viewText = useText('views')
   const change = (changes: Partial<StepDraft>): void =>
     updateDraft({ steps: draft.steps.map((one, at) => (at === index ? { ...one, ...changes } : one)) })

@@ -1,5 +1,6 @@
 import { Download, PencilRuler, Upload } from 'lucide-react'
 import { lazy, type ReactNode, useEffect, useRef, useState } from 'react'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { openOverlay } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
@@ -12,7 +13,6 @@ import { ExamTab } from '../exam/exam-tab.tsx'
 import { IncidentsTab } from '../incidents/incidents-tab.tsx'
 import { usePlayer } from '../player/player-store.ts'
 import { loadSiteCatalog, useLibrary } from '../sources/library.ts'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { useCatalog } from './catalog-store.ts'
 import { FileButton } from './file-button.tsx'
 import { ImportsTab } from './imports-tab.tsx'
@@ -27,7 +27,7 @@ const HomeworkTab = lazy(async () => ({ default: (await import('../homework/home
 const ResultsTab = lazy(async () => ({ default: (await import('../homework/results-tab.tsx')).ResultsTab }))
 
 export function CatalogDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
-  const text = useLessonText()
+  const text = useText(lessonText)
   const frame = useText('lessonFrame')
   const { tab, problem } = useCatalog()
   const { site, siteCards } = useLibrary()

@@ -1,9 +1,11 @@
 import { ArrowRight } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { type CatalogSection, type LessonCard, mainPath, totalMinutes } from '../../../../lesson/catalog.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { startLesson } from '../player/player.ts'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { useLocalize } from '../text/localize.ts'
 import { showProblem } from './open-source.ts'
 import { useProgress } from './progress.ts'
 
@@ -11,7 +13,7 @@ type Props = { readonly sections: readonly CatalogSection[]; readonly next: Less
 
 /** The catalog's one primary action, and the progress through the course. */
 export function ContinueCard({ sections, next }: Props): ReactNode {
-  const text = useLessonText().catalog
+  const text = useText(lessonText).catalog
   const progress = useProgress()
   const course = mainPath(sections).flatMap(({ lessons }) => lessons)
   const unfinished = course.filter(({ key }) => !progress[key]?.isDone)
@@ -35,7 +37,7 @@ export function ContinueCard({ sections, next }: Props): ReactNode {
 }
 
 function NextLesson({ sections, next }: Props & { readonly next: LessonCard }): ReactNode {
-  const text = useLessonText().catalog
+  const text = useText(lessonText).catalog
   const localize = useLocalize()
   const progress = useProgress()
   const own = progress[next.key]

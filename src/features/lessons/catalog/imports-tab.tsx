@@ -1,17 +1,18 @@
 import { FileArchive, FolderOpen, Trash2 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { isGitHub } from '../sources/github-tree.ts'
 import { removeImport, useLibrary } from '../sources/library.ts'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { useCatalog } from './catalog-store.ts'
 import { FileButton } from './file-button.tsx'
 import { LessonList } from './lesson-list.tsx'
 import { importChosen, importDropped, importUrl, requestUrl } from './open-source.ts'
 
 export function ImportsTab({ filter }: { readonly filter: string }): ReactNode {
-  const text = useLessonText().imports
+  const text = useText(lessonText).imports
   const imports = useLibrary((library) => library.imports)
   const { unconfirmedUrl, loading } = useCatalog()
   const [url, setUrl] = useState('')
@@ -79,7 +80,7 @@ export function ImportsTab({ filter }: { readonly filter: string }): ReactNode {
 }
 
 function Confirmation({ url }: { readonly url: string }): ReactNode {
-  const text = useLessonText().imports
+  const text = useText(lessonText).imports
   const parsed = new URL(url)
   return (
     <div className="lesson-box is-warning" role="alert">

@@ -2,15 +2,17 @@ import { Check } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { CatalogSection, LessonCard } from '../../../../lesson/catalog.ts'
 import type { Localized } from '../../../../workers/contract/lesson.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { startLesson } from '../player/player.ts'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { useLocalize } from '../text/localize.ts'
 import { showProblem } from './open-source.ts'
 import { useProgress } from './progress.ts'
 
 type Props = { readonly sections: readonly CatalogSection[]; readonly filter: string; readonly untitled: string }
 
 export function LessonList({ sections, filter, untitled }: Props): ReactNode {
-  const text = useLessonText()
+  const text = useText(lessonText)
   const localize = useLocalize()
   const progress = useProgress()
   const words = filter.toLowerCase().split(/\s+/)
@@ -42,7 +44,7 @@ export function LessonList({ sections, filter, untitled }: Props): ReactNode {
 }
 
 function Card({ card, number }: { readonly card: LessonCard; readonly number: number }): ReactNode {
-  const text = useLessonText()
+  const text = useText(lessonText)
   const localize = useLocalize()
   const progress = useProgress((all) => all[card.key])
   const state = progress?.isDone ? 'done' : progress ? 'started' : 'new'

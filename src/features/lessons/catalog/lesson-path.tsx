@@ -1,9 +1,11 @@
 import { BookOpen, Check, ChevronDown, Dumbbell } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
 import { type CatalogSection, type LessonCard, mainPath, totalMinutes } from '../../../../lesson/catalog.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { startLesson } from '../player/player.ts'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { useLocalize } from '../text/localize.ts'
 import { ContinueCard } from './continue-card.tsx'
 import { nextLesson } from './next-lesson.ts'
 import { showProblem } from './open-source.ts'
@@ -12,7 +14,7 @@ import './lesson-path.css'
 
 /** The site's lessons as numbered chapters along a line, followed by optional chapters and practice. */
 export function LessonPath({ sections }: { readonly sections: readonly CatalogSection[] }): ReactNode {
-  const text = useLessonText().catalog
+  const text = useText(lessonText).catalog
   const next = nextLesson(sections, useProgress())
   const chapters = mainPath(sections)
   const optional = sections.filter(({ isOptional, isPractice }) => isOptional && !isPractice)
@@ -61,7 +63,7 @@ type ChapterProps = {
 }
 
 function Chapter({ section: { title, description, isPractice, lessons }, number, next }: ChapterProps): ReactNode {
-  const text = useLessonText()
+  const text = useText(lessonText)
   const localize = useLocalize()
   const done = useProgress((progress) => lessons.filter(({ key }) => progress[key]?.isDone).length)
   const element = useRef<HTMLLIElement>(null)
@@ -104,7 +106,7 @@ function Chapter({ section: { title, description, isPractice, lessons }, number,
 }
 
 function LessonRow({ card, isNext }: { readonly card: LessonCard; readonly isNext: boolean }): ReactNode {
-  const text = useLessonText()
+  const text = useText(lessonText)
   const localize = useLocalize()
   const progress = useProgress((all) => all[card.key])
   const facts = [

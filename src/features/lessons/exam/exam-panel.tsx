@@ -1,13 +1,14 @@
 import { ArrowRight, Flag, Timer } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { taskShares } from '../../../../lesson/exam.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { classNames } from '../../../ui/class-names.ts'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { showProblem } from '../catalog/open-source.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { SettingUp, SetUpStatus } from '../player/set-up-status.tsx'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { type Exam, finishExam, isOwned, openTask, taskSeed, updateTask, useExam } from './exam.ts'
 import { TaskText } from './task-text.tsx'
 import { useTimeLeft } from './use-time-left.ts'
@@ -23,7 +24,7 @@ export function ExamPanel(): ReactNode {
 }
 
 function InAnotherTab(): ReactNode {
-  const text = useLessonText().exam
+  const text = useText(lessonText).exam
   // The reload opens the task as the other tab left it.
   const takeOver = (): void => location.reload()
   return (
@@ -41,7 +42,7 @@ function InAnotherTab(): ReactNode {
 }
 
 function Running({ exam }: { readonly exam: Exam }): ReactNode {
-  const { exam: text, domains, player } = useLessonText()
+  const { exam: text, domains, player } = useText(lessonText)
   const { lesson, attempt, activity, sessionId, error } = usePlayer()
   const isBusy = useExam((state) => state.isBusy)
   const { seconds, clock } = useTimeLeft(exam.endsAt)
@@ -115,7 +116,7 @@ function Running({ exam }: { readonly exam: Exam }): ReactNode {
 }
 
 function ConfirmFinish({ exam, onClose }: { readonly exam: Exam; readonly onClose: () => void }): ReactNode {
-  const text = useLessonText()
+  const text = useText(lessonText)
   const count = (test: (task: Exam['tasks'][number]) => unknown): number => exam.tasks.filter(test).length
   return (
     <Dialog title={text.exam.finishQuestion} closeLabel={text.close} onClose={onClose} width={440}>
@@ -138,7 +139,7 @@ function ConfirmFinish({ exam, onClose }: { readonly exam: Exam; readonly onClos
 }
 
 function Grading({ exam: { tasks } }: { readonly exam: Exam }): ReactNode {
-  const text = useLessonText().exam
+  const text = useText(lessonText).exam
   const [graded, opened] = [
     tasks.filter(({ result }) => result).length,
     tasks.filter(({ sessionId }) => sessionId).length,

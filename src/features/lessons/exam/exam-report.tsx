@@ -4,12 +4,14 @@ import type { LessonCard } from '../../../../lesson/catalog.ts'
 import { domainLessons } from '../../../../lesson/domain-lessons.ts'
 import { passingPercent } from '../../../../lesson/exam.ts'
 import { examQuery } from '../../../../lesson/exam-draws/exam-link.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { timeText } from '../../../state/time-text.ts'
 import { Badge } from '../../../ui/badge.tsx'
 import { Button } from '../../../ui/button.tsx'
 import { showProblem } from '../catalog/open-source.ts'
 import { startLesson } from '../player/player.ts'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { useLocalize } from '../text/localize.ts'
 import { type Exam, reviewTask, scoreOf, type Task } from './exam.ts'
 import { formatLabel } from './format-label.ts'
 import { GradedConditions } from './graded-conditions.tsx'
@@ -17,7 +19,7 @@ import { GradedConditions } from './graded-conditions.tsx'
 type Props = { readonly exam: Exam; readonly cards: readonly LessonCard[] }
 
 export function ExamReport({ exam, cards }: Props): ReactNode {
-  const all = useLessonText()
+  const all = useText(lessonText)
   const { exam: text, domains } = all
   const report = scoreOf(exam)
   const isPassed = report.percent >= passingPercent
@@ -68,7 +70,7 @@ export function ExamReport({ exam, cards }: Props): ReactNode {
 }
 
 function TaskResult({ task, index }: { readonly task: Task; readonly index: number }): ReactNode {
-  const text = useLessonText().exam
+  const text = useText(lessonText).exam
   const title = useLocalize()(task.title)
   const { key, sessionId, result, spentMs } = task
   const action = sessionId ? text.review : text.practice
@@ -106,7 +108,7 @@ function TaskResult({ task, index }: { readonly task: Task; readonly index: numb
 }
 
 function Recommended({ cards }: { readonly cards: readonly LessonCard[] }): ReactNode {
-  const text = useLessonText().exam
+  const text = useText(lessonText).exam
   const localize = useLocalize()
   if (cards.length === 0) return null
   return (

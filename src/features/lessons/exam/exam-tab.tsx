@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react'
 import type { LessonCard } from '../../../../lesson/catalog.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { showProblem } from '../catalog/open-source.ts'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { type Exam, openTask, useExam } from './exam.ts'
 import { ExamReport } from './exam-report.tsx'
 import { ScoreHistory } from './score-history.tsx'
@@ -23,7 +24,7 @@ export function ExamTab({ cards }: { readonly cards: readonly LessonCard[] }): R
 }
 
 function InProgress({ exam }: { readonly exam: Exam }): ReactNode {
-  const text = useLessonText().exam
+  const text = useText(lessonText).exam
   const { seconds, clock } = useTimeLeft(exam.endsAt)
   const isRunning = exam.phase === 'running' && seconds > 0
   return (

@@ -1,5 +1,5 @@
 import type { ExamFormat } from '../../../../lesson/exam.ts'
-import type { lessonText } from '../text/use-lesson-text.ts'
+import type { lessonText } from '../text/localize.ts'
 
 /** `CKA · Full exam`, or `CKAD · Application deployment`. */
 export function formatLabel({ name, scope }: ExamFormat, { exam, domains }: ReturnType<typeof lessonText>): string {

@@ -1,12 +1,14 @@
 import type { ReactNode } from 'react'
 import type { CheckResult } from '../../../../workers/contract/lesson.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Conditions } from '../player/conditions.tsx'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { useLocalize } from '../text/localize.ts'
 import './exam.css'
 
 /** A task's conditions, and why those that are met earned nothing. */
 export function GradedConditions({ result }: { readonly result: CheckResult }): ReactNode {
-  const text = useLessonText().exam
+  const text = useText(lessonText).exam
   const localize = useLocalize()
   const broken = result.conditions.find(({ isMet, weight }) => !isMet && weight === 0)
   return (

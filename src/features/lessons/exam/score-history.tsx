@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react'
 import { passingPercent } from '../../../../lesson/exam.ts'
-import { useLanguage } from '../../../i18n/text.ts'
-import { useLessonText } from '../text/use-lesson-text.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useLanguage, useText } from '../../../i18n/text.ts'
 import { useExamHistory } from './exam-history.ts'
 import { formatLabel } from './format-label.ts'
 
 /** One bar for each finished exam, newest first. */
 export function ScoreHistory(): ReactNode {
-  const all = useLessonText()
+  const all = useText(lessonText)
   const text = all.exam
   const dates = new Intl.DateTimeFormat(useLanguage(), { dateStyle: 'medium', timeStyle: 'short' })
   const { records } = useExamHistory()

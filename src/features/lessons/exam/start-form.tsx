@@ -4,17 +4,18 @@ import type { LessonCard } from '../../../../lesson/catalog.ts'
 import { curricula, drawTasks, type ExamFormat, examNames, examSize, passingPercent } from '../../../../lesson/exam.ts'
 import { currentDraw, examQuery } from '../../../../lesson/exam-draws/exam-link.ts'
 import type { ExamName } from '../../../../workers/contract/lesson.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
 import { useCatalog } from '../catalog/catalog-store.ts'
 import { showProblem } from '../catalog/open-source.ts'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { type Exam, startExam } from './exam.ts'
 
 type Props = { readonly pool: readonly LessonCard[]; readonly previous: Exam | undefined }
 
 export function StartForm({ pool, previous }: Props): ReactNode {
-  const { exam: text, domains } = useLessonText()
+  const { exam: text, domains } = useText(lessonText)
   const link = useCatalog((state) => state.examLink)
   const [seed, setSeed] = useState(String(link?.seed ?? ''))
   const [name, setName] = useState<ExamName>(link?.name ?? previous?.name ?? 'cka')

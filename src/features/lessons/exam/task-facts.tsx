@@ -1,13 +1,14 @@
 import { ExternalLink } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { CodeAction } from '../text/code-action.tsx'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import './exam.css'
 
 /** Where to solve a task, and its documentation. */
 export function TaskFacts({ lesson: { cluster, docs } }: { readonly lesson: Lesson }): ReactNode {
-  const text = useLessonText().exam
+  const text = useText(lessonText).exam
   if (!cluster.needsSsh && docs.length === 0) return null
   return (
     <dl className="exam-facts">

@@ -1,9 +1,11 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { readLesson } from '../../../../lesson/read-lesson.ts'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { loadFiles } from '../sources/library.ts'
+import { useLocalize } from '../text/localize.ts'
 import { Markdown } from '../text/markdown.tsx'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
 import { splitConstraints } from './split-constraints.ts'
 import { TaskFacts } from './task-facts.tsx'
 
@@ -16,7 +18,7 @@ type Props = {
 
 /** Render it with a `key` per task. */
 export function TaskText({ taskKey, seed, opened }: Props): ReactNode {
-  const labels = useLessonText().exam
+  const labels = useText(lessonText).exam
   const localize = useLocalize()
   const [preview, setPreview] = useState<Lesson>()
   useEffect(() => {

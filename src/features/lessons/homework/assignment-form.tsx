@@ -6,15 +6,17 @@ import { assignmentQuery, examItem, isAddress } from '../../../../lesson/homewor
 import { cleanName } from '../../../../lesson/homework/clean-name.ts'
 import { homeworkLimits } from '../../../../lesson/homework/limits.ts'
 import { currentEdition, difficulties, incidentKey } from '../../../../lesson/incidents/incident-key.ts'
+import { homeworkText } from '../../../i18n/bundled/homework.ts'
+import { incidentText } from '../../../i18n/bundled/incidents.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { formatLabel } from '../exam/format-label.ts'
-import { useIncidentText } from '../incidents/use-incident-text.ts'
 import { randomSeed } from '../player/player.ts'
 import { CopyField } from '../player/share-lesson.tsx'
 import { pageUrl } from '../sources/lesson-link.ts'
 import { isImported, keysOf, useLibrary } from '../sources/library.ts'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { useLocalize } from '../text/localize.ts'
 import { sourceOf } from './lesson-source.ts'
-import { useHomeworkText } from './use-homework-text.ts'
 
 /** `item` is undefined for a lesson that cannot be assigned. */
 type Option = { readonly id: string; readonly label: string; readonly item: string | undefined }
@@ -23,8 +25,8 @@ type Group = { readonly title: string; readonly options: readonly Option[] }
 const examFormats = examNames.flatMap((name) => (['short', 'full'] as const).map((scope) => ({ name, scope })))
 
 export function AssignmentForm(): ReactNode {
-  const lessonText = useLessonText()
-  const text = useHomeworkText().make
+  const lessonText = useText(lessonText)
+  const text = useText(homeworkText).make
   const hasExams = useLibrary(({ siteCards }) => siteCards.some(({ domain }) => domain))
   const [title, setTitle] = useState('')
   const [seed, setSeed] = useState(() => String(randomSeed()))
@@ -108,8 +110,8 @@ export function AssignmentForm(): ReactNode {
 }
 
 function useGroups(seed: number): Group[] {
-  const text = useHomeworkText().make
-  const { names, descriptions } = useIncidentText()
+  const text = useText(homeworkText).make
+  const { names, descriptions } = useText(incidentText)
   const localize = useLocalize()
   const { site = [], imports } = useLibrary()
   const [sources, setSources] = useState<ReadonlyMap<string, string>>(new Map())
@@ -129,7 +131,7 @@ function useGroups(seed: number): Group[] {
     label: `${names[difficulty]}: ${descriptions[difficulty]}`,
     item: incidentKey({ edition: currentEdition, difficulty, seed }),
   }))
-  const all = useLessonText().catalog.all
+  const all = useText(lessonText).catalog.all
   return [
     ...site.map((section) => group(section, all)),
     ...imports.flatMap(({ name, sections }) => sections.map((section) => group(section, name))),

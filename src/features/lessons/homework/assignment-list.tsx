@@ -1,9 +1,14 @@
 // An assignment as a student sees it.
+
 import { Check, Send, Trash2 } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import type { ExamLink } from '../../../../lesson/exam-draws/exam-link.ts'
 import { type Assignment, examOfItem, isAddress, seedOfItem } from '../../../../lesson/homework/assignment.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
+import { homeworkText } from '../../../i18n/bundled/homework.ts'
+import { incidentText } from '../../../i18n/bundled/incidents.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { useCatalog } from '../catalog/catalog-store.ts'
@@ -11,19 +16,17 @@ import { importCourse, showProblem } from '../catalog/open-source.ts'
 import { useProgress } from '../catalog/progress.ts'
 import { scoreOf, startExam, useExam } from '../exam/exam.ts'
 import { formatLabel } from '../exam/format-label.ts'
-import { useIncidentText } from '../incidents/use-incident-text.ts'
 import { startLesson } from '../player/player.ts'
 import { useLibrary } from '../sources/library.ts'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { useLocalize } from '../text/localize.ts'
 import { removeAssignment } from './assignment-store.ts'
 import { HandInDialog } from './hand-in-dialog.tsx'
 import { keysOfSource } from './lesson-source.ts'
 import { findAttempt, isExamOf } from './student-work.ts'
-import { useHomeworkText } from './use-homework-text.ts'
 
 export function AssignmentList({ assignment }: { readonly assignment: Assignment }): ReactNode {
-  const text = useHomeworkText()
-  const { handIn } = useLessonText().homework
+  const text = useText(homeworkText)
+  const { handIn } = useText(lessonText).homework
   const [isHandingIn, setIsHandingIn] = useState(false)
   const title = assignment.title || text.untitled
   return (
@@ -61,7 +64,7 @@ type ItemProps = {
 }
 
 function Item({ number, title, state, status, note, onOpen, children }: ItemProps): ReactNode {
-  const text = useHomeworkText().list
+  const text = useText(homeworkText).list
   const action = { new: text.start, started: text.continue, done: text.open }[state]
   return (
     <li className={`homework-item is-${state}`}>
@@ -83,9 +86,9 @@ function Item({ number, title, state, status, note, onOpen, children }: ItemProp
 
 function LessonItem(props: { readonly number: number; readonly source: string; readonly seed: number }): ReactNode {
   const { number, source, seed } = props
-  const text = useHomeworkText().list
-  const { catalog, imports: importText } = useLessonText()
-  const incidentText = useIncidentText()
+  const text = useText(homeworkText).list
+  const { catalog, imports: importText } = useText(lessonText)
+  const incidentText = useText(incidentText)
   const localize = useLocalize()
   const { siteCards, imports } = useLibrary()
   const allProgress = useProgress()
@@ -155,8 +158,8 @@ function LessonItem(props: { readonly number: number; readonly source: string; r
 }
 
 function ExamItem({ number, link }: { readonly number: number; readonly link: ExamLink }): ReactNode {
-  const text = useHomeworkText().list
-  const lessonText = useLessonText()
+  const text = useText(homeworkText).list
+  const lessonText = useText(lessonText)
   const cards = useLibrary(({ siteCards }) => siteCards)
   const { exam } = useExam()
   const isOtherRunning = exam !== undefined && exam.phase !== 'finished'

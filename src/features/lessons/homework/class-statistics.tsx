@@ -2,14 +2,15 @@ import { Check } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { stuckSteps, type Tally, tallies } from '../../../../lesson/homework/class-statistics.ts'
 import type { ClassTable } from '../../../../lesson/homework/class-table.ts'
+import { homeworkText } from '../../../i18n/bundled/homework.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Markdown } from '../text/markdown.tsx'
 import { columnName } from './column-name.ts'
-import { useHomeworkText } from './use-homework-text.ts'
 
 const maxStuckSteps = 5
 
 export function ClassStatistics({ table }: { readonly table: ClassTable }): ReactNode {
-  const text = useHomeworkText().results
+  const text = useText(homeworkText).results
   const stuck = stuckSteps(table).slice(0, maxStuckSteps)
   const answered = tallies(table).filter((tally) => tally.answered > 0)
   return (
@@ -45,7 +46,7 @@ export function ClassStatistics({ table }: { readonly table: ClassTable }): Reac
 }
 
 function Answers({ tally: { column, quiz, counts, answered, right } }: { readonly tally: Tally }): ReactNode {
-  const text = useHomeworkText().results
+  const text = useText(homeworkText).results
   return (
     <article className="lesson-box">
       <small>

@@ -1,14 +1,16 @@
 import type { Column } from '../../../../lesson/homework/class-table.ts'
-import { lessonText, localize } from '../text/use-lesson-text.ts'
-import { homeworkText } from './use-homework-text.ts'
+import { homeworkText } from '../../../i18n/bundled/homework.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { textOf } from '../../../i18n/text.ts'
+import { localize } from '../text/localize.ts'
 
 /** The page's title. The player numbers pages in the same way. */
 export function stepName({ section, page, content }: Column): string {
-  const { results } = homeworkText()
+  const { results } = textOf(homeworkText)
   if (section.task !== undefined) return results.task(section.task + 1)
   if (content?.title) return `${page + 1}. ${localize(content.title)}`
   return content && content.type !== 'step'
-    ? `${page + 1}. ${lessonText().player[content.type]}`
+    ? `${page + 1}. ${textOf(lessonText).player[content.type]}`
     : results.page(page + 1)
 }
 

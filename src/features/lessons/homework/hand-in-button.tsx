@@ -1,13 +1,15 @@
 // Every lesson loads this, so the dialog and its text load on demand.
+
 import { Send } from 'lucide-react'
 import { lazy, type ReactNode, useState } from 'react'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { isEmbedded } from '../../../state/lesson.ts'
 import { openOverlay } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
 import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
 import { useCatalog } from '../catalog/catalog-store.ts'
 import { usePlayer } from '../player/player-store.ts'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { assignedSeed } from './assignment-store.ts'
 
 const HandInDialog = lazy(async () => ({ default: (await import('./hand-in-dialog.tsx')).HandInDialog }))
@@ -35,7 +37,7 @@ export function HandInButton(): ReactNode {
   return (
     <div className="lesson-row">
       <Button icon={<Send />} onClick={() => void open()}>
-        {useLessonText().homework.handIn}
+        {useText(lessonText).homework.handIn}
       </Button>
       {dialog}
     </div>

@@ -7,14 +7,16 @@ import { type HandIn, handInFileName, handInFormat, handInText } from '../../../
 import { homeworkLimits } from '../../../../lesson/homework/limits.ts'
 import { readHandIn } from '../../../../lesson/homework/read-hand-in.ts'
 import { version as release } from '../../../../package.json'
+import { homeworkText } from '../../../i18n/bundled/homework.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { isEmbedded } from '../../../state/lesson.ts'
 import { readLocal, writeLocal } from '../../../state/local-json.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { downloadFile } from '../../../ui/download-file.ts'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { useLocalize } from '../text/localize.ts'
 import { type CollectedWork, collectWork } from './student-work.ts'
-import { useHomeworkText } from './use-homework-text.ts'
 import './homework.css'
 
 type Props = { readonly assignment: Assignment | undefined; readonly onClose: () => void }
@@ -22,8 +24,8 @@ type Props = { readonly assignment: Assignment | undefined; readonly onClose: ()
 const nameKey = 'wheelhouse.student-name'
 
 export function HandInDialog({ assignment, onClose }: Props): ReactNode {
-  const lessonText = useLessonText()
-  const text = useHomeworkText().handIn
+  const lessonText = useText(lessonText)
+  const text = useText(homeworkText).handIn
   const localize = useLocalize()
   const [name, setName] = useState(storedName)
   const [collected, setCollected] = useState<readonly CollectedWork[]>()
@@ -117,7 +119,7 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
 }
 
 function WorkList({ collected }: { readonly collected: readonly CollectedWork[] }): ReactNode {
-  const text = useHomeworkText().handIn
+  const text = useText(homeworkText).handIn
   const localize = useLocalize()
   if (collected.length === 0) return <p className="lesson-box is-warning">{text.nothing}</p>
   return (
@@ -140,7 +142,7 @@ function WorkList({ collected }: { readonly collected: readonly CollectedWork[] 
 }
 
 function FilePreview({ handIn }: { readonly handIn: HandIn }): ReactNode {
-  const text = useHomeworkText().handIn
+  const text = useText(homeworkText).handIn
   const size = ({ length }: string): string => `${Math.ceil(length / 1000)} kB`
   const lessons = handIn.lessons.map((work) => ({ ...work, runs: work.runs && text.packed(size(work.runs)) }))
   return (

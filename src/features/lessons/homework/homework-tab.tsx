@@ -1,15 +1,16 @@
 import { ClipboardList } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { assignmentQuery } from '../../../../lesson/homework/assignment.ts'
+import { homeworkText } from '../../../i18n/bundled/homework.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { AssignmentForm } from './assignment-form.tsx'
 import { AssignmentList } from './assignment-list.tsx'
 import { useAssignments } from './assignment-store.ts'
-import { useHomeworkText } from './use-homework-text.ts'
 import './homework.css'
 
 export function HomeworkTab(): ReactNode {
-  const text = useHomeworkText()
+  const text = useText(homeworkText)
   const { assignments } = useAssignments()
   const [isMaking, setIsMaking] = useState(false)
   return (

@@ -1,4 +1,5 @@
 // The hand-ins that a teacher has opened. They are students' personal data, so they are never stored.
+
 import { create } from 'zustand'
 import { partsOf, readAssignment } from '../../../../lesson/homework/assignment.ts'
 import { type ClassTable, classTable, groupOf, type Submission } from '../../../../lesson/homework/class-table.ts'
@@ -12,10 +13,11 @@ import { readLesson } from '../../../../lesson/read-lesson.ts'
 import { version as release } from '../../../../package.json'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import { openReplayWorker } from '../../../bridge/replay-worker.ts'
+import { homeworkText } from '../../../i18n/bundled/homework.ts'
+import { textOf } from '../../../i18n/text.ts'
 import { loadFiles, loadSiteCatalog, useLibrary } from '../sources/library.ts'
 import { type Dropped, filesIn, type NamedFile } from './dropped-files.ts'
 import { keysOfSource } from './lesson-source.ts'
-import { homeworkText } from './use-homework-text.ts'
 import { type Job, runQueue } from './verify-queue.ts'
 
 type Results = {
@@ -116,7 +118,7 @@ function change(task: () => Promise<void>): Promise<void> {
 
 /** Returns all submissions, and adds a message for each file that needs one. */
 async function readFiles(files: readonly NamedFile[], messages: string[], signal: AbortSignal): Promise<Submission[]> {
-  const text = homeworkText().results
+  const text = textOf(homeworkText).results
   const submissions = [...useResults.getState().submissions]
   const duplicates = new Duplicates(submissions)
   for (const [done, { name, content }] of files.entries()) {

@@ -3,20 +3,21 @@ import { type ReactNode, useEffect } from 'react'
 import { classCsv } from '../../../../lesson/homework/class-csv.ts'
 import type { ClassTable } from '../../../../lesson/homework/class-table.ts'
 import { fileStem } from '../../../../lesson/homework/hand-in.ts'
+import { homeworkText } from '../../../i18n/bundled/homework.ts'
+import { textOf, useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { downloadFile } from '../../../ui/download-file.ts'
 import { FileButton } from '../catalog/file-button.tsx'
-import { localize } from '../text/use-lesson-text.ts'
+import { localize } from '../text/localize.ts'
 import { ClassStatistics } from './class-statistics.tsx'
 import { columnName } from './column-name.ts'
 import { droppedItems } from './dropped-files.ts'
 import { addFiles, cancel, clearResults, startVerification, useResults } from './results-store.ts'
 import { ResultsTable } from './results-table.tsx'
-import { homeworkText, useHomeworkText } from './use-homework-text.ts'
 import './homework.css'
 
 export function ResultsTab(): ReactNode {
-  const text = useHomeworkText().results
+  const text = useText(homeworkText).results
   const tables = useResults((results) => results.tables)
   const group = useResults((results) => results.group)
   const messages = useResults((results) => results.messages)
@@ -93,7 +94,7 @@ export function ResultsTab(): ReactNode {
 }
 
 function Progress(): ReactNode {
-  const { results: text, cancel: cancelLabel } = useHomeworkText()
+  const { results: text, cancel: cancelLabel } = useText(homeworkText)
   const { tables, verifications, reading, isVerifying } = useResults()
   const rows = tables.flatMap((table) => table.rows)
   if (!reading && rows.length === 0) return null
@@ -123,7 +124,7 @@ function takeDrop(event: DragEvent): void {
 }
 
 function titleOf({ assignment, sections: [first] }: ClassTable): string {
-  return (assignment ? assignment.title : first && localize(first.title)) || homeworkText().untitled
+  return (assignment ? assignment.title : first && localize(first.title)) || textOf(homeworkText).untitled
 }
 
 function saveCsv(table: ClassTable): void {

@@ -10,15 +10,15 @@ import {
   summarize,
 } from '../../../../lesson/homework/class-table.ts'
 import type { Verdict } from '../../../../lesson/homework/verdict.ts'
-import { useLanguage } from '../../../i18n/text.ts'
+import { type HomeworkText, homeworkText } from '../../../i18n/bundled/homework.ts'
+import { useLanguage, useText } from '../../../i18n/text.ts'
 import { Badge } from '../../../ui/badge.tsx'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { showProblem } from '../catalog/open-source.ts'
-import { useLocalize } from '../text/use-lesson-text.ts'
+import { useLocalize } from '../text/localize.ts'
 import { columnName, stepName } from './column-name.ts'
 import { removeSubmission, useResults } from './results-store.ts'
 import { openStudentReplay } from './student-replay.tsx'
-import { type HomeworkText, useHomeworkText } from './use-homework-text.ts'
 
 const icons = {
   verified: <CircleCheck />,
@@ -31,7 +31,7 @@ const icons = {
 const markIcons = { prediction: <Zap />, hints: <Lightbulb />, showMe: <Play /> }
 
 export function ResultsTable({ table }: { readonly table: ClassTable }): ReactNode {
-  const text = useHomeworkText().results
+  const text = useText(homeworkText).results
   const localize = useLocalize()
   const hasExam = table.sections.some(({ task }) => task !== undefined)
   const headings = [text.student, text.solved, ...(hasExam ? [text.exam] : []), text.replay]
@@ -89,7 +89,7 @@ export function ResultsTable({ table }: { readonly table: ClassTable }): ReactNo
 }
 
 const StudentRow = memo(function StudentRow({ table, row }: { readonly table: ClassTable; readonly row: Row }) {
-  const text = useHomeworkText().results
+  const text = useText(homeworkText).results
   const language = useLanguage()
   const { student, savedAt, lessons } = row.handIn
   // A result renders only the row that it belongs to.
@@ -145,7 +145,7 @@ const StudentRow = memo(function StudentRow({ table, row }: { readonly table: Cl
 type CellProps = { readonly student: string; readonly column: Column; readonly cell: Cell; readonly verdict: Verdict }
 
 function StepCell({ student, column, cell, verdict }: CellProps): ReactNode {
-  const text = useHomeworkText().results
+  const text = useText(homeworkText).results
   const { work, step } = cell
   if (!work || !step) return <span className="sr-only">{text.states.closed}</span>
   const state = step.score === 0 ? 'open' : verdict.type

@@ -1,4 +1,5 @@
 // Opens a student's run as a session without an attempt, so the teacher's own lessons and progress stay as they are.
+
 import { Table } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
@@ -7,6 +8,8 @@ import type { LessonWork } from '../../../../lesson/homework/hand-in.ts'
 import { unpackRuns } from '../../../../lesson/homework/packed-runs.ts'
 import { stepReplay } from '../../../../lesson/homework/step-replay.ts'
 import { pause, seek } from '../../../bridge/commands.ts'
+import { homeworkText } from '../../../i18n/bundled/homework.ts'
+import { textOf, useText } from '../../../i18n/text.ts'
 import { newSessionId, useSession } from '../../../state/session.ts'
 import { homeView, openView } from '../../../state/shown-view.ts'
 import { changeWorkspace, closeOverlay, openOverlay, showPanel, useWorkspace } from '../../../state/workspace.ts'
@@ -15,11 +18,10 @@ import { useCatalog } from '../catalog/catalog-store.ts'
 import { abortSetUp } from '../player/player.ts'
 import { runHost } from '../player/run-host.ts'
 import { columnName } from './column-name.ts'
-import { homeworkText, useHomeworkText } from './use-homework-text.ts'
 
 /** Rejects if the file has no readable recording of the step. */
 export async function openStudentReplay(student: string, work: LessonWork, column: Column): Promise<void> {
-  const text = homeworkText().results
+  const text = textOf(homeworkText).results
   const replay = replayOf(work, column.page)
   if (!replay) throw new Error(`${student}: ${text.noReplay}`)
   const sessionId = newSessionId()
@@ -66,7 +68,7 @@ function showBarDuring(sessionId: string, bar: ReactNode): void {
 }
 
 function ReplayBar({ student, column }: { readonly student: string; readonly column: Column }): ReactNode {
-  const text = useHomeworkText().results
+  const text = useText(homeworkText).results
   const back = (): void => {
     useCatalog.setState({ tab: 'results' })
     openOverlay('lessons')

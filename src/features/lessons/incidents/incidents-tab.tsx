@@ -7,6 +7,8 @@ import {
   incidentKey,
   parseIncidentKey,
 } from '../../../../lesson/incidents/incident-key.ts'
+import { incidentText } from '../../../i18n/bundled/incidents.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
@@ -15,16 +17,14 @@ import { useProgress } from '../catalog/progress.ts'
 import { randomSeed, startLesson } from '../player/player.ts'
 import { CopyField } from '../player/share-lesson.tsx'
 import { pageUrl } from '../sources/lesson-link.ts'
-import { useLessonText } from '../text/use-lesson-text.ts'
-import { useIncidentText } from './use-incident-text.ts'
 import './incidents.css'
 
 const maxRecent = 6
 
 export function IncidentsTab(): ReactNode {
-  const text = useIncidentText()
+  const text = useText(incidentText)
   const title = useText('lessonFrame').breakMyCluster
-  const seedLabel = useLessonText().exam.seed
+  const seedLabel = useText(lessonText).exam.seed
   const [difficulty, setDifficulty] = useState<Difficulty>('easy')
   const [seed, setSeed] = useState(() => String(randomSeed()))
   const key = /^\d{1,9}$/.test(seed) && incidentKey({ edition: currentEdition, difficulty, seed: Number(seed) })
@@ -72,7 +72,7 @@ export function IncidentsTab(): ReactNode {
 }
 
 function RecentIncidents(): ReactNode {
-  const text = useIncidentText()
+  const text = useText(incidentText)
   const recent = Object.entries(useProgress())
     .flatMap(([key, { isDone, updatedAtMs = 0 }]) => {
       const incident = parseIncidentKey(key)

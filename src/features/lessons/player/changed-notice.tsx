@@ -1,12 +1,13 @@
 import type { ReactNode } from 'react'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { showProblem } from '../catalog/open-source.ts'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { keepAsSession, startLesson } from './player.ts'
 
 /** Shown beside the run of an attempt at an earlier revision of the lesson. */
 export function ChangedNotice({ lessonKey }: { readonly lessonKey: string }): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   return (
     <div className="lesson-box is-warning" role="alert">
       <strong>{text.changed}</strong>

@@ -1,14 +1,15 @@
 import { Eye } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useLesson } from '../../../state/lesson.ts'
 import { Button } from '../../../ui/button.tsx'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { reveal } from './page-actions.ts'
 import '../lessons.css'
 
 /** Says why there is no diagram, and offers it outside of an exam. */
 export function ConcealedBar(): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   if (useLesson(({ mode }) => mode) !== 'lesson') return null
   return (
     <div className="lesson-concealed">

@@ -2,7 +2,9 @@ import { Circle, CircleCheck, CircleX, LoaderCircle } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { ConditionState } from '../../../../lesson/engine/condition-states.ts'
 import type { CheckResult } from '../../../../workers/contract/lesson.ts'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
+import { useLocalize } from '../text/localize.ts'
 
 const icons = { met: CircleCheck, open: Circle, waiting: LoaderCircle, unmet: CircleX }
 
@@ -16,7 +18,7 @@ type Props = {
 
 /** What a check found. */
 export function Conditions({ result, states, waiting }: Props): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const localize = useLocalize()
   return (
     <>

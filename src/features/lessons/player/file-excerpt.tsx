@@ -1,15 +1,16 @@
 import { Pencil } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useLesson } from '../../../state/lesson.ts'
 import { useLessonFile } from '../../../state/lesson-file.ts'
 import { useIsPhone } from '../../../state/use-is-phone.ts'
 import { showPanel } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
-import { useLessonText } from '../text/use-lesson-text.ts'
 
 /** On a phone, where the editor is in another tab: the marked lines of the step's manifest, and a button that opens it. */
 export function FileExcerpt(): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const name = useLesson(({ fileName }) => fileName)
   const { text: content, lines } = useLessonFile()
   if (!useIsPhone() || name === '') return null

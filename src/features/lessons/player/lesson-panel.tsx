@@ -15,6 +15,9 @@ import {
 import { type ReactNode, useState } from 'react'
 import { isSolved } from '../../../../lesson/engine/attempt.ts'
 import { isPresentable } from '../../../../lesson/lesson-kind.ts'
+import type { LessonText } from '../../../i18n/bundled/lessons.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useIsPhone } from '../../../state/use-is-phone.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Menu } from '../../../ui/menu.tsx'
@@ -28,7 +31,7 @@ import { useIsModelAnswer } from '../review/model-answer.ts'
 import { ModelAnswerFooter } from '../review/review.tsx'
 import { isImported } from '../sources/library.ts'
 import { startTalk } from '../talk/start-talk.ts'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { useLocalize } from '../text/localize.ts'
 import { ChangedNotice } from './changed-notice.tsx'
 import { openPage, resetPage, reveal } from './page-actions.ts'
 import { PageBody, type PageProps } from './page-body.tsx'
@@ -44,7 +47,7 @@ import './player.css'
 import './phone.css'
 
 export function LessonPanel(): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const localize = useLocalize()
   const { lesson, attempt, activity, error, sessionId, isOutdated } = usePlayer()
   const isModelAnswer = useIsModelAnswer()
@@ -100,7 +103,7 @@ export function LessonPanel(): ReactNode {
 function titleOf(
   { lesson: { pages } }: PageProps,
   index: number,
-  text: ReturnType<typeof useLessonText>['player'],
+  text: LessonText['player'],
   localize: ReturnType<typeof useLocalize>,
 ): string {
   const { title, type = 'step' } = pages[index] ?? {}
@@ -111,7 +114,7 @@ function titleOf(
 }
 
 function PageList(props: PageProps): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const localize = useLocalize()
   const { lesson, attempt } = props
   return (
@@ -140,7 +143,7 @@ function PageList(props: PageProps): ReactNode {
 }
 
 function LessonMenu(): ReactNode {
-  const { player: text, exam, catalog, author, homework } = useLessonText()
+  const { player: text, exam, catalog, author, homework } = useText(lessonText)
   const { lesson, files, attempt, activity } = usePlayer()
   const handIn = useHandIn()
   const [isSharing, setIsSharing] = useState(false)

@@ -3,9 +3,11 @@ import type { ReactNode } from 'react'
 import type { Obstacle } from '../../../../lesson/engine/protocol.ts'
 import type { Localized } from '../../../../workers/contract/lesson.ts'
 import type { Problem } from '../../../../workers/contract/problems.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
+import { useLocalize } from '../text/localize.ts'
 import { Markdown } from '../text/markdown.tsx'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
 import { resetPage, tryAgain } from './page-actions.ts'
 
 type Props = {
@@ -18,7 +20,7 @@ const maxProblems = 2
 
 /** Why the step does not pass, and the way back. */
 export function ObstacleNotice({ mistakes, obstacle }: Props): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const earlier = obstacle?.earlierPage
   const problems = obstacle?.problems.slice(0, maxProblems) ?? []
   return (

@@ -4,6 +4,8 @@ import { type Attempt, isPredicting, isSolved, solvedCount } from '../../../../l
 import { isTeaching } from '../../../../lesson/lesson-kind.ts'
 import { splitAtPrediction } from '../../../../lesson/quiz.ts'
 import type { Lesson, LessonPage } from '../../../../workers/contract/lesson.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { GradedConditions } from '../exam/graded-conditions.tsx'
 import { TaskFacts } from '../exam/task-facts.tsx'
@@ -11,7 +13,6 @@ import { HandInButton } from '../homework/hand-in-button.tsx'
 import { useIsModelAnswer } from '../review/model-answer.ts'
 import { PlayModelAnswer, Review } from '../review/review.tsx'
 import { Markdown } from '../text/markdown.tsx'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { FileExcerpt } from './file-excerpt.tsx'
 import { firstChangeMs, replay } from './page-actions.ts'
 import { usePlayer } from './player-store.ts'
@@ -24,7 +25,7 @@ import { useFocus } from './use-focus.ts'
 export type PageProps = { readonly lesson: Lesson; readonly attempt: Attempt; readonly page: LessonPage }
 
 export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const index = attempt.page
   const { prediction } = page
   const choice = attempt.predictions?.[index]
@@ -108,7 +109,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
 }
 
 function Replays({ attempt, page }: Omit<PageProps, 'lesson'>): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const results = attempt.entries.slice(0, attempt.page + 1).map(({ result }) => result)
   const causeMs = results.findLast((result) => result?.faultAtMs !== undefined)?.faultAtMs
   const repairMs = firstChangeMs(results.at(-1)?.inputCount ?? 0)

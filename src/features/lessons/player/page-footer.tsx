@@ -4,21 +4,22 @@ import { lessonAfter } from '../../../../lesson/catalog.ts'
 import { isPredicting, isSolved } from '../../../../lesson/engine/attempt.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { isTeaching } from '../../../../lesson/lesson-kind.ts'
+import { incidentText } from '../../../i18n/bundled/incidents.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { openOverlay } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
 import { useCatalog } from '../catalog/catalog-store.ts'
 import { showProblem } from '../catalog/open-source.ts'
-import { useIncidentText } from '../incidents/use-incident-text.ts'
 import { isImported, loadSiteCatalog, useLibrary } from '../sources/library.ts'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { check, openPage, showHint, showSolution } from './page-actions.ts'
 import type { PageProps } from './page-body.tsx'
 import { startLesson } from './player.ts'
 import { usePlayer } from './player-store.ts'
 
 export function PageFooter({ lesson, attempt, page }: PageProps): ReactNode {
-  const text = useLessonText()
-  const { another } = useIncidentText()
+  const text = useText(lessonText)
+  const { another } = useText(incidentText)
   const activity = usePlayer((player) => player.activity)
   const nextKey = useNextLesson(attempt.key)
   const index = attempt.page

@@ -7,6 +7,8 @@ import { lessonRecording } from '../../../../lesson/lesson-topology.ts'
 import { readLesson } from '../../../../lesson/read-lesson.ts'
 import type { Recording } from '../../../../workers/contract/recording.ts'
 import { play, setSpeed, stopWorker } from '../../../bridge/commands.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { textOf } from '../../../i18n/text.ts'
 import { useConnection } from '../../../state/connection.ts'
 import { isEmbedded, noLesson, useLesson } from '../../../state/lesson.ts'
 import { fallSilent } from '../../../state/narration.ts'
@@ -19,7 +21,7 @@ import { useProgress } from '../catalog/progress.ts'
 import { assignedSeed } from '../homework/assignment-store.ts'
 import { pageUrl } from '../sources/lesson-link.ts'
 import { isImported, loadFiles } from '../sources/library.ts'
-import { lessonText, localize } from '../text/use-lesson-text.ts'
+import { localize } from '../text/localize.ts'
 import { dispatch, storeAttempt, whenSetUp } from './driver.ts'
 import { isPausedUntilInput } from './pause-until-input.ts'
 import { noPlayer, usePlayer } from './player-store.ts'
@@ -70,7 +72,7 @@ export async function prepareLesson(
   // A class sees the names that its teacher saw in the rehearsal.
   const ownSeed = seed ?? (isTalk ? 1 : (assigned ?? randomSeed()))
   const lesson = readLesson(key, files, parseIncidentKey(key)?.seed ?? ownSeed)
-  if (isTalk && !isPresentable(lesson)) throw new Error(lessonText().player.notPresentable)
+  if (isTalk && !isPresentable(lesson)) throw new Error(textOf(lessonText).player.notPresentable)
   const earlierId = examTask === undefined && !isTalk ? useProgress.getState()[key]?.sessionId : undefined
   const earlier = earlierId === undefined ? undefined : loadAttempt(earlierId)
   const isUnfinished =
@@ -84,7 +86,7 @@ export async function prepareLesson(
     begin() {
       const sessionId = newSessionId()
       saveAttempt(sessionId, { ...newAttempt(key, lesson, examTask !== undefined), ...(isTalk && { isTalk }) })
-      const name = examTask === undefined ? localize(lesson.title) : lessonText().exam.sessionName(examTask)
+      const name = examTask === undefined ? localize(lesson.title) : textOf(lessonText).exam.sessionName(examTask)
       return { sessionId, name, recording: lessonRecording(lesson) }
     },
   }

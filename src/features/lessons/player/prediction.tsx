@@ -1,15 +1,16 @@
 import { CircleCheck, Lightbulb } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Quiz } from '../../../../workers/contract/lesson.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Markdown } from '../text/markdown.tsx'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { dispatch } from './driver.ts'
 
 type Props = { readonly prediction: Quiz; readonly choice: number | undefined }
 
 /** The question, and then the choice that the learner has made. */
 export function PredictionForm({ prediction, choice }: Props): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const chosen = prediction.choices[choice ?? -1]
   if (chosen)
     return (
@@ -44,7 +45,7 @@ export function PredictionForm({ prediction, choice }: Props): ReactNode {
 
 /** What the cluster did, with the reply to the learner's choice. */
 export function PredictionResult({ prediction, choice }: Props): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const [answer = 0] = prediction.answers
   const isRight = choice === answer
   const [happened, reply] = [prediction.choices[answer], prediction.replies[choice ?? answer]]

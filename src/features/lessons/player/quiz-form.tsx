@@ -1,16 +1,17 @@
 import { type ReactNode, useId, useState } from 'react'
 import { isCorrect } from '../../../../lesson/quiz.ts'
 import type { Quiz } from '../../../../workers/contract/lesson.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { classNames } from '../../../ui/class-names.ts'
 import { Markdown } from '../text/markdown.tsx'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { dispatch } from './driver.ts'
 import { usePlayer } from './player-store.ts'
 
 /** `id` is the key of the answer in the attempt. */
 export function QuizForm({ quiz, id }: { readonly quiz: Quiz; readonly id: string }): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const name = useId()
   const submitted = usePlayer(({ attempt }) => attempt?.answers[id])
   const [selected, setSelected] = useState(submitted ?? [])

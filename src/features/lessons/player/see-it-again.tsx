@@ -1,12 +1,13 @@
 import { History, SkipForward } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { firstChangeOf, replayMoment, useReplay } from './moment.ts'
 
 /** Replays what a solved step was about. One button does both, so that it keeps the keyboard focus. */
 export function SeeItAgain({ page }: { readonly page: number }): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const stop = useReplay((replay) => replay.stop)
   if (firstChangeOf(page) === undefined) return null
   return (

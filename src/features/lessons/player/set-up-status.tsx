@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react'
 import { hasWarnings } from '../../../../lesson/engine/attempt.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { openOverlay } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { dispatch } from './driver.ts'
 import { leaveLesson } from './player.ts'
 import { usePlayer } from './player-store.ts'
 
 /** Shown in place of a page until it is set up and the learner has seen its problems. */
 export function SetUpStatus({ isExam = false }: { readonly isExam?: boolean }): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const frame = useText('lessonFrame')
   const { lesson, attempt, activity, error } = usePlayer()
   const result = attempt?.entries[attempt.page]?.result
@@ -40,7 +40,7 @@ export function SetUpStatus({ isExam = false }: { readonly isExam?: boolean }): 
 }
 
 export function SettingUp({ isExam }: { readonly isExam: boolean }): ReactNode {
-  const { player: text, exam } = useLessonText()
+  const { player: text, exam } = useText(lessonText)
   return (
     <div className="lesson-waiting">
       <span role="status">

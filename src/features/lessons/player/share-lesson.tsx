@@ -3,7 +3,8 @@ import { type ReactNode, useState } from 'react'
 import { zipFiles } from '../../../../lesson/archive.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import type { LessonFiles } from '../../../../lesson/lesson-files.ts'
-import { useLanguage } from '../../../i18n/text.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useLanguage, useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { copyText } from '../../../ui/copy-text.ts'
 import { Dialog } from '../../../ui/dialog.tsx'
@@ -12,11 +13,11 @@ import { Toggle } from '../../../ui/toggle.tsx'
 import { isImported, sourceUrl } from '../sources/library.ts'
 import { studentLink } from '../sources/student-link.ts'
 import { LessonQr } from '../talk/lesson-qr.tsx'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { useLocalize } from '../text/localize.ts'
 import { usePlayer } from './player-store.ts'
 
 export function ShareLesson({ onClose }: { readonly onClose: () => void }): ReactNode {
-  const text = useLessonText()
+  const text = useText(lessonText)
   const language = useLanguage()
   const localize = useLocalize()
   const { lesson, files } = usePlayer()
@@ -70,7 +71,7 @@ export function saveZip(title: string, files: LessonFiles): void {
 }
 
 export function CopyField({ label, value }: { readonly label: string; readonly value: string }): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const [copied, setCopied] = useState<string>()
   return (
     <div className="lesson-row is-bottom">

@@ -1,9 +1,10 @@
 import { ArrowRight } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { changeWorkspace } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
 import { useIsModelAnswer } from '../review/model-answer.ts'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import type { PageProps } from './page-body.tsx'
 import { usePlayer } from './player-store.ts'
 import { StepStatus } from './step-status.tsx'
@@ -22,7 +23,7 @@ export function StatusBar(): ReactNode {
 }
 
 function Bar(props: PageProps): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const { attempt, page } = props
   useFocus(page.focus)
   return (

@@ -3,8 +3,9 @@ import type { ReactNode } from 'react'
 import { hasOpenQuestion, isPredicting } from '../../../../lesson/engine/attempt.ts'
 import { conditionStates } from '../../../../lesson/engine/condition-states.ts'
 import { isTeaching } from '../../../../lesson/lesson-kind.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { Conditions } from './conditions.tsx'
 import { ObstacleNotice } from './obstacle-notice.tsx'
 import { skipWait } from './page-actions.ts'
@@ -13,7 +14,7 @@ import { usePlayer } from './player-store.ts'
 
 /** Whatever stands between the learner and Next. It does not scroll with the text. */
 export function StepStatus({ lesson, attempt, page }: PageProps): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const { results, obstacles, hasActed, isSettling, isStalled, activity } = usePlayer()
   const result = results[attempt.page]
   const obstacle = obstacles[attempt.page]

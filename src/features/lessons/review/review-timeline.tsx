@@ -3,6 +3,9 @@ import { type ReactNode, useEffect, useState } from 'react'
 import type { LessonPage } from '../../../../workers/contract/lesson.ts'
 import type { ReviewEntry } from '../../../../workers/contract/review.ts'
 import { seek } from '../../../bridge/commands.ts'
+import type { LessonText } from '../../../i18n/bundled/lessons.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { currentCluster } from '../../../state/cluster-store.ts'
 import { homeView, openView } from '../../../state/shown-view.ts'
 import { targetLabel } from '../../../state/target-label.ts'
@@ -10,7 +13,7 @@ import { timeText } from '../../../state/time-text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { replay } from '../player/page-actions.ts'
 import { reportFailure } from '../player/run-control.ts'
-import { useLessonText, useLocalize } from '../text/use-lesson-text.ts'
+import { useLocalize } from '../text/localize.ts'
 import { cancelReview, startReview, useReview } from './review-store.ts'
 
 const icons = {
@@ -37,7 +40,7 @@ type Props = { readonly page: LessonPage; readonly readyAtMs: number }
 
 /** Times count from the moment when the task opened. */
 export function ReviewTimeline({ page, readyAtMs }: Props): ReactNode {
-  const text = useLessonText().review
+  const text = useText(lessonText).review
   const localize = useLocalize()
   const { entries, phase, progress, error } = useReview()
   const [selected, setSelected] = useState('')
@@ -110,11 +113,7 @@ async function showMoment({ type, atMs }: ReviewEntry): Promise<void> {
   await seek(Math.min(atMs, currentCluster().headMs - 1))
 }
 
-function rowOf(
-  entry: ReviewEntry,
-  text: ReturnType<typeof useLessonText>['review'],
-  localize: ReturnType<typeof useLocalize>,
-): Row {
+function rowOf(entry: ReviewEntry, text: LessonText['review'], localize: ReturnType<typeof useLocalize>): Row {
   switch (entry.type) {
     case 'fault':
       return { kind: 'fault', label: text.fault }

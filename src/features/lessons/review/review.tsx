@@ -2,12 +2,13 @@ import { Play, Undo2 } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Attempt } from '../../../../lesson/engine/attempt.ts'
 import type { LessonPage } from '../../../../workers/contract/lesson.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { solutionScript } from '../player/driver.ts'
 import { reportFailure } from '../player/run-control.ts'
 import { CodeAction } from '../text/code-action.tsx'
 import { Markdown } from '../text/markdown.tsx'
-import { useLessonText } from '../text/use-lesson-text.ts'
 import { playModelAnswer, returnToAttempt, useIsModelAnswer } from './model-answer.ts'
 import { ReviewTimeline } from './review-timeline.tsx'
 import './review.css'
@@ -16,7 +17,7 @@ type Props = { readonly attempt: Attempt; readonly page: LessonPage }
 
 /** The timeline of an attempt, and the model answer. */
 export function Review({ attempt, page }: Props): ReactNode {
-  const text = useLessonText().review
+  const text = useText(lessonText).review
   const isModelAnswer = useIsModelAnswer()
   return (
     <div className="review">
@@ -41,7 +42,7 @@ export function Review({ attempt, page }: Props): ReactNode {
 }
 
 export function PlayModelAnswer({ attempt, page }: Props): ReactNode {
-  const text = useLessonText().review
+  const text = useText(lessonText).review
   // Returning to an earlier page's start would undo the later pages.
   if (page.solution === undefined || attempt.page !== attempt.entries.length - 1) return null
   return (
@@ -52,7 +53,7 @@ export function PlayModelAnswer({ attempt, page }: Props): ReactNode {
 }
 
 export function ModelAnswerFooter(): ReactNode {
-  const text = useLessonText().review
+  const text = useText(lessonText).review
   return (
     <footer className="lesson-footer review-footer">
       <span role="status">{text.playing}</span>

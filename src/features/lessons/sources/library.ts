@@ -1,4 +1,5 @@
 // The lessons that can be opened: those of the site, generated incidents, and imports, which are kept in IndexedDB.
+
 import { createStore, delMany, get, setMany, type UseStore } from 'idb-keyval'
 import { create } from 'zustand'
 import { courseLimits } from '../../../../lesson/archive.ts'
@@ -15,10 +16,10 @@ import { forEachLimited, urlOf } from '../../../../lesson/file-list.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { baseName, checkSize, LessonError, type LessonFiles, parseJson } from '../../../../lesson/lesson-files.ts'
 import { unzipFiles } from '../../../../lesson/unzip.ts'
-import { currentText } from '../../../i18n/text.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { currentText, textOf } from '../../../i18n/text.ts'
 import { readLocal, updateLocal, watchLocal } from '../../../state/local-json.ts'
 import { usePageProblems } from '../../../state/page-problems.ts'
-import { lessonText } from '../text/use-lesson-text.ts'
 import { download, UnreachableError } from './download.ts'
 import { downloadFile } from './github-tree.ts'
 import type { Tree } from './tree.ts'
@@ -137,7 +138,7 @@ export async function addImport({ name, paths, files, urls, url }: Tree): Promis
     unsaved.set(name, { name, sections, isUnsaved: true })
     // A sandboxed frame never has storage, which is no news to its reader.
     if ((error as Error | null)?.name !== 'SecurityError')
-      usePageProblems.setState({ warning: `${name}: ${lessonText().imports.unsaved}` })
+      usePageProblems.setState({ warning: `${name}: ${textOf(lessonText).imports.unsaved}` })
   }
   showImports()
   return { name, sections }

@@ -1,10 +1,10 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { talkText } from '../../../i18n/bundled/talk.ts'
+import { useText } from '../../../i18n/text.ts'
 import { isLocalAddress } from '../../../state/local-address.ts'
 import { Button } from '../../../ui/button.tsx'
 import { maxQrLength } from '../../../ui/qr-code.tsx'
 import { QrScreen } from '../../../ui/qr-screen.tsx'
-import { talkText } from './text.ts'
 
 type Props = {
   /** Undefined if the lesson is too large for a link. */
@@ -16,7 +16,7 @@ type Props = {
 
 /** Gives the room a lesson, or the run that is on the stage. */
 export function LessonQr({ lessonLink, runLink, onClose }: Props): ReactNode {
-  const { qr: text, close } = useBundledText(talkText)
+  const { qr: text, close } = useText(talkText)
   const [isRun, setIsRun] = useState(false)
   const [run, setRun] = useState<{ readonly link?: string; readonly error?: string }>({})
   useEffect(() => {

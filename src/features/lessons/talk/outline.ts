@@ -1,9 +1,9 @@
 // What the presenter window shows of the talk.
 import type { Lesson, Localized } from '../../../../workers/contract/lesson.ts'
+import { talkText } from '../../../i18n/bundled/talk.ts'
 import type { TalkOutline } from '../../../state/talk.ts'
 import type { Player } from '../player/player-store.ts'
 import type { Talk } from './talk-store.ts'
-import { talkText } from './text.ts'
 
 export function outlineOf(lesson: Lesson, talk: Talk, player: Pick<Player, 'attempt' | 'error'>): TalkOutline {
   const { slides, index, language } = talk

@@ -1,19 +1,20 @@
 // A slide's words: one short text, and below it the choices, the code or the output.
+
 import { Check } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { type Slide, type SlideCode, slideLimits } from '../../../../lesson/talk/slides.ts'
 import type { LessonPage, Quiz } from '../../../../workers/contract/lesson.ts'
 import { Caption } from '../../../explain/caption.tsx'
 import { CommandRows } from '../../../explain/command-rows.tsx'
-import { momentText } from '../../../explain/moment-caption.tsx'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { momentText } from '../../../i18n/bundled/moments.ts'
+import { talkText } from '../../../i18n/bundled/talk.ts'
+import { useText } from '../../../i18n/text.ts'
 import { logRows } from '../../../state/command-log.ts'
 import { usePlayback } from '../../../state/playback.ts'
 import { useWalkthrough } from '../../../state/walkthrough.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Markdown } from '../text/markdown.tsx'
 import { useTalk } from './talk-store.ts'
-import { talkText } from './text.ts'
 
 /** The run's slide has little text, and room for more output. */
 const outputRows = { run: 8, later: 5 }
@@ -23,7 +24,7 @@ type Props = { readonly slide: Slide; readonly lessonPage: LessonPage | undefine
 export function SlideBody({ slide, lessonPage }: Props): ReactNode {
   const { type, code, quiz, page } = slide
   const { moment, captions, text: { directory } = { directory: '' } } = lessonPage ?? {}
-  const steps = useBundledText(momentText)
+  const steps = useText(momentText)
   const hasHappened = useTalk(({ runs }) => runs[page]?.momentMs !== undefined)
   const event = type === 'event' && hasHappened && moment && steps.moments[moment.type](moment.subject)
   const log = useTalk(({ runs }) => runs[page]?.log)
@@ -45,7 +46,7 @@ export function SlideBody({ slide, lessonPage }: Props): ReactNode {
 }
 
 function Choices({ quiz, isAnswered }: { readonly quiz: Quiz; readonly isAnswered: boolean }): ReactNode {
-  const text = useBundledText(talkText)
+  const text = useText(talkText)
   return (
     <ol className={classNames('talk-choices', isAnswered && 'is-answered')}>
       {quiz.choices.map((choice, index) => {

@@ -1,7 +1,8 @@
 import { ChevronLeft, ChevronRight, LogOut, Maximize, Presentation, QrCode, SquareTerminal } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { talkText } from '../../../i18n/bundled/talk.ts'
+import { useText } from '../../../i18n/text.ts'
 import { usePageProblems } from '../../../state/page-problems.ts'
 import { letterOf, listenToTalkKeys, useTalkRemote } from '../../../state/talk.ts'
 import { Button } from '../../../ui/button.tsx'
@@ -12,14 +13,13 @@ import { ChangedNotice } from '../player/changed-notice.tsx'
 import { usePlayer } from '../player/player-store.ts'
 import { useFocus } from '../player/use-focus.ts'
 import { studentLink } from '../sources/student-link.ts'
-import { useLocalize } from '../text/use-lesson-text.ts'
+import { useLocalize } from '../text/localize.ts'
 import { conduct, runInDetour } from './conduct.ts'
 import { LessonQr } from './lesson-qr.tsx'
 import { isUnmet, outlineOf } from './outline.ts'
 import { SlideBody } from './slide-body.tsx'
 import { endTalk, toggleFullScreen } from './start-talk.ts'
 import { perform, useTalk } from './talk-store.ts'
-import { talkText } from './text.ts'
 import '../lessons.css'
 import './talk.css'
 
@@ -36,7 +36,7 @@ const noFocus: readonly string[] = []
 
 /** What the room sees: a slide's words above the lesson's view. */
 export function TalkStage({ view, terminal, runLink, onOpenPresenter }: Props): ReactNode {
-  const text = useBundledText(talkText)
+  const text = useText(talkText)
   const localize = useLocalize()
   const { lesson, files, attempt, error, isOutdated } = usePlayer()
   const talk = useTalk()
@@ -110,7 +110,7 @@ const controlsShownMs = 2500
 
 /** They appear when the pointer moves, and for the keyboard's focus. */
 function Controls({ onOpenPresenter }: { readonly onOpenPresenter: () => void }): ReactNode {
-  const text = useBundledText(talkText)
+  const text = useText(talkText)
   const [isShown, setIsShown] = useState(false)
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined

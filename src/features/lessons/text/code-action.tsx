@@ -1,6 +1,7 @@
 import { Check, Copy, Eye, Play } from 'lucide-react'
 import { Fragment, type ReactNode, useEffect, useState } from 'react'
 import { type CodeBlock, isExecutable } from '../../../../lesson/code-blocks.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { typeInTerminal } from '../../../state/command-request.ts'
 import { useLessonFile } from '../../../state/lesson-file.ts'
@@ -9,7 +10,6 @@ import { viewLabel } from '../../../state/view-label.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { copyText } from '../../../ui/copy-text.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
-import { useLessonText } from './use-lesson-text.ts'
 
 const feedbackMs = 1500
 
@@ -21,7 +21,7 @@ type Props = {
 
 /** A code span or block that runs in the terminal or can be copied. */
 export function CodeAction({ block, isQuiet = false }: Props): ReactNode {
-  const text = useLessonText().player
+  const text = useText(lessonText).player
   const labels = useText('views')
   const [isCopied, setIsCopied] = useState(false)
   const [hasRun, setHasRun] = useState(false)

@@ -1,15 +1,19 @@
 // Renders a lesson's Markdown. It runs no script and loads nothing: images come from the lesson's own files.
+
 import DOMPurify from 'dompurify'
 import { strFromU8 } from 'fflate'
 import { marked } from 'marked'
 import { createElement, type ReactNode, useMemo } from 'react'
 import { type CodeBlock, replaceCodeBlocks } from '../../../../lesson/code-blocks.ts'
 import { joinPath, type LessonFiles } from '../../../../lesson/lesson-files.ts'
-import type { LessonText, Localized } from '../../../../workers/contract/lesson.ts'
+import type { Localized } from '../../../../workers/contract/lesson.ts'
+import type { LessonText } from '../../../i18n/bundled/lessons.ts'
+import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { useText } from '../../../i18n/text.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { ApplyAction, applyLabels } from './apply-action.tsx'
 import { CodeAction } from './code-action.tsx'
-import { useLessonText, useLocalize } from './use-lesson-text.ts'
+import { useLocalize } from './localize.ts'
 import './markdown.css'
 
 type Context = {
@@ -45,7 +49,7 @@ export function Markdown({
 }): ReactNode {
   const source = useLocalize()(text)
   const files = usePlayer((player) => player.files)
-  const { remoteImage } = useLessonText().player
+  const { remoteImage } = useText(lessonText).player
   const directory = 'directory' in text ? text.directory : ''
   const content = useMemo(() => {
     const blocks: CodeBlock[] = []

@@ -1,7 +1,9 @@
 // apiserver. The request travels along one path with a sign at each stage, and the path ends where it was rejected.
+
 import type { CSSProperties, ReactNode } from 'react'
 import type { RequestStage } from '../../../../workers/contract/view-models/apiserver.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { apiServerText } from '../../../i18n/bundled/views/apiserver.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import type { Link } from '../kit/route.ts'
@@ -12,7 +14,6 @@ import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { type Message, type Wire, Wires } from '../kit/wires.tsx'
 import { ExchangeCards, requestAnchor } from './exchange-cards.tsx'
 import { boxAnchor, StageStation } from './stage-station.tsx'
-import { apiServerText } from './text.ts'
 import './apiserver.css'
 
 export const apiServerView: ViewDefinition<'apiserver'> = { Body: ApiServerBody }
@@ -29,7 +30,7 @@ const stages: readonly RequestStage[] = [...serverStages, 'etcd', 'watchers']
 const lineHeight = 15
 
 function ApiServerBody({ model, atMs }: ViewProps<'apiserver'>): ReactNode {
-  const text = useBundledText(apiServerText)
+  const text = useText(apiServerText)
   const { arrangement, lines, isLow } = layOut(useStage())
   const { server, isRunning, etcd, request } = model
   const stop = stages.find((stage) => /rejected|pending/.test(request?.stages[stage] ?? ''))

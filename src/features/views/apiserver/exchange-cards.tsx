@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import type { ApiRequest, RequestStage } from '../../../../workers/contract/view-models/apiserver.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { apiServerText } from '../../../i18n/bundled/views/apiserver.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Card } from '../kit/card.tsx'
 import { CommandButton } from '../kit/command.tsx'
 import { Status } from '../kit/status.tsx'
-import { apiServerText } from './text.ts'
 
 export const requestAnchor = 'request'
 
@@ -19,7 +19,7 @@ type ExchangeCardsProps = {
 
 /** What the client asked for, and what it got back. */
 export function ExchangeCards({ request, stop, atMs }: ExchangeCardsProps): ReactNode {
-  const text = useBundledText(apiServerText)
+  const text = useText(apiServerText)
   if (!request)
     return (
       <div className="apiserver-exchange">

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import type { ApiRequest, RequestStage, StageResult } from '../../../../workers/contract/view-models/apiserver.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { apiServerText } from '../../../i18n/bundled/views/apiserver.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Status, type Tone } from '../kit/status.tsx'
 import { useTarget } from '../kit/use-target.ts'
 import { stageLines } from './stage-lines.ts'
-import { apiServerText } from './text.ts'
 
 type StageStationProps = {
   readonly stage: RequestStage
@@ -27,7 +27,7 @@ export function boxAnchor(stage: RequestStage): string {
 
 /** One stage: a sign on the request's path, whose anchor is the stage's name, and what the stage found. */
 export function StageStation({ stage, request, component }: StageStationProps): ReactNode {
-  const text = useBundledText(apiServerText)
+  const text = useText(apiServerText)
   const result = request?.stages[stage] ?? 'unreached'
   const tone = tones[result]
   const [finding, ...details] = request ? stageLines(stage, request, text) : [text.questions[stage]]

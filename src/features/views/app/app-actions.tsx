@@ -1,18 +1,18 @@
 import { PanelRight, Search } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { appText } from '../../../i18n/bundled/views/app.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useViewRequest } from '../../../state/view-request.ts'
 import { Button } from '../../../ui/button.tsx'
 import { classNames } from '../../../ui/class-names.ts'
 import type { ViewProps } from '../kit/view-definition.ts'
 import { useMapState } from './map-store.ts'
-import { appText } from './text.ts'
 
 /** A smaller map is taken in at a glance. */
 const minCardsToSearch = 7
 
 export function AppActions({ model: { cards }, problems = [] }: ViewProps<'app'>): ReactNode {
-  const text = useBundledText(appText)
+  const text = useText(appText)
   const isSideOpen = useMapState((state) => state.isSideOpen)
   const workloads = cards.filter(({ type }) => type === 'workload')
   const ready = workloads.filter(({ replicas }) => !replicas || replicas.ready >= replicas.desired)
@@ -34,7 +34,7 @@ export function AppActions({ model: { cards }, problems = [] }: ViewProps<'app'>
 }
 
 function SearchField() {
-  const text = useBundledText(appText)
+  const text = useText(appText)
   const search = useMapState((state) => state.search)
   const input = useRef<HTMLInputElement>(null)
   useEffect(() => {

@@ -1,13 +1,15 @@
 // app, and app:NAMESPACE. The map reads from left to right: entries, what they route to, and what those depend on.
+
 import type { ReactNode } from 'react'
 import { ReactFlowProvider } from 'reactflow'
 import type { AppCard } from '../../../../workers/contract/view-models/app.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { appText } from '../../../i18n/bundled/views/app.ts'
+import { trafficText } from '../../../i18n/bundled/views/traffic.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useSelection } from '../../../state/selection.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { podFailures } from '../traffic/requests.ts'
-import { trafficText } from '../traffic/text.ts'
 import { AppActions } from './app-actions.tsx'
 import { drawnCards, foldCard, standingArrows } from './drawn-cards.ts'
 import { MapCanvas } from './map-canvas.tsx'
@@ -15,7 +17,6 @@ import { useMapState } from './map-store.ts'
 import { movingRequests, observedArrows } from './moving-requests.ts'
 import { RemoveShopButton } from './remove-shop-button.tsx'
 import { SideColumn } from './side-column.tsx'
-import { appText } from './text.ts'
 import { enlargement, sideWidth, useArrangement } from './use-arrangement.ts'
 import { useMapGraph } from './use-map-graph.ts'
 import './app.css'
@@ -24,8 +25,8 @@ export const appView: ViewDefinition<'app'> = { Body: AppBody, Actions: AppActio
 
 function AppBody(props: ViewProps<'app'>): ReactNode {
   const { model, atMs, traffic, problems = [] } = props
-  const text = useBundledText(appText)
-  const { causes } = useBundledText(trafficText)
+  const text = useText(appText)
+  const { causes } = useText(trafficText)
   const whole = drawnCards(model, problems)
   const folded = whole.map(foldCard)
   const arrows = standingArrows(model.arrows, whole)

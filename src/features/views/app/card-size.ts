@@ -1,10 +1,10 @@
 // The size of a card, which the layout needs before anything is rendered. It ignores pods and states, so that it stays the
 // same while they change. The numbers match app.css.
 import type { AppService } from '../../../../workers/contract/view-models/app.ts'
+import type { appText } from '../../../i18n/bundled/views/app.ts'
 import type { Translated } from '../../../i18n/text.ts'
 import type { Size } from '../kit/use-size.ts'
 import type { DrawnCard, DrawnRow } from './drawn-cards.ts'
-import type { appText } from './text.ts'
 
 export type MeasureText = (text: string, font: 'name' | 'small') => number
 

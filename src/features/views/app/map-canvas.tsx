@@ -1,4 +1,5 @@
 // The map's surface. It follows the content until the user pans or zooms.
+
 import { Maximize, Minus, Plus, Rows3 } from 'lucide-react'
 import {
   type FocusEvent,
@@ -11,7 +12,8 @@ import {
 } from 'react'
 import { type Node, ReactFlow, useReactFlow, type Viewport, ViewportPortal } from 'reactflow'
 import type { AppArrow } from '../../../../workers/contract/view-models/app.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { appText } from '../../../i18n/bundled/views/app.ts'
+import { useText } from '../../../i18n/text.ts'
 import { isMotionReduced } from '../../../state/preferences.ts'
 import { useViewRequest } from '../../../state/view-request.ts'
 import { classNames } from '../../../ui/class-names.ts'
@@ -24,7 +26,6 @@ import { zoomToFit } from './layout.ts'
 import { MapArrows } from './map-arrows.tsx'
 import { MapCard, type MapCardProps } from './map-card.tsx'
 import { useMapState } from './map-store.ts'
-import { appText } from './text.ts'
 import 'reactflow/dist/base.css'
 
 type MapCanvasProps = {
@@ -55,7 +56,7 @@ const minUnconnected = 3
 
 export function MapCanvas(props: MapCanvasProps): ReactNode {
   const { cards, messages, placement, size, maxFitZoom, isList, selected, matches } = props
-  const text = useBundledText(appText)
+  const text = useText(appText)
   const flow = useReactFlow()
   const [pointed, setPointed] = useState('')
   const [isMoved, setMoved] = useState(false)

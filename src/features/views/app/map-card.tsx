@@ -1,6 +1,7 @@
 import { memo, type ReactNode } from 'react'
 import type { ObjectName } from '../../../../workers/contract/view-models/object-name.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { appText } from '../../../i18n/bundled/views/app.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { PodTile } from '../kit/pod-tile.tsx'
 import { Status } from '../kit/status.tsx'
@@ -18,7 +19,6 @@ import {
   serviceName,
 } from './card-size.ts'
 import type { DrawnCard } from './drawn-cards.ts'
-import { appText } from './text.ts'
 
 export type MapCardProps = {
   readonly card: DrawnCard
@@ -30,7 +30,7 @@ export type MapCardProps = {
 }
 
 export const MapCard = memo(function MapCard({ card, width, arrows, failures }: MapCardProps): ReactNode {
-  const text = useBundledText(appText)
+  const text = useText(appText)
   const { object, services, rows, problems, effects, callers, folded } = card
   const foldedNames = folded.map(({ kind, name }) => `${kind} ${name}`).join(', ')
   const badges = badgesOf(card)
@@ -119,7 +119,7 @@ function Pods({
   width,
   failures,
 }: Omit<MapCardProps, 'arrows'>) {
-  const text = useBundledText(appText)
+  const text = useText(appText)
   const room = Math.floor((width - 18 - countWidth) / podPitch)
   const shown = pods.slice(0, podCount > Math.min(room, pods.length) ? room - 1 : room)
   const isBroken = problems.length + effects.length > 0 || rows.some((row) => row.problems.length > 0)

@@ -1,18 +1,18 @@
 import { type ReactNode, use } from 'react'
 import { chaos, snapshot } from '../../../bridge/commands.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { appText } from '../../../i18n/bundled/views/app.ts'
+import { useText } from '../../../i18n/text.ts'
 import { pinView } from '../../../state/shown-view.ts'
 import { ownInputs } from '../../../state/welcome.ts'
 import { Button } from '../../../ui/button.tsx'
 import { useRunCommand } from '../kit/command.tsx'
 import { NavigationContext } from '../kit/navigation.ts'
-import { appText } from './text.ts'
 
 const line = 'kubectl delete deployment/shop service/shop'
 
 /** Only in a run that began with the first screen. In any other, the user has applied the shop. */
 export function RemoveShopButton(): ReactNode {
-  const text = useBundledText(appText)
+  const text = useText(appText)
   const run = useRunCommand()
   if (!use(NavigationContext) || !run) return null
   const { inputs } = snapshot()

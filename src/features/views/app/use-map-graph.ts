@@ -1,16 +1,16 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { AppArrow } from '../../../../workers/contract/view-models/app.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { appText } from '../../../i18n/bundled/views/app.ts'
+import { useText } from '../../../i18n/text.ts'
 import { cardSize, type MeasureText } from './card-size.ts'
 import type { DrawnCard } from './drawn-cards.ts'
 import type { GraphEdge, GraphNode } from './layered-layout.ts'
-import { appText } from './text.ts'
 
 export type MapGraph = { readonly nodes: readonly GraphNode[]; readonly edges: readonly GraphEdge[] }
 
 /** The same object for as long as the sizes and the arrows are the same, so that the layout is not computed again. */
 export function useMapGraph(cards: readonly DrawnCard[], arrows: readonly AppArrow[]): MapGraph {
-  const text = useBundledText(appText)
+  const text = useText(appText)
   const measure = useMeasureText()
   const key = JSON.stringify({
     nodes: cards.map((card) => ({ id: card.id, isEntry: card.type === 'entry', ...cardSize(card, text, measure) })),

@@ -1,16 +1,17 @@
 // apply:KIND/NAME. As in a merge tool, the result stands between its sources: the file, with the last applied one beside it,
 // on the left, and the live object on the right.
+
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import type { MergeFate, MergeView } from '../../../../workers/contract/merge.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { applyText } from '../../../i18n/bundled/views/apply.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { classNames } from '../../../ui/class-names.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { useStage } from '../kit/stage.tsx'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { type Column, changes, FieldRow } from './field-row.tsx'
-import { applyText } from './text.ts'
 import './apply.css'
 
 export const applyView: ViewDefinition<'apply'> = { Body: ApplyBody }
@@ -23,7 +24,7 @@ const allColumns: readonly Column[] = ['applied', 'wanted', 'result', 'live']
 const shortValueLength = 24
 
 function ApplyBody({ model: { latest, next, isLatestOutdated } }: ViewProps<'apply'>): ReactNode {
-  const text = useBundledText(applyText)
+  const text = useText(applyText)
   // The user's choice holds until there is another apply, or the object drifts.
   const situation = `${latest?.atMs} ${isLatestOutdated}`
   const [choice, setChoice] = useState<{ readonly situation: string; readonly showsNext: boolean }>()
@@ -66,7 +67,7 @@ type MergeProps = {
 }
 
 function Merge({ situation, merge: { way, outcome, fields }, error, children }: MergeProps) {
-  const text = useBundledText(applyText)
+  const text = useText(applyText)
   const { width, height } = useStage()
   const [paging, setPaging] = useState({ situation, first: 0 })
   const isNarrow = width < 660

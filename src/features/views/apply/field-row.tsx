@@ -1,9 +1,9 @@
 import { ArrowLeft, ArrowRight, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { MergedField, MergeFate } from '../../../../workers/contract/merge.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { applyText } from '../../../i18n/bundled/views/apply.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
-import { applyText } from './text.ts'
 
 export type Column = 'applied' | 'wanted' | 'result' | 'live'
 
@@ -13,7 +13,7 @@ export const changes: readonly MergeFate[] = ['removed', 'changed', 'added']
 /** One field. An arrow and a color show whether its result comes from the file or from the live object. */
 export function FieldRow(props: { readonly field: MergedField; readonly columns: readonly Column[] }): ReactNode {
   const { field, columns } = props
-  const text = useBundledText(applyText)
+  const text = useText(applyText)
   const { path, name, fate, owners, live, result } = field
   const isChange = changes.includes(fate)
   const isBlocked = fate === 'conflict' || fate === 'rejected'

@@ -1,16 +1,16 @@
 import { Columns2, X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { compareText } from '../../../i18n/bundled/views/compare.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useBranches } from '../../../state/branches.ts'
 import { compareBranch, useShownView } from '../../../state/shown-view.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Menu } from '../../../ui/menu.tsx'
 import { retryLastAction } from './retry-last-action.ts'
-import { compareText } from './text.ts'
 
 /** Starts or ends a comparison. It appears once there is an action to redo or a branch to compare with. */
 export function CompareMenu({ hasAction }: { readonly hasAction: boolean }): ReactNode {
-  const text = useBundledText(compareText)
+  const text = useText(compareText)
   const others = useBranches((branches) => branches.others)
   const isComparing = useShownView(({ comparedBranch }) => comparedBranch !== '')
   if (isComparing)

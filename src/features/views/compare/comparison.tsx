@@ -1,13 +1,13 @@
 import { type ReactNode, useEffect } from 'react'
 import type { ViewName, ViewResult } from '../../../../workers/contract/view-models/view-result.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { compareText } from '../../../i18n/bundled/views/compare.ts'
+import { useText } from '../../../i18n/text.ts'
 import { type Branch, dismissNotice, useBranches } from '../../../state/branches.ts'
 import { compareBranch, useShownView } from '../../../state/shown-view.ts'
 import { Button } from '../../../ui/button.tsx'
 import { CommandContext } from '../kit/command.tsx'
 import { ViewPicture, type ViewPictureProps } from '../view-picture.tsx'
 import { useBranchWorker } from './branch-worker.ts'
-import { compareText } from './text.ts'
 import { useBranchResult } from './use-branch-result.ts'
 import './comparison.css'
 
@@ -15,7 +15,7 @@ type ComparisonProps = ViewPictureProps & { readonly view: ViewName }
 
 /** Another branch beside the current one, in the same view and at the same virtual time. */
 export function Comparison({ branch, ...props }: ComparisonProps & { readonly branch: string }): ReactNode {
-  const text = useBundledText(compareText)
+  const text = useText(compareText)
   const { others, current } = useBranches()
   const title = useShownView(({ branchLabels }) => branchLabels?.[1]) ?? text.current(current)
   const branchAtMs = useShownView((shown) => shown.branchAtMs)
@@ -43,7 +43,7 @@ export function Comparison({ branch, ...props }: ComparisonProps & { readonly br
 }
 
 function OtherBranch({ branch, view, ...picture }: ComparisonProps & { readonly branch: Branch }) {
-  const text = useBundledText(compareText)
+  const text = useText(compareText)
   const result = useBranchResult(branch, view, picture.result.atMs)
   const { progress, error } = useBranchWorker()
   const title = useShownView(({ branchLabels }) => branchLabels?.[0]) ?? text.branch(branch.name)

@@ -1,10 +1,10 @@
 import { ListTree } from 'lucide-react'
 import { lazy, type ReactNode, useRef, useState } from 'react'
 import type { ObjectName } from '../../../../workers/contract/view-models/object-name.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { kitText } from '../../../i18n/bundled/views/kit.ts'
+import { useText } from '../../../i18n/text.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
-import { kitText } from '../kit/text.ts'
 
 const DetailsPanel = lazy(async () => ({ default: (await import('./details-panel.tsx')).DetailsPanel }))
 
@@ -12,7 +12,7 @@ const kindsWithDetails = ['Deployment', 'StatefulSet', 'DaemonSet', 'Service', '
 
 /** Opens the figures that the picture has no room for, over its right side. */
 export function DetailsButton({ subject }: { readonly subject: Pick<ObjectName, 'uid' | 'kind'> }): ReactNode {
-  const text = useBundledText(kitText)
+  const text = useText(kitText)
   const opener = useRef<HTMLButtonElement>(null)
   const [isOpen, setIsOpen] = useState(false)
   if (!kindsWithDetails.includes(subject.kind)) return null

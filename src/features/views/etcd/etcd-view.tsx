@@ -1,7 +1,9 @@
 // etcd. From left to right: who leads, what each member's log holds, and the keys that the committed entries add up to.
+
 import type { CSSProperties, ReactNode } from 'react'
 import type { EtcdModel } from '../../../../workers/contract/view-models/etcd.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { etcdText } from '../../../i18n/bundled/views/etcd.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { useStage } from '../kit/stage.tsx'
 import { Status } from '../kit/status.tsx'
@@ -10,7 +12,6 @@ import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { MemberLogs } from './member-logs.tsx'
 import { MemberRing, RingWires } from './member-ring.tsx'
 import { RegistryCard } from './registry-card.tsx'
-import { etcdText } from './text.ts'
 import './etcd.css'
 
 export const etcdView: ViewDefinition<'etcd'> = { Body: EtcdBody }
@@ -74,7 +75,7 @@ function EtcdBody({ model }: ViewProps<'etcd'>): ReactNode {
 }
 
 function Summary({ model: { members, voters, quorum, available, leader } }: { readonly model: EtcdModel }) {
-  const text = useBundledText(etcdText)
+  const text = useText(etcdText)
   const leading = members.find(({ id }) => id === leader)
   const candidate = members.find(({ role, isPartitioned }) => role.endsWith('candidate') && !isPartitioned)
   const sentence = (): string => {

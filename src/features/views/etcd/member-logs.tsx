@@ -1,10 +1,12 @@
 // One row for each member. An index has the same column in every row, so a missing entry is a gap. A member that is too far
 // behind for that shows its own last entries.
+
 import { Plug, Power, Unplug } from 'lucide-react'
 import type { CSSProperties, ReactNode } from 'react'
 import type { RaftMember } from '../../../../workers/contract/view-models/etcd.ts'
 import { partition, performFault, power } from '../../../bridge/faults.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { etcdText } from '../../../i18n/bundled/views/etcd.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { hueClass } from '../kit/card.tsx'
@@ -12,12 +14,11 @@ import { useRunCommand } from '../kit/command.tsx'
 import { Status } from '../kit/status.tsx'
 import { useTarget } from '../kit/use-target.ts'
 import { MemberBadge } from './member-ring.tsx'
-import { etcdText } from './text.ts'
 
 type MemberLogsProps = { readonly members: readonly RaftMember[]; readonly columns: number }
 
 export function MemberLogs({ members, columns }: MemberLogsProps): ReactNode {
-  const text = useBundledText(etcdText)
+  const text = useText(etcdText)
   const first = Math.max(1, Math.max(...members.map(({ lastIndex }) => lastIndex)) - columns + 1)
   const indexes = Array.from({ length: columns }, (_, column) => first + column)
   return (
@@ -43,7 +44,7 @@ type RowProps = {
 }
 
 function MemberRow({ member, members, indexes }: RowProps) {
-  const text = useBundledText(etcdText)
+  const text = useText(etcdText)
   const { id, name, role, term, vote, isPartitioned, commitIndex, lastIndex, terms } = member
   const votedFor = members.findIndex((one) => one.name === vote) + 1
   const isBehind = lastIndex > 0 && lastIndex < (indexes[0] ?? 0)
@@ -92,7 +93,7 @@ function MemberRow({ member, members, indexes }: RowProps) {
 
 /** These need no confirmation, because the same button undoes them. */
 function MemberFaults({ member: { machine, isPoweredOn, isPartitioned } }: { readonly member: RaftMember }) {
-  const text = useBundledText(etcdText)
+  const text = useText(etcdText)
   if (!useRunCommand() || isPoweredOn === undefined) return null
   return (
     <span className="etcd-faults">

@@ -1,12 +1,13 @@
 // The members on a circle, with the connections and messages between them.
+
 import { Crown } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { EtcdModel, RaftMember, RaftMessageView } from '../../../../workers/contract/view-models/etcd.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { etcdText } from '../../../i18n/bundled/views/etcd.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import type { Link, Point } from '../kit/route.ts'
 import { type Message, type Wire, Wires } from '../kit/wires.tsx'
-import { etcdText } from './text.ts'
 
 const client = 'client'
 const messageKinds: Readonly<Record<RaftMessageView['type'], Message['kind']>> = {
@@ -17,7 +18,7 @@ const messageKinds: Readonly<Record<RaftMessageView['type'], Message['kind']>> =
 }
 
 export function MemberRing({ model }: { readonly model: EtcdModel }): ReactNode {
-  const text = useBundledText(etcdText)
+  const text = useText(etcdText)
   const { members, registry } = model
   const points = ringPoints(members.length)
   return (

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import type { Registry } from '../../../../workers/contract/view-models/etcd.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { etcdText } from '../../../i18n/bundled/views/etcd.ts'
+import { kitText } from '../../../i18n/bundled/views/kit.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Card } from '../kit/card.tsx'
-import { kitText } from '../kit/text.ts'
-import { etcdText } from './text.ts'
 
 type RegistryCardProps = {
   readonly registry: Registry
@@ -17,8 +17,8 @@ export function RegistryCard({
   keys,
   maxDirectories,
 }: RegistryCardProps): ReactNode {
-  const text = useBundledText(etcdText)
-  const { more } = useBundledText(kitText)
+  const text = useText(etcdText)
+  const { more } = useText(kitText)
   const shown = directories.slice(0, maxDirectories).sort((a, b) => a.name.localeCompare(b.name))
   return (
     <Card

@@ -2,13 +2,13 @@ import { Trash2 } from 'lucide-react'
 import { memo, type ReactNode } from 'react'
 import type { PodSummary } from '../../../../workers/contract/view-models/pod-summary.ts'
 import type { PodLook } from '../../../../workers/contract/views.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { kitText } from '../../../i18n/bundled/views/kit.ts'
+import { useText } from '../../../i18n/text.ts'
 import { podSigns } from '../../../state/pod-signs.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { hueClass } from './card.tsx'
 import { kubectl, useRunCommand } from './command.tsx'
 import { Status, type Tone } from './status.tsx'
-import { kitText } from './text.ts'
 import { useTarget } from './use-target.ts'
 
 /** `tile` has three lines, `row` one, `chip` a sign and the end of the name, and `cell` only the sign. */
@@ -47,7 +47,7 @@ function appearanceOf({ atMs, ...props }: PodTileProps): string {
 }
 
 function PodTileContent({ pod, size, atMs, hue = 0, detail, problem, isAnchored = true }: PodTileProps): ReactNode {
-  const text = useBundledText(kitText)
+  const text = useText(kitText)
   const run = useRunCommand()
   const look = lookOf(pod)
   const isExact = tones[look] === 'bad' || pod.status.startsWith('Init:')
@@ -112,7 +112,7 @@ function PodName({ name }: { readonly name: string }) {
 
 /** How many pods are in each state, for when there are too many to label. */
 export function PodCounts({ pods }: { readonly pods: readonly PodSummary[] }): ReactNode {
-  const text = useBundledText(kitText)
+  const text = useText(kitText)
   const looks = pods.map(lookOf)
   return (
     <p className="view-pod-counts">

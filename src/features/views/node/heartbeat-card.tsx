@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import type { Heartbeat, NodeModel } from '../../../../workers/contract/view-models/node.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { type NodeText, nodeText } from '../../../i18n/bundled/views/node.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Card } from '../kit/card.tsx'
 import { Gauge } from '../kit/gauge.tsx'
 import { Status } from '../kit/status.tsx'
-import { type NodeText, nodeText } from './text.ts'
 
 /** The kubelet renews its Lease every 10 s, with some jitter. */
 const overdueSeconds = 12
@@ -13,7 +13,7 @@ export const heartbeatAnchor = 'heartbeat'
 
 /** What the cluster knows of the machine, and one sentence on what is happening there. */
 export function HeartbeatCard({ model, atMs }: { readonly model: NodeModel; readonly atMs: number }): ReactNode {
-  const text = useBundledText(nodeText)
+  const text = useText(nodeText)
   const { heartbeat } = model
   const sentence = summaryOf(model, atMs, text)
   const seconds = heartbeat ? silentSeconds(heartbeat, atMs) : 0

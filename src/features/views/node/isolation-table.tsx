@@ -1,10 +1,10 @@
 import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { ContainerProcess, NamespaceType, NodePod } from '../../../../workers/contract/view-models/node.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { type NodeText, nodeText } from '../../../i18n/bundled/views/node.ts'
+import { useText } from '../../../i18n/text.ts'
 import { cpuText, memoryText } from '../../../state/quantity-text.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
-import { type NodeText, nodeText } from './text.ts'
 
 const types: readonly NamespaceType[] = ['net', 'uts', 'ipc', 'pid', 'mnt']
 
@@ -18,7 +18,7 @@ type IsolationTableProps = {
 
 /** The containers under one shim: what each sees through its namespaces, and what its cgroup lets it use. */
 export function IsolationTable({ pod, pods, onChoose }: IsolationTableProps): ReactNode {
-  const text = useBundledText(nodeText)
+  const text = useText(nodeText)
   const { containers, isPod } = pod
   const lastPid = containers.at(-1)?.pid
   const parent = containers[0]?.cgroup.replace(/[^/]*$/, '') ?? ''

@@ -1,18 +1,18 @@
 import { Plug, Power, Square, Unplug } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { partition, power, requestFault, unit } from '../../../bridge/faults.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { nodeText } from '../../../i18n/bundled/views/node.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Menu } from '../../../ui/menu.tsx'
 import { useRunCommand } from '../kit/command.tsx'
 import type { ViewProps } from '../kit/view-definition.ts'
-import { nodeText } from './text.ts'
 
 /** Where a daemon's systemd unit has another name. */
 const unitNames: Readonly<Record<string, string>> = { dockerd: 'docker', 'cri-dockerd': 'cri-docker' }
 
 export function NodeActions({ model: { machine, chain } }: ViewProps<'node'>): ReactNode {
-  const text = useBundledText(nodeText)
+  const text = useText(nodeText)
   const run = useRunCommand()
   const { name, on, role } = machine
   const isCut = machine.partition !== 'none'

@@ -1,8 +1,10 @@
 // node:NAME. The API server is outside the machine and knows only its heartbeat. Inside, a container start runs from the kubelet to
 // runc, and each pod's processes hang below a shim.
+
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import type { NodeModel, NodePod } from '../../../../workers/contract/view-models/node.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { nodeText } from '../../../i18n/bundled/views/node.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useSpotlight } from '../../../state/spotlight.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
@@ -17,13 +19,12 @@ import { layOutNode } from './layout.ts'
 import { NodeActions } from './node-actions.tsx'
 import { MorePods, moreAnchor, PodBox } from './pod-box.tsx'
 import { filesAnchor, RuntimeChain } from './runtime-chain.tsx'
-import { nodeText } from './text.ts'
 import './node.css'
 
 export const nodeView: ViewDefinition<'node'> = { Body: NodeBody, Actions: NodeActions }
 
 function NodeBody({ model, atMs }: ViewProps<'node'>): ReactNode {
-  const text = useBundledText(nodeText)
+  const text = useText(nodeText)
   const { isList, detail, hasFiles, ruleCount, podColumns, maxPods } = layOutNode(useStage(), model)
   const spotlit = useSpotlight(({ keys }) => keys)
   const [opened, open] = useState('')
@@ -122,7 +123,7 @@ type ProxyCardProps = {
 }
 
 function ProxyCard({ proxy: { isRunning: isAlive, mode, total, rules }, machine, count }: ProxyCardProps) {
-  const text = useBundledText(nodeText)
+  const text = useText(nodeText)
   return (
     <Card
       anchor="kube-proxy"

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import type { NodePod } from '../../../../workers/contract/view-models/node.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { kitText } from '../../../i18n/bundled/views/kit.ts'
+import { nodeText } from '../../../i18n/bundled/views/node.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { PodCounts, shortName } from '../kit/pod-tile.tsx'
 import { Status } from '../kit/status.tsx'
-import { kitText } from '../kit/text.ts'
-import { nodeText } from './text.ts'
 
 export const moreAnchor = 'more pods'
 
@@ -14,7 +14,7 @@ type PodBoxProps = { readonly pod: NodePod; readonly machine: string; readonly o
 
 /** The processes under one shim. The anchor is the pod's key. */
 export function PodBox({ pod, machine, onOpen }: PodBoxProps): ReactNode {
-  const text = useBundledText(nodeText)
+  const text = useText(nodeText)
   const { key, name, isPod, isStatic, summary, containers, exited = [] } = pod
   const note = isStatic ? text.isStatic : !isPod && text.noPod
   return (
@@ -52,7 +52,7 @@ export function MorePods(props: {
   readonly onOpen: (key: string) => void
 }): ReactNode {
   const { pods, onOpen } = props
-  const { more } = useBundledText(kitText)
+  const { more } = useText(kitText)
   const running = pods.find(({ containers }) => containers.length > 0)
   return (
     <div data-anchor={moreAnchor} className="view-card nodeview-pod is-more">

@@ -1,11 +1,12 @@
 // The programs that a container start passes through, from the kubelet to runc.
+
 import type { ReactNode } from 'react'
 import type { NodeModel } from '../../../../workers/contract/view-models/node.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { nodeText } from '../../../i18n/bundled/views/node.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { Status, type Tone } from '../kit/status.tsx'
-import { nodeText } from './text.ts'
 
 export const filesAnchor = 'static pod files'
 
@@ -20,7 +21,7 @@ type RuntimeChainProps = {
 
 /** Each program's anchor is its name. */
 export function RuntimeChain({ model, hasFiles, isBrief }: RuntimeChainProps): ReactNode {
-  const text = useBundledText(nodeText)
+  const text = useText(nodeText)
   const { machine, chain, staticPods, pods, starts } = model
   const shimCount = new Set(pods.flatMap(({ containers }) => containers.map(({ shimPid }) => shimPid))).size
   const [start] = starts

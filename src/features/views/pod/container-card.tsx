@@ -1,15 +1,15 @@
 import type { ReactNode } from 'react'
 import type { ContainerModel, ProbeModel, ResourceUse } from '../../../../workers/contract/view-models/pod.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { kitText } from '../../../i18n/bundled/views/kit.ts'
+import { podText } from '../../../i18n/bundled/views/pod.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useIsOmitted } from '../../../state/lesson.ts'
 import { cpuText, memoryText } from '../../../state/quantity-text.ts'
 import { Card } from '../kit/card.tsx'
 import { Gauge } from '../kit/gauge.tsx'
 import { Status } from '../kit/status.tsx'
-import { kitText } from '../kit/text.ts'
 import { hasResources, type PodLayout } from './layout.ts'
 import { containerState } from './summary.ts'
-import { podText } from './text.ts'
 
 export function mountAnchor({ name }: ContainerModel, path: string): string {
   return `${name} at ${path}`
@@ -17,8 +17,8 @@ export function mountAnchor({ name }: ContainerModel, path: string): string {
 
 export function ContainerCard(props: { readonly container: ContainerModel; readonly layout: PodLayout }): ReactNode {
   const { container, layout } = props
-  const text = useBundledText(podText)
-  const kit = useBundledText(kitText)
+  const text = useText(podText)
+  const kit = useText(kitText)
   const { name, image, role, restarts, probes, cpu, memory, mounts } = container
   const { tone, words } = containerState(container, text)
   const isNarrow = layout.cardSize === 'narrow'
@@ -80,7 +80,7 @@ export function ContainerCard(props: { readonly container: ContainerModel; reado
 
 /** The most telling probe, or else the usage, for a card that has no room for their own lines. */
 function Reading({ container: { probes, cpu, memory } }: { readonly container: ContainerModel }) {
-  const text = useBundledText(podText)
+  const text = useText(podText)
   const probe = probes.find(({ result }) => result === 'failed') ?? probes[0]
   if (probe) return <ProbeResult probe={probe} />
   if (memory.used === undefined) return null
@@ -88,7 +88,7 @@ function Reading({ container: { probes, cpu, memory } }: { readonly container: C
 }
 
 function ProbeResult({ probe: { kind, result, failures, failureThreshold } }: { readonly probe: ProbeModel }) {
-  const text = useBundledText(podText)
+  const text = useText(podText)
   const isCounting = result === 'failed' && (kind !== 'Readiness' || failures < failureThreshold)
   return (
     <Status tone={result === 'idle' ? 'neutral' : result === 'passed' ? 'good' : 'bad'}>
@@ -98,7 +98,7 @@ function ProbeResult({ probe: { kind, result, failures, failureThreshold } }: { 
 }
 
 function Probe({ probe }: { readonly probe: ProbeModel }) {
-  const text = useBundledText(podText)
+  const text = useText(podText)
   const { action, periodSeconds, output } = probe
   const schedule = text.every(action, periodSeconds)
   return (
@@ -118,7 +118,7 @@ type UsageProps = {
 }
 
 function Usage({ label, use: { used, request, limit }, format, hasRequest }: UsageProps) {
-  const text = useBundledText(podText)
+  const text = useText(podText)
   const isRequestShown = request > 0 && (hasRequest || limit === 0)
   const bounds = [
     ...(isRequestShown ? [text.request(format(request))] : []),

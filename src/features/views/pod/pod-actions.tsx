@@ -1,13 +1,13 @@
 import { Trash2, Zap } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { podText } from '../../../i18n/bundled/views/pod.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Menu } from '../../../ui/menu.tsx'
 import { CommandButton, kubectl, useRunCommand } from '../kit/command.tsx'
 import type { ViewProps } from '../kit/view-definition.ts'
-import { podText } from './text.ts'
 
 export function PodActions({ model }: ViewProps<'pod'>): ReactNode {
-  const text = useBundledText(podText)
+  const text = useText(podText)
   const run = useRunCommand()
   const { pod, machine, machineState, containers, deletedAtMs } = model
   if (deletedAtMs !== undefined) return null

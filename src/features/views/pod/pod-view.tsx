@@ -1,9 +1,11 @@
 // pod:NAME. The pod is a box with one address. Inside it, containers start from left to right and mount the volumes below them.
+
 import { HardDrive, Network } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { ContainerModel, PodModel, VolumeModel } from '../../../../workers/contract/view-models/pod.ts'
 import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { podText } from '../../../i18n/bundled/views/pod.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useIsOmitted } from '../../../state/lesson.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
@@ -16,7 +18,6 @@ import { ContainerCard, mountAnchor } from './container-card.tsx'
 import { isInitial, layOutPod } from './layout.ts'
 import { PodActions } from './pod-actions.tsx'
 import { containerState, focusOf, podSummary } from './summary.ts'
-import { podText } from './text.ts'
 import { Timeline } from './timeline.tsx'
 import './pod.css'
 
@@ -26,7 +27,7 @@ const volumeAnchor = (name: string): string => `volume ${name}`
 
 function PodBody({ model, atMs, problems }: ViewProps<'pod'>): ReactNode {
   const plain = usePlainSentence()
-  const text = useBundledText(podText)
+  const text = useText(podText)
   const stage = useStage()
   const [chosen, choose] = useState('')
   const { pod, containers, deletedAtMs } = model
@@ -125,7 +126,7 @@ function PodBody({ model, atMs, problems }: ViewProps<'pod'>): ReactNode {
 }
 
 function Placement({ model: { pod, machine, hasHostNetwork } }: { readonly model: PodModel }) {
-  const text = useBundledText(podText)
+  const text = useText(podText)
   const node = useTarget({ type: 'machine', name: machine })
   return (
     <span className="podview-placement">

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { ContainerModel, PodModel } from '../../../../workers/contract/view-models/pod.ts'
+import { podText } from '../../../i18n/bundled/views/pod.ts'
 import { exitTone, podSummary } from './summary.ts'
-import { podText } from './text.ts'
 
 it.each([
   [100, 100, true],

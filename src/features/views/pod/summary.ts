@@ -5,8 +5,8 @@ import type {
   PodModel,
   ProbeModel,
 } from '../../../../workers/contract/view-models/pod.ts'
+import type { PodText } from '../../../i18n/bundled/views/pod.ts'
 import type { Tone } from '../kit/status.tsx'
-import type { PodText } from './text.ts'
 
 type Statement = { readonly tone: Tone; readonly words: string }
 

@@ -1,13 +1,14 @@
 // What happened to each container, on one time axis. While a container stops, the axis shows its grace period.
+
 import type { CSSProperties, ReactNode } from 'react'
 import type { ContainerModel, ContainerSpan } from '../../../../workers/contract/view-models/pod.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { kitText } from '../../../i18n/bundled/views/kit.ts'
+import { podText } from '../../../i18n/bundled/views/pod.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { useStage } from '../kit/stage.tsx'
 import { Status } from '../kit/status.tsx'
-import { kitText } from '../kit/text.ts'
 import { exitTone } from './summary.ts'
-import { podText } from './text.ts'
 
 type TimelineProps = {
   readonly lanes: readonly ContainerModel[]
@@ -24,8 +25,8 @@ const minWindowMs = 20_000
 const widthOf = (label: string): number => 6.3 * (label.length + (label.match(/[가-힣]/g)?.length ?? 0)) + 6
 
 export function Timeline({ lanes, focus, atMs, isDeleted, isOnlyContainer }: TimelineProps): ReactNode {
-  const text = useBundledText(podText)
-  const kit = useBundledText(kitText)
+  const text = useText(podText)
+  const kit = useText(kitText)
   const nameWidth = isOnlyContainer ? 0 : 76
   const trackWidth = useStage().width - 24 - nameWidth
   const stop = isDeleted || focus.phase === 'preStop' || focus.phase === 'stopping' ? focus.stop : undefined

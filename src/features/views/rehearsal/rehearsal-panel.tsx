@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react'
 import type { Rehearsal, RehearsalRun } from '../../../../workers/contract/rehearsal.ts'
 import { MarkedSentence } from '../../../explain/problems/marked-sentence.tsx'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { rehearsalText } from '../../../i18n/bundled/views/rehearsal.ts'
+import { useText } from '../../../i18n/text.ts'
 import { describeImages } from '../../../state/describe-images.ts'
 import { Button } from '../../../ui/button.tsx'
 import { classNames } from '../../../ui/class-names.ts'
@@ -16,7 +17,6 @@ import {
   useStanding,
   watchRehearsal,
 } from './rehearsal-store.ts'
-import { rehearsalText } from './text.ts'
 import './rehearsal.css'
 
 type RehearsalPanelProps = { readonly namespace: string | undefined; readonly hasProblems: boolean }
@@ -26,7 +26,7 @@ const exclamationMark = 'M8 3v6M8 12.5v.5'
 const maxImages = 3
 
 export function RehearsalPanel({ namespace, hasProblems }: RehearsalPanelProps): ReactNode {
-  const text = useBundledText(rehearsalText)
+  const text = useText(rehearsalText)
   const standing = useStanding()
   const { runs, isRunning, error } = useRehearsals((state) => (state.namespace === namespace ? state : noRehearsals))
   const next = isRunning ? scenarios[runs.length] : undefined
@@ -70,7 +70,7 @@ export function RehearsalPanel({ namespace, hasProblems }: RehearsalPanelProps):
 }
 
 function Result({ run, canWatch }: { readonly run: RehearsalRun; readonly canWatch: boolean }): ReactNode {
-  const text = useBundledText(rehearsalText)
+  const text = useText(rehearsalText)
   const name = text.scenarios[run.result.scenario]
   const outcome = outcomeOf(run.result)
   return (
@@ -94,7 +94,7 @@ function Result({ run, canWatch }: { readonly run: RehearsalRun; readonly canWat
 }
 
 function Assumptions({ images }: { readonly images: readonly string[] }): ReactNode {
-  const text = useBundledText(rehearsalText)
+  const text = useText(rehearsalText)
   if (images.length === 0) return null
   const names = images.slice(0, maxImages).map((image) => image.replace(/@.*/, '').replace(/.*\//, ''))
   return (

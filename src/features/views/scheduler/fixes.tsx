@@ -1,16 +1,16 @@
 import { ChevronRight, Wrench } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import type { SchedulingFix } from '../../../../workers/contract/scheduling.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { schedulerText } from '../../../i18n/bundled/views/scheduler.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { CommandButton, useRunCommand } from '../kit/command.tsx'
 import { listNames, resourceName, shortKey } from './format.ts'
-import { schedulerText } from './text.ts'
 
 /** Changes after which the pod passes every filter, `perPage` at a time. */
 export function Fixes(props: { readonly fixes: readonly SchedulingFix[]; readonly perPage: number }): ReactNode {
   const { fixes, perPage } = props
-  const text = useBundledText(schedulerText)
+  const text = useText(schedulerText)
   const canRun = useRunCommand() !== undefined
   const [turns, setTurns] = useState(0)
   const pages = Math.ceil(fixes.length / perPage)
@@ -48,7 +48,7 @@ export function Fixes(props: { readonly fixes: readonly SchedulingFix[]; readonl
 }
 
 function Change({ change }: { readonly change: SchedulingFix['change'] }): string {
-  const { fix } = useBundledText(schedulerText)
+  const { fix } = useText(schedulerText)
   switch (change.type) {
     case 'smaller-request':
       return fix['smaller-request'](resourceName(change.resource), change.to)

@@ -1,14 +1,14 @@
 import { Ban } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { SchedulerNode } from '../../../../workers/contract/view-models/scheduler.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { schedulerText } from '../../../i18n/bundled/views/scheduler.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Card } from '../kit/card.tsx'
 import { CommandButton } from '../kit/command.tsx'
 import { Gauge } from '../kit/gauge.tsx'
 import { useTarget } from '../kit/use-target.ts'
 import { formatAmount, resourceName, shortKey } from './format.ts'
 import type { Lane } from './layout.ts'
-import { schedulerText } from './text.ts'
 
 type Resource = SchedulerNode['resources'][number]
 
@@ -24,7 +24,7 @@ type NodeCardProps = { readonly node: SchedulerNode; readonly hasPod: boolean; r
 
 /** A node's taints, labels and free capacity. The pod's request is added to each gauge. */
 export function NodeCard({ node, hasPod, isNominated }: NodeCardProps): ReactNode {
-  const text = useBundledText(schedulerText)
+  const text = useText(schedulerText)
   const { uid, name, isCordoned, taints, labels } = node
   const tags = [
     ...(isNominated ? [text.nominated] : []),
@@ -82,7 +82,7 @@ const maxCells = 32
 
 /** Nodes that share a lane, as one small box each. */
 export function NodeGroup({ lane }: { readonly lane: Lane }): ReactNode {
-  const text = useBundledText(schedulerText)
+  const text = useText(schedulerText)
   return (
     <div className="view-card scheduler-node scheduler-group">
       <strong>{text.nodes(lane.length)}</strong>

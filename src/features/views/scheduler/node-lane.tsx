@@ -1,6 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react'
 import type { SchedulerModel, SchedulerNode } from '../../../../workers/contract/view-models/scheduler.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { schedulerText } from '../../../i18n/bundled/views/scheduler.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { PodTile } from '../kit/pod-tile.tsx'
 import { Status } from '../kit/status.tsx'
@@ -8,7 +9,6 @@ import { formatAmount, resourceName, shortKey } from './format.ts'
 import type { Lane, SchedulerLayout } from './layout.ts'
 import { freeOf, isInsufficient, NodeCard, NodeGroup } from './node-card.tsx'
 import { ScoreBar, type ScoreScale } from './scores.tsx'
-import { schedulerText } from './text.ts'
 
 type NodeLaneProps = {
   readonly lane: Lane
@@ -20,7 +20,7 @@ type NodeLaneProps = {
 
 /** A node's way through the filters. It ends at the filter that rejects it, or with its score. */
 export function NodeLane({ lane, model, layout, scale, atMs }: NodeLaneProps): ReactNode {
-  const text = useBundledText(schedulerText)
+  const text = useText(schedulerText)
   const { filters, podSize } = layout
   const [node] = lane
   const isSingle = lane.length === 1
@@ -89,7 +89,7 @@ export function NodeLane({ lane, model, layout, scale, atMs }: NodeLaneProps): R
 
 /** Names the taint, label or amount while the node still shows it, and otherwise quotes the scheduler. */
 function Reason({ lane }: { readonly lane: Lane }) {
-  const text = useBundledText(schedulerText)
+  const text = useText(schedulerText)
   const explain = ({ rejectedBy, reasons, taints, missingLabels, resources }: SchedulerNode): string | undefined => {
     const taint = taints.find(({ isBlocking }) => isBlocking)
     const short = resources.find((one) => isInsufficient(one) && reasons.includes(`Insufficient ${one.resource}`))

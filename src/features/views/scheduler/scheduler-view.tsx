@@ -1,8 +1,10 @@
 // scheduler:POD. Each node is a lane that runs from left to right through the filters. Those that get through are scored,
 // and the pod moves to the end of the winner's lane.
+
 import { Ban, Droplet } from 'lucide-react'
 import type { CSSProperties, ReactNode } from 'react'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { schedulerText } from '../../../i18n/bundled/views/scheduler.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useLesson } from '../../../state/lesson.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { PromptButton } from '../kit/prompt-button.tsx'
@@ -13,7 +15,6 @@ import { layOutScheduler } from './layout.ts'
 import { NodeLane } from './node-lane.tsx'
 import { ScoreLegend, scoreScale } from './scores.tsx'
 import { Summary } from './summary.tsx'
-import { schedulerText } from './text.ts'
 import { WaitingNodes } from './waiting-nodes.tsx'
 import './scheduler.css'
 
@@ -24,7 +25,7 @@ export const schedulerView: ViewDefinition<'scheduler'> = {
 }
 
 function SchedulerBody({ model, atMs }: ViewProps<'scheduler'>): ReactNode {
-  const text = useBundledText(schedulerText)
+  const text = useText(schedulerText)
   const stage = useStage()
   const layout = layOutScheduler(stage, model)
   const { isNarrow, isLow, isTall, laneHeight, lanes, filters } = layout
@@ -73,7 +74,7 @@ function SchedulerBody({ model, atMs }: ViewProps<'scheduler'>): ReactNode {
 }
 
 function SchedulerActions({ model: { node, nodes } }: ViewProps<'scheduler'>): ReactNode {
-  const text = useBundledText(schedulerText)
+  const text = useText(schedulerText)
   const suggested = node || (nodes.find(({ taints }) => taints.length === 0) ?? nodes[0])?.name
   if (!suggested) return null
   const isCordoned = (name: string): boolean => nodes.some((one) => one.name === name && one.isCordoned)

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import type { SchedulerNode } from '../../../../workers/contract/view-models/scheduler.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { schedulerText } from '../../../i18n/bundled/views/scheduler.ts'
+import { useText } from '../../../i18n/text.ts'
 import { hueClass } from '../kit/card.tsx'
-import { schedulerText } from './text.ts'
 
 export type ScoreScale = {
   /** The plugins that get a segment of their own. */
@@ -34,7 +34,7 @@ function segmentClass(index: number): string {
 }
 
 export function ScoreBar({ node, scale }: { readonly node: SchedulerNode; readonly scale: ScoreScale }): ReactNode {
-  const text = useBundledText(schedulerText)
+  const text = useText(schedulerText)
   const describe = (isMeant: (plugin: string) => boolean): string =>
     node.scores
       .filter(({ plugin }) => isMeant(plugin))
@@ -71,7 +71,7 @@ export function ScoreBar({ node, scale }: { readonly node: SchedulerNode; readon
 }
 
 export function ScoreLegend({ scale }: { readonly scale: ScoreScale }): ReactNode {
-  const text = useBundledText(schedulerText)
+  const text = useText(schedulerText)
   return (
     <ul className="scheduler-legend">
       {scale.base > 0 && (

@@ -1,15 +1,15 @@
 import type { ReactNode } from 'react'
 import type { SchedulerModel } from '../../../../workers/contract/view-models/scheduler.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { schedulerText } from '../../../i18n/bundled/views/scheduler.ts'
+import { useText } from '../../../i18n/text.ts'
 import { Card } from '../kit/card.tsx'
 import { PodTile, shortName } from '../kit/pod-tile.tsx'
 import { formatAmount, listNames, resourceName, shortKey } from './format.ts'
 import { pointsOf } from './scores.tsx'
-import { schedulerText } from './text.ts'
 
 /** What the pod asks for, and one sentence on the result. The pod waits here until it has a node. */
 export function Summary({ model, atMs }: { readonly model: SchedulerModel; readonly atMs: number }): ReactNode {
-  const text = useBundledText(schedulerText)
+  const text = useText(schedulerText)
   const { pod, requests, nodeSelector, tolerations, constraints, priority, replaces, message } = model
   const amounts = requests.map(({ resource, amount }) => `${formatAmount(resource, amount)} ${resourceName(resource)}`)
   const demands = [
@@ -50,7 +50,7 @@ export function Summary({ model, atMs }: { readonly model: SchedulerModel; reado
 }
 
 function Sentence({ model }: { readonly model: SchedulerModel }): string {
-  const text = useBundledText(schedulerText)
+  const text = useText(schedulerText)
   const { state, node, nodes, feasible } = model
   const victims = listNames(model.preempted.map(shortName), 2)
   if (state === 'queued') return text.queued(model.schedulerName)

@@ -1,18 +1,18 @@
 import type { ReactNode } from 'react'
 import type { NodeFit } from '../../../../workers/contract/view-models/scheduler.ts'
 import type { ViewResult } from '../../../../workers/contract/view-models/view-result.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
-import { kitText } from '../kit/text.ts'
+import { kitText } from '../../../i18n/bundled/views/kit.ts'
+import { schedulerText } from '../../../i18n/bundled/views/scheduler.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useTarget } from '../kit/use-target.ts'
 import { shortKey } from './format.ts'
-import { schedulerText } from './text.ts'
 
 const maxNodes = 6
 
 /** While the pod does not exist: the labels and taints that its manifest can refer to. */
 export function WaitingNodes({ result: { nodes = [] } }: { readonly result: ViewResult }): ReactNode {
-  const { more } = useBundledText(kitText)
-  const text = useBundledText(schedulerText)
+  const { more } = useText(kitText)
+  const text = useText(schedulerText)
   if (nodes.length === 0) return null
   return (
     <ul className="scheduler-idle" aria-label={text.nodesNow(nodes.length)}>
@@ -25,7 +25,7 @@ export function WaitingNodes({ result: { nodes = [] } }: { readonly result: View
 }
 
 function NodeRow({ node: { uid, name, isCordoned, taints, labels } }: { readonly node: NodeFit }) {
-  const text = useBundledText(schedulerText)
+  const text = useText(schedulerText)
   const tags = [
     ...labels.map((label) => text.label(shortKey(label))),
     ...taints.map((taint) => text.taint(shortKey(taint.text))),

@@ -1,22 +1,23 @@
 // The pods with their labels: those that the selector matches, inside any policy that covers them, and the near misses.
+
 import { Shield, ShieldOff } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { FailureCause } from '../../../../workers/contract/traffic.ts'
 import type { ServiceModel, ServicePod, ServicePolicy } from '../../../../workers/contract/view-models/service.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { kitText } from '../../../i18n/bundled/views/kit.ts'
+import { serviceText } from '../../../i18n/bundled/views/service.ts'
+import { trafficText } from '../../../i18n/bundled/views/traffic.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useSpotlight } from '../../../state/spotlight.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { kubectl, useRunCommand } from '../kit/command.tsx'
 import { PodCounts, PodTile } from '../kit/pod-tile.tsx'
 import { Status } from '../kit/status.tsx'
-import { kitText } from '../kit/text.ts'
 import { useTarget } from '../kit/use-target.ts'
-import { trafficText } from '../traffic/text.ts'
 import { LabelChip } from './label-chip.tsx'
 import type { ServiceLayout } from './layout.ts'
 import { anchors } from './paths.ts'
 import { toggledLabels } from './service-actions.tsx'
-import { serviceText } from './text.ts'
 
 type BackendsProps = {
   readonly model: ServiceModel
@@ -33,9 +34,9 @@ export function Backends({
   atMs,
   failures,
 }: BackendsProps): ReactNode {
-  const text = useBundledText(serviceText)
-  const { more } = useBundledText(kitText)
-  const { causes } = useBundledText(trafficText)
+  const text = useText(serviceText)
+  const { more } = useText(kitText)
+  const { causes } = useText(trafficText)
   const spotlit = useSpotlight(({ keys }) => keys)
   const { service, pods, nearMisses, selector, addresses, externalName, policies } = model
   const [first] = pods
@@ -121,7 +122,7 @@ export function Backends({
 
 /** The label that decides whether the pod is selected. Pressing it relabels the pod into or out of the Service. */
 function PodLabel({ servicePod }: { readonly servicePod: ServicePod }) {
-  const text = useBundledText(serviceText)
+  const text = useText(serviceText)
   const run = useRunCommand()
   const { pod, labels } = servicePod
   const miss = labels.find(({ isMatch }) => !isMatch)
@@ -146,8 +147,8 @@ function PodLabel({ servicePod }: { readonly servicePod: ServicePod }) {
 
 /** Policies add up: a connection passes if any rule of any of them allows it. */
 function Policies({ first, model }: { readonly first: ServicePolicy; readonly model: ServiceModel }) {
-  const text = useBundledText(serviceText)
-  const { more } = useBundledText(kitText)
+  const text = useText(serviceText)
+  const { more } = useText(kitText)
   const { policies, isPolicyEnforced, pods } = model
   const rules = policies.flatMap((policy) =>
     policy.rules.map(({ peers, ports }) => text.rule(peers.join(', '), ports.join(', '))),

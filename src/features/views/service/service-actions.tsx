@@ -1,14 +1,14 @@
 import { Tag } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { ServicePod } from '../../../../workers/contract/view-models/service.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { serviceText } from '../../../i18n/bundled/views/service.ts'
+import { useText } from '../../../i18n/text.ts'
 import { kubectl } from '../kit/command.tsx'
 import { PromptButton } from '../kit/prompt-button.tsx'
 import type { ViewProps } from '../kit/view-definition.ts'
-import { serviceText } from './text.ts'
 
 export function ServiceActions({ model: { service, pods, nearMisses } }: ViewProps<'service'>): ReactNode {
-  const text = useBundledText(serviceText)
+  const text = useText(serviceText)
   const first = [...pods, ...nearMisses].find(({ pod }) => pod.namespace === service.namespace)
   if (!first) return null
   return (

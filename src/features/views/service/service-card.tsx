@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import type { ServiceModel } from '../../../../workers/contract/view-models/service.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { serviceText } from '../../../i18n/bundled/views/service.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { Status } from '../kit/status.tsx'
 import { LabelChip } from './label-chip.tsx'
 import { anchors } from './paths.ts'
-import { serviceText } from './text.ts'
 
 const maxSelectorLabels = 2
 
@@ -18,7 +18,7 @@ export function ServiceCard({
   readonly model: ServiceModel
   readonly hasOutlet: boolean
 }): ReactNode {
-  const text = useBundledText(serviceText)
+  const text = useText(serviceText)
   const { service, type, clusterIP, ports, selector } = model
   const exists = service.uid !== ''
   const isHeadless = clusterIP === 'None'

@@ -1,12 +1,15 @@
 // service:NAME. A request runs from a client, through DNS or a proxy, to the Service's ports and on to a pod whose labels match
 // the selector. One that fails stops at the hop that dropped it.
+
 import { Wrench } from 'lucide-react'
 import type { CSSProperties, ReactNode } from 'react'
 import type { Problem } from '../../../../workers/contract/problems.ts'
 import type { TrafficRequest } from '../../../../workers/contract/traffic.ts'
 import type { ServiceModel } from '../../../../workers/contract/view-models/service.ts'
 import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { serviceText } from '../../../i18n/bundled/views/service.ts'
+import { trafficText } from '../../../i18n/bundled/views/traffic.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { CommandButton } from '../kit/command.tsx'
@@ -15,14 +18,12 @@ import { useStage } from '../kit/stage.tsx'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { Wires } from '../kit/wires.tsx'
 import { podFailures, requestMessages } from '../traffic/requests.ts'
-import { trafficText } from '../traffic/text.ts'
 import { Backends } from './backends.tsx'
 import { layOutService, type ServiceLayout } from './layout.ts'
 import { anchors, pathsOf } from './paths.ts'
 import { ServiceActions } from './service-actions.tsx'
 import { ServiceCard } from './service-card.tsx'
 import { SourceCards } from './source-cards.tsx'
-import { serviceText } from './text.ts'
 import './service.css'
 
 export const serviceView: ViewDefinition<'service'> = { Body: ServiceBody, Actions: ServiceActions }
@@ -31,8 +32,8 @@ export const serviceView: ViewDefinition<'service'> = { Body: ServiceBody, Actio
 const failureLastsMs = 2500
 
 function ServiceBody({ model, atMs, traffic, problems }: ViewProps<'service'>): ReactNode {
-  const text = useBundledText(serviceText)
-  const { causes } = useBundledText(trafficText)
+  const text = useText(serviceText)
+  const { causes } = useText(trafficText)
   const stage = useStage()
   const layout = layOutService(stage, model, traffic?.target ?? '')
   const { arrangement, isLow, isTall, isDirect, active, sources, maxRoutes, siblings } = layout
@@ -100,8 +101,8 @@ type ServiceHeadlineProps = {
 /** A fault in the objects comes first, because it explains the failures that follow from it. */
 function ServiceHeadline({ model, layout: { active, headlineLines: lines }, failed, cause }: ServiceHeadlineProps) {
   const plain = usePlainSentence()
-  const text = useBundledText(serviceText)
-  const { why } = useBundledText(trafficText)
+  const text = useText(serviceText)
+  const { why } = useText(trafficText)
   const { service, trouble, externalName, clusterIP, selector, addresses, pods, nearMisses } = model
   const bad = (sentence: string, fix = ''): ReactNode => (
     <Headline tone="bad" lines={lines} sentence={sentence}>

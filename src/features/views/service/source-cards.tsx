@@ -1,17 +1,18 @@
 // The clients, with the DNS server, load balancer, Ingress or Gateway that each goes through.
+
 import { Box, Globe } from 'lucide-react'
 import { Fragment, type ReactNode } from 'react'
 import type { ObjectName } from '../../../../workers/contract/view-models/object-name.ts'
 import type { ServiceModel } from '../../../../workers/contract/view-models/service.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { kitText } from '../../../i18n/bundled/views/kit.ts'
+import { serviceText } from '../../../i18n/bundled/views/service.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { Status } from '../kit/status.tsx'
-import { kitText } from '../kit/text.ts'
 import { useTarget } from '../kit/use-target.ts'
 import { type Source, shownRoutes } from './layout.ts'
 import { anchors } from './paths.ts'
-import { serviceText } from './text.ts'
 
 type SourceProps = {
   readonly source: Source
@@ -22,7 +23,7 @@ type SourceProps = {
 }
 
 export function SourceCards({ source, model, maxRoutes, problem }: SourceProps): ReactNode {
-  const text = useBundledText(serviceText)
+  const text = useText(serviceText)
   const { externalIP, ports, balancer } = model
   const [port] = ports
   const address = externalIP ? `${externalIP}:${port?.port}` : `${text.anyNode}:${port?.nodePort}`
@@ -47,7 +48,7 @@ export function SourceCards({ source, model, maxRoutes, problem }: SourceProps):
 }
 
 function DnsCard({ model, problem }: Pick<SourceProps, 'model' | 'problem'>) {
-  const text = useBundledText(serviceText)
+  const text = useText(serviceText)
   const { service, clusterIP, externalName, addresses, dns } = model
   const response =
     externalName || (clusterIP === 'None' ? text.podAddresses(addresses.length) : clusterIP) || text.noRecord
@@ -74,8 +75,8 @@ function EntryCard({
   maxRoutes,
   problem,
 }: SourceProps & { readonly source: Source & { type: 'entry' } }) {
-  const text = useBundledText(serviceText)
-  const { more } = useBundledText(kitText)
+  const text = useText(serviceText)
+  const { more } = useText(kitText)
   const { entry } = source
   const routes = shownRoutes(entry, model, maxRoutes)
   const hidden = entry.routes.length - routes.length

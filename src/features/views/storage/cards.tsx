@@ -3,11 +3,11 @@ import type { ReactNode } from 'react'
 import type { Target } from '../../../../workers/contract/target.ts'
 import type { ObjectName } from '../../../../workers/contract/view-models/object-name.ts'
 import type { Disk, StorageModel } from '../../../../workers/contract/view-models/storage.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { storageText } from '../../../i18n/bundled/views/storage.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { Status, type Tone } from '../kit/status.tsx'
-import { storageText } from './text.ts'
 
 const phaseTones: Readonly<Record<string, Tone>> = { Bound: 'good', Lost: 'bad', Failed: 'bad', Released: 'neutral' }
 
@@ -32,7 +32,7 @@ export function ClaimCard({
   readonly model: StorageModel
   readonly namesClass: boolean
 }): ReactNode {
-  const text = useBundledText(storageText)
+  const text = useText(storageText)
   const { claim, state, storageClass } = model
   const exists = claim.uid !== ''
   const meaning = text.accessModes[claim.accessModes.join() as keyof typeof text.accessModes] as string | undefined
@@ -68,7 +68,7 @@ export function ClassCard({
 }: {
   readonly storageClass: NonNullable<StorageModel['storageClass']>
 }): ReactNode {
-  const text = useBundledText(storageText)
+  const text = useText(storageText)
   const { uid, name, provisioner, bindingMode } = storageClass
   return (
     <Card
@@ -87,7 +87,7 @@ export function ClassCard({
 }
 
 export function VolumeCard({ model: { volume, candidates, state } }: { readonly model: StorageModel }): ReactNode {
-  const text = useBundledText(storageText)
+  const text = useText(storageText)
   if (!volume)
     return (
       <div
@@ -112,7 +112,7 @@ export function VolumeCard({ model: { volume, candidates, state } }: { readonly 
 }
 
 export function DiskCard({ disk: { type, place, path, node } }: { readonly disk: Disk }): ReactNode {
-  const text = useBundledText(storageText)
+  const text = useText(storageText)
   const isOnNode = type === 'node' || type === 'host-path'
   return (
     <Card

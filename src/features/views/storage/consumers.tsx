@@ -1,18 +1,18 @@
 import { Folder } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { StorageModel } from '../../../../workers/contract/view-models/storage.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { kitText } from '../../../i18n/bundled/views/kit.ts'
+import { storageText } from '../../../i18n/bundled/views/storage.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useSpotlight } from '../../../state/spotlight.ts'
 import { PodTile } from '../kit/pod-tile.tsx'
-import { kitText } from '../kit/text.ts'
-import { storageText } from './text.ts'
 
 type ConsumersProps = { readonly model: StorageModel; readonly atMs: number; readonly maxPods: number }
 
 /** The pods that use the claim, and the path at which they see it. */
 export function Consumers({ model: { pods }, atMs, maxPods }: ConsumersProps): ReactNode {
-  const text = useBundledText(storageText)
-  const { more } = useBundledText(kitText)
+  const text = useText(storageText)
+  const { more } = useText(kitText)
   const spotlit = useSpotlight(({ keys }) => keys)
   // A pod that a caption names comes first, then one that cannot start.
   const rank = ({ pod }: StorageModel['pods'][number]): number =>

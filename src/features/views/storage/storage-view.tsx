@@ -1,9 +1,11 @@
 // storage:CLAIM. A chain of references leads from the path in a container, through the claim and the volume, to a disk.
+
 import { Trash2 } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { StorageModel, StorageState } from '../../../../workers/contract/view-models/storage.ts'
 import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { storageText } from '../../../i18n/bundled/views/storage.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { CommandButton, kubectl } from '../kit/command.tsx'
 import { Headline } from '../kit/headline.tsx'
@@ -14,7 +16,6 @@ import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { type Wire, Wires } from '../kit/wires.tsx'
 import { ClaimCard, ClassCard, DiskCard, VolumeCard } from './cards.tsx'
 import { Consumers } from './consumers.tsx'
-import { storageText } from './text.ts'
 import './storage.css'
 
 export const storageView: ViewDefinition<'storage'> = { Body: StorageBody, Actions: StorageActions }
@@ -42,7 +43,7 @@ const tones: Readonly<Record<StorageState, Tone>> = {
 
 function StorageBody({ model, atMs, problems }: ViewProps<'storage'>): ReactNode {
   const plain = usePlainSentence()
-  const text = useBundledText(storageText)
+  const text = useText(storageText)
   const { width, height } = useStage()
   const { state, message, claim, storageClass, volume, onDelete } = model
   const arrangement: Arrangement = width >= 660 ? 'chain' : height >= (width < 440 ? 300 : 380) ? 'list' : 'steps'
@@ -108,7 +109,7 @@ function wiresOf({ state, claim, pods, volume }: StorageModel, arrangement: Arra
 }
 
 function DeletionEffects({ onDelete: { pod, claim } }: { readonly onDelete: NonNullable<StorageModel['onDelete']> }) {
-  const text = useBundledText(storageText)
+  const text = useText(storageText)
   const takesClaim = pod === 'claim-deleted' || pod === 'claim-terminating'
   const isLostWithClaim = claim === 'deleted' || claim === 'recycled'
   const effect = (title: string, isLost: boolean, why: string): ReactNode => (
@@ -128,7 +129,7 @@ function DeletionEffects({ onDelete: { pod, claim } }: { readonly onDelete: NonN
 }
 
 function StorageActions({ model: { claim, pods } }: ViewProps<'storage'>): ReactNode {
-  const text = useBundledText(storageText)
+  const text = useText(storageText)
   const pod = pods.find((one) => one.pod.look !== 'terminating')?.pod
   return (
     <>

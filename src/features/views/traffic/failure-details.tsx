@@ -2,14 +2,14 @@ import { History, X } from 'lucide-react'
 import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react'
 import type { FailureCause, TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
 import { onInput, seek } from '../../../bridge/commands.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { trafficText } from '../../../i18n/bundled/views/traffic.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useLesson } from '../../../state/lesson.ts'
 import { timeText } from '../../../state/time-text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { shortName } from '../kit/pod-tile.tsx'
 import { Status } from '../kit/status.tsx'
-import { trafficText } from './text.ts'
 
 type FailureDetailsProps = {
   readonly traffic: TrafficModel
@@ -22,7 +22,7 @@ const arrivalMs = 900
 
 /** Where one request stopped and why, and the count of each cause. */
 export function FailureDetails({ traffic, request, onClose }: FailureDetailsProps): ReactNode {
-  const text = useBundledText(trafficText)
+  const text = useText(trafficText)
   const { failure, pod, sentAtMs, doneAtMs = sentAtMs } = request
   const element = useRef<HTMLElement>(null)
   // The details are about the cluster as it was before the user's next action, or a lesson's next step.

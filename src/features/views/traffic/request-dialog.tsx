@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import type { TrafficModel } from '../../../../workers/contract/traffic.ts'
 import { defaultRequestsPerSecond } from '../../../bridge/faults.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { trafficText } from '../../../i18n/bundled/views/traffic.ts'
+import { useText } from '../../../i18n/text.ts'
 import { targetLabel } from '../../../state/target-label.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { setTraffic } from './requests.ts'
-import { trafficText } from './text.ts'
 
 type RequestDialogProps = { readonly traffic: TrafficModel; readonly onClose: () => void }
 
@@ -14,7 +14,7 @@ const plainText = { autoCapitalize: 'off', autoComplete: 'off', spellCheck: fals
 
 /** Sets the host, path and port of a target's requests. The placeholders show what is sent now. */
 export function RequestDialog({ traffic, onClose }: RequestDialogProps): ReactNode {
-  const text = useBundledText(trafficText)
+  const text = useText(trafficText)
   const { target, perSecond, settings, recent } = traffic
   const [, secure, sentHost, sentPort = secure ? '443' : '80', sentPath] =
     /^http(s?):\/\/([^:/]*)(?::(\d+))?(.*)/.exec(recent.at(-1)?.url ?? '') ?? []

@@ -2,16 +2,16 @@ import { Activity } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { TrafficSettings } from '../../../../workers/contract/fault.ts'
 import { defaultRequestsPerSecond } from '../../../bridge/faults.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { trafficText } from '../../../i18n/bundled/views/traffic.ts'
+import { useText } from '../../../i18n/text.ts'
 import { targetLabel } from '../../../state/target-label.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Menu } from '../../../ui/menu.tsx'
 import { setTraffic } from './requests.ts'
-import { trafficText } from './text.ts'
 
 /** A menu if there is more than one target. */
 export function SendTrafficButton({ targets }: { readonly targets: readonly string[] }): ReactNode {
-  const text = useBundledText(trafficText)
+  const text = useText(trafficText)
   const [first] = targets
   if (!first) return null
   if (targets.length === 1)

@@ -1,10 +1,10 @@
 import { type MouseEvent, type ReactNode, useId, useRef } from 'react'
 import type { TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { trafficText } from '../../../i18n/bundled/views/traffic.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useLesson } from '../../../state/lesson.ts'
 import { useSize } from '../kit/use-size.ts'
 import { actionLabel } from './action-label.ts'
-import { trafficText } from './text.ts'
 
 type TrafficChartProps = {
   readonly traffic: TrafficModel
@@ -19,7 +19,7 @@ const minLatencyScaleMs = 200
 
 /** One bar for each second. The bars fill in from the left and then scroll, so a first look shows time passing. */
 export function TrafficChart({ traffic, atMs, selected, onSelect }: TrafficChartProps): ReactNode {
-  const text = useBundledText(trafficText)
+  const text = useText(trafficText)
   const frame = useRef<HTMLDivElement>(null)
   const hatch = useId()
   const { width = 0, height = 0 } = useSize(frame) ?? {}

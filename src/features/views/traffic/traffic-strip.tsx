@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import type { TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { trafficText } from '../../../i18n/bundled/views/traffic.ts'
+import { useText } from '../../../i18n/text.ts'
 import { targetLabel } from '../../../state/target-label.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Menu } from '../../../ui/menu.tsx'
@@ -9,7 +10,6 @@ import { Status } from '../kit/status.tsx'
 import { FailureDetails } from './failure-details.tsx'
 import { RequestDialog } from './request-dialog.tsx'
 import { setTraffic } from './requests.ts'
-import { trafficText } from './text.ts'
 import { TrafficChart } from './traffic-chart.tsx'
 import './traffic.css'
 
@@ -24,7 +24,7 @@ type TrafficStripProps = {
 
 /** What the users of an application see: successes, failures and latency over the last minute, and the totals. */
 export function TrafficStrip({ traffic, atMs, isSlim = false, hidesCauses = false }: TrafficStripProps): ReactNode {
-  const text = useBundledText(trafficText)
+  const text = useText(trafficText)
   const canChange = useRunCommand() !== undefined
   const [selected, setSelected] = useState<TrafficRequest>()
   const [isEditing, setIsEditing] = useState(false)

@@ -1,14 +1,14 @@
 import type { CSSProperties, ReactNode } from 'react'
 import type { FailureCause } from '../../../../workers/contract/traffic.ts'
 import type { PodGroup, PodSlot, WorkloadNode } from '../../../../workers/contract/view-models/workload.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { kitText } from '../../../i18n/bundled/views/kit.ts'
+import { trafficText } from '../../../i18n/bundled/views/traffic.ts'
+import { workloadText } from '../../../i18n/bundled/views/workload.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useSpotlight } from '../../../state/spotlight.ts'
 import { Card } from '../kit/card.tsx'
 import { PodCounts, type PodSize, PodTile } from '../kit/pod-tile.tsx'
-import { kitText } from '../kit/text.ts'
-import { trafficText } from '../traffic/text.ts'
 import { NodeFrame } from './node-frame.tsx'
-import { workloadText } from './text.ts'
 
 type GroupCardProps = {
   readonly group: PodGroup
@@ -31,9 +31,9 @@ export function groupAnchor({ owner }: PodGroup): string {
 /** One revision or Job with its pods. */
 export function GroupCard(props: GroupCardProps): ReactNode {
   const { group, isChild, podSize, maxCells, atMs, failures, nodes, protectedPods } = props
-  const text = useBundledText(workloadText)
-  const { more } = useBundledText(kitText)
-  const { causes } = useBundledText(trafficText)
+  const text = useText(workloadText)
+  const { more } = useText(kitText)
+  const { causes } = useText(trafficText)
   const spotlit = useSpotlight(({ keys }) => keys)
   const { owner, images, revision, revisionIndex, ready, desired, slots, omitted } = group
   const isNamed = ({ pod }: PodSlot): boolean => spotlit.has(`object:${pod?.uid}`)

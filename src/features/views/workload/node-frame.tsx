@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import type { WorkloadNode } from '../../../../workers/contract/view-models/workload.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { workloadText } from '../../../i18n/bundled/views/workload.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import type { PodSize } from '../kit/pod-tile.tsx'
 import { Status } from '../kit/status.tsx'
 import { useTarget } from '../kit/use-target.ts'
-import { workloadText } from './text.ts'
 
 type NodeFrameProps = {
   readonly node: WorkloadNode
@@ -15,7 +15,7 @@ type NodeFrameProps = {
 
 /** A node around the workload's pods that it runs. */
 export function NodeFrame({ node: { uid, name, isCordoned }, podSize, children }: NodeFrameProps): ReactNode {
-  const text = useBundledText(workloadText)
+  const text = useText(workloadText)
   return (
     <div className={classNames('workload-node', isCordoned && 'is-cordoned', children.length === 0 && 'is-vacant')}>
       <button type="button" title={name} {...useTarget({ type: 'object', uid })}>

@@ -2,18 +2,18 @@ import type { ReactNode } from 'react'
 import type { Problem } from '../../../../workers/contract/problems.ts'
 import type { ControllerAction, WorkloadModel } from '../../../../workers/contract/view-models/workload.ts'
 import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { workloadText } from '../../../i18n/bundled/views/workload.ts'
+import { useText } from '../../../i18n/text.ts'
 import { useIsOmitted } from '../../../state/lesson.ts'
 import { Card } from '../kit/card.tsx'
 import { Gauge } from '../kit/gauge.tsx'
 import { Status } from '../kit/status.tsx'
-import { workloadText } from './text.ts'
 
 /** What was asked for, the limits that apply, and what the controllers are doing about it. */
 export function OwnerCard(props: { readonly model: WorkloadModel; readonly cause: Problem | undefined }): ReactNode {
   const { model, cause } = props
   const plain = usePlainSentence()
-  const text = useBundledText(workloadText)
+  const text = useText(workloadText)
   const { owner, state, desired, ready, active, job, schedule, actions } = model
   const limits = useIsOmitted('rollouts') ? undefined : model.limits
   const problem = plain(cause?.title, cause?.advice)
@@ -73,7 +73,7 @@ export function OwnerCard(props: { readonly model: WorkloadModel; readonly cause
 }
 
 function Action({ action }: { readonly action: ControllerAction }) {
-  const text = useBundledText(workloadText)
+  const text = useText(workloadText)
   const what =
     action.type === 'scale'
       ? text.scales(action.target, action.from, action.to)
@@ -88,7 +88,7 @@ function Action({ action }: { readonly action: ControllerAction }) {
 }
 
 export function BudgetCard({ budget }: { readonly budget: NonNullable<WorkloadModel['budget']> }): ReactNode {
-  const text = useBundledText(workloadText)
+  const text = useText(workloadText)
   const { uid, name, rule, allowed } = budget
   return (
     <Card anchor={uid} className="workload-disruption" kind={text.budget} name={name} target={{ type: 'object', uid }}>
@@ -105,7 +105,7 @@ export function AutoscalerCard({
 }: {
   readonly autoscaler: NonNullable<WorkloadModel['autoscaler']>
 }): ReactNode {
-  const text = useBundledText(workloadText)
+  const text = useText(workloadText)
   const { uid, kind, min, max, metrics, load = 0 } = autoscaler
   return (
     <Card

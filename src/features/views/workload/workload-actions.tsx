@@ -1,15 +1,15 @@
 import { Minus, Package, Plus, Undo2 } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { workloadText } from '../../../i18n/bundled/views/workload.ts'
+import { useText } from '../../../i18n/text.ts'
 import { CommandButton, kubectl } from '../kit/command.tsx'
 import { PromptButton } from '../kit/prompt-button.tsx'
 import type { ViewProps } from '../kit/view-definition.ts'
-import { workloadText } from './text.ts'
 
 const scalable = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController']
 
 export function WorkloadActions({ model }: ViewProps<'workload'>): ReactNode {
-  const text = useBundledText(workloadText)
+  const text = useText(workloadText)
   const { owner, desired, canUndo, containers } = model
   const [container] = containers
   const subject = `${owner.kind.toLowerCase()}/${owner.name}`

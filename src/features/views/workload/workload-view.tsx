@@ -1,8 +1,11 @@
 // workload:NAME. Ownership runs down the picture, from the workload through its revisions to the pods. Requests come up from
 // the Service, and reach only the pods that are its endpoints.
+
 import type { ReactNode } from 'react'
 import type { TrafficRequest } from '../../../../workers/contract/traffic.ts'
-import { useBundledText } from '../../../i18n/use-bundled-text.ts'
+import { trafficText } from '../../../i18n/bundled/views/traffic.ts'
+import { workloadText } from '../../../i18n/bundled/views/workload.ts'
+import { useText } from '../../../i18n/text.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import type { Link } from '../kit/route.ts'
@@ -11,11 +14,9 @@ import { Status } from '../kit/status.tsx'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { type Wire, Wires } from '../kit/wires.tsx'
 import { podFailures, requestMessages } from '../traffic/requests.ts'
-import { trafficText } from '../traffic/text.ts'
 import { GroupCard, groupAnchor } from './group-card.tsx'
 import { layOutWorkload } from './layout.ts'
 import { AutoscalerCard, BudgetCard, OwnerCard } from './owner-card.tsx'
-import { workloadText } from './text.ts'
 import { WorkloadActions } from './workload-actions.tsx'
 import './workload.css'
 
@@ -26,8 +27,8 @@ const clients = 'clients'
 const cellArea = 27 * 27
 
 function WorkloadBody({ model, atMs, traffic, problems }: ViewProps<'workload'>): ReactNode {
-  const text = useBundledText(workloadText)
-  const words = useBundledText(trafficText)
+  const text = useText(workloadText)
+  const words = useText(trafficText)
   const stage = useStage()
   const { owner, groups, service, autoscaler, budget } = model
   // During a rollout, the revisions need the room.

@@ -1,4 +1,4 @@
-import { type Translated, useLanguage } from '../../i18n/text.ts'
+import type { BundledTexts, Translated } from '../messages.ts'
 
 const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`
 
@@ -56,6 +56,4 @@ const ko: Translated<typeof en> = {
   show: '문제 보기',
 }
 
-export function useProblemText(): Translated<typeof en> {
-  return useLanguage() === 'ko' ? ko : en
-}
+export const problemText: BundledTexts<typeof en> = { en, ko }

@@ -1,6 +1,6 @@
-import { josa } from '../../../i18n/ko/josa.ts'
-import type { Translated } from '../../../i18n/text.ts'
-import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
+import { josa } from '../../ko/josa.ts'
+import type { BundledTexts } from '../../messages.ts'
+import type { Translated } from '../../text.ts'
 
 const failures = (count: number): string => (count === 1 ? '1 more failure' : `${count} more failures`)
 

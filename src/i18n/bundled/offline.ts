@@ -1,5 +1,4 @@
-import type { Language } from '../../i18n/language.ts'
-import type { Translated } from '../../i18n/text.ts'
+import type { BundledTexts, Translated } from '../messages.ts'
 
 const en = {
   about:
@@ -39,4 +38,4 @@ const ko: Translated<typeof en> = {
   },
 }
 
-export const offlineText: Readonly<Record<Language, Translated<typeof en>>> = { en, ko }
+export const offlineText: BundledTexts<typeof en> = { en, ko }

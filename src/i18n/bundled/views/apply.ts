@@ -1,6 +1,6 @@
 import type { MergeFate } from '../../../../workers/contract/merge.ts'
-import { josa } from '../../../i18n/ko/josa.ts'
-import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
+import { josa } from '../../ko/josa.ts'
+import type { BundledTexts } from '../../messages.ts'
 
 const fields = (count: number): string => (count === 1 ? '1 field' : `${count} fields`)
 

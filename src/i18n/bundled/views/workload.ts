@@ -1,7 +1,7 @@
 import type { WorkloadState } from '../../../../workers/contract/view-models/workload.ts'
-import { josa } from '../../../i18n/ko/josa.ts'
-import { kindName } from '../../../i18n/ko/kind-name.ts'
-import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
+import { josa } from '../../ko/josa.ts'
+import { kindName } from '../../ko/kind-name.ts'
+import type { BundledTexts } from '../../messages.ts'
 
 const pods = (count: number): string => (count === 1 ? '1 pod' : `${count} pods`)
 

@@ -1,5 +1,5 @@
 import type { RehearsalScenario } from '../../../../workers/contract/rehearsal.ts'
-import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
+import type { BundledTexts } from '../../messages.ts'
 
 const en = {
   title: 'Rehearsal',

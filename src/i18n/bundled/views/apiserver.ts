@@ -1,6 +1,6 @@
 import type { RequestStage, StageResult } from '../../../../workers/contract/view-models/apiserver.ts'
-import { josa } from '../../../i18n/ko/josa.ts'
-import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
+import { josa } from '../../ko/josa.ts'
+import type { BundledTexts } from '../../messages.ts'
 
 const en = {
   stages: {

@@ -1,6 +1,6 @@
-import { josa } from '../../../i18n/ko/josa.ts'
-import { kindName } from '../../../i18n/ko/kind-name.ts'
-import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
+import { josa } from '../../ko/josa.ts'
+import { kindName } from '../../ko/kind-name.ts'
+import type { BundledTexts } from '../../messages.ts'
 
 const en = {
   kind: (kind: string) => kind,

@@ -1,6 +1,6 @@
 import type { FailureCause } from '../../../../workers/contract/traffic.ts'
-import { josa } from '../../../i18n/ko/josa.ts'
-import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
+import { josa } from '../../ko/josa.ts'
+import type { BundledTexts } from '../../messages.ts'
 
 /** `pod`, `machine` and `policy` are names, or ''. */
 export type Where = Readonly<Record<'pod' | 'machine' | 'policy', string>>

@@ -1,18 +1,7 @@
 import { useMemo } from 'react'
 import type { Localized } from '../../../../workers/contract/lesson.ts'
-import { lessons as en } from '../../../i18n/en/lessons.ts'
-import { lessons as ko } from '../../../i18n/ko/lessons.ts'
 import { useLanguage, useRespelling } from '../../../i18n/text.ts'
 import { usePreferences } from '../../../state/preferences.ts'
-
-export function useLessonText(): typeof en {
-  return useLanguage() === 'ko' ? ko : en
-}
-
-/** For code outside components. */
-export function lessonText(): typeof en {
-  return usePreferences.getState().language === 'ko' ? ko : en
-}
 
 export function localize({ en: english, ko: korean }: Localized): string {
   return (usePreferences.getState().language === 'ko' && korean) || english

@@ -1,6 +1,6 @@
 import type { Disk, StorageState, VolumeMismatch } from '../../../../workers/contract/view-models/storage.ts'
-import { josa } from '../../../i18n/ko/josa.ts'
-import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
+import { josa } from '../../ko/josa.ts'
+import type { BundledTexts } from '../../messages.ts'
 
 /** `place` is a phrase from `places`. */
 type Names = Readonly<Record<'place' | 'className' | 'provisioner' | 'claim', string>>

@@ -1,5 +1,5 @@
-import { josa } from '../../../i18n/ko/josa.ts'
-import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
+import { josa } from '../../ko/josa.ts'
+import type { BundledTexts } from '../../messages.ts'
 
 const en = {
   map: 'Map of the application',

@@ -1,5 +1,5 @@
 // The texts of the widget's player and architecture view, which a plain widget does not load.
-import type { Language } from './language.ts'
+import type { BundledTexts } from '../messages.ts'
 
 const en = {
   replay: 'Replay',
@@ -75,6 +75,4 @@ const ko: PlayerText = {
   endsTooEarly: (to, from) => `to="${to}": 종료 지점은 시작 지점(${from})보다 뒤여야 합니다.`,
 }
 
-export function playerText(language: Language): PlayerText {
-  return language === 'ko' ? ko : en
-}
+export const playerText: BundledTexts<typeof en> = { en, ko }

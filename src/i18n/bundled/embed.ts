@@ -1,5 +1,5 @@
 // The few texts of the widget before it runs: apart from the others, which are loaded with it.
-import type { Language } from './language.ts'
+import type { BundledTexts } from '../messages.ts'
 
 const en = {
   title: 'Kubernetes cluster',
@@ -29,6 +29,4 @@ const ko: EmbedText = {
   menu: '더 보기',
 }
 
-export function embedText(language: Language): EmbedText {
-  return language === 'ko' ? ko : en
-}
+export const embedText: BundledTexts<typeof en> = { en, ko }

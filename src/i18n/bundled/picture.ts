@@ -1,4 +1,4 @@
-import type { Translated } from '../../i18n/text.ts'
+import type { Translated } from '../text.ts'
 
 const en = {
   tab: 'Picture',

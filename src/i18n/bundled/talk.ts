@@ -1,4 +1,4 @@
-import type { BundledTexts } from '../../../i18n/use-bundled-text.ts'
+import type { BundledTexts } from '../messages.ts'
 
 const en = {
   stage: 'Talk',
