@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { createCluster } from '../cli/node-sdk.ts'
 import { type Block, type Figure, type FigureName, figureSeed, figures } from '../embed/article/figures.ts'
 import { scriptOf } from '../embed/script.ts'
-import { defaultRecording } from '../src/app/default-recording.ts'
+import { defaultRecording } from '../src/app/runs/default-recording.ts'
 
 /** Sets a figure up as the widget does. `press` runs its next action and returns the output. */
 async function open(name: FigureName) {

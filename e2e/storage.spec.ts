@@ -1,4 +1,4 @@
-// What only a browser shows of storage: events between tabs, and a real quota. src/state/local-json.test.ts covers each item.
+// What only a browser shows of storage: events between tabs, and a real quota. src/state/storage/local-json.test.ts covers each item.
 import type { Page } from '@playwright/test'
 import { isReady, lesson } from './released/saved-files.ts'
 import { exec, expect, openTerminal, test, visit } from './visit.ts'

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { timeText } from '../src/state/time-text.ts'
+import { timeText } from '../src/state/time/time-text.ts'
 import {
   apply,
   chooseTimeItem,

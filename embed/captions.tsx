@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { LiveLog } from '../src/app/live-log.tsx'
+import { LiveLog } from '../src/app/notices/live-log.tsx'
 import { Caption } from '../src/explain/caption.tsx'
 import { StepViewSwitch } from '../src/features/views/step-view-switch.tsx'
 import { playerText } from '../src/i18n/bundled/player.ts'

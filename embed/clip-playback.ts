@@ -1,7 +1,7 @@
 // Keeps playback between the start and end points.
 import * as commands from '../src/bridge/commands.ts'
-import { currentCluster, onFrame } from '../src/state/cluster-store.ts'
-import { usePlayback } from '../src/state/playback.ts'
+import { currentCluster, onFrame } from '../src/state/cluster/cluster-store.ts'
+import { usePlayback } from '../src/state/time/playback.ts'
 import { useClip } from './clip.ts'
 import { onReceivedFrame } from './frames.ts'
 import { until } from './until.ts'

@@ -1,5 +1,5 @@
 import * as commands from '../src/bridge/commands.ts'
-import { usePlayback } from '../src/state/playback.ts'
+import { usePlayback } from '../src/state/time/playback.ts'
 import type { Recording } from '../workers/contract/recording.ts'
 
 /** Out of sight for so long, a widget gives its worker and its picture up. */

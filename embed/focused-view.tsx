@@ -4,7 +4,7 @@ import { performFault, useFaults } from '../src/bridge/faults.ts'
 import { FocusedView } from '../src/features/views/focused-view.tsx'
 import { playerText } from '../src/i18n/bundled/player.ts'
 import { useText } from '../src/i18n/text.ts'
-import { closeView, homeView, useShownView } from '../src/state/shown-view.ts'
+import { closeView, homeView, useShownView } from '../src/state/views/shown-view.ts'
 import { classNames } from '../src/ui/class-names.ts'
 import { IconButton } from '../src/ui/icon-button.tsx'
 

@@ -1,6 +1,6 @@
 // Passes the worker's frames to the stores, or holds them back so that the picture stands still while the worker runs ahead.
 import { followTerminal } from '../src/bridge/terminal-output.ts'
-import { followCluster } from '../src/state/cluster-store.ts'
+import { followCluster } from '../src/state/cluster/cluster-store.ts'
 import type { Frame } from '../workers/contract/frame.ts'
 
 let held: Frame[] | undefined

@@ -1,5 +1,5 @@
-import { currentCluster, onFrame } from '../src/state/cluster-store.ts'
-import { shownMs, usePlayback } from '../src/state/playback.ts'
+import { currentCluster, onFrame } from '../src/state/cluster/cluster-store.ts'
+import { shownMs, usePlayback } from '../src/state/time/playback.ts'
 import { tell } from './player.ts'
 import { type PlayerState, protocolVersion } from './protocol.ts'
 

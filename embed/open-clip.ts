@@ -2,7 +2,7 @@
 import * as commands from '../src/bridge/commands.ts'
 import type { Connected } from '../src/bridge/connect.ts'
 import { type PlayerText, playerText } from '../src/i18n/bundled/player.ts'
-import { timeText } from '../src/state/time-text.ts'
+import { timeText } from '../src/state/time/time-text.ts'
 import { ownInputs } from '../src/state/welcome.ts'
 import { address } from './address.ts'
 import { type Range, useClip } from './clip.ts'

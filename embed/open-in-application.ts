@@ -1,6 +1,6 @@
 import { recording } from '../src/bridge/commands.ts'
 import { packRun } from '../src/features/share/run-link.ts'
-import { currentPageView } from '../src/state/page-view.ts'
+import { currentPageView } from '../src/state/storage/page-view.ts'
 import { siteFile } from './address.ts'
 
 const applicationUrl = siteFile('')

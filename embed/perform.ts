@@ -1,7 +1,7 @@
 import * as commands from '../src/bridge/commands.ts'
 import { readRecording } from '../src/bridge/read-recording.ts'
 import { packRun, unpackRun } from '../src/features/share/run-link.ts'
-import { currentPageView, showPageView } from '../src/state/page-view.ts'
+import { currentPageView, showPageView } from '../src/state/storage/page-view.ts'
 import { useClip } from './clip.ts'
 import { playerState } from './happenings.ts'
 import type { Verb } from './protocol.ts'

@@ -2,7 +2,7 @@
 import { create } from 'zustand'
 import * as commands from '../src/bridge/commands.ts'
 import { onTerminalOutput } from '../src/bridge/terminal-output.ts'
-import { homeView, openView } from '../src/state/shown-view.ts'
+import { homeView, openView } from '../src/state/views/shown-view.ts'
 import { useClip } from './clip.ts'
 import { replay } from './clip-playback.ts'
 import { messageOf } from './run-script.ts'

@@ -1,9 +1,9 @@
 // What a widget keeps while it sleeps: a picture, and for a plain widget an address that has its run.
 import { elementSvg } from '../src/features/picture/element-svg.ts'
 import { faces } from '../src/features/picture/faces.ts'
-import { currentPageView } from '../src/state/page-view.ts'
-import { usePlayback } from '../src/state/playback.ts'
 import { usePreferences } from '../src/state/preferences.ts'
+import { currentPageView } from '../src/state/storage/page-view.ts'
+import { usePlayback } from '../src/state/time/playback.ts'
 import type { Recording } from '../workers/contract/recording.ts'
 
 const notDrawn = '.widget-bar > *, .poster, .focus-ring, .sr-only, .view-actions, .step-buttons'

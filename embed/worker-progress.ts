@@ -1,5 +1,5 @@
 // How far the worker has come. While frames are held back, it is ahead of the stores.
-import { currentCluster } from '../src/state/cluster-store.ts'
+import { currentCluster } from '../src/state/cluster/cluster-store.ts'
 import { heldFrames } from './frames.ts'
 
 export function workerTimes(): { readonly headMs: number; readonly recordedFromMs: number } {

@@ -3,7 +3,7 @@ import { register } from 'tsx/esm/api'
 
 register()
 const { openingScene } = await import('../cli/opening-scene.ts')
-const { defaultRecording } = await import('../src/app/default-recording.ts')
+const { defaultRecording } = await import('../src/app/runs/default-recording.ts')
 
 const scenes = []
 for (const seed of process.argv.slice(2)) {

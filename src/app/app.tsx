@@ -2,27 +2,27 @@ import { lazy, useEffect, useState } from 'react'
 import { DownloadPrompt } from '../features/download/download-prompt.tsx'
 import { ProblemNotices } from '../features/sessions/problem-notices.tsx'
 import { useText } from '../i18n/text.ts'
-import { useLesson } from '../state/lesson.ts'
-import { useNoEffect } from '../state/no-effect.ts'
-import { usePlayback } from '../state/playback.ts'
+import { useNoEffect } from '../state/cluster/no-effect.ts'
+import { useLesson } from '../state/lessons/lesson.ts'
+import { useSpotlight } from '../state/narration/spotlight.ts'
 import { useIsContrastHigh, usePreferences, useTheme } from '../state/preferences.ts'
-import { useRunNotice } from '../state/session.ts'
-import { useSpotlight } from '../state/spotlight.ts'
+import { useRunNotice } from '../state/storage/session.ts'
+import { usePlayback } from '../state/time/playback.ts'
 import { useIsPhone } from '../state/use-is-phone.ts'
 import { useWorkspace } from '../state/workspace.ts'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { TooltipLayer } from '../ui/tooltip-layer.tsx'
 import { actions } from './actions.ts'
-import { ConcealedWorkspace } from './concealed-workspace.tsx'
-import { ConnectionNotice } from './connection-notice.tsx'
-import { Header } from './header.tsx'
-import { LiveLog } from './live-log.tsx'
-import { Overlays } from './overlays.tsx'
+import { ConcealedWorkspace } from './layout/concealed-workspace.tsx'
+import { Header } from './layout/header.tsx'
+import { usePanelScale } from './layout/use-panel-scale.ts'
+import { Workspace } from './layout/workspace.tsx'
+import { ConnectionNotice } from './notices/connection-notice.tsx'
+import { LiveLog } from './notices/live-log.tsx'
+import { UpdateNotice } from './notices/update-notice.tsx'
+import { Overlays } from './overlays/overlays.tsx'
+import { useStandby } from './runs/use-standby.ts'
 import { listenToShortcuts } from './shortcuts.ts'
-import { UpdateNotice } from './update-notice.tsx'
-import { usePanelScale } from './use-panel-scale.ts'
-import { useStandby } from './use-standby.ts'
-import { Workspace } from './workspace.tsx'
 import './app.css'
 
 const SessionNotice = lazy(async () => ({
@@ -30,11 +30,11 @@ const SessionNotice = lazy(async () => ({
 }))
 const TimeBar = lazy(async () => ({ default: (await import('../features/timeline/time-bar.tsx')).TimeBar }))
 const TimeDetails = lazy(async () => ({ default: (await import('../features/timeline/time-bar.tsx')).TimeDetails }))
-const PhoneWorkspace = lazy(async () => ({ default: (await import('./phone-workspace.tsx')).PhoneWorkspace }))
-const TalkWorkspace = lazy(async () => ({ default: (await import('./talk-workspace.tsx')).TalkWorkspace }))
-const StageTerminal = lazy(async () => ({ default: (await import('./stage-terminal.tsx')).StageTerminal }))
+const PhoneWorkspace = lazy(async () => ({ default: (await import('./layout/phone-workspace.tsx')).PhoneWorkspace }))
+const TalkWorkspace = lazy(async () => ({ default: (await import('./layout/talk-workspace.tsx')).TalkWorkspace }))
+const StageTerminal = lazy(async () => ({ default: (await import('./layout/stage-terminal.tsx')).StageTerminal }))
 
-const NoEffectNotice = lazy(async () => ({ default: (await import('./no-effect-notice.tsx')).NoEffectNotice }))
+const NoEffectNotice = lazy(async () => ({ default: (await import('./notices/no-effect-notice.tsx')).NoEffectNotice }))
 const Spotlight = lazy(async () => ({ default: (await import('../features/presenter/spotlight.tsx')).Spotlight }))
 
 /** The whole page. */

@@ -1,8 +1,8 @@
 // Notices when a lesson is needed. All other code for lessons loads only then.
-import { attemptKey, isEmbedded, useLesson } from '../state/lesson.ts'
-import { readLocal } from '../state/local-json.ts'
+import { attemptKey, isEmbedded, useLesson } from '../state/lessons/lesson.ts'
 import { usePreferences } from '../state/preferences.ts'
-import { useSession } from '../state/session.ts'
+import { readLocal } from '../state/storage/local-json.ts'
+import { useSession } from '../state/storage/session.ts'
 
 export function isLessonLink(): boolean {
   return /[?&](lesson|lessons|exam|assignment)(=|&|$)/.test(location.search) || location.hash.startsWith('#lesson1:')

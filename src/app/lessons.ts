@@ -12,8 +12,8 @@ import { takeSession } from '../features/sessions/keep-session.ts'
 import { continueSession, openFresh } from '../features/sessions/open-run.ts'
 import { loadSession, removeSession } from '../features/sessions/session-store.ts'
 import { openOverlay } from '../state/workspace.ts'
-import { defaultRecording } from './default-recording.ts'
-import { type FirstRun, runOfSession } from './restore-run.ts'
+import { defaultRecording } from './runs/default-recording.ts'
+import { type FirstRun, runOfSession } from './runs/restore-run.ts'
 
 setRunHost({
   open: openFresh,

@@ -1,6 +1,6 @@
 // The file in the editor's hand, for sessions and links.
 import { manifestFiles } from '../features/manifest-editor/manifest-files.ts'
-import { offerPart } from '../state/page-view.ts'
+import { offerPart } from '../state/storage/page-view.ts'
 
 export function offerFile(): void {
   const { store } = manifestFiles

@@ -1,5 +1,5 @@
 // Has the browser keep the page for when there is no network, and says when there is a newer one.
-import { isBusy, onFrame } from '../state/cluster-store.ts'
+import { isBusy, onFrame } from '../state/cluster/cluster-store.ts'
 import { useUpdate } from '../state/update.ts'
 
 const askAgainMs = 3_600_000

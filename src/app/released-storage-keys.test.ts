@@ -1,6 +1,6 @@
 // The localStorage keys of release 0.1.0 that its saved browser storage does not contain, in that release's format.
 import { expect, it, vi } from 'vitest'
-import { storedNotes } from '../state/stored-notes.ts'
+import { storedNotes } from '../state/lessons/stored-notes.ts'
 
 it('reads the terminal history and the presenter notes', async () => {
   vi.resetModules()

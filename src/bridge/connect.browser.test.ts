@@ -1,7 +1,7 @@
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import type { RecordedInput, Recording } from '../../workers/contract/recording.ts'
-import { useConnection } from '../state/connection.ts'
+import { useConnection } from '../state/cluster/connection.ts'
 import { emptyFrame } from '../state/testing/empty-frame.ts'
 import { recording as currentRecording, exec, setConnected } from './commands.ts'
 import { type ClusterLink, type Connected, connect } from './connect.ts'

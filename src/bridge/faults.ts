@@ -5,7 +5,7 @@ import type { Fault } from '../../workers/contract/fault.ts'
 import type { Target } from '../../workers/contract/target.ts'
 import type { ObjectView } from '../../workers/contract/views.ts'
 import type { Messages } from '../i18n/text.ts'
-import { currentCluster } from '../state/cluster-store.ts'
+import { currentCluster } from '../state/cluster/cluster-store.ts'
 import { openOverlay } from '../state/workspace.ts'
 import { chaos } from './commands.ts'
 

@@ -1,9 +1,9 @@
 // Going back and on from there in another way: the run up to that moment is had again in a fresh worker, and what it had
 // become is kept as another future.
 import type { Recording, Replayed } from '../../workers/contract/recording.ts'
-import { type Branch, leaveBranch, restoreBranches, swapBranch, useBranches } from '../state/branches.ts'
-import { currentCluster } from '../state/cluster-store.ts'
-import { useConnection } from '../state/connection.ts'
+import { currentCluster } from '../state/cluster/cluster-store.ts'
+import { useConnection } from '../state/cluster/connection.ts'
+import { type Branch, leaveBranch, restoreBranches, swapBranch, useBranches } from '../state/time/branches.ts'
 import { outcome, play, recording, seek, startOver } from './commands.ts'
 import { WorkerStoppedError } from './guarded-link.ts'
 

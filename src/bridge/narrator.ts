@@ -2,13 +2,13 @@
 // brought. It asks for few records and leaves each sentence time to be read.
 import type { CauseStep } from '../../workers/contract/causes.ts'
 import type { TraceLine } from '../../workers/contract/views.ts'
-import { currentCluster, onFrame, type ReadonlyMirror } from '../state/cluster-store.ts'
-import { fallSilent, narrate, useNarration } from '../state/narration.ts'
-import { usePlayback } from '../state/playback.ts'
+import { currentCluster, onFrame, type ReadonlyMirror } from '../state/cluster/cluster-store.ts'
+import { fallSilent, narrate, useNarration } from '../state/narration/narration.ts'
+import { isVisibleStep } from '../state/narration/visible-steps.ts'
+import { useWalkthrough } from '../state/narration/walkthrough.ts'
 import { usePreferences } from '../state/preferences.ts'
-import { useStepKind } from '../state/step-goal.ts'
-import { isVisibleStep } from '../state/visible-steps.ts'
-import { useWalkthrough } from '../state/walkthrough.ts'
+import { usePlayback } from '../state/time/playback.ts'
+import { useStepKind } from '../state/time/step-goal.ts'
 import { describeRecord } from './commands.ts'
 
 /** A sentence stays at least so long, in real ms. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { defaultRecording } from '../app/default-recording.ts'
+import { defaultRecording } from '../app/runs/default-recording.ts'
 import { NotARecording, readRecording } from './read-recording.ts'
 
 const plain = {

@@ -6,7 +6,7 @@ import type { RehearsalApi } from '../../workers/contract/rehearsal.ts'
 import type { ReviewApi } from '../../workers/contract/review.ts'
 import type { StandbyApi } from '../../workers/contract/standby.ts'
 import { currentText } from '../i18n/text.ts'
-import { currentCluster } from '../state/cluster-store.ts'
+import { currentCluster } from '../state/cluster/cluster-store.ts'
 import { type ClusterLink, openWorker } from './connect.ts'
 import { guardLink } from './guarded-link.ts'
 

@@ -2,7 +2,7 @@
 import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import type { DocumentResult } from '../../workers/contract/documents.ts'
 import { currentText } from '../i18n/text.ts'
-import { usePageProblems } from '../state/page-problems.ts'
+import { usePageProblems } from '../state/storage/page-problems.ts'
 
 /** The commands that this needs. They are passed in, because their module loads this one. */
 type Commands = Pick<ClusterApi, 'describedWorkloads'> & { readonly onInput: (listener: () => void) => () => void }

@@ -1,6 +1,6 @@
 // The cluster for scripts in the browser's console, and for the benchmark: `await wheelhouse.exec('kubectl get pods')`.
-import { currentCluster } from '../state/cluster-store.ts'
-import { openView } from '../state/shown-view.ts'
+import { currentCluster } from '../state/cluster/cluster-store.ts'
+import { openView } from '../state/views/shown-view.ts'
 import { changeWorkspace } from '../state/workspace.ts'
 import { chaos, exec, pause, play, seek, setSpeed, step } from './commands.ts'
 import { afterTypedAhead } from './typed-ahead.ts'

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
-import { onFrame } from '../state/cluster-store.ts'
-import { useConnection } from '../state/connection.ts'
-import { delayPicture, usePictureMode } from '../state/picture-mode.ts'
+import { onFrame } from '../state/cluster/cluster-store.ts'
+import { useConnection } from '../state/cluster/connection.ts'
+import { delayPicture, usePictureMode } from '../state/views/picture-mode.ts'
 import { WorkerStoppedError } from './guarded-link.ts'
 
 /** The latest result of a query about the time shown. It is asked again after frames, with at least `minGapMs` in between. */

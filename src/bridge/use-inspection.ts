@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
 import type { Inspection } from '../../workers/contract/inspection.ts'
 import type { Target } from '../../workers/contract/target.ts'
-import { currentCluster } from '../state/cluster-store.ts'
-import { targetKey } from '../state/selection.ts'
+import { currentCluster } from '../state/cluster/cluster-store.ts'
+import { targetKey } from '../state/views/selection.ts'
 import { inspect } from './commands.ts'
 
 const askAgainMs = 400

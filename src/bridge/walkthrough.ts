@@ -1,11 +1,11 @@
 // Mirrors the worker's step lists and node outages into the stores, and moves between steps.
 import type { WalkthroughMove, WalkthroughView } from '../../workers/contract/walkthrough.ts'
-import { currentCluster, onFrame } from '../state/cluster-store.ts'
-import { useNodeOutages } from '../state/node-outages.ts'
-import { usePlayback } from '../state/playback.ts'
-import { setSpotlight } from '../state/spotlight.ts'
-import { stepGoal, useStepKind } from '../state/step-goal.ts'
-import { noWalkthrough, useWalkthrough } from '../state/walkthrough.ts'
+import { currentCluster, onFrame } from '../state/cluster/cluster-store.ts'
+import { useNodeOutages } from '../state/cluster/node-outages.ts'
+import { setSpotlight } from '../state/narration/spotlight.ts'
+import { noWalkthrough, useWalkthrough } from '../state/narration/walkthrough.ts'
+import { usePlayback } from '../state/time/playback.ts'
+import { stepGoal, useStepKind } from '../state/time/step-goal.ts'
 import { showPanel } from '../state/workspace.ts'
 import * as commands from './commands.ts'
 

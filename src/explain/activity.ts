@@ -2,7 +2,7 @@
 import type { ComponentView, ObjectView } from '../../workers/contract/views.ts'
 import type { NodeOutage } from '../../workers/contract/walkthrough.ts'
 import type { explanation } from '../i18n/en/explanation.ts'
-import type { ReadonlyMirror } from '../state/cluster-store.ts'
+import type { ReadonlyMirror } from '../state/cluster/cluster-store.ts'
 import { isStandby, objectsOf, runningPodCount } from './cluster-queries.ts'
 import type { Subject } from './subject.ts'
 

@@ -1,6 +1,6 @@
 // Lookups in the page's mirror of the cluster.
 import type { ComponentView, ObjectView } from '../../workers/contract/views.ts'
-import type { ReadonlyMirror } from '../state/cluster-store.ts'
+import type { ReadonlyMirror } from '../state/cluster/cluster-store.ts'
 
 export function objectsOf({ byPlural, objects }: ReadonlyMirror, plural: string): readonly ObjectView[] {
   return (byPlural.get(plural) ?? []).flatMap((uid) => objects.get(uid) ?? [])

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { LogRow } from '../state/command-log.ts'
+import type { LogRow } from '../state/input/command-log.ts'
 import { classNames } from '../ui/class-names.ts'
 import './command-rows.css'
 

@@ -2,7 +2,7 @@
 
 import type { Target } from '../../workers/contract/target.ts'
 import type { ObjectView } from '../../workers/contract/views.ts'
-import type { ReadonlyMirror } from '../state/cluster-store.ts'
+import type { ReadonlyMirror } from '../state/cluster/cluster-store.ts'
 import { componentsNamed } from './cluster-queries.ts'
 import type { Subject } from './subject.ts'
 

@@ -2,7 +2,7 @@
 import type { Fault } from '../../workers/contract/fault.ts'
 import type { ObjectView } from '../../workers/contract/views.ts'
 import type { ScenarioKind } from '../../workers/contract/walkthrough.ts'
-import type { ReadonlyMirror } from '../state/cluster-store.ts'
+import type { ReadonlyMirror } from '../state/cluster/cluster-store.ts'
 import { objectsOf } from './cluster-queries.ts'
 
 /** A command or a fault. Undefined while the default namespace has no Deployment with a Ready pod. */

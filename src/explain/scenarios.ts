@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import type { ScenarioKind } from '../../workers/contract/walkthrough.ts'
 import * as commands from '../bridge/commands.ts'
 import { resumeCluster } from '../bridge/walkthrough.ts'
-import { currentCluster } from '../state/cluster-store.ts'
+import { currentCluster } from '../state/cluster/cluster-store.ts'
 import { changeWorkspace, showPanel } from '../state/workspace.ts'
 import { scenarioOf } from './scenario-actions.ts'
 

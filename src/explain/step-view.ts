@@ -3,7 +3,7 @@
 import type { ViewType } from '../../workers/contract/view-models/view-result.ts'
 import type { ObjectView } from '../../workers/contract/views.ts'
 import type { WalkthroughKind, WalkthroughStep, WalkthroughStepKey } from '../../workers/contract/walkthrough.ts'
-import { viewName } from '../state/views-of.ts'
+import { viewName } from '../state/views/views-of.ts'
 
 type Walkthrough = {
   readonly kind: WalkthroughKind

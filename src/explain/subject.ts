@@ -3,7 +3,7 @@
 import type { Target } from '../../workers/contract/target.ts'
 import type { ComponentView, MachineView, ObjectView } from '../../workers/contract/views.ts'
 import type { glossary } from '../i18n/en/glossary.ts'
-import type { ReadonlyMirror } from '../state/cluster-store.ts'
+import type { ReadonlyMirror } from '../state/cluster/cluster-store.ts'
 
 export type Subject =
   | { readonly type: 'component'; readonly component: ComponentView; readonly machine: MachineView }

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useLazyText } from '../i18n/lazy-text.ts'
-import { useTour } from '../state/tour.ts'
+import { useTour } from '../state/narration/tour.ts'
 import { Button } from '../ui/button.tsx'
 import { focusIfLost } from '../ui/focus-if-lost.ts'
 import { IconButton } from '../ui/icon-button.tsx'

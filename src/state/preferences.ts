@@ -2,7 +2,7 @@
 
 import { create } from 'zustand'
 import { detectLanguage, type Language } from '../i18n/language.ts'
-import { readLocal, updateLocal } from './local-json.ts'
+import { readLocal, updateLocal } from './storage/local-json.ts'
 import { useMedia } from './use-media.ts'
 
 export type Theme = 'light' | 'dark'

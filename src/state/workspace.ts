@@ -1,6 +1,6 @@
 // Which panels are open, how large they are, and which dialog lies over the page.
 import { create } from 'zustand'
-import { readLocal, writeLocal } from './local-json.ts'
+import { readLocal, writeLocal } from './storage/local-json.ts'
 
 /** Where a panel docks. On a phone all panels are tabs. */
 export type Dock = 'right' | 'bottom'

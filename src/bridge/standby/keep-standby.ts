@@ -1,8 +1,8 @@
 // Starts, moves and ends the page's one standby worker, and offers it to the next Undo, branch or reset of a step.
-import { currentCluster, onFrame } from '../../state/cluster-store.ts'
-import { useConnection } from '../../state/connection.ts'
-import { useLesson } from '../../state/lesson.ts'
-import { usePlayback } from '../../state/playback.ts'
+import { currentCluster, onFrame } from '../../state/cluster/cluster-store.ts'
+import { useConnection } from '../../state/cluster/connection.ts'
+import { useLesson } from '../../state/lessons/lesson.ts'
+import { usePlayback } from '../../state/time/playback.ts'
 import { recording, snapshot } from '../commands.ts'
 import { offerStandby } from '../connect.ts'
 import { canReplaySpeculatively, openReplayWorker } from '../replay-worker.ts'

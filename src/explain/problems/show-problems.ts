@@ -1,5 +1,5 @@
-import { useProblemColumn } from '../../state/problem-column.ts'
-import { openView, useShownView } from '../../state/shown-view.ts'
+import { useProblemColumn } from '../../state/views/problem-column.ts'
+import { openView, useShownView } from '../../state/views/shown-view.ts'
 
 /** Opens the map, with its list of problems in sight. */
 export function showProblems(): void {

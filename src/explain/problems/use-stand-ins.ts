@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { Problem } from '../../../workers/contract/problems.ts'
 import { exec, play } from '../../bridge/commands.ts'
-import { usePlayback } from '../../state/playback.ts'
+import { usePlayback } from '../../state/time/playback.ts'
 
 type StandIns = {
   /** The IDs of the problems whose stand-ins are being added. */

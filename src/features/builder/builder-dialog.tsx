@@ -6,7 +6,7 @@ import { type TopologyKind, topologyKind, topologyKinds, topologyOf } from '../.
 import type { MachineChange, Topology, TopologyMachine } from '../../../workers/contract/topology.ts'
 import { changeMachine } from '../../bridge/commands.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
-import { currentCluster, useCluster } from '../../state/cluster-store.ts'
+import { currentCluster, useCluster } from '../../state/cluster/cluster-store.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'

@@ -1,6 +1,6 @@
 // Chaos from the palette: opening the panel, and mending all at once. Single faults are offered by what they are about.
 import type { Action } from '../../state/action.ts'
-import { currentCluster } from '../../state/cluster-store.ts'
+import { currentCluster } from '../../state/cluster/cluster-store.ts'
 
 export const chaosActions: readonly Action[] = [
   { name: 'mend', label: (text) => text.chaos.healAll, group: 'chaos', perform: () => void restoreAll() },

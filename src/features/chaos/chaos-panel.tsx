@@ -1,7 +1,7 @@
 import { HeartPulse, ShieldCheck, Zap } from 'lucide-react'
 import { useFaults } from '../../bridge/faults.ts'
 import { currentText, useLanguage, useText } from '../../i18n/text.ts'
-import { useCluster } from '../../state/cluster-store.ts'
+import { useCluster } from '../../state/cluster/cluster-store.ts'
 import { Button } from '../../ui/button.tsx'
 import { restoreAll } from './actions.ts'
 import { repairsOf } from './broken.ts'

@@ -11,7 +11,7 @@ import {
   slowLink,
 } from '../../bridge/faults.ts'
 import { useText } from '../../i18n/text.ts'
-import { useCluster, useMachine, useNode } from '../../state/cluster-store.ts'
+import { useCluster, useMachine, useNode } from '../../state/cluster/cluster-store.ts'
 import { Badge } from '../../ui/badge.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Toggle } from '../../ui/toggle.tsx'

@@ -1,6 +1,6 @@
 import { crash, requestFault, unit } from '../../bridge/faults.ts'
 import { useText } from '../../i18n/text.ts'
-import { useComponent } from '../../state/cluster-store.ts'
+import { useComponent } from '../../state/cluster/cluster-store.ts'
 import { Badge } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { units } from './broken.ts'

@@ -4,7 +4,7 @@ import { fetchFile } from '../../../download/fetch-file.ts'
 import { cloneOf } from '../../../download/url-policy.ts'
 import type { Consent, Downloader, DownloadRequest, DownloadResult } from '../../../workers/contract/download.ts'
 import { setSiteAllowed, useAllowedSites } from '../../state/allowed-sites.ts'
-import { useConnection } from '../../state/connection.ts'
+import { useConnection } from '../../state/cluster/connection.ts'
 
 export type DownloadState = { readonly cancel: () => void } & (
   | { readonly phase: 'asking'; readonly request: DownloadRequest; readonly allow: (consent: Consent) => void }

@@ -1,7 +1,7 @@
 import type { Target } from '../../../workers/contract/target.ts'
 import { faultChoices, requestFault } from '../../bridge/faults.ts'
 import { currentText, useText } from '../../i18n/text.ts'
-import { useCluster } from '../../state/cluster-store.ts'
+import { useCluster } from '../../state/cluster/cluster-store.ts'
 import { Button } from '../../ui/button.tsx'
 import { Section } from './sections.tsx'
 

@@ -1,7 +1,7 @@
 import { FileCode2, Server, SquareTerminal, StepForward, Zap } from 'lucide-react'
 import { inspectorText } from '../../i18n/bundled/inspector.ts'
 import { useText } from '../../i18n/text.ts'
-import { useCluster } from '../../state/cluster-store.ts'
+import { useCluster } from '../../state/cluster/cluster-store.ts'
 import { openOverlay, showPanel } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
 import { Facts } from './sections.tsx'

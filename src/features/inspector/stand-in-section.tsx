@@ -2,7 +2,7 @@ import { FilePenLine } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { inspectorText } from '../../i18n/bundled/inspector.ts'
 import { useText } from '../../i18n/text.ts'
-import { describeImages } from '../../state/describe-images.ts'
+import { describeImages } from '../../state/input/describe-images.ts'
 import { Button } from '../../ui/button.tsx'
 import { Section } from './sections.tsx'
 

@@ -1,9 +1,9 @@
 import { SquareTerminal } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useText } from '../../i18n/text.ts'
-import { runInNewTab } from '../../state/command-request.ts'
-import { useSelection } from '../../state/selection.ts'
-import { shellCommandFor } from '../../state/terminal-target.ts'
+import { runInNewTab } from '../../state/input/command-request.ts'
+import { shellCommandFor } from '../../state/input/terminal-target.ts'
+import { useSelection } from '../../state/views/selection.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 
 /** Opens a terminal tab on the selected machine or pod. */

@@ -2,7 +2,7 @@ import { CircleAlert, CircleCheck, LoaderCircle, Pause, Play, TriangleAlert } fr
 import { useState } from 'react'
 import { useStore } from 'zustand'
 import { useText } from '../../i18n/text.ts'
-import { usePlayback } from '../../state/playback.ts'
+import { usePlayback } from '../../state/time/playback.ts'
 import { shopFile } from '../../state/welcome.ts'
 import { Button } from '../../ui/button.tsx'
 import { classNames } from '../../ui/class-names.ts'

@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import type { DocumentResult } from '../../../workers/contract/documents.ts'
 import { apply, onInput } from '../../bridge/commands.ts'
 import { revealSteps } from '../../bridge/walkthrough.ts'
-import { useApplyOutcome } from '../../state/apply-outcome.ts'
+import { useApplyOutcome } from '../../state/input/apply-outcome.ts'
 import { changeWorkspace, showPanel } from '../../state/workspace.ts'
 import { manifestFiles } from './manifest-files.ts'
 

@@ -1,7 +1,7 @@
 import { type DragEvent, lazy, type RefObject, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { useText } from '../../i18n/text.ts'
-import { useViewRequest } from '../../state/view-request.ts'
+import { useViewRequest } from '../../state/views/view-request.ts'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
 import { ApplyBar } from './apply-bar.tsx'
 import { openDroppedFiles } from './choose-files.ts'

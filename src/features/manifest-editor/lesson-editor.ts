@@ -1,5 +1,5 @@
 // Monaco around the manifest of a lesson's step, with the lines that matter marked.
-import { useLessonFile } from '../../state/lesson-file.ts'
+import { useLessonFile } from '../../state/lessons/lesson-file.ts'
 import { editorOptions } from './editor-options.ts'
 import { followEditorTheme } from './editor-theme.ts'
 import { configureYaml, monaco } from './monaco.ts'

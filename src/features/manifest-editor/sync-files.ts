@@ -1,6 +1,6 @@
-import { useOpenFiles } from '../../state/open-files.ts'
-import { usePageProblems } from '../../state/page-problems.ts'
-import { requestPersistentStorage } from '../../state/persistent-storage.ts'
+import { useOpenFiles } from '../../state/input/open-files.ts'
+import { usePageProblems } from '../../state/storage/page-problems.ts'
+import { requestPersistentStorage } from '../../state/storage/persistent-storage.ts'
 import { manifestFiles } from './manifest-files.ts'
 import { isWorthKeeping } from './merge-files.ts'
 

@@ -3,8 +3,8 @@ import type { ObjectView } from '../../../workers/contract/views.ts'
 import { columnsOf } from '../../bridge/commands.ts'
 import { objectsText } from '../../i18n/bundled/objects.ts'
 import { useText } from '../../i18n/text.ts'
-import { shownMs } from '../../state/playback.ts'
-import { inspectTarget, useSelection } from '../../state/selection.ts'
+import { shownMs } from '../../state/time/playback.ts'
+import { inspectTarget, useSelection } from '../../state/views/selection.ts'
 import { ageText } from './age-text.ts'
 
 type Column = Awaited<ReturnType<typeof columnsOf>>[number]

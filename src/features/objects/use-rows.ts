@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { ObjectView } from '../../../workers/contract/views.ts'
-import { currentCluster } from '../../state/cluster-store.ts'
+import { currentCluster } from '../../state/cluster/cluster-store.ts'
 
 const refreshMs = 200
 

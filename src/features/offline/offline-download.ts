@@ -3,8 +3,8 @@
 import { create } from 'zustand'
 import { offlineText } from '../../i18n/bundled/offline.ts'
 import { currentText } from '../../i18n/text.ts'
-import { usePageProblems } from '../../state/page-problems.ts'
 import { usePreferences } from '../../state/preferences.ts'
+import { usePageProblems } from '../../state/storage/page-problems.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 
 export type Failure = 'unsupported' | 'network' | 'storage' | 'updated' | 'server'

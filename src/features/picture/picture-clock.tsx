@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { useCluster } from '../../state/cluster-store.ts'
-import { usePictureMode } from '../../state/picture-mode.ts'
-import { timeText } from '../../state/time-text.ts'
+import { useCluster } from '../../state/cluster/cluster-store.ts'
+import { timeText } from '../../state/time/time-text.ts'
+import { usePictureMode } from '../../state/views/picture-mode.ts'
 
 /** A clip is rarely in real time, so it shows the virtual time beside its caption. */
 export function PictureClock(): ReactNode {

@@ -1,9 +1,9 @@
 // The diagram on paper: as a drawing that takes the width of the sheet, in the light theme when there is time to change it.
 import { currentText } from '../../i18n/text.ts'
-import { currentCluster } from '../../state/cluster-store.ts'
-import { usePlayback } from '../../state/playback.ts'
+import { currentCluster } from '../../state/cluster/cluster-store.ts'
 import { currentTheme, usePreferences } from '../../state/preferences.ts'
-import { timeText } from '../../state/time-text.ts'
+import { usePlayback } from '../../state/time/playback.ts'
+import { timeText } from '../../state/time/time-text.ts'
 import { drawPicture, mainPane } from './draw-picture.ts'
 import './print.css'
 

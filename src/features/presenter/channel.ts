@@ -1,6 +1,6 @@
 // What the page and the presenter's window say to each other, over a channel that only these two know the name of.
 import type { Speed } from '../../../workers/contract/playback.ts'
-import { type TalkCommand, type TalkOutline, talkCommands } from '../../state/talk.ts'
+import { type TalkCommand, type TalkOutline, talkCommands } from '../../state/lessons/talk.ts'
 
 /** From the presenter to the page. */
 export type Wish =

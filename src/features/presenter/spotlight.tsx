@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { useSpotlight } from '../../state/spotlight.ts'
+import { useSpotlight } from '../../state/narration/spotlight.ts'
 import './spotlight.css'
 
 const marginPx = 10

@@ -1,6 +1,6 @@
 // A run that exhausts memory takes the whole tab down, and would do so again after every reload. A marker is set while a
 // run opens and removed on a normal exit: finding it means that the last attempt crashed the tab.
-import { useConnection } from '../../state/connection.ts'
+import { useConnection } from '../../state/cluster/connection.ts'
 
 const key = 'wheelhouse.opening'
 /** The stored run ends up to one autosave before the crash, so it has to play for a while to count as safe. */

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { topologyOf } from '../../../workers/cluster/topology.ts'
 import type { Recording } from '../../../workers/contract/recording.ts'
-import { attemptKey } from '../../state/lesson.ts'
-import { writeLocal } from '../../state/local-json.ts'
-import { newSessionId } from '../../state/session.ts'
+import { attemptKey } from '../../state/lessons/lesson.ts'
+import { writeLocal } from '../../state/storage/local-json.ts'
+import { newSessionId } from '../../state/storage/session.ts'
 import { keepSession, takeSession } from './keep-session.ts'
 import { loadSession, removeSession, saveSession } from './session-store.ts'
 

@@ -1,6 +1,6 @@
 import { recording } from '../../bridge/commands.ts'
-import { currentPageView } from '../../state/page-view.ts'
-import { useSession } from '../../state/session.ts'
+import { currentPageView } from '../../state/storage/page-view.ts'
+import { useSession } from '../../state/storage/session.ts'
 import { downloadFile } from '../../ui/download-file.ts'
 import { type SessionFile, writeSessionFile } from './session-file.ts'
 

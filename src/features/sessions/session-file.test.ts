@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { defaultRecording } from '../../app/default-recording.ts'
+import { defaultRecording } from '../../app/runs/default-recording.ts'
 import { NotARecording } from '../../bridge/read-recording.ts'
 import { readSessionFile } from './read-session-file.ts'
 import { writeSessionFile } from './session-file.ts'

@@ -1,10 +1,10 @@
 // Sessions in IndexedDB: heads for the list, and the runs themselves apart from them. What is read back is checked like
 // anything from outside: an older version may have written it.
 import type { Recording } from '../../../workers/contract/recording.ts'
-import type { Branch, SavedBranches } from '../../state/branches.ts'
-import { readDraft, updateStoredDraft } from '../../state/lesson-drafts.ts'
-import { type PageView, readPageView } from '../../state/page-view.ts'
-import { lastSession, readSessionHead, rememberLast, type SessionHead } from '../../state/session.ts'
+import { readDraft, updateStoredDraft } from '../../state/lessons/lesson-drafts.ts'
+import { type PageView, readPageView } from '../../state/storage/page-view.ts'
+import { lastSession, readSessionHead, rememberLast, type SessionHead } from '../../state/storage/session.ts'
+import type { Branch, SavedBranches } from '../../state/time/branches.ts'
 
 export type Session = {
   readonly head: SessionHead

@@ -1,9 +1,9 @@
 // Pauses and saves a cluster that grows past the supported size, while there is still memory to do so.
 import { create } from 'zustand'
 import { keepRun, pause } from '../../bridge/commands.ts'
-import { type Excess, excessOf } from '../../state/cluster-size.ts'
-import { onFrame } from '../../state/cluster-store.ts'
-import { useConnection } from '../../state/connection.ts'
+import { type Excess, excessOf } from '../../state/cluster/cluster-size.ts'
+import { onFrame } from '../../state/cluster/cluster-store.ts'
+import { useConnection } from '../../state/cluster/connection.ts'
 
 export const useSizeWarning = create<{ readonly excess: Excess | undefined }>(() => ({ excess: undefined }))
 

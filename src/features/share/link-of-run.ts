@@ -1,8 +1,8 @@
 import { recording } from '../../bridge/commands.ts'
-import { currentCluster } from '../../state/cluster-store.ts'
-import { useLesson } from '../../state/lesson.ts'
-import { currentPageView } from '../../state/page-view.ts'
-import { useSession } from '../../state/session.ts'
+import { currentCluster } from '../../state/cluster/cluster-store.ts'
+import { useLesson } from '../../state/lessons/lesson.ts'
+import { currentPageView } from '../../state/storage/page-view.ts'
+import { useSession } from '../../state/storage/session.ts'
 import { packRun, type SharedRun } from './run-link.ts'
 
 /** A link to the current run, at the moment that is shown. */

@@ -1,6 +1,6 @@
 import { deflateRawSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
-import { defaultRecording } from '../../app/default-recording.ts'
+import { defaultRecording } from '../../app/runs/default-recording.ts'
 import { NotARecording } from '../../bridge/read-recording.ts'
 import { isRunLink, longestLink, packRun, unpackRun } from './run-link.ts'
 

@@ -1,8 +1,8 @@
 // What a person can do with the terminal, for the palette. Light: the terminal itself does not load here.
 import type { Action } from '../../state/action.ts'
-import { runInNewTab, runInTerminal } from '../../state/command-request.ts'
-import { useSelection } from '../../state/selection.ts'
-import { shellCommandFor } from '../../state/terminal-target.ts'
+import { runInNewTab, runInTerminal } from '../../state/input/command-request.ts'
+import { shellCommandFor } from '../../state/input/terminal-target.ts'
+import { useSelection } from '../../state/views/selection.ts'
 
 const commands = [
   'kubectl get pods -A -o wide',

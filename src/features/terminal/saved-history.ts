@@ -1,5 +1,5 @@
 // The lines typed before, kept in localStorage; checked like any input when they are read back.
-import { readLocal, updateLocal } from '../../state/local-json.ts'
+import { readLocal, updateLocal } from '../../state/storage/local-json.ts'
 
 const key = 'wheelhouse.history'
 const mostLines = 300

@@ -1,7 +1,7 @@
 import { GitBranch } from 'lucide-react'
 import { returnTo } from '../../bridge/fork.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
-import { dropBranch, useBranches } from '../../state/branches.ts'
+import { dropBranch, useBranches } from '../../state/time/branches.ts'
 import { Menu } from '../../ui/menu.tsx'
 import { compareWith } from './compared.ts'
 

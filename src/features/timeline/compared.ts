@@ -1,6 +1,6 @@
 // Which future is compared with the run in hand.
 import { create } from 'zustand'
-import { compareBranch, homeView, useShownView } from '../../state/shown-view.ts'
+import { compareBranch, homeView, useShownView } from '../../state/views/shown-view.ts'
 import { openOverlay } from '../../state/workspace.ts'
 
 export const useCompared = create<{ readonly name: string }>(() => ({ name: '' }))

@@ -1,6 +1,6 @@
 import type { TraceLine } from '../../../workers/contract/views.ts'
-import { currentCluster } from '../../state/cluster-store.ts'
-import { inspectTarget } from '../../state/selection.ts'
+import { currentCluster } from '../../state/cluster/cluster-store.ts'
+import { inspectTarget } from '../../state/views/selection.ts'
 
 /** Selects what a line is about: the message itself, the object, or the program. */
 export function openLine(line: TraceLine): void {

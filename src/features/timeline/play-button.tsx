@@ -2,7 +2,7 @@ import { Pause, Play } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { pause, play } from '../../bridge/commands.ts'
 import { useText } from '../../i18n/text.ts'
-import { usePlayback } from '../../state/playback.ts'
+import { usePlayback } from '../../state/time/playback.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 
 export function PlayButton(): ReactNode {

@@ -1,6 +1,6 @@
 // Goes to the moments that a pointer drags over: one at a time, always on to the newest.
 import { seek } from '../../bridge/commands.ts'
-import { currentCluster } from '../../state/cluster-store.ts'
+import { currentCluster } from '../../state/cluster/cluster-store.ts'
 
 let wanted: number | undefined
 /** The frame at which the seek under way was asked for; 0: none is. A run that was left never answers. */

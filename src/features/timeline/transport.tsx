@@ -1,6 +1,6 @@
 import { lazy, type ReactNode } from 'react'
 import { useText } from '../../i18n/text.ts'
-import { usePlayback } from '../../state/playback.ts'
+import { usePlayback } from '../../state/time/playback.ts'
 import { Menu } from '../../ui/menu.tsx'
 import { PlayButton } from './play-button.tsx'
 import { VirtualTime } from './virtual-time.tsx'

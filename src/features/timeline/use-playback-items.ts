@@ -1,8 +1,8 @@
 import { setSpeed } from '../../bridge/commands.ts'
 import { stepBackward, stepForward } from '../../bridge/walkthrough.ts'
 import { useText } from '../../i18n/text.ts'
-import { usePlayback } from '../../state/playback.ts'
-import { speeds } from '../../state/speeds.ts'
+import { usePlayback } from '../../state/time/playback.ts'
+import { speeds } from '../../state/time/speeds.ts'
 import type { MenuEntry } from '../../ui/popups.tsx'
 
 /** The speeds and the step commands, for the menus of the page and the widget. */

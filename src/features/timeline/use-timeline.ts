@@ -2,9 +2,9 @@
 import { useEffect, useState } from 'react'
 import type { TimelineView } from '../../../workers/contract/timeline.ts'
 import { timeline } from '../../bridge/commands.ts'
-import { currentCluster } from '../../state/cluster-store.ts'
-import { useConnection } from '../../state/connection.ts'
-import { usePlayback } from '../../state/playback.ts'
+import { currentCluster } from '../../state/cluster/cluster-store.ts'
+import { useConnection } from '../../state/cluster/connection.ts'
+import { usePlayback } from '../../state/time/playback.ts'
 
 const everyMs = 400
 /** An idle cluster at 1× adds little, and each answer repaints the page. */

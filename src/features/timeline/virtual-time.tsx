@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useText } from '../../i18n/text.ts'
-import { usePlayback } from '../../state/playback.ts'
-import { onShownTime } from '../../state/shown-time.ts'
-import { timeText } from '../../state/time-text.ts'
+import { usePlayback } from '../../state/time/playback.ts'
+import { onShownTime } from '../../state/time/shown-time.ts'
+import { timeText } from '../../state/time/time-text.ts'
 import './transport.css'
 
 /** The clock: written straight into the page, so that nothing else is drawn again. */

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { useLazyText } from '../../i18n/lazy-text.ts'
-import { isTourKnown, rememberTour, startTour } from '../../state/tour.ts'
+import { isTourKnown, rememberTour, startTour } from '../../state/narration/tour.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import '../../explain/caption.css'

@@ -1,7 +1,7 @@
 // The tour's stops, in the order in which a new pod passes the components, and what each one spotlights.
 import { componentsNamed, objectsOf } from '../../explain/cluster-queries.ts'
 import { componentInPod } from '../../explain/subject.ts'
-import type { ReadonlyMirror } from '../../state/cluster-store.ts'
+import type { ReadonlyMirror } from '../../state/cluster/cluster-store.ts'
 
 export const stops = [
   'controlPlane',

@@ -1,8 +1,8 @@
 import { useEffect } from 'react'
 import type { AppliedApplication } from '../../../workers/contract/walkthrough.ts'
-import { useCluster } from '../../state/cluster-store.ts'
-import { useLesson } from '../../state/lesson.ts'
-import { suggestView } from '../../state/shown-view.ts'
+import { useCluster } from '../../state/cluster/cluster-store.ts'
+import { useLesson } from '../../state/lessons/lesson.ts'
+import { suggestView } from '../../state/views/shown-view.ts'
 
 /** Shows the map once for each application that is applied. The text of a lesson refers to the view that it chose. */
 export function ApplicationViewSwitch({ application }: { readonly application: AppliedApplication }): null {

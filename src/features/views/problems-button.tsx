@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { showProblems } from '../../explain/problems/show-problems.ts'
 import { problemText } from '../../i18n/bundled/problems.ts'
 import { useText } from '../../i18n/text.ts'
-import { useLesson } from '../../state/lesson.ts'
+import { useLesson } from '../../state/lessons/lesson.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 
 /** Leads from a view's one sentence to the whole list. A lesson keeps the view that its text refers to. */

@@ -1,9 +1,9 @@
 import { useEffect } from 'react'
 import { viewOfStep } from '../../explain/step-view.ts'
-import { currentCluster } from '../../state/cluster-store.ts'
-import { useLesson } from '../../state/lesson.ts'
-import { homeView, suggestView, useShownView } from '../../state/shown-view.ts'
-import { useWalkthrough } from '../../state/walkthrough.ts'
+import { currentCluster } from '../../state/cluster/cluster-store.ts'
+import { useLesson } from '../../state/lessons/lesson.ts'
+import { useWalkthrough } from '../../state/narration/walkthrough.ts'
+import { homeView, suggestView, useShownView } from '../../state/views/shown-view.ts'
 import { useWelcome } from '../../state/welcome.ts'
 
 /** Shows the view of each spotlit step, and the diagram again once the cluster has run past the last one. */

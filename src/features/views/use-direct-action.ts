@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from 'react'
 import { exec, play } from '../../bridge/commands.ts'
-import { runInTerminal } from '../../state/command-request.ts'
-import { usePlayback } from '../../state/playback.ts'
+import { runInTerminal } from '../../state/input/command-request.ts'
+import { usePlayback } from '../../state/time/playback.ts'
 
 export type RanCommand = { readonly line: string; readonly exitCode?: number }
 

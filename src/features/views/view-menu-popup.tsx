@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { useText } from '../../i18n/text.ts'
-import { currentCluster, useCluster } from '../../state/cluster-store.ts'
-import { useSelection } from '../../state/selection.ts'
-import { homeView, openView, pinView, useShownView } from '../../state/shown-view.ts'
-import { viewLabel } from '../../state/view-label.ts'
-import { controlPlaneViews, latestSchedulerView, viewsOf } from '../../state/views-of.ts'
+import { currentCluster, useCluster } from '../../state/cluster/cluster-store.ts'
+import { useSelection } from '../../state/views/selection.ts'
+import { homeView, openView, pinView, useShownView } from '../../state/views/shown-view.ts'
+import { viewLabel } from '../../state/views/view-label.ts'
+import { controlPlaneViews, latestSchedulerView, viewsOf } from '../../state/views/views-of.ts'
 import { MenuPopup, type MenuPopupProps } from '../../ui/popups.tsx'
 
 /** The menu lists the newest objects of these kinds. Any other is reached by selecting it. */

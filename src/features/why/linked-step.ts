@@ -1,8 +1,8 @@
 // The step that is looked at, in the list, on the clock and on the diagram alike.
 import type { CauseStep } from '../../../workers/contract/causes.ts'
 import type { Target } from '../../../workers/contract/target.ts'
-import { select, targetKey } from '../../state/selection.ts'
-import { requestView } from '../../state/view-request.ts'
+import { select, targetKey } from '../../state/views/selection.ts'
+import { requestView } from '../../state/views/view-request.ts'
 
 /** Selects what a step is about and brings it into sight on the diagram; the panel stays open. */
 export function showStep(step: CauseStep): void {

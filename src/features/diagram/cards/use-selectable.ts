@@ -1,8 +1,8 @@
 import type { MouseEvent } from 'react'
 import type { Target } from '../../../../workers/contract/target.ts'
-import { inspectTarget, targetKey, useSelection } from '../../../state/selection.ts'
-import { useSpotlight } from '../../../state/spotlight.ts'
-import { openViewOf } from '../../../state/views-of.ts'
+import { useSpotlight } from '../../../state/narration/spotlight.ts'
+import { inspectTarget, targetKey, useSelection } from '../../../state/views/selection.ts'
+import { openViewOf } from '../../../state/views/views-of.ts'
 
 type SelectableProps = {
   readonly id: string

@@ -1,8 +1,8 @@
 import { Search, X } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useText } from '../../../i18n/text.ts'
-import { useCluster } from '../../../state/cluster-store.ts'
-import { search, useSelection } from '../../../state/selection.ts'
+import { useCluster } from '../../../state/cluster/cluster-store.ts'
+import { search, useSelection } from '../../../state/views/selection.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { matches } from '../layout/pods/search.ts'
 

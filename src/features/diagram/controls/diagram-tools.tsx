@@ -1,7 +1,7 @@
 import { SlidersHorizontal } from 'lucide-react'
 import { lazy, type ReactNode, useEffect, useState } from 'react'
 import { useText } from '../../../i18n/text.ts'
-import { useViewRequest } from '../../../state/view-request.ts'
+import { useViewRequest } from '../../../state/views/view-request.ts'
 import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
 import { Menu } from '../../../ui/menu.tsx'
 import type { Camera } from '../viewport/use-camera.ts'

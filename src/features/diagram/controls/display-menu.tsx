@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { useText } from '../../../i18n/text.ts'
-import { requestView, type ViewRequest } from '../../../state/view-request.ts'
+import { requestView, type ViewRequest } from '../../../state/views/view-request.ts'
 import { changeWorkspace, groupings, useWorkspace } from '../../../state/workspace.ts'
 import { type MenuEntry, MenuPopup, type MenuPopupProps } from '../../../ui/popups.tsx'
 

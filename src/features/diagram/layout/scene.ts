@@ -1,6 +1,6 @@
 // Where each machine, component and object is drawn. Cards, canvases and keyboard navigation share these boxes.
 import type { ServiceView } from '../../../../workers/contract/views.ts'
-import { backendsOf } from '../../../state/gateways.ts'
+import { backendsOf } from '../../../state/cluster/gateways.ts'
 import { move, type Rect } from './geometry.ts'
 import type { End, Layout, SceneSource } from './model.ts'
 import { serviceRows } from './objects/service-rows.ts'

@@ -1,6 +1,6 @@
 import { type RefObject, useLayoutEffect, useMemo, useState } from 'react'
-import { currentCluster, type ReadonlyMirror, useCluster } from '../../../state/cluster-store.ts'
-import { useLesson } from '../../../state/lesson.ts'
+import { currentCluster, type ReadonlyMirror, useCluster } from '../../../state/cluster/cluster-store.ts'
+import { useLesson } from '../../../state/lessons/lesson.ts'
 import { usePreferences } from '../../../state/preferences.ts'
 import { useWorkspace } from '../../../state/workspace.ts'
 import type { Size } from './geometry.ts'

@@ -1,5 +1,5 @@
 import { useText } from '../../../i18n/text.ts'
-import { currentCluster } from '../../../state/cluster-store.ts'
+import { currentCluster } from '../../../state/cluster/cluster-store.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { move } from '../layout/geometry.ts'
 import type { Layout } from '../layout/model.ts'

@@ -12,7 +12,7 @@ import {
   ViewportPortal,
 } from 'reactflow'
 import { useText } from '../../../i18n/text.ts'
-import { inspectTarget, useSelection } from '../../../state/selection.ts'
+import { inspectTarget, useSelection } from '../../../state/views/selection.ts'
 import { isLarge } from './detail.ts'
 import { type Card, type SurfaceProps, zoomRange } from './surface.ts'
 import { useViewport, type Viewport } from './viewport.ts'

@@ -1,5 +1,5 @@
-import { useSelection } from '../../../state/selection.ts'
-import { useSpotlight } from '../../../state/spotlight.ts'
+import { useSpotlight } from '../../../state/narration/spotlight.ts'
+import { useSelection } from '../../../state/views/selection.ts'
 
 /** The uids of the spotlit objects, then that of the selected one. The diagram makes room for them in this order. */
 export function focusedObjects(): readonly string[] {

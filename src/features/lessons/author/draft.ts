@@ -7,10 +7,10 @@ import type { DraftAction, LessonDraft, StepDraft } from '../../../../lesson/wri
 import { keepRun, snapshot } from '../../../bridge/commands.ts'
 import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { textOf } from '../../../i18n/text.ts'
-import { readDraft, updateStoredDraft, watchDrafts } from '../../../state/lesson-drafts.ts'
-import { useUnsavedKeys } from '../../../state/local-json.ts'
-import { useSession } from '../../../state/session.ts'
-import { forgetStoredNotes, storedNotes } from '../../../state/stored-notes.ts'
+import { readDraft, updateStoredDraft, watchDrafts } from '../../../state/lessons/lesson-drafts.ts'
+import { forgetStoredNotes, storedNotes } from '../../../state/lessons/stored-notes.ts'
+import { useUnsavedKeys } from '../../../state/storage/local-json.ts'
+import { useSession } from '../../../state/storage/session.ts'
 import { ownInputs } from '../../../state/welcome.ts'
 
 export const useDraft = create<{ readonly draft: LessonDraft | undefined }>(() => ({ draft: undefined }))

@@ -1,8 +1,8 @@
 import { type Manifest, type ObjectCheck, objectChecks } from '../../../../lesson/object-checks.ts'
 import { userObjects } from '../../../../lesson/user-objects.ts'
 import { inspect, snapshot } from '../../../bridge/commands.ts'
-import { currentCluster } from '../../../state/cluster-store.ts'
-import { controlPlaneViews, viewsOf } from '../../../state/views-of.ts'
+import { currentCluster } from '../../../state/cluster/cluster-store.ts'
+import { controlPlaneViews, viewsOf } from '../../../state/views/views-of.ts'
 
 /** What the run offers for a step. */
 export type RunChoices = {

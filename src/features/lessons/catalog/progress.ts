@@ -2,7 +2,7 @@
 import { create } from 'zustand'
 import { JsonField } from '../../../../lesson/json-field.ts'
 import { decodeText, parseJson } from '../../../../lesson/lesson-files.ts'
-import { readLocal, updateLocal, watchLocal } from '../../../state/local-json.ts'
+import { readLocal, updateLocal, watchLocal } from '../../../state/storage/local-json.ts'
 import { addToHistory, readExamRecord, storedHistory } from '../exam/exam-history.ts'
 
 export type LessonProgress = {

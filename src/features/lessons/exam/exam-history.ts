@@ -2,7 +2,7 @@
 import { create } from 'zustand'
 import { domainsOf, type ExamFormat, type ExamScore, examNames } from '../../../../lesson/exam.ts'
 import { JsonField } from '../../../../lesson/json-field.ts'
-import { readLocal, updateLocal, watchLocal } from '../../../state/local-json.ts'
+import { readLocal, updateLocal, watchLocal } from '../../../state/storage/local-json.ts'
 
 export type ExamRecord = ExamFormat &
   ExamScore & {

@@ -1,7 +1,7 @@
 // The assignments that a student has opened, newest first, as the queries of their links. Their progress is that of their lessons.
 import { create } from 'zustand'
 import { type Assignment, assignmentQuery, readAssignment, seedOfItem } from '../../../../lesson/homework/assignment.ts'
-import { readLocal, updateLocal, watchLocal } from '../../../state/local-json.ts'
+import { readLocal, updateLocal, watchLocal } from '../../../state/storage/local-json.ts'
 import { sourceOf } from './lesson-source.ts'
 
 const key = 'wheelhouse.assignments'

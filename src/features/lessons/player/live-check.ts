@@ -3,8 +3,8 @@ import { wantsRepeatedCheck } from '../../../../lesson/engine/next.ts'
 import type { LessonEvent } from '../../../../lesson/engine/protocol.ts'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import { keepRun, lessonApi, onInput } from '../../../bridge/commands.ts'
-import { currentCluster, onFrame, type ReadonlyMirror } from '../../../state/cluster-store.ts'
-import { usePlayback } from '../../../state/playback.ts'
+import { currentCluster, onFrame, type ReadonlyMirror } from '../../../state/cluster/cluster-store.ts'
+import { usePlayback } from '../../../state/time/playback.ts'
 import { usePlayer } from './player-store.ts'
 
 /** In real time. */

@@ -2,8 +2,8 @@
 import { create } from 'zustand'
 import { branchPoint } from '../../../../lesson/engine/learner-inputs.ts'
 import { lessonApi, moveWalkthrough, onActing, pause, play, seek, snapshot } from '../../../bridge/commands.ts'
-import { currentCluster, onFrame } from '../../../state/cluster-store.ts'
-import { usePlayback } from '../../../state/playback.ts'
+import { currentCluster, onFrame } from '../../../state/cluster/cluster-store.ts'
+import { usePlayback } from '../../../state/time/playback.ts'
 import { usePlayer } from './player-store.ts'
 
 /** In virtual time. A replay without a named moment has the whole step to show. */

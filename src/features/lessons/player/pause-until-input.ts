@@ -1,7 +1,7 @@
 import { isTeaching } from '../../../../lesson/lesson-kind.ts'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import { keepRun, onInput, pause, play } from '../../../bridge/commands.ts'
-import { usePlayback } from '../../../state/playback.ts'
+import { usePlayback } from '../../../state/time/playback.ts'
 import { usePlayer } from './player-store.ts'
 
 const commandPollMs = 700

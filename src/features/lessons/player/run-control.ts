@@ -3,9 +3,9 @@ import type { Mark } from '../../../../lesson/engine/attempt.ts'
 import type { Recording } from '../../../../workers/contract/recording.ts'
 import { play, seek, snapshot, startOver } from '../../../bridge/commands.ts'
 import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
-import { currentCluster } from '../../../state/cluster-store.ts'
-import { useConnection } from '../../../state/connection.ts'
-import { usePlayback } from '../../../state/playback.ts'
+import { currentCluster } from '../../../state/cluster/cluster-store.ts'
+import { useConnection } from '../../../state/cluster/connection.ts'
+import { usePlayback } from '../../../state/time/playback.ts'
 import { usePlayer } from './player-store.ts'
 
 export function isLive(): boolean {

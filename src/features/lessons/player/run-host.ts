@@ -1,6 +1,6 @@
 // What the player needs from other features. src/app/lessons.ts provides it.
 import type { Recording } from '../../../../workers/contract/recording.ts'
-import type { SavedBranches } from '../../../state/branches.ts'
+import type { SavedBranches } from '../../../state/time/branches.ts'
 
 type RunHost = {
   /** Stores the current run and starts another as a new session. */

@@ -2,9 +2,9 @@
 import { applyCommand, markedLines } from '../../../../lesson/editor-file.ts'
 import type { Lesson, LessonFile } from '../../../../workers/contract/lesson.ts'
 import { lessonApi, machineDetails } from '../../../bridge/commands.ts'
-import { typeOnLessonMachine } from '../../../state/command-request.ts'
-import { useLesson } from '../../../state/lesson.ts'
-import { useLessonFile } from '../../../state/lesson-file.ts'
+import { typeOnLessonMachine } from '../../../state/input/command-request.ts'
+import { useLesson } from '../../../state/lessons/lesson.ts'
+import { useLessonFile } from '../../../state/lessons/lesson-file.ts'
 import { changeWorkspace, showPanel, useWorkspace } from '../../../state/workspace.ts'
 import { reportFailure, returnToPresent } from './run-control.ts'
 

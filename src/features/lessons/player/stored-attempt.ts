@@ -1,7 +1,7 @@
 // An attempt is stored under the ID of the session that holds its cluster.
 import type { Attempt } from '../../../../lesson/engine/attempt.ts'
-import { attemptKey } from '../../../state/lesson.ts'
-import { readLocal, updateLocal, writeLocal } from '../../../state/local-json.ts'
+import { attemptKey } from '../../../state/lessons/lesson.ts'
+import { readLocal, updateLocal, writeLocal } from '../../../state/storage/local-json.ts'
 import { runHost } from './run-host.ts'
 
 export function loadAttempt(sessionId: string): Attempt | undefined {

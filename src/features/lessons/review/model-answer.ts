@@ -2,7 +2,7 @@
 import type { LessonPage } from '../../../../workers/contract/lesson.ts'
 import { keepRun, outcome, setSpeed } from '../../../bridge/commands.ts'
 import { returnTo } from '../../../bridge/fork.ts'
-import { dismissNotice, dropBranch, leaveBranch, useBranches } from '../../../state/branches.ts'
+import { dismissNotice, dropBranch, leaveBranch, useBranches } from '../../../state/time/branches.ts'
 import { dispatch, whenSetUp } from '../player/driver.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { isLive } from '../player/run-control.ts'

@@ -4,7 +4,7 @@ import { commandEntries, conditionEntries, quietPeriods } from '../../../../less
 import type { CheckSample, ReviewEntry, ReviewedAttempt } from '../../../../workers/contract/review.ts'
 import { recording } from '../../../bridge/commands.ts'
 import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
-import { useBranches } from '../../../state/branches.ts'
+import { useBranches } from '../../../state/time/branches.ts'
 import { usePlayer } from '../player/player-store.ts'
 
 type Review = {

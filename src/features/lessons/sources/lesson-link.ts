@@ -3,7 +3,7 @@ import { strFromU8, strToU8 } from 'fflate'
 import { zipFiles } from '../../../../lesson/archive.ts'
 import { LessonError, type LessonFiles } from '../../../../lesson/lesson-files.ts'
 import { unzipFiles } from '../../../../lesson/unzip.ts'
-import { isLoadFailure } from '../../../state/page-problems.ts'
+import { isLoadFailure } from '../../../state/storage/page-problems.ts'
 
 export const packedPrefix = '#lesson1:'
 const maxLinkLength = 32_768

@@ -2,9 +2,9 @@
 import { isChange } from '../../../../lesson/engine/learner-inputs.ts'
 import { keepRun, onInput, pause, play, startOver } from '../../../bridge/commands.ts'
 import { onNewTerminalOutput } from '../../../bridge/terminal-output.ts'
-import { restoreBranches, useBranches } from '../../../state/branches.ts'
-import { type LoggedCommand, logOutput } from '../../../state/command-log.ts'
-import { usePlayback } from '../../../state/playback.ts'
+import { type LoggedCommand, logOutput } from '../../../state/input/command-log.ts'
+import { restoreBranches, useBranches } from '../../../state/time/branches.ts'
+import { usePlayback } from '../../../state/time/playback.ts'
 import { dispatch, whenSetUp } from '../player/driver.ts'
 import { usePlayer } from '../player/player-store.ts'
 

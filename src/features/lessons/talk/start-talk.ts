@@ -1,7 +1,7 @@
 // A talk is an attempt of its own, in a session that is removed afterward. The teacher's progress is never touched.
-import { readDraft } from '../../../state/lesson-drafts.ts'
+import { readDraft } from '../../../state/lessons/lesson-drafts.ts'
 import { usePreferences } from '../../../state/preferences.ts'
-import { useSession } from '../../../state/session.ts'
+import { useSession } from '../../../state/storage/session.ts'
 import { openOverlay } from '../../../state/workspace.ts'
 import { abortSetUp, startLesson } from '../player/player.ts'
 import { runHost } from '../player/run-host.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { talkCommandOf } from '../../../state/talk.ts'
+import { talkCommandOf } from '../../../state/lessons/talk.ts'
 import { afterCommand, noTalk, type Talk } from './talk-store.ts'
 
 const start: Talk = { ...noTalk, slides: [0, 1, 2, 3].map(() => ({ page: 0, type: 'problem', text: '' })) }

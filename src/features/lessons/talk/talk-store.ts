@@ -1,9 +1,9 @@
 import { create } from 'zustand'
 import type { Slide } from '../../../../lesson/talk/slides.ts'
 import type { Speed } from '../../../../workers/contract/playback.ts'
-import type { LoggedCommand } from '../../../state/command-log.ts'
-import { readLocal, writeLocal } from '../../../state/local-json.ts'
-import type { TalkCommand } from '../../../state/talk.ts'
+import type { LoggedCommand } from '../../../state/input/command-log.ts'
+import type { TalkCommand } from '../../../state/lessons/talk.ts'
+import { readLocal, writeLocal } from '../../../state/storage/local-json.ts'
 
 /** A page's solution as it ran. Times are virtual. */
 export type TalkRun = {

@@ -1,7 +1,7 @@
 import { Play } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { useLesson } from '../../../state/lesson.ts'
-import { useLessonFile } from '../../../state/lesson-file.ts'
+import { useLesson } from '../../../state/lessons/lesson.ts'
+import { useLessonFile } from '../../../state/lessons/lesson-file.ts'
 import { useIsPhone } from '../../../state/use-is-phone.ts'
 
 /** The editor's button in each language, as a lesson's text names it in bold. */

@@ -1,6 +1,6 @@
 import { lazy, type ReactNode, use, useEffect, useRef } from 'react'
 import { ProblemList } from '../../../explain/problems/problem-list.tsx'
-import { useProblemColumn } from '../../../state/problem-column.ts'
+import { useProblemColumn } from '../../../state/views/problem-column.ts'
 import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
 import { useRunCommand } from '../kit/command.tsx'
 import { NavigationContext } from '../kit/navigation.ts'

@@ -4,9 +4,9 @@ import type { ClusterApi } from '../../../../workers/contract/cluster-api.ts'
 import type { Recording } from '../../../../workers/contract/recording.ts'
 import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
 import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
-import { useLesson } from '../../../state/lesson.ts'
-import { delayPicture } from '../../../state/picture-mode.ts'
-import { useShownView } from '../../../state/shown-view.ts'
+import { useLesson } from '../../../state/lessons/lesson.ts'
+import { delayPicture } from '../../../state/views/picture-mode.ts'
+import { useShownView } from '../../../state/views/shown-view.ts'
 
 type BranchWorker = {
   /** Set once the branch has been replayed. */

@@ -4,7 +4,7 @@ import type { PodSummary } from '../../../../workers/contract/view-models/pod-su
 import type { PodLook } from '../../../../workers/contract/views.ts'
 import { kitText } from '../../../i18n/bundled/views/kit.ts'
 import { useText } from '../../../i18n/text.ts'
-import { podSigns } from '../../../state/pod-signs.ts'
+import { podSigns } from '../../../state/views/pod-signs.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { hueClass } from './card.tsx'
 import { kubectl, useRunCommand } from './command.tsx'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { podSigns } from '../../../state/pod-signs.ts'
+import { podSigns } from '../../../state/views/pod-signs.ts'
 import { Glyph } from '../../../ui/glyph.tsx'
 
 /** Green, amber and red mean these three and nothing else. */

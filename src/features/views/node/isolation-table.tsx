@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import type { ContainerProcess, NamespaceType, NodePod } from '../../../../workers/contract/view-models/node.ts'
 import { type NodeText, nodeText } from '../../../i18n/bundled/views/node.ts'
 import { useText } from '../../../i18n/text.ts'
-import { cpuText, memoryText } from '../../../state/quantity-text.ts'
+import { cpuText, memoryText } from '../../../state/views/quantity-text.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
 
 const types: readonly NamespaceType[] = ['net', 'uts', 'ipc', 'pid', 'mnt']

@@ -6,7 +6,7 @@ import type { ContainerModel, PodModel, VolumeModel } from '../../../../workers/
 import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
 import { podText } from '../../../i18n/bundled/views/pod.ts'
 import { useText } from '../../../i18n/text.ts'
-import { useIsOmitted } from '../../../state/lesson.ts'
+import { useIsOmitted } from '../../../state/lessons/lesson.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { useStage } from '../kit/stage.tsx'

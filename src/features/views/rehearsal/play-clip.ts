@@ -2,10 +2,10 @@
 import type { Speed } from '../../../../workers/contract/playback.ts'
 import type { RehearsalRun } from '../../../../workers/contract/rehearsal.ts'
 import { pause, play, seek, setSpeed } from '../../../bridge/commands.ts'
-import { onFrame } from '../../../state/cluster-store.ts'
-import { useConnection } from '../../../state/connection.ts'
-import { usePlayback } from '../../../state/playback.ts'
-import { openView } from '../../../state/shown-view.ts'
+import { onFrame } from '../../../state/cluster/cluster-store.ts'
+import { useConnection } from '../../../state/cluster/connection.ts'
+import { usePlayback } from '../../../state/time/playback.ts'
+import { openView } from '../../../state/views/shown-view.ts'
 
 /** The user's own settings, while a rehearsal is watched. */
 let own: { readonly speed: Speed; readonly playing: boolean } | undefined

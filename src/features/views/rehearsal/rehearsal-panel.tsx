@@ -3,7 +3,7 @@ import type { Rehearsal, RehearsalRun } from '../../../../workers/contract/rehea
 import { MarkedSentence } from '../../../explain/problems/marked-sentence.tsx'
 import { rehearsalText } from '../../../i18n/bundled/views/rehearsal.ts'
 import { useText } from '../../../i18n/text.ts'
-import { describeImages } from '../../../state/describe-images.ts'
+import { describeImages } from '../../../state/input/describe-images.ts'
 import { Button } from '../../../ui/button.tsx'
 import { classNames } from '../../../ui/class-names.ts'
 import { Status } from '../kit/status.tsx'

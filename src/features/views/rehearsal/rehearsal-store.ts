@@ -8,8 +8,8 @@ import { recording, snapshot } from '../../../bridge/commands.ts'
 import { openAsBranch, replaceBranch, returnTo } from '../../../bridge/fork.ts'
 import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
 import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
-import { dropBranch, useBranches } from '../../../state/branches.ts'
-import { currentCluster, onFrame } from '../../../state/cluster-store.ts'
+import { currentCluster, onFrame } from '../../../state/cluster/cluster-store.ts'
+import { dropBranch, useBranches } from '../../../state/time/branches.ts'
 import { playClip, restorePlayback } from './play-clip.ts'
 
 type Rehearsals = {

@@ -4,7 +4,7 @@ import type { StorageModel } from '../../../../workers/contract/view-models/stor
 import { kitText } from '../../../i18n/bundled/views/kit.ts'
 import { storageText } from '../../../i18n/bundled/views/storage.ts'
 import { useText } from '../../../i18n/text.ts'
-import { useSpotlight } from '../../../state/spotlight.ts'
+import { useSpotlight } from '../../../state/narration/spotlight.ts'
 import { PodTile } from '../kit/pod-tile.tsx'
 
 type ConsumersProps = { readonly model: StorageModel; readonly atMs: number; readonly maxPods: number }

@@ -4,7 +4,7 @@ import type { ControllerAction, WorkloadModel } from '../../../../workers/contra
 import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
 import { workloadText } from '../../../i18n/bundled/views/workload.ts'
 import { useText } from '../../../i18n/text.ts'
-import { useIsOmitted } from '../../../state/lesson.ts'
+import { useIsOmitted } from '../../../state/lessons/lesson.ts'
 import { Card } from '../kit/card.tsx'
 import { Gauge } from '../kit/gauge.tsx'
 import { Status } from '../kit/status.tsx'

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { currentCluster } from '../../../../state/cluster-store.ts'
+import { currentCluster } from '../../../../state/cluster/cluster-store.ts'
 import { useColouring } from '../../../../state/preferences.ts'
 import type { Layout } from '../../layout/model.ts'
 import { serviceColor } from '../../layout/pods/groups.ts'

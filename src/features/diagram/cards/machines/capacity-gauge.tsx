@@ -1,6 +1,6 @@
 import { useText } from '../../../../i18n/text.ts'
-import { currentCluster, type ReadonlyMirror, useCluster } from '../../../../state/cluster-store.ts'
-import { cpuText, memoryText } from '../../../../state/quantity-text.ts'
+import { currentCluster, type ReadonlyMirror, useCluster } from '../../../../state/cluster/cluster-store.ts'
+import { cpuText, memoryText } from '../../../../state/views/quantity-text.ts'
 import { type Grouping, useWorkspace } from '../../../../state/workspace.ts'
 import { colorOf } from '../../layout/pods/groups.ts'
 import './capacity-gauge.css'

@@ -1,6 +1,6 @@
 import { lazy } from 'react'
 import { useText } from '../../../../i18n/text.ts'
-import { useSelection } from '../../../../state/selection.ts'
+import { useSelection } from '../../../../state/views/selection.ts'
 import { classNames } from '../../../../ui/class-names.ts'
 import { LazyBoundary } from '../../../../ui/lazy-boundary.tsx'
 import { boxStyle } from '../../layout/geometry.ts'

@@ -1,8 +1,8 @@
 import type { NodeOutage } from '../../../../../workers/contract/walkthrough.ts'
 import { useText } from '../../../../i18n/text.ts'
-import { useMachine, useNode } from '../../../../state/cluster-store.ts'
-import { useIsOpening } from '../../../../state/connection.ts'
-import { useNodeOutage } from '../../../../state/node-outages.ts'
+import { useMachine, useNode } from '../../../../state/cluster/cluster-store.ts'
+import { useIsOpening } from '../../../../state/cluster/connection.ts'
+import { useNodeOutage } from '../../../../state/cluster/node-outages.ts'
 
 type MachineState = {
   readonly tone: 'good' | 'bad' | 'off' | 'plain'

@@ -1,5 +1,5 @@
 import { useText } from '../../../../i18n/text.ts'
-import { useCluster } from '../../../../state/cluster-store.ts'
+import { useCluster } from '../../../../state/cluster/cluster-store.ts'
 import { boxStyle, type Rect } from '../../layout/geometry.ts'
 import { PodArea } from '../pods/pod-area.tsx'
 import './objects.css'

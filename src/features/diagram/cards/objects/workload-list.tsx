@@ -1,8 +1,14 @@
 import { useMemo } from 'react'
 import { useText } from '../../../../i18n/text.ts'
-import { currentCluster, useCluster, useMachine, useObject, useObjectsOf } from '../../../../state/cluster-store.ts'
-import { inspectTarget } from '../../../../state/selection.ts'
-import { useSpotlight } from '../../../../state/spotlight.ts'
+import {
+  currentCluster,
+  useCluster,
+  useMachine,
+  useObject,
+  useObjectsOf,
+} from '../../../../state/cluster/cluster-store.ts'
+import { useSpotlight } from '../../../../state/narration/spotlight.ts'
+import { inspectTarget } from '../../../../state/views/selection.ts'
 import { classNames } from '../../../../ui/class-names.ts'
 import { boxStyle, center } from '../../layout/geometry.ts'
 import type { Layout } from '../../layout/model.ts'

@@ -1,5 +1,5 @@
 import type { PodLook } from '../../../../../workers/contract/views.ts'
-import { podSigns } from '../../../../state/pod-signs.ts'
+import { podSigns } from '../../../../state/views/pod-signs.ts'
 import { Glyph } from '../../../../ui/glyph.tsx'
 
 export function PodGlyph({ look }: { readonly look: PodLook | 'orphan' }) {

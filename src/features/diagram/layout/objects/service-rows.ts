@@ -1,5 +1,5 @@
 // Places the Gateways and Services on the objects card. Names are never shortened: chips wrap, and those that do not fit are counted.
-import { gatewaysPlural } from '../../../../state/gateways.ts'
+import { gatewaysPlural } from '../../../../state/cluster/gateways.ts'
 import { bottom, type Rect, rect, right } from '../geometry.ts'
 import type { Layout, SceneSource } from '../model.ts'
 import { isSystemObject } from '../pods/groups.ts'

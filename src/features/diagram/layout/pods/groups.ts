@@ -1,7 +1,7 @@
 // Groups pods by namespace or top-level owner. Results are cached per list of slots.
 import type { ObjectView, ServiceView } from '../../../../../workers/contract/views.ts'
-import type { ReadonlyMirror } from '../../../../state/cluster-store.ts'
-import { isSystemNamespace } from '../../../../state/namespaces.ts'
+import type { ReadonlyMirror } from '../../../../state/cluster/cluster-store.ts'
+import { isSystemNamespace } from '../../../../state/cluster/namespaces.ts'
 import type { Grouping } from '../../../../state/workspace.ts'
 import { move, rect, type Size } from '../geometry.ts'
 import type { PodMode, SceneSource } from '../model.ts'

@@ -1,4 +1,4 @@
-import type { ReadonlyMirror } from '../../../../state/cluster-store.ts'
+import type { ReadonlyMirror } from '../../../../state/cluster/cluster-store.ts'
 import type { Grouping } from '../../../../state/workspace.ts'
 import { groupOf } from './groups.ts'
 import { matches } from './search.ts'

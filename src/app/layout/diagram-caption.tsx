@@ -1,0 +1,111 @@
+import { lazy, type ReactNode } from 'react'
+import { applyActiveFile } from '../../features/manifest-editor/apply-results.ts'
+import { openExample } from '../../features/manifest-editor/examples.ts'
+import { manifestFiles } from '../../features/manifest-editor/manifest-files.ts'
+import { PictureClock } from '../../features/picture/picture-clock.tsx'
+import { useText } from '../../i18n/text.ts'
+import { currentCluster, useCluster } from '../../state/cluster/cluster-store.ts'
+import { useApplyOutcome } from '../../state/input/apply-outcome.ts'
+import { useLesson } from '../../state/lessons/lesson.ts'
+import { useTour } from '../../state/narration/tour.ts'
+import { useWalkthrough } from '../../state/narration/walkthrough.ts'
+import { usePlayback } from '../../state/time/playback.ts'
+import { useStepKind } from '../../state/time/step-goal.ts'
+import { usePictureMode } from '../../state/views/picture-mode.ts'
+import { useShownView } from '../../state/views/shown-view.ts'
+import { shopFile, useWelcome } from '../../state/welcome.ts'
+import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
+import { openEmptyCluster } from '../runs/new-cluster.ts'
+
+const Caption = lazy(async () => ({ default: (await import('../../explain/caption.tsx')).Caption }))
+const OutcomeCaption = lazy(async () => ({
+  default: (await import('../../explain/problems/outcome-caption.tsx')).OutcomeCaption,
+}))
+const Invitation = lazy(async () => ({ default: (await import('../../features/tour/invitation.tsx')).Invitation }))
+const SetupCaption = lazy(async () => ({
+  default: (await import('../../explain/setup/setup-caption.tsx')).SetupCaption,
+}))
+const Welcome = lazy(async () => ({ default: (await import('../../features/tour/welcome.tsx')).Welcome }))
+const Tour = lazy(async () => ({ default: (await import('../../features/tour/tour.tsx')).Tour }))
+
+/** The content of the bar below the diagram. */
+export function DiagramCaption(): ReactNode {
+  const isTouring = useTour(({ isOpen }) => isOpen)
+  const isWelcome = useWelcome(({ stage }) => stage !== 'none')
+  const booted = usePlayback((playback) => playback.booted)
+  const names = useCluster(({ machineNames }) => machineNames)
+  const hasBareMachines = names.some((name) => currentCluster().machines.get(name)?.image)
+  const isLesson = useLesson(({ mode }) => mode !== 'none')
+  const stepStartMs = useLesson((lesson) => lesson.stepStartMs)
+  const hint = isLesson ? <LessonHint /> : <Invitation />
+  // A lesson has its own instructions, and the next set-up command would give its answers away.
+  const idle = hasBareMachines && !isLesson ? <SetupCaption>{hint}</SetupCaption> : hint
+  // A picture has nothing to click, so it gets the widget's wording and no invitations.
+  const isPicture = usePictureMode(({ isOn }) => isOn)
+  const steps = isPicture ? (
+    <Caption isEmbedded />
+  ) : (
+    <Caption idle={booted && idle} sinceMs={stepStartMs} onFirstLesson={openFirstLesson} />
+  )
+  const outcome = useOutcome()
+  const caption =
+    outcome === 'none' || isLesson ? (
+      steps
+    ) : (
+      <LazyBoundary fallback={steps}>
+        <OutcomeCaption isAlways={outcome === 'always'}>{steps}</OutcomeCaption>
+      </LazyBoundary>
+    )
+  if (isPicture)
+    return (
+      <LazyBoundary>
+        {caption}
+        <PictureClock />
+      </LazyBoundary>
+    )
+  const welcome = (
+    <Welcome onEmptyCluster={() => void openEmptyCluster()} onFirstLesson={openFirstLesson}>
+      {caption}
+    </Welcome>
+  )
+  return (
+    <LazyBoundary>
+      {isTouring ? <Tour onDeploy={deployExample} onFirstLesson={openFirstLesson} /> : isWelcome ? welcome : caption}
+    </LazyBoundary>
+  )
+}
+
+/** An application has no steps, so the caption sums it up. After the steps of one workload, it does so if there is a problem. */
+function useOutcome(): 'none' | 'problems' | 'always' {
+  const hasApplied = useApplyOutcome(({ counts }) => counts !== undefined)
+  const isOnMap = useShownView(({ name }) => /^app(:|$)/.test(name))
+  const isPlaying = usePlayback(({ playing }) => playing)
+  const isByMessage = useStepKind(({ kind }) => kind !== 'walkthrough') && !isPlaying
+  return useWalkthrough(({ view: { current, isStarting, outages, application } }) => {
+    if (current?.isActive || isStarting || outages.length > 0 || isByMessage) return 'none'
+    if (isOnMap || (application && hasApplied)) return 'always'
+    return hasApplied ? 'problems' : 'none'
+  })
+}
+
+function openFirstLesson(): void {
+  void import('../lessons.ts').then(({ startFirstLesson }) => startFirstLesson())
+}
+
+/** Applies the example that the editor shows, so that the cluster and the editor agree. */
+async function deployExample(): Promise<void> {
+  const { files, active } = manifestFiles.store.getState()
+  const isShop = files.some(({ id, example, kept }) => id === active && example === shopFile && !kept)
+  if (!isShop) await openExample('hello-web.yaml')
+  await applyActiveFile(false)
+}
+
+function LessonHint(): ReactNode {
+  const text = useText('lessonFrame')
+  const isPast = usePlayback((playback) => playback.isPast)
+  return (
+    <div className={isPast ? 'caption' : 'caption is-idle'}>
+      <p className="caption-text is-hint">{isPast ? text.replaying : text.hint}</p>
+    </div>
+  )
+}

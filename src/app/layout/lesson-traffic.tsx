@@ -1,0 +1,15 @@
+import { lazy, type ReactNode } from 'react'
+import { useLesson } from '../../state/lessons/lesson.ts'
+import { usePlayback } from '../../state/time/playback.ts'
+import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
+
+const ConcealedTraffic = lazy(async () => ({
+  default: (await import('../../features/views/traffic/concealed-traffic.tsx')).ConcealedTraffic,
+}))
+
+/** Keeps a lesson's traffic in sight while the diagram is hidden. */
+export function LessonTraffic({ isSlim = false }: { readonly isSlim?: boolean }): ReactNode {
+  const isConcealed = useLesson(({ mode, isConcealed: isHidden }) => mode === 'lesson' && isHidden)
+  const hasTraffic = usePlayback((playback) => playback.hasTraffic)
+  return <LazyBoundary>{isConcealed && hasTraffic && <ConcealedTraffic isSlim={isSlim} />}</LazyBoundary>
+}

@@ -1,0 +1,57 @@
+import { type ReactNode, useState } from 'react'
+import { currentText, useText } from '../../i18n/text.ts'
+import { useLesson } from '../../state/lessons/lesson.ts'
+import { type Dock, showPanel, useWorkspace } from '../../state/workspace.ts'
+import { Tabs } from '../../ui/tabs.tsx'
+import { ToolbarSlot } from '../../ui/toolbar-slot.ts'
+import { PanelBoundary } from './panel-boundary.tsx'
+import { type PanelSpec, usePanels } from './panels.tsx'
+
+type Props = { readonly dock: Dock; readonly aside: ReactNode; readonly isClosed?: boolean }
+
+/** The panels of one dock as tabs: the primary ones, and those that the user has opened. A lesson keeps only its own. */
+export function PanelTabs({ dock, aside, isClosed = false }: Props): ReactNode {
+  const text = useText('app')
+  const [toolbar, setToolbar] = useState<HTMLElement | null>(null)
+  const docked = usePanels().filter((panel) => panel.dock === dock)
+  const wanted = useWorkspace((workspace) => workspace[dock])
+  const opened = useWorkspace((workspace) => workspace.opened)
+  const isLesson = useLesson(({ mode }) => mode !== 'none')
+  const selected = docked.find((panel) => panel.name === wanted) ?? docked[0]
+  if (!selected) return null
+  const hasTab = (panel: PanelSpec): boolean =>
+    panel === selected ||
+    (isLesson ? panel === docked[0] || panel.name === 'file' : panel.isPrimary === true || opened.includes(panel.name))
+  const tabs = docked.filter(hasTab)
+  const label = dock === 'right' ? text.rightPanels : text.bottomPanels
+  return (
+    <section className={`dock is-${dock}`} aria-label={label}>
+      <Tabs
+        label={label}
+        tabs={tabs.map((panel) => ({
+          name: panel.name,
+          label: panel.label(currentText()),
+          icon: dock === 'bottom' && panel.icon,
+        }))}
+        selected={selected.name}
+        onSelect={(name) => showPanel(dock, name)}
+        after={
+          dock === 'bottom' && (
+            <div className="dock-toolbar" ref={setToolbar}>
+              {isClosed && tabs.length === 1 && <span>{text.terminalHint}</span>}
+            </div>
+          )
+        }
+        aside={aside}
+      >
+        {!isClosed && (
+          <ToolbarSlot value={toolbar}>
+            <PanelBoundary key={selected.name}>
+              <selected.Panel />
+            </PanelBoundary>
+          </ToolbarSlot>
+        )}
+      </Tabs>
+    </section>
+  )
+}

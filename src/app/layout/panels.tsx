@@ -1,0 +1,125 @@
+// The panels of the page, as data: where they dock and what to load when they are first opened. One entry a panel.
+import {
+  CircleHelp,
+  FileCode2,
+  GraduationCap,
+  List,
+  ListOrdered,
+  ScanSearch,
+  SquareTerminal,
+  Waypoints,
+  Zap,
+} from 'lucide-react'
+import { type ComponentType, lazy, type ReactNode } from 'react'
+import type { Messages } from '../../i18n/text.ts'
+import { useLesson } from '../../state/lessons/lesson.ts'
+import type { Dock } from '../../state/workspace.ts'
+
+export type PanelSpec = {
+  readonly name: string
+  readonly dock: Dock
+  readonly label: (text: Messages) => string
+  readonly icon: ReactNode
+  readonly Panel: ComponentType
+  /** It has a tab from the start. The others get one when they are opened. */
+  readonly isPrimary?: boolean
+}
+
+const lessonPanel: PanelSpec = {
+  name: 'lesson',
+  dock: 'right',
+  label: (text) => (useLesson.getState().mode === 'exam' ? text.lessonFrame.exam : text.lessonFrame.panel),
+  icon: <GraduationCap />,
+  Panel: lazy(async () => ({ default: (await import('../../features/lessons/player/lesson-panel.tsx')).LessonPanel })),
+  isPrimary: true,
+}
+
+const lessonFilePanel: PanelSpec = {
+  name: 'file',
+  dock: 'bottom',
+  label: () => useLesson.getState().fileName,
+  icon: <FileCode2 />,
+  Panel: lazy(async () => ({
+    default: (await import('../../features/manifest-editor/lesson-file-panel.tsx')).LessonFilePanel,
+  })),
+  isPrimary: true,
+}
+
+/** The panels that can be opened now. A concealed lesson has none that shows the cluster's state. */
+export function usePanels(): readonly PanelSpec[] {
+  const mode = useLesson((lesson) => lesson.mode)
+  const isConcealed = useLesson((lesson) => lesson.isConcealed)
+  const fileName = useLesson((lesson) => lesson.fileName)
+  const isAllowed = ({ name }: PanelSpec): boolean =>
+    !isConcealed || name === 'terminal' || (name === 'editor' && mode === 'lesson')
+  return [
+    ...(mode === 'none' ? [] : [lessonPanel]),
+    ...panels.filter(isAllowed),
+    ...(fileName ? [lessonFilePanel] : []),
+  ]
+}
+
+export const panels: readonly PanelSpec[] = [
+  {
+    name: 'editor',
+    dock: 'right',
+    label: (text) => text.editor.panel,
+    icon: <FileCode2 />,
+    Panel: lazy(async () => ({
+      default: (await import('../../features/manifest-editor/editor-panel.tsx')).EditorPanel,
+    })),
+    isPrimary: true,
+  },
+  {
+    name: 'steps',
+    dock: 'right',
+    label: (text) => text.app.panelSteps,
+    icon: <ListOrdered />,
+    Panel: lazy(async () => ({ default: (await import('../../features/steps/steps-panel.tsx')).StepsPanel })),
+  },
+  {
+    name: 'inspector',
+    dock: 'right',
+    label: (text) => text.app.panelInspector,
+    icon: <ScanSearch />,
+    Panel: lazy(async () => ({
+      default: (await import('../../features/inspector/inspector-panel.tsx')).InspectorPanel,
+    })),
+  },
+  {
+    name: 'objects',
+    dock: 'right',
+    label: (text) => text.app.panelObjects,
+    icon: <List />,
+    Panel: lazy(async () => ({ default: (await import('../../features/objects/objects-panel.tsx')).ObjectsPanel })),
+  },
+  {
+    name: 'chaos',
+    dock: 'right',
+    label: (text) => text.chaos.panel,
+    icon: <Zap />,
+    Panel: lazy(async () => ({ default: (await import('../../features/chaos/chaos-panel.tsx')).ChaosPanel })),
+  },
+  {
+    name: 'terminal',
+    dock: 'bottom',
+    label: (text) => text.terminal.panel,
+    icon: <SquareTerminal />,
+    Panel: lazy(async () => ({ default: (await import('../../features/terminal/terminal-panel.tsx')).TerminalPanel })),
+    isPrimary: true,
+  },
+  {
+    name: 'trace',
+    dock: 'bottom',
+    label: (text) => text.app.panelTrace,
+    icon: <Waypoints />,
+    Panel: lazy(async () => ({ default: (await import('../../features/timeline/trace-panel.tsx')).TracePanel })),
+  },
+  {
+    name: 'why',
+    dock: 'bottom',
+    label: (text) => text.app.panelWhy,
+    icon: <CircleHelp />,
+    Panel: lazy(async () => ({ default: (await import('../../features/why/why-panel.tsx')).WhyPanel })),
+  },
+]

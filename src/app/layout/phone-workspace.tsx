@@ -1,0 +1,101 @@
+import { LayoutGrid, ScanSearch, ShipWheel } from 'lucide-react'
+import { lazy, type ReactNode } from 'react'
+import { activeTab, useTerminal } from '../../features/terminal/terminal-store.ts'
+import { currentText, useText } from '../../i18n/text.ts'
+import { useCluster } from '../../state/cluster/cluster-store.ts'
+import { useLesson } from '../../state/lessons/lesson.ts'
+import { useSelection } from '../../state/views/selection.ts'
+import { changeWorkspace, useWorkspace } from '../../state/workspace.ts'
+import { classNames } from '../../ui/class-names.ts'
+import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
+import { Tabs } from '../../ui/tabs.tsx'
+import { DiagramCaption } from './diagram-caption.tsx'
+import { LessonTraffic } from './lesson-traffic.tsx'
+import { MainPane } from './main-pane.tsx'
+import { PanelBoundary } from './panel-boundary.tsx'
+import { type PanelSpec, usePanels } from './panels.tsx'
+import { PanelsMenu } from './panels-menu.tsx'
+import './phone-workspace.css'
+
+const StatusBar = lazy(async () => ({
+  default: (await import('../../features/lessons/player/status-bar.tsx')).StatusBar,
+}))
+
+/**
+ * On a phone: one panel at a time, chosen from the tabs at the bottom. A lesson keeps the diagram above that panel, or its
+ * instructions above a terminal that has no diagram to go with it or has an editor open.
+ */
+export function PhoneWorkspace(): ReactNode {
+  const text = useText('app')
+  const wanted = useWorkspace((workspace) => workspace.phone)
+  const panels = usePanels()
+  const mode = useLesson((lesson) => lesson.mode)
+  const isConcealed = useLesson((lesson) => lesson.isConcealed)
+  const isEditing = useTerminal((terminal) => activeTab(terminal)?.file !== undefined)
+  const lesson = panels.find(({ name }) => name === 'lesson')
+  const panel = panels.find(({ name }) => name === wanted) ?? lesson ?? (isConcealed ? panels[0] : undefined)
+  const hasTab = (each: PanelSpec): boolean =>
+    each === panel || (each.isPrimary === true && !(lesson && each.name === 'editor'))
+  const tabs = [
+    ...(isConcealed || lesson ? [] : [{ name: 'diagram', label: text.panelDiagram, icon: <ShipWheel /> }]),
+    ...panels.filter(hasTab).map((each) => ({ name: each.name, label: each.label(currentText()), icon: each.icon })),
+  ]
+  const diagram = (
+    <div className="phone-diagram">
+      <MainPane caption={<DiagramCaption />} />
+      {panel?.name !== 'inspector' && <Selected />}
+    </div>
+  )
+  const showsInstructions = panel?.name === 'terminal' && (isConcealed || isEditing)
+  const above = lesson && (showsInstructions ? <lesson.Panel /> : !isConcealed && diagram)
+  return (
+    <div className={classNames('phone-workspace', above && panel === lesson && 'is-reading')}>
+      <LessonTraffic isSlim />
+      {above && (
+        <div className="phone-above">
+          <PanelBoundary>{above}</PanelBoundary>
+        </div>
+      )}
+      <Tabs
+        label={text.allPanels}
+        tabs={tabs}
+        selected={panel?.name ?? 'diagram'}
+        onSelect={(phone) => changeWorkspace({ phone })}
+        position="bottom"
+        aside={mode !== 'exam' && <PanelsMenu icon={<LayoutGrid />} />}
+      >
+        <div className="dock-column" data-terminal-area={lesson && true}>
+          <PanelBoundary key={panel?.name ?? 'diagram'}>{panel ? <panel.Panel /> : diagram}</PanelBoundary>
+        </div>
+        <LazyBoundary>{lesson && panel?.name === 'terminal' && !showsInstructions && <StatusBar />}</LazyBoundary>
+      </Tabs>
+    </div>
+  )
+}
+
+/** What is selected on the diagram, and the way to look inside it. */
+function Selected() {
+  const text = useText('app')
+  const target = useSelection((selection) => selection.target)
+  const name = useCluster((cluster) => {
+    switch (target?.type) {
+      case 'object':
+        return cluster.objects.get(target.uid)?.name
+      case 'component':
+        return target.id.slice(target.id.indexOf('/') + 1)
+      case 'machine':
+        return target.name
+      case 'message':
+        return cluster.messages.get(target.id)?.label
+      case undefined:
+        return undefined
+    }
+  })
+  if (!target) return null
+  return (
+    <button type="button" className="phone-selected" onClick={() => changeWorkspace({ phone: 'inspector' })}>
+      <span>{name === undefined ? text.panelInspector : text.inspect(name)}</span>
+      <ScanSearch aria-hidden="true" />
+    </button>
+  )
+}

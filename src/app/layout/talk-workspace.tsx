@@ -1,0 +1,24 @@
+import type { ReactNode } from 'react'
+import { TalkStage } from '../../features/lessons/talk/talk-stage.tsx'
+import { openPresenter } from '../../features/presenter/present.ts'
+import { linkOfRun } from '../../features/share/link-of-run.ts'
+import { TerminalPanel } from '../../features/terminal/terminal-panel.tsx'
+import { MainPane } from './main-pane.tsx'
+import { PanelBoundary } from './panel-boundary.tsx'
+import './stage-terminal.css'
+
+/** Takes the place of the workspace while a lesson is presented. */
+export function TalkWorkspace(): ReactNode {
+  return (
+    <TalkStage
+      view={
+        <PanelBoundary>
+          <MainPane />
+        </PanelBoundary>
+      }
+      terminal={<TerminalPanel />}
+      runLink={async () => (await linkOfRun(true)).link}
+      onOpenPresenter={openPresenter}
+    />
+  )
+}

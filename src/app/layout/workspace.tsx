@@ -1,0 +1,81 @@
+import { ChevronsDown, Minimize2, PanelRightOpen } from 'lucide-react'
+import { useText } from '../../i18n/text.ts'
+import { useLesson } from '../../state/lessons/lesson.ts'
+import { useIsContrastHigh } from '../../state/preferences.ts'
+import { bottomDockSize, changeWorkspace, useWorkspace } from '../../state/workspace.ts'
+import { IconButton } from '../../ui/icon-button.tsx'
+import { SplitView } from '../../ui/split-view.tsx'
+import { DiagramCaption } from './diagram-caption.tsx'
+import { MainPane } from './main-pane.tsx'
+import { PanelBoundary } from './panel-boundary.tsx'
+import { PanelTabs } from './panel-tabs.tsx'
+import { PanelsMenu } from './panels-menu.tsx'
+import { setStage } from './stage.ts'
+import { usePanelScale } from './use-panel-scale.ts'
+
+/** The diagram with the panels docked beside and below it. */
+export function Workspace() {
+  const text = useText('app')
+  const { exitStage } = useText('diagram')
+  const isLesson = useLesson(({ mode }) => mode !== 'none')
+  const isContrastHigh = useIsContrastHigh()
+  // Panels that are drawn larger take more room.
+  const scale = usePanelScale()
+  const { isStage, rightSize, ...docks } = useWorkspace()
+  const isRightOpen = docks.isRightOpen && !isStage
+  const isBottomOpen = docks.isBottomOpen && !isStage
+  const hideRight = { name: 'hide', label: text.collapse, onSelect: () => changeWorkspace({ isRightOpen: false }) }
+  const controls = isStage ? (
+    <IconButton label={exitStage} keys="f" icon={<Minimize2 />} onClick={() => setStage(false)} />
+  ) : (
+    !isRightOpen && (
+      <IconButton
+        label={text.expand}
+        icon={<PanelRightOpen />}
+        onClick={() => changeWorkspace({ isRightOpen: true })}
+      />
+    )
+  )
+  const hideBottom = isBottomOpen && (
+    <IconButton
+      size="small"
+      label={text.collapse}
+      icon={<ChevronsDown />}
+      onClick={() => changeWorkspace({ isBottomOpen: false })}
+    />
+  )
+  return (
+    <SplitView
+      label={text.resizeRight}
+      direction="row"
+      size={isRightOpen ? rightSize * scale : undefined}
+      min={260}
+      max={1400}
+      onResize={(size) => changeWorkspace({ rightSize: size / scale })}
+      second={isRightOpen ? <PanelTabs dock="right" aside={<PanelsMenu extra={[hideRight]} />} /> : null}
+      first={
+        <div className="dock-column" data-terminal-area={isLesson || undefined}>
+          <SplitView
+            label={text.resizeBottom}
+            direction="column"
+            size={isBottomOpen ? bottomDockSize(scale) : undefined}
+            min={110}
+            max={1000}
+            onResize={(size) => changeWorkspace({ bottomSize: size / scale })}
+            first={
+              <PanelBoundary>
+                <MainPane
+                  // Canvases read their colours when they are made.
+                  key={String(isContrastHigh)}
+                  caption={<DiagramCaption />}
+                  controls={controls}
+                />
+              </PanelBoundary>
+            }
+            second={!isStage && <PanelTabs dock="bottom" isClosed={!isBottomOpen} aside={hideBottom} />}
+          />
+        </div>
+      }
+    />
+  )
+}

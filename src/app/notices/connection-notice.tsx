@@ -1,0 +1,124 @@
+import { X } from 'lucide-react'
+import { lazy, type ReactNode } from 'react'
+import { snapshot, stopWorker } from '../../bridge/commands.ts'
+import { describeInput } from '../../features/sessions/describe-input.ts'
+import { dropLastInput, lastInputOf } from '../../features/sessions/drop-last-input.ts'
+import { openFresh, retryOpening } from '../../features/sessions/open-run.ts'
+import { ReloadButton, SaveButton } from '../../features/sessions/problem-notices.tsx'
+import { useSizeWarning } from '../../features/sessions/size-guard.ts'
+import { useText } from '../../i18n/text.ts'
+import { nodeCountOf } from '../../state/cluster/cluster-size.ts'
+import { type StopReason, setConnection, useConnection } from '../../state/cluster/connection.ts'
+import { isLoadFailure } from '../../state/storage/page-problems.ts'
+import { useWelcome } from '../../state/welcome.ts'
+import { Button } from '../../ui/button.tsx'
+import { IconButton } from '../../ui/icon-button.tsx'
+import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
+import { defaultRecording } from '../runs/default-recording.ts'
+
+const loadSizeNotices = () => import('../../features/sessions/size-notices.tsx')
+const BootProgress = lazy(async () => ({ default: (await loadSizeNotices()).BootProgress }))
+const SizeWarning = lazy(async () => ({ default: (await loadSizeNotices()).SizeWarning }))
+
+/** A smaller cluster is up before a progress bar could be read. */
+const minNodesForProgress = 20
+
+/** Shows that the cluster is opening, restarting or stopped, and what the user can do about it. */
+export function ConnectionNotice(): ReactNode {
+  const text = useText('app')
+  const recovery = useText('recovery')
+  const { connection, progress } = useConnection()
+  const isTooLarge = useSizeWarning(({ excess }) => excess !== undefined)
+  const isWelcome = useWelcome(({ stage }) => stage === 'invitation')
+  const progressBar = (why: StopReason): ReactNode => (
+    <>
+      <progress aria-label={recovery.opening} value={progress || undefined} />
+      <Button size="small" onClick={() => stopWorker(why)}>
+        {recovery.cancel}
+      </Button>
+    </>
+  )
+  const sizeWarning = <LazyBoundary>{isTooLarge && <SizeWarning />}</LazyBoundary>
+  switch (connection.phase) {
+    case 'live':
+      return sizeWarning
+    case 'starting':
+      if (progress === undefined || isWelcome)
+        return (
+          <LazyBoundary>{nodeCountOf(snapshot().topology) >= minNodesForProgress && <BootProgress />}</LazyBoundary>
+        )
+      return (
+        <div className="notice recovery is-opening">
+          <span role="status">{connection.keepsPicture ? recovery.replaying : recovery.opening}</span>
+          {progressBar('canceled')}
+        </div>
+      )
+    case 'restarting':
+      return (
+        <div className="notice recovery is-warning">
+          <p role="alert">{connection.why === 'hung' ? text.hung : text.crashed}</p>
+          {progressBar(connection.why)}
+        </div>
+      )
+    case 'restored':
+      if (isTooLarge) return sizeWarning
+      return (
+        <div className="notice recovery is-success" role="status">
+          <span>{text.restored}</span>
+          <IconButton label={text.close} size="small" icon={<X />} onClick={() => setConnection({ phase: 'live' })} />
+        </div>
+      )
+    case 'failed':
+      // The exam has a dialog for this.
+      if (connection.why === 'moved') return null
+      return <Stopped why={connection.why} message={connection.message} />
+  }
+}
+
+type StoppedProps = { readonly why: Exclude<StopReason, 'moved'> | undefined; readonly message: string }
+
+function Stopped({ why, message }: StoppedProps): ReactNode {
+  const app = useText('app')
+  const text = useText('recovery')
+  const isChunkMissing = isLoadFailure(message)
+  const run = snapshot()
+  // A format 1 run needs its converter, whatever its inputs are.
+  const last = isChunkMissing && run.version === 1 ? undefined : lastInputOf(run)
+  const isBoot = run.untilMs === 0
+  const reason = why === 'canceled' && isBoot ? text.bootCanceled : why ? text.stopped[why] : app.failed
+  const startFresh = (): void => {
+    const query = new URLSearchParams(location.search)
+    // The URL may ask for the very cluster that did not start.
+    if (isBoot) query.delete('workers')
+    void openFresh(defaultRecording(String(query)))
+  }
+  return (
+    <div className={`notice recovery ${why === 'canceled' ? 'is-warning' : 'is-danger'}`} role="alert">
+      <p>{isChunkMissing ? text.chunkMissing : `${reason} ${message}`}</p>
+      {last && (
+        <p>
+          {text.lastInput} <code>{describeInput(last) || last.type}</code>
+        </p>
+      )}
+      <div className="recovery-buttons">
+        {isChunkMissing && <ReloadButton />}
+        {last && (
+          <Button
+            size="small"
+            variant={why === 'canceled' || isChunkMissing ? 'normal' : 'primary'}
+            onClick={() => void dropLastInput()}
+          >
+            {text.dropLastInput}
+          </Button>
+        )}
+        <Button size="small" onClick={() => void retryOpening()}>
+          {text.retry}
+        </Button>
+        {(!isBoot || last) && <SaveButton />}
+        <Button size="small" onClick={startFresh}>
+          {app.fresh}
+        </Button>
+      </div>
+    </div>
+  )
+}

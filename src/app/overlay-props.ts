@@ -1,3 +1,0 @@
-import type { Action } from '../state/action.ts'
-
-export type OverlayProps = { readonly actions: readonly Action[]; readonly onClose: () => void }

@@ -1,0 +1,9 @@
+import { openFresh } from '../../features/sessions/open-run.ts'
+import { SessionsDialog } from '../../features/sessions/sessions-dialog.tsx'
+import { defaultRecording } from '../runs/default-recording.ts'
+import type { OverlayProps } from './overlay-props.ts'
+
+/** The sessions, with the cluster that a visitor finds as the fresh one. */
+export function SessionsOverlay({ onClose }: OverlayProps) {
+  return <SessionsDialog onClose={onClose} onFresh={(query) => void openFresh(defaultRecording(query))} />
+}

@@ -1,0 +1,28 @@
+import { savePicture } from '../../features/picture/actions.ts'
+import { PicturePanel } from '../../features/picture/picture-panel.tsx'
+import { saveRun } from '../../features/sessions/save-run.ts'
+import { EmbedPanel, focusedViews } from '../../features/share/embed-panel.tsx'
+import { ShareDialog, type ShareTab } from '../../features/share/share-dialog.tsx'
+import { pictureText } from '../../i18n/bundled/picture.ts'
+import { useLazyText } from '../../i18n/lazy-text.ts'
+import { useText } from '../../i18n/text.ts'
+import { useSession } from '../../state/storage/session.ts'
+import type { OverlayProps } from './overlay-props.ts'
+
+export function PictureOverlay(props: OverlayProps) {
+  return <ShareOverlay {...props} initialTab="picture" />
+}
+
+export function ShareOverlay({ onClose, initialTab = 'link' }: OverlayProps & { readonly initialTab?: string }) {
+  const picture = useText(pictureText)
+  const text = useLazyText('embed')
+  // Ways to share beside the link: one entry each.
+  const more: readonly ShareTab[] = text
+    ? [
+        { name: 'embed', label: text.tab, panel: <EmbedPanel onSaveImage={() => savePicture('png')} /> },
+        { name: 'picture', label: picture.tab, panel: <PicturePanel listViews={focusedViews} /> },
+      ]
+    : []
+  const save = () => void saveRun(useSession.getState().name || 'wheelhouse')
+  return <ShareDialog onClose={onClose} onSave={save} more={more} initialTab={initialTab} />
+}

@@ -1,0 +1,86 @@
+// Which run a visitor finds: what the address holds, what was open in this tab before it was loaded again, or a fresh
+// cluster, which runs a shop unless the address describes one. What it takes to read the first two is loaded on demand.
+
+import type { Recording } from '../../../workers/contract/recording.ts'
+import { snapshot } from '../../bridge/commands.ts'
+import { keepSession, lastWrites } from '../../features/sessions/keep-session.ts'
+import { attemptKey } from '../../state/lessons/lesson.ts'
+import { readLocal } from '../../state/storage/local-json.ts'
+import { currentPageView } from '../../state/storage/page-view.ts'
+import {
+  forgetTab,
+  lastSession,
+  rememberTab,
+  sessionOfTab,
+  setRunNotice,
+  useSession,
+} from '../../state/storage/session.ts'
+import { ownInputs, useWelcome } from '../../state/welcome.ts'
+import { isLessonLink } from '../lesson-entry.ts'
+import { defaultRecording } from './default-recording.ts'
+import type { FirstRun } from './restore-run.ts'
+import { shopRun } from './shop-run.ts'
+
+export async function firstRun(): Promise<FirstRun> {
+  addEventListener('pagehide', leaveRun)
+  const tab = sessionOfTab()
+  const fresh = defaultRecording(location.search)
+  if (!tab && !isLink() && !isLessonLink()) return { recording: await newRun(fresh), settle: offerLast }
+  const { runOfLink, runOfSession } = await import('./restore-run.ts')
+  const restored = tab && (await runOfSession(tab.id, tab.left, tab.name))
+  if (restored) return restored
+  if (isLink()) return runOfLink(location.hash, fresh)
+  if (isLessonLink()) return (await import('../lessons.ts')).runOfLessonLink(fresh)
+  const hasAttempt = tab && readLocal(attemptKey(tab.id)) !== undefined
+  const lesson = hasAttempt ? await (await import('../lessons.ts')).runOfAttempt(tab.id, tab.name) : undefined
+  return lesson ?? { recording: await newRun(fresh), settle: offerLast }
+}
+
+/** Without the shop's manifest, as when the network fails, the page opens on the empty cluster. */
+async function newRun(empty: Recording): Promise<Recording> {
+  return /[?&](seed|topology|workers|kubernetes|fake)\b/.test(location.search)
+    ? empty
+    : shopRun(empty).catch(() => empty)
+}
+
+/** A link that is opened in a tab in which there is a run already. */
+export function listenToLinks(): void {
+  addEventListener('hashchange', () => {
+    if (isLink()) void import('./restore-run.ts').then(({ openLink }) => openLink(location.hash))
+  })
+}
+
+/** The last session that opened successfully. */
+let openedId: string | undefined
+
+/** Autosaves the current run. */
+export function keepRun(recording: Recording): void {
+  openedId = useSession.getState().id
+  if (useWelcome.getState().stage === 'invitation' && ownInputs(recording).length > 0)
+    useWelcome.setState({ stage: 'none' })
+  void keepSession(recording)
+}
+
+/** Hands the run to the next page load, including what IndexedDB had no time to store. */
+function leaveRun(): void {
+  const { id, name, kept } = useSession.getState()
+  // A run that is still opening is opened from its source again.
+  if (openedId !== id && kept === 'not-yet') return
+  const recording = snapshot()
+  // An untouched cluster is not worth reopening, nor is the run before it.
+  if (ownInputs(recording).length === 0 && name === '' && kept !== 'kept') return forgetTab()
+  // The editor stores its files itself.
+  const { file: _, ...view } = currentPageView()
+  const left = { headMs: recording.untilMs, writtenAt: lastWrites() }
+  if (!rememberTab(id, { ...left, recording, view })) rememberTab(id, left)
+}
+
+/** Offers to go on with what the reader did last time. */
+async function offerLast(): Promise<void> {
+  const session = lastSession()
+  if (session && session.actions > 0) setRunNotice({ type: 'last', session })
+}
+
+function isLink(): boolean {
+  return /^#w\d+:/.test(location.hash)
+}

@@ -1,0 +1,109 @@
+// Runs that were there before this page was: in the browser's storage, or in the link that brought the reader here.
+import { historyGapOf } from '../../../recording/history-gap.ts'
+import type { Recording, Replayed } from '../../../workers/contract/recording.ts'
+import { NotARecording, readRecording } from '../../bridge/read-recording.ts'
+import { isExamTask, newCopyOf, takeSession } from '../../features/sessions/keep-session.ts'
+import { openRun, preserveOriginal, settleOn } from '../../features/sessions/open-run.ts'
+import { loadSession } from '../../features/sessions/session-store.ts'
+import { unpackRun } from '../../features/share/run-link.ts'
+import { examKey } from '../../state/lessons/lesson.ts'
+import { readLocal } from '../../state/storage/local-json.ts'
+import { readPageView } from '../../state/storage/page-view.ts'
+import { type LeftRun, newSessionId, setRunNotice } from '../../state/storage/session.ts'
+import { restoreBranches } from '../../state/time/branches.ts'
+
+export type FirstRun = {
+  readonly recording: Recording
+  /** To be done when the cluster is up. */
+  readonly settle?: (replayed: Replayed) => Promise<void>
+}
+
+/** The session that was open in this tab, as it was left; undefined: it is gone. */
+export async function runOfSession(id: string, left: LeftRun, unsavedName = ''): Promise<FirstRun | undefined> {
+  const session = await loadSession(id)
+  const recording = recordingOf(left) ?? session?.recording
+  if (!recording) return undefined
+  const name = session?.head.name ?? unsavedName
+  const savedAt = session?.head.savedAt
+  const isTakenByOtherTab = savedAt !== undefined && Array.isArray(left.writtenAt) && !left.writtenAt.includes(savedAt)
+  // A task has one run, so the exam continues where the other tab left it.
+  if (isTakenByOtherTab && isExamTask(id))
+    return (await runOfSession(currentExamSession() ?? id, { headMs: 0 })) ?? runOfSession(id, { headMs: 0 })
+  takeSession(isTakenByOtherTab ? newCopyOf(id) : id, name, session?.head)
+  if (session) restoreBranches(session.futures)
+  const { hash: _, ...run } = recording
+  return {
+    // Time has passed since it was kept: the hash is of an earlier moment then.
+    recording: left.headMs > recording.untilMs ? { ...run, untilMs: left.headMs } : recording,
+    settle: async (replayed) => {
+      preserveOriginal(replayed)
+      // The editor has kept its files itself.
+      const { file: __, ...view } = left.view === undefined ? (session?.view ?? {}) : readPageView(left.view)
+      await settleOn(view)
+      // It is just as it was: nothing to say, but when it is not.
+      const actions = recording.inputs.length
+      if (replayed === 'different' || replayed === 'restored' || recording.version === 1 || recording.base)
+        setRunNotice({
+          type: 'opened',
+          from: 'session',
+          name,
+          actions,
+          replayed,
+          gap: historyGapOf(recording, replayed),
+          previous: undefined,
+        })
+    },
+  }
+}
+
+function currentExamSession(): string | undefined {
+  const exam = readLocal(examKey) as { current: number; tasks?: readonly { sessionId?: string }[] } | undefined
+  return exam?.tasks?.[exam.current]?.sessionId
+}
+
+function recordingOf({ recording }: LeftRun): Recording | undefined {
+  try {
+    return recording === undefined ? undefined : readRecording(recording)
+  } catch {
+    return undefined
+  }
+}
+
+/** What a link holds, or the fresh cluster when it holds no run. */
+export async function runOfLink(hash: string, fresh: Recording): Promise<FirstRun> {
+  try {
+    const { recording, view, name } = await unpackRun(hash)
+    takeSession(newSessionId(), name)
+    return {
+      recording,
+      settle: async (replayed) => {
+        await settleOn(view)
+        const actions = recording.inputs.length
+        setRunNotice({
+          type: 'opened',
+          from: 'link',
+          name,
+          actions,
+          replayed,
+          gap: historyGapOf(recording, replayed),
+          previous: undefined,
+        })
+      },
+    }
+  } catch (error) {
+    return { recording: fresh, settle: async () => tellUnreadable(error) }
+  }
+}
+
+/** The run in hand is kept as a session, and the link's is another. */
+export async function openLink(hash: string): Promise<void> {
+  try {
+    await openRun(await unpackRun(hash), 'link')
+  } catch (error) {
+    tellUnreadable(error)
+  }
+}
+
+function tellUnreadable(error: unknown): void {
+  setRunNotice({ type: 'unreadable', from: 'link', at: error instanceof NotARecording ? error.message : 'link' })
+}

@@ -1,0 +1,30 @@
+import type { Recording } from '../../../workers/contract/recording.ts'
+import { fetchExample } from '../../features/manifest-editor/examples.ts'
+import { manifestFiles } from '../../features/manifest-editor/manifest-files.ts'
+import { shopFile, shopTimes, useWelcome } from '../../state/welcome.ts'
+import { changeWorkspace } from '../../state/workspace.ts'
+
+/** So that the traffic strip has some history in the first frame. */
+const warmUpMs = 12_000
+
+/** Adds the shop and its customers to an empty run, and opens its manifest unless the editor has the user's own files. */
+export async function shopRun(empty: Recording): Promise<Recording> {
+  const text = await fetchExample(shopFile)
+  if (!manifestFiles.store.getState().files.some(({ kept }) => kept)) manifestFiles.openExample(shopFile, text)
+  changeWorkspace({ right: 'editor' })
+  useWelcome.setState({ stage: 'invitation' })
+  // Loaded while the cluster boots, so that the strip appears with the shop.
+  import('../../features/views/traffic/diagram-traffic.tsx').catch(() => undefined)
+  return {
+    ...empty,
+    inputs: [
+      { atMs: shopTimes.applyMs, type: 'apply', text, file: shopFile, dryRun: false },
+      {
+        atMs: shopTimes.trafficMs,
+        type: 'chaos',
+        fault: { type: 'traffic', target: 'service/default/shop', perSecond: 4 },
+      },
+    ],
+    untilMs: shopTimes.trafficMs + warmUpMs,
+  }
+}

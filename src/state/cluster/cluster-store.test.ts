@@ -1,0 +1,25 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { emptyFrame } from '../testing/empty-frame.ts'
+import { currentCluster, followCluster, resetCluster, shownCluster } from './cluster-store.ts'
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] }))
+afterEach(() => {
+  resetCluster()
+  vi.useRealTimers()
+})
+
+const follow = (number: number, rate: number) => followCluster({ ...emptyFrame(), number, nowMs: number * 16, rate })
+
+test('while time passes, cards are told of several frames at once', () => {
+  for (const number of [1, 2, 3]) follow(number, 1)
+  expect([currentCluster().frame, shownCluster().frame]).toEqual([3, 1])
+  vi.advanceTimersByTime(100)
+  expect(shownCluster().frame).toBe(3)
+})
+
+test('when time is stopped, cards show that very moment, and no timer is left', () => {
+  for (const number of [1, 2]) follow(number, 1)
+  follow(3, 0)
+  expect(shownCluster().frame).toBe(3)
+  expect(vi.getTimerCount()).toBe(0)
+})

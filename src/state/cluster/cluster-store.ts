@@ -1,0 +1,109 @@
+// The read-only mirror of the cluster that the page draws. Frames are its only source. What moves is drawn from every
+// frame; words and cards, which cost a layout of the page, some times a second.
+
+import { create } from 'zustand'
+import type { Frame } from '../../../workers/contract/frame.ts'
+import type { ComponentView, MachineView, ObjectView, SandboxView } from '../../../workers/contract/views.ts'
+import { followPlayback, resetPlayback } from '../time/playback.ts'
+import { onShownTime } from '../time/shown-time.ts'
+import { usePictureMode } from '../views/picture-mode.ts'
+import { useWorkspace } from '../workspace.ts'
+import { isBackgroundTraffic } from './background-traffic.ts'
+import { foldFrame } from './follow-cluster.ts'
+import { createMirror, type Mirror } from './mirror.ts'
+import { useNoEffect } from './no-effect.ts'
+
+export type ReadonlyMirror = {
+  readonly [K in keyof Mirror]: Mirror[K] extends Map<infer Key, infer Value> ? ReadonlyMap<Key, Value> : Mirror[K]
+}
+
+const manyMessages = 100
+
+let mirror: Mirror = createMirror()
+
+const useStore = create<ReadonlyMirror>(() => ({ ...mirror }))
+const listeners = new Set<(cluster: ReadonlyMirror) => void>()
+/** Ends the showing of what is new together with the clock, which goes on while time passes. */
+let stopShowing: (() => void) | undefined
+
+/** Watches a part of the mirror. The selector must return a value of the mirror or a primitive. */
+export function useCluster<T>(selector: (cluster: ReadonlyMirror) => T): T {
+  return useStore(selector)
+}
+
+export function currentCluster(): ReadonlyMirror {
+  return mirror
+}
+
+/** What the cards show: the cluster as it was up to a fifth of a second ago. */
+export function shownCluster(): ReadonlyMirror {
+  return useStore.getState()
+}
+
+/** Whether there is much to draw. */
+export function isBusy(): boolean {
+  return mirror.messages.size >= manyMessages
+}
+
+/** Calls `listener` after every frame. */
+export function onFrame(listener: (cluster: ReadonlyMirror) => void): () => void {
+  listeners.add(listener)
+  return () => listeners.delete(listener)
+}
+
+export function followCluster(frame: Frame, wallMs: number = performance.now()): void {
+  if (frame.number === 1) resetCluster()
+  if (frame.number === 1 || frame.noEffect)
+    useNoEffect.setState(({ settings }) => ({
+      settings: (frame.number === 1 ? [] : settings).concat(frame.noEffect ?? []),
+    }))
+  followPlayback(frame, wallMs)
+  foldFrame(mirror, withoutMutedMessages(frame))
+  if (frame.rate === 0 || frame.isJump) showAtOnce()
+  else stopShowing ??= onShownTime(showInTurn)
+  for (const listener of listeners) listener(mirror)
+}
+
+/** Stepping shows every message, because a step may consist of nothing else. */
+function withoutMutedMessages(frame: Frame): Frame {
+  const isStepping = frame.rate === 0 && frame.number > 1 && usePictureMode.getState().clipRate === 0
+  if (isStepping || useWorkspace.getState().showsSystem) return frame
+  return { ...frame, messages: frame.messages.filter((message) => !isBackgroundTraffic(message)) }
+}
+
+/** Forgets everything, as when another cluster takes the place of this one. */
+export function resetCluster(): void {
+  mirror = createMirror()
+  resetPlayback()
+  showAtOnce()
+  for (const listener of listeners) listener(mirror)
+}
+
+function showAtOnce(): void {
+  stopShowing?.()
+  stopShowing = undefined
+  show()
+}
+
+/** While much goes on, every other beat is left to the trace. */
+function showInTurn(_nowMs: number, beat: number): void {
+  if (beat % 2 === 0 || !isBusy()) show()
+}
+
+function show(): void {
+  if (useStore.getState().frame !== mirror.frame || mirror.frame === 0) useStore.setState({ ...mirror }, true)
+}
+
+export const useObject = (uid: string): ObjectView | undefined => useStore((cluster) => cluster.objects.get(uid))
+export const useMachine = (name: string): MachineView | undefined => useStore((cluster) => cluster.machines.get(name))
+export const useComponent = (id: string): ComponentView | undefined => useStore((cluster) => cluster.components.get(id))
+export const useSandbox = (machine: string, podUid: string): SandboxView | undefined =>
+  useStore((cluster) => cluster.sandboxes.get(`${machine}/${podUid}`))
+/** The Node object of a machine. */
+export const useNode = (name: string): ObjectView | undefined =>
+  useStore((cluster) => cluster.objects.get(cluster.nodes.get(name) ?? ''))
+
+const none: readonly string[] = []
+/** uids of all objects of a kind, oldest first. */
+export const useObjectsOf = (plural: string): readonly string[] =>
+  useStore((cluster) => cluster.byPlural.get(plural) ?? none)

@@ -1,0 +1,12 @@
+// Nodes that have stopped reporting: the real state of the machine, what the API says, and what happens next.
+import { create } from 'zustand'
+import type { NodeOutage } from '../../../workers/contract/walkthrough.ts'
+
+/** By node name, at the time shown. Healthy nodes have no entry. */
+export const useNodeOutages = create<{ readonly outages: ReadonlyMap<string, NodeOutage> }>(() => ({
+  outages: new Map(),
+}))
+
+export function useNodeOutage(node: string): NodeOutage | undefined {
+  return useNodeOutages(({ outages }) => outages.get(node))
+}

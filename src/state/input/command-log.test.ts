@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest'
+import type { TerminalEvent } from '../../../workers/contract/terminal.ts'
+import { type LoggedCommand, logOutput, logRows } from './command-log.ts'
+
+function logOf(...parts: readonly (string | TerminalEvent)[]): readonly LoggedCommand[] {
+  const outputs = parts.map((part) => (typeof part === 'string' ? { text: part } : { text: '', event: part }))
+  return outputs.reduce<readonly LoggedCommand[]>((log, output) => logOutput(log, { stream: 'stdout', ...output }), [])
+}
+const exit: TerminalEvent = { type: 'exit', code: 0 }
+
+it('pairs each command with its output, without colors', () => {
+  expect(
+    logOf({ type: 'exec', line: 'ls' }, '\x1b[34ma\x1b[0m\n', exit, { type: 'exec', line: 'sleep 9' }),
+  ).toMatchObject([
+    { line: 'ls', output: 'a\n', isDone: true },
+    { line: 'sleep 9', output: '', isDone: false },
+  ])
+})
+
+it('takes the prompt of a shell behind ssh for the end of a command', () => {
+  const start = [{ type: 'stdin', text: 'hostname\n' }, 'worker-1\n'] as const
+  expect(logOf(...start)).toMatchObject([{ line: 'hostname', isDone: false }])
+  expect(logOf(...start, 'root@worker-1:~# ')).toMatchObject([{ output: 'worker-1\n', isDone: true }])
+})
+
+it.each([
+  [9, '$a 1 2 3 4 5 $b x'],
+  [7, '$a 1 … 4 5 $b x'],
+  [4, '$a 5 $b x'],
+  [1, '$b'],
+])('shares %i rows between commands', (maxRows, expected) => {
+  const log = logOf({ type: 'exec', line: 'a' }, '1\n2\n3\n4\n5\n', exit, { type: 'exec', line: 'b' }, 'x\n', exit)
+  const rows = logRows(log, maxRows).map(({ type, text }) => (type === 'command' ? `$${text}` : text))
+  expect(rows.join(' ')).toBe(expected)
+})

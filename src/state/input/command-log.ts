@@ -1,0 +1,53 @@
+// Commands and their output as plain text, for a stage on which the terminal is hidden.
+import type { TerminalOutput } from '../../../workers/contract/terminal.ts'
+
+export type LoggedCommand = {
+  readonly terminal: number
+  readonly line: string
+  readonly output: string
+  readonly isDone: boolean
+}
+export type LogRow = { readonly type: 'command' | 'output' | 'gap'; readonly text: string }
+
+const maxCommands = 30
+const maxOutputLength = 6000
+const [escapeCode, bell] = ['\x1b', '\x07']
+const escapeSequence = new RegExp(`${escapeCode}\\][^${bell}]*${bell}|${escapeCode}\\[[\\d;?]*[A-Za-z]|\r`, 'g')
+/** Of a shell behind ssh, which reports no exit for its commands. */
+const remotePrompt = /(\S+@\S+|^\S* ?)[$#] $(?![\s\S])/m
+
+export function logOutput(
+  log: readonly LoggedCommand[],
+  { terminal = 0, text, event }: TerminalOutput,
+): readonly LoggedCommand[] {
+  const index = log.findLastIndex((command) => command.terminal === terminal)
+  const last = log[index]
+  const line = event?.type === 'exec' ? event.line : event?.type === 'stdin' && last?.isDone !== false && event.text
+  if (line) return [...log, { terminal, line: line.trimEnd(), output: '', isDone: false }].slice(-maxCommands)
+  if (!last || event?.type === 'stdin') return log
+  if (event) return log.with(index, { ...last, isDone: true })
+  const output = (last.output + text.replace(escapeSequence, '')).slice(-maxOutputLength)
+  return log.with(index, { ...last, output: output.replace(remotePrompt, ''), isDone: remotePrompt.test(output) })
+}
+
+/** At most `maxRows` rows. The commands share them, and a long output keeps its first line, often a header, and its end. */
+export function logRows(log: readonly LoggedCommand[], maxRows: number): LogRow[] {
+  const commands = log.slice(-maxRows).map(({ line, output }) => ({
+    line: line.replace(/\n[\s\S]*/, ' …'),
+    lines: output
+      .replace(/^(> )+/, '')
+      .split('\n')
+      .filter((text) => text.trim() !== ''),
+    rows: 0,
+  }))
+  for (let free = maxRows - commands.length; free > 0; free--) {
+    const waiting = commands.filter(({ lines, rows }) => rows < lines.length)
+    const next = waiting.findLast(({ rows }) => waiting.every((other) => other.rows >= rows))
+    if (next) next.rows++
+  }
+  const output = (text: string): LogRow => ({ type: 'output', text })
+  return commands.flatMap(({ line, lines, rows }): LogRow[] => {
+    const start: LogRow[] = rows < lines.length && rows >= 3 ? [output(lines[0] ?? ''), { type: 'gap', text: '…' }] : []
+    return [{ type: 'command', text: line }, ...start, ...lines.slice(lines.length - rows + start.length).map(output)]
+  })
+}

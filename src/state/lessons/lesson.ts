@@ -1,0 +1,62 @@
+// What the rest of the page needs to know about the lesson in progress. The player is in src/features/lessons.
+import { create } from 'zustand'
+import type { Captions, Topic } from '../../../workers/contract/lesson.ts'
+import type { Moment } from '../../../workers/contract/moment.ts'
+
+export type LessonFrame = {
+  readonly mode: 'none' | 'lesson' | 'exam'
+  /** Only the terminal and the instructions are shown, so that nothing gives a fault away. */
+  readonly isConcealed: boolean
+  /** Finding the fault is the task, so the problems query is not shown. */
+  readonly hidesProblems: boolean
+  /** What the step leaves out of captions and views. */
+  readonly captions: Captions | undefined
+  /** The event that the step is about. */
+  readonly moment: Moment | undefined
+  /** The machine that terminal tabs log in to. Undefined until the lesson is set up. */
+  readonly login: string | undefined
+  /** The current page's notes for the presenter window. */
+  readonly notes: string
+  /** The lesson's title while its set-up or check runs, and else ''. */
+  readonly scriptOwner: string
+  /** The manifest that the step shows in the editor, or ''. */
+  readonly fileName: string
+  /** The virtual time at which the step opened. */
+  readonly stepStartMs: number
+  /** The lesson is being presented, and its slides take the place of the workspace. */
+  readonly isTalk: boolean
+}
+
+export const noLesson: LessonFrame = {
+  mode: 'none',
+  isConcealed: false,
+  hidesProblems: false,
+  captions: undefined,
+  moment: undefined,
+  login: undefined,
+  notes: '',
+  scriptOwner: '',
+  fileName: '',
+  stepStartMs: 0,
+  isTalk: false,
+}
+
+export const useLesson = create<LessonFrame>(() => noLesson)
+
+/** Whether the lesson has not taught a topic yet. */
+export function useIsOmitted(topic: Topic): boolean {
+  return useLesson(({ captions }) => captions?.omitted.includes(topic) ?? false)
+}
+
+/** Whether the page is a lesson in another site's frame. */
+export function isEmbedded(): boolean {
+  return new URLSearchParams(location.search).has('embed')
+}
+
+/** The key in localStorage of the mock exam. */
+export const examKey = 'wheelhouse.exam'
+
+/** The key in localStorage of the attempt that belongs to a session. */
+export function attemptKey(sessionId: string): string {
+  return `wheelhouse.attempt.${sessionId}`
+}

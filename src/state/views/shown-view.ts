@@ -1,0 +1,66 @@
+// Which view fills the main pane, and how the user got there.
+import { create } from 'zustand'
+import { changeWorkspace, useWorkspace } from '../workspace.ts'
+
+type ShownView = {
+  /** As written in `?view=`. It may be invalid, which the pane reports. */
+  readonly name: string
+  /** The views that Escape returns to, outermost first. */
+  readonly trail: readonly string[]
+  /** Walkthroughs leave a pinned view on screen. */
+  readonly isPinned: boolean
+  /** The branch shown beside the current one, or ''. */
+  readonly comparedBranch: string
+  /** Titles for that branch and the current one, in place of their letters. */
+  readonly branchLabels?: readonly string[] | undefined
+  /** Shows that branch alone, at this virtual time. */
+  readonly branchAtMs?: number | undefined
+}
+
+export const homeView = 'diagram'
+const maxTrail = 3
+
+export const useShownView = create<ShownView>(() => ({
+  name: homeView,
+  trail: [],
+  isPinned: useWorkspace.getState().isDiagramPinned,
+  comparedBranch: '',
+}))
+
+/** Shows a view that the user chose. Any but the diagram stays until the user leaves or unpins it. */
+export function openView(name: string): void {
+  const { name: from, trail } = useShownView.getState()
+  if (name === homeView)
+    return useShownView.setState({
+      name,
+      trail: [],
+      isPinned: useWorkspace.getState().isDiagramPinned,
+      comparedBranch: '',
+    })
+  const path = [...trail, from].filter((one) => one !== homeView)
+  // Going from one pod to another, say, is a step sideways and not a level deeper.
+  const known = path.findIndex((one) => one.split(':')[0] === name.split(':')[0])
+  useShownView.setState({ name, trail: known < 0 ? path.slice(-maxTrail) : path.slice(0, known), isPinned: true })
+}
+
+/** Goes back one level. False if the diagram is already shown. */
+export function closeView(): boolean {
+  const { name, trail } = useShownView.getState()
+  if (name !== homeView) openView(trail.at(-1) ?? homeView)
+  return name !== homeView
+}
+
+/** Shows the view of a walkthrough's step, unless another is pinned. */
+export function suggestView(name: string): void {
+  const shown = useShownView.getState()
+  if (!shown.isPinned && shown.comparedBranch === '' && shown.name !== name) useShownView.setState({ name, trail: [] })
+}
+
+export function pinView(isPinned: boolean): void {
+  useShownView.setState({ isPinned })
+  if (!isPinned || useShownView.getState().name === homeView) changeWorkspace({ isDiagramPinned: isPinned })
+}
+
+export function compareBranch(comparedBranch: string, branchLabels?: readonly string[]): void {
+  useShownView.setState({ comparedBranch, branchLabels })
+}
