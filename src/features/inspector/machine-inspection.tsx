@@ -17,7 +17,7 @@ type OfMachine = Extract<Inspection, { type: 'machine' }>
 
 export function MachineInspection({ inspection }: { readonly inspection: OfMachine }) {
   const text = useText(inspectorText)
-  const machineText = useText(machineText)
+  const machineLabels = useText(machineText)
   const view = useMachine(inspection.view.name) ?? inspection.view
   const node = useCluster((cluster) => cluster.nodes.get(view.name))
   const components = useCluster((cluster) => cluster.componentsOf.get(view.name))
@@ -73,8 +73,12 @@ export function MachineInspection({ inspection }: { readonly inspection: OfMachi
               />
             ),
           },
-          { name: 'units', label: machineText.units, content: () => <MachineUnits machine={view.name} /> },
-          { name: 'processes', label: machineText.processes, content: () => <MachineProcesses machine={view.name} /> },
+          { name: 'units', label: machineLabels.units, content: () => <MachineUnits machine={view.name} /> },
+          {
+            name: 'processes',
+            label: machineLabels.processes,
+            content: () => <MachineProcesses machine={view.name} />,
+          },
           { name: 'trace', label: text.trace, content: () => <Records lines={inspection.recent} /> },
         ]}
       />

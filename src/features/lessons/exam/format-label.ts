@@ -1,7 +1,7 @@
 import type { ExamFormat } from '../../../../lesson/exam.ts'
-import type { lessonText } from '../text/localize.ts'
+import type { LessonLabels } from '../../../i18n/bundled/lessons.ts'
 
 /** `CKA · Full exam`, or `CKAD · Application deployment`. */
-export function formatLabel({ name, scope }: ExamFormat, { exam, domains }: ReturnType<typeof lessonText>): string {
+export function formatLabel({ name, scope }: ExamFormat, { exam, domains }: LessonLabels): string {
   return `${name.toUpperCase()} · ${scope === 'full' || scope === 'short' ? exam.scopes[scope] : domains[scope]}`
 }

@@ -25,7 +25,7 @@ type Group = { readonly title: string; readonly options: readonly Option[] }
 const examFormats = examNames.flatMap((name) => (['short', 'full'] as const).map((scope) => ({ name, scope })))
 
 export function AssignmentForm(): ReactNode {
-  const lessonText = useText(lessonText)
+  const lessonLabels = useText(lessonText)
   const text = useText(homeworkText).make
   const hasExams = useLibrary(({ siteCards }) => siteCards.some(({ domain }) => domain))
   const [title, setTitle] = useState('')
@@ -58,7 +58,7 @@ export function AssignmentForm(): ReactNode {
           />
         </label>
         <label className="lesson-field">
-          {lessonText.exam.seed}
+          {lessonLabels.exam.seed}
           <input
             className="lesson-input"
             inputMode="numeric"
@@ -73,7 +73,7 @@ export function AssignmentForm(): ReactNode {
               <option value="">{text.noExam}</option>
               {examFormats.map((format) => (
                 <option key={format.name + format.scope} value={examItem({ ...format, draw: currentDraw })}>
-                  {formatLabel(format, lessonText)}
+                  {formatLabel(format, lessonLabels)}
                 </option>
               ))}
             </select>

@@ -88,7 +88,7 @@ function LessonItem(props: { readonly number: number; readonly source: string; r
   const { number, source, seed } = props
   const text = useText(homeworkText).list
   const { catalog, imports: importText } = useText(lessonText)
-  const incidentText = useText(incidentText)
+  const incidentLabels = useText(incidentText)
   const localize = useLocalize()
   const { siteCards, imports } = useLibrary()
   const allProgress = useProgress()
@@ -104,7 +104,7 @@ function LessonItem(props: { readonly number: number; readonly source: string; r
   const card = cards.find((one) => one.key === key)
   const incident = parseIncidentKey(source)
   const title = incident
-    ? `${incidentText.name(incident.seed)} · ${incidentText.names[incident.difficulty]}`
+    ? `${incidentLabels.name(incident.seed)} · ${incidentLabels.names[incident.difficulty]}`
     : localize(card?.title ?? { en: source })
   const url = isAddress(source) && URL.canParse(source) ? new URL(source) : undefined
   const importAndStart = async (): Promise<void> => {
@@ -159,7 +159,7 @@ function LessonItem(props: { readonly number: number; readonly source: string; r
 
 function ExamItem({ number, link }: { readonly number: number; readonly link: ExamLink }): ReactNode {
   const text = useText(homeworkText).list
-  const lessonText = useText(lessonText)
+  const lessonLabels = useText(lessonText)
   const cards = useLibrary(({ siteCards }) => siteCards)
   const { exam } = useExam()
   const isOtherRunning = exam !== undefined && exam.phase !== 'finished'
@@ -172,7 +172,7 @@ function ExamItem({ number, link }: { readonly number: number; readonly link: Ex
   return (
     <Item
       number={number}
-      title={`${lessonText.exam.title}: ${formatLabel(link, lessonText)}`}
+      title={`${lessonLabels.exam.title}: ${formatLabel(link, lessonLabels)}`}
       state={isDone ? 'done' : own ? 'started' : 'new'}
       status={isDone ? `${scoreOf(own).percent}%` : own ? text.inProgress : text.notStarted}
       note={own && (isDone ? text.examKept : text.examRunning)}

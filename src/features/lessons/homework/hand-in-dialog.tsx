@@ -24,7 +24,7 @@ type Props = { readonly assignment: Assignment | undefined; readonly onClose: ()
 const nameKey = 'wheelhouse.student-name'
 
 export function HandInDialog({ assignment, onClose }: Props): ReactNode {
-  const lessonText = useText(lessonText)
+  const lessonLabels = useText(lessonText)
   const text = useText(homeworkText).handIn
   const localize = useLocalize()
   const [name, setName] = useState(storedName)
@@ -64,7 +64,7 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
   }
   const isReady = handIn.lessons.length > 0
   return (
-    <Dialog title={lessonText.homework.handIn} closeLabel={lessonText.close} onClose={onClose}>
+    <Dialog title={lessonLabels.homework.handIn} closeLabel={lessonLabels.close} onClose={onClose}>
       <form
         className="lesson-stack homework-hand-in"
         onSubmit={(event) => {

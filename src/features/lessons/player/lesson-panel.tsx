@@ -15,8 +15,7 @@ import {
 import { type ReactNode, useState } from 'react'
 import { isSolved } from '../../../../lesson/engine/attempt.ts'
 import { isPresentable } from '../../../../lesson/lesson-kind.ts'
-import type { LessonText } from '../../../i18n/bundled/lessons.ts'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { type LessonLabels, lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { useIsPhone } from '../../../state/use-is-phone.ts'
 import { classNames } from '../../../ui/class-names.ts'
@@ -103,7 +102,7 @@ export function LessonPanel(): ReactNode {
 function titleOf(
   { lesson: { pages } }: PageProps,
   index: number,
-  text: LessonText['player'],
+  text: LessonLabels['player'],
   localize: ReturnType<typeof useLocalize>,
 ): string {
   const { title, type = 'step' } = pages[index] ?? {}

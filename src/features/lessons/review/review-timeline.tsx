@@ -3,8 +3,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import type { LessonPage } from '../../../../workers/contract/lesson.ts'
 import type { ReviewEntry } from '../../../../workers/contract/review.ts'
 import { seek } from '../../../bridge/commands.ts'
-import type { LessonText } from '../../../i18n/bundled/lessons.ts'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
+import { type LessonLabels, lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { currentCluster } from '../../../state/cluster/cluster-store.ts'
 import { timeText } from '../../../state/time/time-text.ts'
@@ -113,7 +112,7 @@ async function showMoment({ type, atMs }: ReviewEntry): Promise<void> {
   await seek(Math.min(atMs, currentCluster().headMs - 1))
 }
 
-function rowOf(entry: ReviewEntry, text: LessonText['review'], localize: ReturnType<typeof useLocalize>): Row {
+function rowOf(entry: ReviewEntry, text: LessonLabels['review'], localize: ReturnType<typeof useLocalize>): Row {
   switch (entry.type) {
     case 'fault':
       return { kind: 'fault', label: text.fault }
