@@ -53,7 +53,9 @@ function onVote(raft: Raft, { type, from, reject }: Message): void {
   logger.info(`${hex(id)} has received ${granted} ${type} votes and ${rejected} vote rejections`)
   if (result === 'VoteLost') raft.becomeFollower(raft.term, none)
   else if (result === 'VoteWon' && raft.role === 'StatePreCandidate') campaign(raft, 'CampaignElection')
-  else if (result === 'VoteWon') {
+  // Unlike etcd, wait for our own vote, which arrives once the term is persisted. With asynchronous storage, the others
+  // can form a quorum first. A leader that then restarted could win the same term again, and write other entries in it.
+  else if (result === 'VoteWon' && tracker.hasVoted(id)) {
     raft.becomeLeader()
     broadcastAppend(raft)
   }

@@ -333,6 +333,21 @@ describe('a change of the group', () => {
 })
 
 describe('a member with asynchronous storage', () => {
+  it('leads only once its term is stored', () => {
+    const group = three({ asyncStorageWrites: true })
+    const candidate = group.member(1)
+    candidate.node.campaign()
+    for (const request of candidate.processReady()) {
+      const voter = group.member(request.to)
+      voter.node.step(request)
+      voter.processReady()
+      for (const vote of voter.processAppend()) candidate.node.step(vote)
+    }
+    expect(group.leaders).toEqual([])
+    candidate.processAppend()
+    expect(group.leaders).toEqual([1])
+  })
+
   it('acknowledges entries only once they are stored', () => {
     const group = three({ asyncStorageWrites: true })
     group.elect(1)

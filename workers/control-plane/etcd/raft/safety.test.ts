@@ -9,7 +9,7 @@ import { firstIndex, TestGroup, type TestMember } from './testing/test-group.ts'
 /** One random action. `what` selects its type, and `who` and `which` select its targets. */
 type Action = { readonly what: number; readonly who: number; readonly which: number }
 
-describe('a group in any weather', () => {
+describe('a group under random faults', () => {
   for (const size of [3, 5]) {
     const voters = Array.from({ length: size }, (_, at) => at + 1)
 
@@ -48,7 +48,8 @@ function expectPromises(begin: (random: Random) => Story): void {
       committed += story.committedCount
       leaders += story.leaderCount
     }),
-    { numRuns: 60 },
+    // In the example, a candidate gets a quorum before its term is stored, and restarts.
+    { numRuns: 60, examples: [[495919590, 622]] },
   )
   expect(committed).toBeGreaterThan(200)
   expect(leaders).toBeGreaterThan(60)

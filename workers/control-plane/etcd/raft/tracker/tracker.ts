@@ -69,6 +69,10 @@ export class ProgressTracker {
     if (!this.#votes.has(member)) this.#votes.set(member, granted)
   }
 
+  hasVoted(member: number): boolean {
+    return this.#votes.has(member)
+  }
+
   tallyVotes(): { readonly granted: number; readonly rejected: number; readonly result: VoteResult } {
     let [granted, rejected] = [0, 0]
     for (const [id, { isLearner }] of this.#progress) {
