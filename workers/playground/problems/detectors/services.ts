@@ -198,6 +198,8 @@ function isDeaf(survey: Survey, pod: Pod, port: number | undefined, hasOtherPort
     return false
   const sockets = survey.socketsOf(pod)
   if (sockets.some((socket) => socket.port === port && !socket.bind.startsWith('127.'))) return false
+  // A server that is being stopped or restarted has closed its sockets, while its pod is still Ready.
+  if (sockets.length === 0 && (pod.metadata.deletionTimestamp || survey.lastEvent(pod, /^Killing$/))) return false
   // The models of images leave out side ports, such as those for metrics.
   const isDeclared = pod.spec.containers.some(({ ports = [] }) =>
     ports.some(({ containerPort }) => containerPort === port),
