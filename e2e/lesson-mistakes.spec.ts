@@ -24,7 +24,7 @@ test('a rejected Apply is explained, and trying again keeps the edit', async ({ 
   await page.keyboard.press('Enter')
   await page.keyboard.press('Shift+Home')
   await page.keyboard.type('replicsa: 3')
-  await page.locator('.lesson-file').getByRole('button', { name: 'Apply', exact: true }).click()
+  await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(status).toContainText(/was rejected[\s\S]*replicsa/, { timeout: 60_000 })
   await status.getByRole('button', { name: 'Try this step again' }).click()
   await expect(status).not.toContainText('was rejected')
