@@ -7,7 +7,7 @@ import { Playground } from '../playground.ts'
 const podSteps = 'send admit store create-replica-set create-pod schedule bind kubelet pull start ready'.split(' ')
 
 async function boot(topology = defaultTopology()) {
-  const clock = { wallMs: 0, frameMs: 0, nowMs: 0 }
+  const clock = { wallMs: 0, frameMs: 0, nowMs: 0, slowestRate: 0 }
   const playground = new Playground({
     settle,
     nowMs: () => clock.wallMs,
@@ -19,6 +19,7 @@ async function boot(topology = defaultTopology()) {
   })
   await playground.start({ version: 1, seed: 1, topology, inputs: [], untilMs: 0 }, (frame) => {
     clock.nowMs = frame.nowMs
+    clock.slowestRate = Math.min(clock.slowestRate, frame.rate)
   })
   const current = async () => (await playground.walkthrough()).current ?? expect.unreachable('no step list')
   const wait = async (ms: number) => {
@@ -272,6 +273,26 @@ it('Play is not undone by moves that were requested before it', async () => {
   const lastStepMs = clock.nowMs
   clock.frameMs = 100
   await expect.poll(() => clock.nowMs, { timeout: 20_000 }).toBeGreaterThan(lastStepMs + 1000)
+  await playground.pause()
+})
+
+it('Auto speed slows down for a command that only reads if a lesson follows it, and otherwise not', async () => {
+  const { playground, clock } = await boot()
+  await playground.exec('true')
+  await playground.walkthrough()
+  clock.frameMs = 16
+  await playground.setSpeed('story')
+  await playground.play()
+  const slowestRate = async (line: string) => {
+    clock.slowestRate = Number.POSITIVE_INFINITY
+    expect(await playground.exec(line)).toBe(0)
+    return clock.slowestRate
+  }
+  expect(await slowestRate('kubectl get nodes')).toBeGreaterThanOrEqual(1)
+  await playground.moveWalkthrough({ type: 'pace-commands', isOn: true })
+  expect(await slowestRate('kubectl get nodes')).toBeLessThan(0.1)
+  await playground.moveWalkthrough({ type: 'pace-commands', isOn: false })
+  expect(await slowestRate('kubectl create configmap settings')).toBeLessThan(0.1)
   await playground.pause()
 })
 

@@ -1,4 +1,5 @@
 // The current step of the current list. Moves time from step to step, and at Auto speed holds each step long enough to read.
+import { mayChange } from '../../../lesson/command-effect.ts'
 import type { Recording } from '../../contract/recording.ts'
 import type { WalkthroughMove, WalkthroughView } from '../../contract/walkthrough.ts'
 import type { Trace, TraceRecord } from '../../simulation/trace.ts'
@@ -61,10 +62,13 @@ export class WalkthroughPlayer {
     this.#projector = projector
     this.#time = time
     this.#recorder = new ListRecorder(projector, inputs)
+    // A run's first input is what loads this module.
+    this.#hurryIfReadOnly(this.#recorder.lastInput)
     trace.subscribe((record) => {
       this.#recorder.see(record)
       if (record.type !== 'input') return
       if (this.#pacesNextInput) this.#pace(record)
+      else if (!this.#pacesCommands) this.#hurryIfReadOnly(record)
       this.#pacesNextInput = false
       this.#pinnedMs = undefined
     })
@@ -163,6 +167,12 @@ export class WalkthroughPlayer {
       )
     const ageMs = this.#time.shownMs - (list?.steps[this.#index]?.atMs ?? 0)
     return this.#index > 0 && (this.#isUnderWay() || ageMs < recentMs)
+  }
+
+  /** The user is waiting for the output, so Auto speed does not slow down for the requests. */
+  #hurryIfReadOnly(input: ListRecorder['lastInput']): void {
+    if (input?.input === 'exec' && !mayChange(String(input.detail)))
+      this.#projector.hurry(input.id, Number.POSITIVE_INFINITY)
   }
 
   /** Skips what comes before the first step, such as starting the client pod of a request. */
