@@ -9,6 +9,7 @@ import { measureCrowd } from './bench/crowd-bench.ts'
 import { measureDownload } from './bench/download-bench.ts'
 import { measureEtcd } from './bench/etcd-bench.ts'
 import { measureFirstCommand } from './bench/first-command-bench.ts'
+import { measureFirstScreen } from './bench/first-screen-bench.ts'
 import { measureHomework } from './bench/homework-bench.ts'
 import { measureLessons } from './bench/lesson-bench.ts'
 import type { Measure } from './bench/measure.ts'
@@ -49,6 +50,7 @@ const sources: readonly Source[] = [
   measureViews,
   measureVisit,
   measureFirstCommand,
+  measureFirstScreen,
   measureCrowd,
   measureWidgets,
   measureWidgetPicture,

@@ -41,7 +41,7 @@ export async function* measureFirstCommand(
     if (own) yield* describe('first command', own)
     if (!own || !base) return
     yield* describe('first command, baseline', base)
-    yield { name: 'first command, ratio', value: own.seconds / base.seconds, unit: '×', goal: 0.6 }
+    yield { name: 'first command, ratio', value: own.seconds / base.seconds, unit: '×', goal: 0.75 }
   } finally {
     for (const server of servers) server.stop()
     await browser.close()

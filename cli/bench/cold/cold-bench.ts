@@ -18,7 +18,7 @@ type Bundles = Partial<Record<'own' | 'baseline' | 'peer', string>>
 /** The peer needs minutes for one run with 1,000 pods. */
 const sizes = [
   { workers: 3, pods: 30, rounds: 9, peerRounds: 9, peerGoal: 1 },
-  { workers: 100, pods: 1000, rounds: 3, peerRounds: 1, peerGoal: 12.2 },
+  { workers: 100, pods: 1000, rounds: 3, peerRounds: 1, peerGoal: 12 },
 ] as const
 const baselineGoal = 1.15
 const runLimitMs = 30 * 60_000

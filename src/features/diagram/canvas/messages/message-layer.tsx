@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useRef } from 'react'
 import { useText } from '../../../../i18n/text.ts'
-import { currentCluster, onFrame, shownCluster } from '../../../../state/cluster/cluster-store.ts'
+import { currentCluster, onFrame, type ReadonlyMirror, shownCluster } from '../../../../state/cluster/cluster-store.ts'
 import { useSpotlight } from '../../../../state/narration/spotlight.ts'
 import { isMotionReduced, useColouring, usePreferences } from '../../../../state/preferences.ts'
 import { shownMs, usePlayback } from '../../../../state/time/playback.ts'
@@ -15,6 +15,8 @@ import { Sprites } from './sprites.ts'
 
 /** Below this many virtual ms a real ms, there is time to read what a message says. */
 const readableRate = 0.12
+/** The pause between pictures of routine traffic. With the wait for the next frame, it gives 20 pictures a second. */
+const routinePauseMs = 40
 
 /**
  * The canvas over the cards on which messages move and pods fly. It draws only while something is in flight and time passes.
@@ -39,6 +41,7 @@ export function MessageLayer({
     let paths = new Map<string, WirePath>()
     const sprites = new Sprites()
     let frame = 0
+    let timer = 0
     let isBlank = true
     const draw = () => {
       frame = 0
@@ -73,14 +76,22 @@ export function MessageLayer({
       isBlank = !result.isMoving
       // The picture is a frame behind: a message that is known may not have set out in it yet.
       const hasMore = result.isMoving || cluster.messages.size > 0
-      if (nowMs === cluster.nowMs ? playing && result.isMoving : hasMore) soon()
+      if (nowMs === cluster.nowMs ? playing && result.isMoving : hasMore) animate()
     }
     const soon = () => {
       frame ||= requestAnimationFrame(draw)
     }
+    const animate = (): void => {
+      if (!isRoutine(currentCluster())) soon()
+      else if (frame === 0)
+        timer ||= window.setTimeout(() => {
+          timer = 0
+          soon()
+        }, routinePauseMs)
+    }
     const stops = [
       onFrame((cluster) => {
-        if (!isBlank || cluster.messages.size > 0 || cluster.flights.length > 0) soon()
+        if (!isBlank || cluster.messages.size > 0 || cluster.flights.length > 0) animate()
       }),
       onViewport(soon),
       useSelection.subscribe(soon),
@@ -103,10 +114,16 @@ export function MessageLayer({
       document.fonts.removeEventListener('loadingdone', onTypeface)
       for (const stop of stops) stop()
       resized.disconnect()
+      clearTimeout(timer)
       cancelAnimationFrame(frame)
       cancelAnimationFrame(themed)
       sprites.forget()
     }
   }, [layout, colouring, text, drawn])
   return <canvas ref={canvas} className="diagram-canvas is-messages" />
+}
+
+/** Whether time passes in real time, and nothing in flight follows from the user's actions. */
+function isRoutine({ rate, flights, messages }: ReadonlyMirror): boolean {
+  return rate === 1 && flights.length === 0 && [...messages.values()].every(({ root }) => root === 0)
 }

@@ -1,0 +1,91 @@
+// What the first screen costs while nobody touches it, and how long Auto speed takes to show a pasted application.
+import { join } from 'node:path'
+import { type Browser, chromium, type Page } from 'playwright'
+import { demoManifest } from './demo-bench.ts'
+import { launchOptions, serveBuild } from './in-browser.ts'
+import type { Measure } from './measure.ts'
+
+const firstPort = 4181
+const idleMs = 15_000
+/** In virtual time. The demo's pods are Ready by then. */
+const demoMs = 30_000
+
+const measurements = [
+  { name: 'first-screen: renderer CPU', unit: '% core', goal: 0.5, rounds: 3, query: '', measure: idlePercent },
+  { name: 'auto-speed: 12 services', unit: 's', goal: 0.1, rounds: 1, query: '?seed=1', measure: secondsToShowDemo },
+] as const
+
+/** `baseline` is a built checkout of another version, or ''. */
+export async function* measureFirstScreen(
+  only: string | undefined,
+  { baseline }: { readonly baseline: string },
+): AsyncGenerator<Measure> {
+  const directories = baseline === '' ? ['dist'] : ['dist', join(baseline, 'dist')]
+  for (const measurement of measurements) {
+    const { name, unit, goal } = measurement
+    if (only !== undefined && !name.startsWith(`${only}:`)) continue
+    const [own = 0, base] = await medians(measurement, directories)
+    yield { name, value: own, unit, goal: null }
+    if (base !== undefined) yield { name: `${name} / baseline`, value: own / base, unit: '×', goal }
+  }
+}
+
+/** The builds take turns, each in a new browser context. */
+async function medians(
+  { rounds, query, measure }: (typeof measurements)[number],
+  directories: readonly string[],
+): Promise<number[]> {
+  const sites: { readonly address: string; readonly stop: () => void; readonly values: number[] }[] = []
+  const browser = await chromium.launch(launchOptions())
+  try {
+    for (const directory of directories)
+      sites.push({ ...(await serveBuild(directory, firstPort + sites.length)), values: [] })
+    for (let round = 0; round < rounds; round++)
+      for (const { address, values } of sites) {
+        const page = await browser.newPage({
+          viewport: { width: 1366, height: 650 },
+          locale: 'en-US',
+          serviceWorkers: 'block',
+        })
+        await page.goto(address + query)
+        await page.locator('.time-track').waitFor({ timeout: 120_000 })
+        values.push(await measure(page, browser))
+        await page.close()
+      }
+    return sites.map(({ values }) => values.toSorted((a, b) => a - b)[Math.floor(rounds / 2)] ?? 0)
+  } finally {
+    for (const { stop } of sites) stop()
+    await browser.close()
+  }
+}
+
+async function idlePercent(page: Page, browser: Browser): Promise<number> {
+  const session = await browser.newBrowserCDPSession()
+  const cpuMs = async (): Promise<number> => {
+    const { processInfo } = await session.send('SystemInfo.getProcessInfo')
+    return processInfo.reduce((sum, { type, cpuTime }) => sum + (type === 'renderer' ? 1000 * cpuTime : 0), 0)
+  }
+  await page.waitForTimeout(idleMs)
+  const beforeMs = await cpuMs()
+  await page.waitForTimeout(idleMs)
+  return (100 * ((await cpuMs()) - beforeMs)) / idleMs
+}
+
+async function secondsToShowDemo(page: Page): Promise<number> {
+  const nowMs = (): Promise<number> => page.evaluate(() => window.wheelhouse?.now() ?? 0)
+  const file = { name: 'demo.yaml', mimeType: 'text/yaml', buffer: Buffer.from(demoManifest()) }
+  await page.locator('input[type="file"]').first().setInputFiles(file)
+  await page.getByText(file.name).first().waitFor()
+  await page.getByRole('button', { name: 'Apply', exact: true }).click()
+  const [startMs, untilMs] = [performance.now(), (await nowMs()) + demoMs]
+  const autoplay = page.getByRole('button', { name: 'Autoplay' }).first()
+  while ((await nowMs()) < untilMs) {
+    if (await autoplay.isVisible()) await autoplay.click()
+    await page.waitForTimeout(200)
+  }
+  const seconds = (performance.now() - startMs) / 1000
+  const check = 'test "$(kubectl get deployments | grep -c 1/1)" = 12'
+  if ((await page.evaluate((line) => window.wheelhouse?.exec(line), check)) !== 0)
+    throw new Error('the demo is not Ready')
+  return seconds
+}
