@@ -35,7 +35,7 @@ test('a rollout that cannot go on: the bounds, the pods in them, and the one tha
   await expect(rollout).toContainText('None: the rollout is complete.', { timeout: 60_000 })
 })
 
-test('a Service that nobody answers: what is wrong, mended with what it offers, down to the rules on the nodes', async ({
+test('a Service that nobody answers: what is wrong, repaired with what it offers, down to the rules on the nodes', async ({
   page,
   troubles: _,
 }) => {

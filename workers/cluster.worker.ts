@@ -1,4 +1,4 @@
-// The door of the Web Worker: exposes the playground to the page, and lends it real time.
+// The entry point of the Web Worker: exposes the playground to the page, and lends it real time.
 import { expose } from 'comlink'
 import type { HomeworkApi } from './contract/homework.ts'
 import type { LessonApi } from './contract/lesson.ts'

@@ -1,5 +1,5 @@
 // What a plan can do to a cluster: work that a person gives it, and faults. Every action is complete in itself (a fault
-// mends itself after a while), so that any of them can be left out of a plan.
+// repairs itself after a while), so that any of them can be left out of a plan.
 import type { Cluster } from '../../workers/cluster/cluster.ts'
 import { loseMember, replaceDisk } from '../../workers/cluster/new-disks.ts'
 import type { LinkFault } from '../../workers/simulation/network.ts'
@@ -57,7 +57,7 @@ function kubectl({ simulation }: Cluster, { args, manifest }: Work): void {
   laptop.start('kubectl', program, { args: [...args, '-f', path] })
 }
 
-/** Breaks something; returns what mends it. */
+/** Breaks something; returns what repairs it. */
 function strike(cluster: Cluster, fault: Fault): (() => void) | undefined {
   const { simulation } = cluster
   if (fault.type === 'clog') {

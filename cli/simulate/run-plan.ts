@@ -1,5 +1,5 @@
 // Runs a plan: the cluster comes up; then work and faults, with every checker looking at every instant; then everything is
-// mended, and the cluster has so much virtual time to come to rest with all that it had promised.
+// repaired, and the cluster has so much virtual time to come to rest with all that it had promised.
 import { createCheckers } from '../../workers/cluster/checkers/checkers.ts'
 import { clients } from '../../workers/cluster/clients.ts'
 import { Cluster } from '../../workers/cluster/cluster.ts'
@@ -33,12 +33,12 @@ export type RunResult = {
   readonly virtualMs: number
   /** What the plan did until the safety phase ended. */
   readonly actions: number
-  /** How long after the last fault was mended the cluster had come to rest. */
+  /** How long after the last fault was repaired the cluster had come to rest. */
   readonly healedMs: number | undefined
   readonly violations: readonly string[]
 }
 
-/** What everything has to be well within, once all faults are mended. */
+/** What everything has to be well within, once all faults are repaired. */
 export const healingLimitMs = 30 * 60_000
 const bootLimitMs = 5 * 60_000
 const auditEveryMs = 15_000

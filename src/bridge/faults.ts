@@ -1,4 +1,4 @@
-// What can be broken and mended about a thing, as data: the chaos panel, the palette and the diagram all offer it. A fault
+// What can be broken and repaired about a thing, as data: the chaos panel, the palette and the diagram all offer it. A fault
 // that costs more than a moment is asked about first.
 import { create } from 'zustand'
 import type { Fault } from '../../workers/contract/fault.ts'

@@ -1,4 +1,4 @@
-// A kind has one door: its `kind.ts`, which says all that the API server needs to know of it, in the order of use:
+// A kind has one entry point: its `kind.ts`, which says all that the API server needs to know of it, in the order of use:
 // names, schema, defaults, strategy (prepare, validate), table.
 import type { FieldError } from '../apimachinery/field-error.ts'
 import type { DeleteOptions, ObjectMeta } from '../apimachinery/meta-types.ts'
@@ -131,9 +131,9 @@ export type Kind<T extends KubeObject = KubeObject> = KindNames &
     readonly custom?: CustomType
     /** Brings in the rules of what may change, which have to be there before an update; absent: they are. */
     readonly openForUpdate?: () => Promise<unknown>
-    /** Only lazy kinds have it: brings in the door, which cannot be used before; see late-kind.ts. */
+    /** Only lazy kinds have it: loads the implementation, which cannot be used before; see lazy-kind.ts. */
     readonly open?: () => Promise<KindImplementation<KubeObject>>
-    /** Of a lazy kind: whether its door is there. */
+    /** Of a lazy kind: whether its implementation is loaded. */
     readonly isOpen?: boolean
   }
 

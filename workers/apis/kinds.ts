@@ -1,8 +1,8 @@
 // Every kind that the API server serves. Adding a kind is one folder and one line here, and its type among the roots of
 // scripts/gen-api-types.mjs.
 //
-// A kind that the cluster writes while it boots has one file, its door: `kind.ts` calls defineKind. Every other kind is
-// late, so that the cluster loads quickly: `names.ts` calls lazyKind with what discovery tells, and `kind.ts` exports the
+// A kind that the cluster writes while it boots has one file: `kind.ts` calls defineKind. Every other kind is
+// lazy, so that the cluster loads quickly: `names.ts` calls lazyKind with what discovery tells, and `kind.ts` exports the
 // `implementation` that is fetched when the first one is written or shown. apis/batch/job/ is the example to follow.
 
 import { parseApiVersion } from '../apimachinery/object.ts'

@@ -5,7 +5,7 @@ import type { Conversion, KindImplementation, Strategy } from './define-kind.ts'
 
 type Implementation = Pick<KindImplementation<KubeObject>, 'strategy' | 'status' | 'columns' | 'conversion'>
 
-/** The door to objects that are stored as `stored` has them. */
+/** The implementation for objects that are stored as `stored` has them. */
 export function servedVersion(stored: Implementation, conversion: Conversion): Implementation {
   const { status } = stored
   return {

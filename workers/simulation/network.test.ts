@@ -314,7 +314,7 @@ describe('a machine with a wrong clock', () => {
 })
 
 describe('a machine that is cut off', () => {
-  it('stays so when another one is slowed or mended', () => {
+  it('stays so when another one is slowed or repaired', () => {
     const { simulation, client, server } = world()
     const { network } = simulation
     const slow = { cut: false, extraMs: 100, loss: 0 }
@@ -327,7 +327,7 @@ describe('a machine that is cut off', () => {
     expect(network.isCut(client, server)).toBe(false)
   })
 
-  it('is sent what was held back once when it is mended, however many wait for it', async () => {
+  it('is sent what was held back once when it is repaired, however many wait for it', async () => {
     const { simulation, machine, server } = world()
     server.start('counter', counting)
     const clients = Array.from({ length: 20 }, (_, i) => machine(`node-${i}`, `10.0.1.${i}`))

@@ -78,7 +78,7 @@ describe('programs on machines', () => {
     expect(errors).toEqual([[30, 'dial tcp 10.0.0.2:7: i/o timeout']])
   })
 
-  it('get what a cut link held back once it is mended', async () => {
+  it('get what a cut link held back once it is repaired', async () => {
     const { simulation, a, b } = world({ echo })
     b.start('echo', echo)
     const heard: [number, string][] = []

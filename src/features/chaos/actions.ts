@@ -1,4 +1,4 @@
-// Chaos from the palette: opening the panel, and mending all at once. Single faults are offered by what they are about.
+// Chaos from the palette: opening the panel, and repairing all at once. Single faults are offered by what they are about.
 import type { Action } from '../../state/action.ts'
 import { currentCluster } from '../../state/cluster/cluster-store.ts'
 

@@ -1,4 +1,4 @@
-// What is broken at present, and what would mend it.
+// What is broken at present, and what would repair it.
 import type { ComponentView, MachineView, ObjectView } from '../../../workers/contract/views.ts'
 import { cordon, type FaultChoice, partition, power, slowLink, unit } from '../../bridge/faults.ts'
 

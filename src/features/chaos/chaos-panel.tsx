@@ -11,7 +11,7 @@ import './chaos.css'
 /** More machines than anybody scrolls through: the others are reached from the diagram and the palette. */
 const mostMachines = 60
 
-/** Everything that can be broken, machine by machine, and one button that mends it all. */
+/** Everything that can be broken, machine by machine, and one button that repairs it all. */
 export function ChaosPanel() {
   const text = useText('chaos')
   useLanguage()

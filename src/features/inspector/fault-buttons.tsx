@@ -5,7 +5,7 @@ import { useCluster } from '../../state/cluster/cluster-store.ts'
 import { Button } from '../../ui/button.tsx'
 import { Section } from './sections.tsx'
 
-/** What can be broken or mended about the thing that is looked at. */
+/** What can be broken or repaired about the thing that is looked at. */
 export function FaultButtons({ target, title }: { readonly target: Target; readonly title?: string }) {
   const text = useText('chaos')
   // Its choices change with the machine, its node and its programs: with any frame that tells of them.

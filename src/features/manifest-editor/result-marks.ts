@@ -59,7 +59,7 @@ function markersOf(model: monaco.editor.ITextModel, result: DocumentResult): mon
   })
 }
 
-/** A document that is being mended is not marked as broken any more: its marks go with the first change to it. */
+/** A document that is being repaired is not marked as broken any more: its marks go with the first change to it. */
 export function clearFixedMarks(
   model: monaco.editor.ITextModel,
   changes: readonly monaco.editor.IModelContentChange[],

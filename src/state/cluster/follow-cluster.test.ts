@@ -105,7 +105,7 @@ describe('folding frames', () => {
     expect([...mirror.messages.values()].map(({ id, shownForMs }) => [id, shownForMs])).toEqual([[2, 90]])
   })
 
-  test('a message waits at a cut link until that is mended, or its connection is given up', () => {
+  test('a message waits at a cut link until that is repaired, or its connection is given up', () => {
     const mirror = createMirror()
     const machine = (name: string, partition: MachineView['partition']) => ({ name, partition }) as MachineView
     const heldFor = (id: number, between: readonly string[]) =>

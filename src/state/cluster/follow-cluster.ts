@@ -188,7 +188,7 @@ function foldMessages(mirror: Mirror, frame: Frame, previousMs: number): void {
   const goneBefore = frame.nowMs - Math.max(gapMs, 4 * behindMs * Math.max(frame.rate, 0.001))
   const isLinked = (machine: string) => mirror.machines.get(machine)?.partition === 'none'
   for (const { id, sentAtMs, shownForMs, held } of mirror.messages.values()) {
-    // Over a link that is mended, what was held back goes as a new message.
+    // Over a link that is repaired, what was held back goes as a new message.
     const isOver = held
       ? held.untilMs < frame.nowMs || held.between.every(isLinked)
       : sentAtMs + shownForMs < goneBefore

@@ -1,4 +1,4 @@
-// haproxy: the door to several API servers. Few clusters have one.
+// haproxy: the load balancer for several API servers. Few clusters have one.
 import type { Program } from '../../simulation/host.ts'
 
 export const haproxy: Program = async (host) => {

@@ -1,5 +1,5 @@
 // etcdctl: the client of etcd, for the v3 API and, up to 3.5, for the v2 API behind ETCDCTL_API=2; and etcdutl, which works on
-// etcd's files. All but this door is fetched when it is first run.
+// etcd's files. All but this file is fetched when it is first run.
 import { binaryVersion } from '../../os/fs/binary-version.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { defaultVersion, releaseOf } from './release.ts'

@@ -37,7 +37,7 @@ describe('etcd in any weather', () => {
   })
 })
 
-/** Clients write and read at any member while members lose power, crash and are cut off; then all is mended. */
+/** Clients write and read at any member while members lose power, crash and are cut off; then all is repaired. */
 class Story {
   readonly violations: string[] = []
   /** Keys and values that were acknowledged. */

@@ -33,7 +33,7 @@ export function watchesGoForward(report: Report): Checker {
   }
 }
 
-/** Events on their way: those that a cut link holds back are sent once more when it is mended, and are no news then. */
+/** Events on their way: those that a cut link holds back are sent once more when it is repaired, and are no news then. */
 class Sent {
   readonly #events = new Map<number, { readonly event: object; readonly arrivesAtMs: number }>()
   readonly #lost = new WeakSet<object>()

@@ -6,7 +6,7 @@
 //   # prose
 //   $ kubectl get nodes          a command; the lines up to the next step are its output
 //   ! power off worker-2         a fault: power off|on MACHINE, crash PROGRAM on MACHINE, cut off MACHINE [from MACHINE, …],
-//                                mend MACHINE, lose member MACHINE (a new disk; its etcd does not start)
+//                                reconnect MACHINE, lose member MACHINE (a new disk; its etcd does not start)
 //   ~ 40s                        time passes
 //   ~ until kubectl get pods shows 3/3     at most ten minutes
 //   == end                       what follows must come out the same under every seed
@@ -145,7 +145,7 @@ function inject(cluster: Cluster, text: string): void {
   if (member !== '') return loseMember(cluster, text, member)
   const { simulation } = cluster
   const [, what = '', subject = '', where = ''] =
-    /^(power off|power on|cut off|mend|crash) (\S+)(?: on (\S+))?$/.exec(text) ?? []
+    /^(power off|power on|cut off|reconnect|crash) (\S+)(?: on (\S+))?$/.exec(text) ?? []
   const machine = simulation.machine(where === '' ? subject : where)
   if (!machine) throw new Error(`not a fault: ${text}`)
   simulation.input('chaos', { text }, () => {

@@ -176,7 +176,7 @@ export class Peers {
     )
   }
 
-  /** A connection on which nothing comes back is given up, lest what is sent waits in it for a link to be mended. */
+  /** A connection on which nothing comes back is given up, lest what is sent waits in it for a link to be repaired. */
   #hangUpOnSilence(): void {
     const { clock } = this.#server.host
     for (const peer of this.#peers.values()) {

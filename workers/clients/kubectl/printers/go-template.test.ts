@@ -88,7 +88,7 @@ describe('a Go template', () => {
     expect(() => run(source)).toThrow(expected)
   })
 
-  it('says where it failed, and prints what helps to mend it', () => {
+  it('says where it failed, and prints what helps to repair it', () => {
     let out = ''
     const failing = goTemplate('ab\n{{.name}} {{.name.x.y}}', false)
     expect(() => failing({ name: 'n', id: 1 }, false, (text) => (out += text))).toThrow(

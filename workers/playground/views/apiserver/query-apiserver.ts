@@ -135,12 +135,12 @@ function mutationsOf(steps: readonly RequestStep[]): ApiRequest['mutations'] {
 /** The names of the outermost fields that were added, removed or given another value. */
 function changedFields(before: unknown, after: unknown, name: string): readonly string[] {
   if (before === after) return []
-  if (!isObject(before) || !isObject(after)) return [name]
+  if (!isObjectOrArray(before) || !isObjectOrArray(after)) return [name]
   return Object.keys({ ...before, ...after }).flatMap((key) =>
     changedFields(before[key], after[key], Array.isArray(after) ? name : key),
   )
 }
 
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+function isObjectOrArray(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null
 }
