@@ -58,10 +58,26 @@ const workload = anyOf('workers', [
 ])
 
 /** Directories with many small lazy modules. Each gets one file, because upload forms take no more than 1,000. */
-const family =
-  /\/workers\/(apis|os\/(?:tools\/\w+|admin|net|packages|users)|node\/[\w-]+|control-plane\/(?:kube-apiserver\/\w+|[\w-]+))\/.*\.ts$/
-/** Too large to share a file, or looked for by a browser test. */
-const loadedAlone = /\/(job|openapi[\w-]*)\.ts$/
+const familyDirectories = [
+  'addons/(?:coredns|gateway|ingress-nginx|registry)',
+  'addons',
+  'apis',
+  'clients/(?:docker|etcdctl|kubectl)',
+  'cni',
+  'control-plane/kube-apiserver/\\w+',
+  'control-plane/[\\w-]+',
+  'images',
+  'lessons',
+  'node/[\\w-]+',
+  'os/(?:tools/\\w+|admin|net|packages|users)',
+  'playground/(?:downloads|views)',
+  'runtime/containerd/core',
+  'runtime',
+]
+const family = new RegExp(`/workers/(${familyDirectories.join('|')})/.*\\.ts$`)
+/** Too large to share a file, counting their imports, or looked for by a browser test. */
+const loadedAlone =
+  /\/(job|openapi[\w-]*|kustomize\/target|examples\/examples|printers\/go-template|query-scheduler|addons\/internet\/.+)\.ts$/
 
 /** The family of all lazy modules that load this one. Since its importers are in that family too, no chunks import each other. */
 function familyOf(id: string, graph: ModuleGraph): string | null {
