@@ -78,7 +78,14 @@ if (options.start === 'seen') onceSeen(root, start)
 else if (hasLivePoster) onceSeen(root, load)
 
 // Keys arrive only after the focus has.
-const reportKeys = () => void import('./unused-keys.ts').then(({ reportUnusedKeys }) => reportUnusedKeys(), reportError)
+const reportKeys = (): void => {
+  const earlier: KeyboardEvent[] = []
+  const keep = (event: KeyboardEvent): void => void earlier.push(event)
+  addEventListener('keydown', keep)
+  void import('./unused-keys.ts')
+    .finally(() => removeEventListener('keydown', keep))
+    .then(({ reportUnusedKeys }) => reportUnusedKeys(earlier), reportError)
+}
 if (parent !== window) addEventListener('focus', reportKeys, { once: true, capture: true })
 // A printed frame is resized just before it is drawn, too late for a new layout. poster.css scales the previous one.
 const keepWidth = () => root.style.setProperty('--screen-width', `${innerWidth}px`)

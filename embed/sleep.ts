@@ -7,9 +7,28 @@ import { usePlayback } from '../src/state/time/playback.ts'
 import type { Recording } from '../workers/contract/recording.ts'
 
 const notDrawn = '.widget-bar > *, .poster, .focus-ring, .sr-only, .view-actions, .step-buttons'
+/** Shorter than the delay before sleep, so that a reader who returns never waits for a picture. */
+const viewWaitMs = 3500
+const pollMs = 100
 
 /** The widget as a data URL; undefined if it has no layout, as in a hidden tab. */
 export async function takePicture(root: HTMLElement): Promise<string | undefined> {
+  // Drawn at once, because a slide that was left soon has no layout.
+  const picture = draw(root)
+  if (!isViewLoading(root)) return picture
+  const first = await picture
+  for (let ms = 0; ms < viewWaitMs && isViewLoading(root); ms += pollMs)
+    await new Promise((resolve) => setTimeout(resolve, pollMs))
+  return (await draw(root)) ?? first
+}
+
+function isViewLoading(root: HTMLElement): boolean {
+  return [...root.querySelectorAll('.view-pane')].some(
+    (pane) => !pane.querySelector('.view-header + :not(.view-command)'),
+  )
+}
+
+async function draw(root: HTMLElement): Promise<string | undefined> {
   if (root.clientWidth === 0 || !root.querySelector('.widget')) return undefined
   const svg = elementSvg(root, document.title, notDrawn, '')
   const background = `svg:root { background: ${getComputedStyle(document.body).backgroundColor} }`

@@ -5,17 +5,21 @@ import { tell } from './player.ts'
 const typing =
   'input:not([type=range]), textarea, select, [contenteditable], .monaco-editor, [role=menu], [role=dialog]'
 
-export function reportUnusedKeys(): void {
-  addEventListener('keydown', (event) => {
-    const { key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey, repeat } = event
-    const target = event.target instanceof Element ? event.target : document.body
-    if (event.defaultPrevented || event.isComposing || key === 'Tab' || target.closest(typing)) return
-    if (/^( |Enter)$/.test(key) && target.closest('button, a, summary')) return
-    if (target.matches('[type=range]')) {
-      if (/^(Arrow|Home|End)/.test(key)) return
-      // A presenter's clicker sends these, and must not move the scrubber.
-      if (key.startsWith('Page')) event.preventDefault()
-    }
-    tell({ event: 'key', detail: { key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey, repeat } })
-  })
+/** `earlier`: the keys that were pressed while this module loaded. */
+export function reportUnusedKeys(earlier: readonly KeyboardEvent[]): void {
+  for (const event of earlier) reportIfUnused(event)
+  addEventListener('keydown', reportIfUnused)
+}
+
+function reportIfUnused(event: KeyboardEvent): void {
+  const { key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey, repeat } = event
+  const target = event.target instanceof Element ? event.target : document.body
+  if (event.defaultPrevented || event.isComposing || key === 'Tab' || target.closest(typing)) return
+  if (/^( |Enter)$/.test(key) && target.closest('button, a, summary')) return
+  if (target.matches('[type=range]')) {
+    if (/^(Arrow|Home|End)/.test(key)) return
+    // A presenter's clicker sends these, and must not move the scrubber.
+    if (key.startsWith('Page')) event.preventDefault()
+  }
+  tell({ event: 'key', detail: { key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey, repeat } })
 }
