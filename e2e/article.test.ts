@@ -5,6 +5,7 @@ import { createCluster } from '../cli/node-sdk.ts'
 import { type Block, type Figure, type FigureName, figureSeed, figures } from '../embed/article/figures.ts'
 import { scriptOf } from '../embed/script.ts'
 import { defaultRecording } from '../src/app/runs/default-recording.ts'
+import { needsMoreLines } from '../workers/playground/needs-more-lines.ts'
 
 /** Sets a figure up as the widget does. `press` runs its next action and returns the output. */
 async function open(name: FigureName) {
@@ -20,7 +21,8 @@ async function open(name: FigureName) {
   const run = async (block: Block) => {
     if ('yaml' in block) return (await cluster.apply(block.yaml)).map(({ outcome }) => outcome).join()
     let output = ''
-    for (const { text } of scriptOf(`#${new URLSearchParams({ commands: block.commands })}`).played) {
+    for (const { text } of (await scriptOf(`#${new URLSearchParams({ commands: block.commands })}`, needsMoreLines))
+      .played) {
       const { stdout, stderr } = await cluster.exec(text)
       output += stdout + stderr
     }

@@ -102,6 +102,35 @@ test('a mistake shows its line, and a wrapper’s nodes stay as they are', async
   await expect(page.locator('iframe')).toHaveCount(0)
 })
 
+test('a script goes on after an open quote, a watch and a command that waits for input', async ({ page }) => {
+  const script = 'echo "a\nkubectl get pods -w\nbash\nkubectl create deployment hello --image=nginx --replicas=2'
+  await open(page, fence(`# view: workload:hello\n# workers: 1\n# setup:\n${script}`))
+  const frame = page.frameLocator('iframe')
+  await expect(frame.getByText('2 of 2 ready').first()).toBeVisible({ timeout: 90_000 })
+  await expect(frame.getByRole('alert')).toContainText(/Line 4: .* is not closed: echo "a\s*Line 6: Did not finish/)
+  await page.screenshot({ path: test.info().outputPath('unfinished.png') })
+})
+
+test('on a slow network, a figure loses neither the first key nor its picture', async ({ page }) => {
+  let release = () => {}
+  const released = new Promise<void>((resolve) => (release = resolve))
+  await page.route(/\/(unused-keys|etcd-view)-.*\.js$/, (route) => released.then(() => route.continue()))
+  await open(page, `${fence('# view: etcd\n# setup:\nls')}<div style="height: 2000px"></div>`)
+  await page.evaluate(() => addEventListener('keydown', ({ key }) => (document.title += key)))
+  const frame = page.frameLocator('iframe')
+  await frame.getByRole('slider').waitFor({ timeout: 90_000 })
+  await frame.locator('.view-pane').click()
+  await page.keyboard.press('n')
+  const pictureCode = page.waitForResponse(/\/sleep-.*\.js$/)
+  await page.evaluate(() => scrollTo(0, 1500))
+  await pictureCode
+  // The first picture is of the empty pane.
+  await page.waitForTimeout(500)
+  release()
+  await expect(page).toHaveTitle('n')
+  await expect(frame.locator('.poster-picture')).toHaveAttribute('src', /%3Eetcd%3C/)
+})
+
 for (const [name, header, picture] of [
   ['the booted cluster', '', '#diagram [aria-label$=": Running"]'],
   [

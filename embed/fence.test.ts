@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { needsMoreLines } from '../workers/playground/needs-more-lines.ts'
 import { type Fence, parseFence, writeFence } from './fence.ts'
 import { scriptOf } from './script.ts'
 
@@ -79,11 +80,22 @@ test('a written fence is read as it was', () => {
   expect(parseFence(writeFence(fence))).toMatchObject({ ...fence, mistakes: [] })
 })
 
-test('each command knows its line in the fence', () => {
+test('each command knows its line in the fence', async () => {
   const hash = new URLSearchParams([
     ['line', '4'],
     ['setup', ''],
     ['commands', 'ls \\\n  -l\n\n# A comment\npwd'],
   ])
-  expect(scriptOf(`#${hash}`).setup.map(({ line }) => line)).toEqual([4, 8])
+  expect((await scriptOf(`#${hash}`, needsMoreLines)).setup.map(({ line }) => line)).toEqual([4, 8])
+})
+
+test.each([
+  ['$ kubectl run a --image=nginx --dry-run=client -o yaml\nkind: Pod\n$ ls', ['commands']],
+  ['$ curl web\n{"ok": true}', ['commands']],
+  ['$ ls\n\nkind: Pod', ['commands', 'yaml']],
+  ['❯ cat pod.yaml\nkind: Pod\n❯ ls', ['commands', 'yaml', 'commands']],
+  ['$ cat <<EOF\n> a\n> EOF\n# try: Go\nls', ['commands', 'commands']],
+  ['kind: ConfigMap\ndata:\n  a: |\n    $ ls', ['yaml']],
+])('pasted output is not a manifest: %j has the blocks %j', (source, types) => {
+  expect(parseFence(source).blocks.map(({ type }) => type)).toEqual(types)
 })

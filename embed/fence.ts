@@ -2,7 +2,7 @@
 // not a manifest or a command is a comment, so the block stays valid where it is shown as code.
 import { parseViewName, viewSyntax } from '../lesson/view-name.ts'
 import { viewable } from './options.ts'
-import { commandEnd, parseTime, parseTrafficTarget } from './script.ts'
+import { commandEnd, parseTime, parseTrafficTarget, prompt, withoutContinuationPrompts } from './script-syntax.ts'
 
 export type Block = {
   readonly type: 'yaml' | 'commands'
@@ -68,7 +68,7 @@ const rules: Readonly<Record<string, Rule>> = {
 const attributeLine = /^# ?([a-z]+):(?:\s+(.*))?$/
 const sectionLine = /^# ?(?:(setup|play):?|(try)(?::\s*(.*))?)$/i
 /** Ends a manifest even without a blank line. */
-const commandStart = /^(\$|kubectl|k|helm|curl|sleep) /
+const commandStart = /^(kubectl|k|helm|curl|sleep) /
 const manifestStart = /^(---|\{\s*"|(apiVersion|kind|metadata):)/
 /** What may stand in the first column of a manifest. */
 const manifestLine = /^([\s#{}[\]-]|\.\.\.$|["']?[\w./-]+["']?:(\s|$))/
@@ -129,19 +129,30 @@ function manifestEnd(lines: readonly string[], start: number): number {
   let isAfterBlank = false
   for (let index = start; index < lines.length; index++) {
     const line = lines[index]?.trimEnd() ?? ''
-    const isCommand = commandStart.test(line) || (isAfterBlank && line !== '' && !manifestLine.test(line))
+    const isCommand =
+      commandStart.test(line) ||
+      (/^\S/.test(line) && prompt.test(line)) ||
+      (isAfterBlank && line !== '' && !manifestLine.test(line))
     if (isCommand || sectionLine.test(line)) return index
     if (!line.startsWith('#')) isAfterBlank = line === ''
   }
   return lines.length
 }
 
-/** Commands end at a section, an attribute or a manifest, unless that is inside a here-document. */
-function commandsEnd(lines: readonly string[], start: number): number {
-  for (let index = start; index < lines.length; index = commandEnd(lines, index)) {
+/** Commands end at a section, an attribute or a manifest, unless that is inside a here-document or pasted output. */
+function commandsEnd(written: readonly string[], start: number): number {
+  const isTranscript = prompt.test(written[start] ?? '')
+  const lines = isTranscript ? withoutContinuationPrompts(written) : written
+  let isOutput = false
+  for (let index = start; index < lines.length; ) {
     const line = lines[index]?.trimEnd() ?? ''
     const isAttribute = Object.hasOwn(rules, attributeLine.exec(line)?.[1] ?? '')
-    if (sectionLine.test(line) || isAttribute || manifestStart.test(line)) return index
+    if (sectionLine.test(line) || isAttribute || (!isOutput && manifestStart.test(line))) return index
+    const isCommand = !isTranscript || prompt.test(line)
+    // Posts show their manifests with `cat`.
+    if (isCommand) isOutput = isTranscript && !line.replace(prompt, '').startsWith('cat ')
+    else if (line === '') isOutput = false
+    index = isCommand ? commandEnd(lines, index) : index + 1
   }
   return lines.length
 }

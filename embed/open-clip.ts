@@ -14,7 +14,8 @@ import { misspelledViews } from './misspelled-views.ts'
 import type { Options } from './options.ts'
 import { tell } from './player.ts'
 import { fileNameOf, messageOf, runScript, startTraffic } from './run-script.ts'
-import { parseTime, type ScriptStep, scriptOf } from './script.ts'
+import { type ScriptStep, scriptOf } from './script.ts'
+import { parseTime } from './script-syntax.ts'
 import { workerTimes } from './worker-progress.ts'
 
 const maxTimeMs = 3_600_000
@@ -37,7 +38,7 @@ export function prepareClip(options: Options): (stage: Stage) => Promise<void> {
   const parts = Promise.allSettled([
     import('./player-parts.tsx'),
     options.hasCaptions && import('./captions.tsx'),
-    scriptOf(address.hash).actions.length > 0 && import('./try-it.tsx'),
+    new URLSearchParams(address.hash.slice(1)).has('try') && import('./try-it.tsx'),
   ])
   return (stage) => openClip(options, parts, stage)
 }
@@ -49,7 +50,8 @@ async function openClip(
   { connected, isRequested, show }: Stage,
 ): Promise<void> {
   const text = playerText[options.language]
-  const { setup, played, actions } = scriptOf(address.hash)
+  const script = await scriptOf(address.hash, (lines) => connected.api().needsMoreLines(lines))
+  const { setup, played, actions } = structuredClone(script)
   const problems = mistakesOf(address.hash, text)
   // The manifest is applied first, so it belongs to the setup if there is one.
   const first = setup.length > 0 || options.traffic !== '' ? setup : played
@@ -69,7 +71,7 @@ async function openClip(
     show()
   }
   problems.push(...(await runScript(played, text, setup.filter(({ type }) => type === 'yaml').length)))
-  problems.push(...(await misspelledViews(connected, options.view, scriptOf(address.hash))).map(text.noSubject))
+  problems.push(...(await misspelledViews(connected, options.view, script)).map(text.noSubject))
 
   const { inputs } = await commands.recording()
   // The first screen's shop is not the author's work, so it counts as a setup.

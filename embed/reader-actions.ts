@@ -2,6 +2,8 @@
 import { create } from 'zustand'
 import * as commands from '../src/bridge/commands.ts'
 import { onTerminalOutput } from '../src/bridge/terminal-output.ts'
+import { playerText } from '../src/i18n/bundled/player.ts'
+import { usePreferences } from '../src/state/preferences.ts'
 import { homeView, openView } from '../src/state/views/shown-view.ts'
 import { useClip } from './clip.ts'
 import { replay } from './clip-playback.ts'
@@ -41,6 +43,7 @@ export async function runNextAction(): Promise<void> {
 }
 
 async function runStep(step: ScriptStep): Promise<void> {
+  if (step.isUnclosed) return print(`${playerText[usePreferences.getState().language].unclosed(step.text)}\n`)
   print(promptOf(step))
   useClip.setState({ isBounded: false, isLooping: false })
   await commands.play()

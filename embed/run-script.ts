@@ -5,12 +5,14 @@ import { defaultRequestsPerSecond } from '../src/bridge/faults.ts'
 import { onTerminalOutput } from '../src/bridge/terminal-output.ts'
 import type { PlayerText } from '../src/i18n/bundled/player.ts'
 import { seekAndWait } from './clip-playback.ts'
-import { parseTrafficTarget, type ScriptStep } from './script.ts'
+import { isWatch, type ScriptStep } from './script.ts'
+import { parseTrafficTarget } from './script-syntax.ts'
 import { podStatuses, workerTimes } from './worker-progress.ts'
 
 // All durations are in simulated time.
 const strideMs = 1000
 const commandLimitMs = 600_000
+const interruptLimitMs = 3000
 const settleLimitMs = 30_000
 /** Pods count as settled after this many strides without a change. */
 const quietStrides = 3
@@ -28,7 +30,7 @@ export async function runScript(steps: readonly ScriptStep[], text: PlayerText, 
   let files = firstFile
   for (const step of steps) {
     await advance()
-    const running = step.type === 'yaml' ? apply(step, fileNameOf(files++), text) : exec(step.text, text)
+    const running = step.type === 'yaml' ? apply(step, fileNameOf(files++), text) : exec(step, text)
     const errors = await running.catch((error: unknown) => [messageOf(error)])
     const { type, line } = step
     problems.push(...errors.map((error) => (type === 'command' && line ? `${text.line(line)}: ${error}` : error)))
@@ -68,28 +70,32 @@ async function apply({ text: yaml, line: first }: ScriptStep, file: string, text
     .map(({ line, problems, message }) => `${place(problems[0]?.line ?? line)}: ${message}`)
 }
 
-async function exec(line: string, text: PlayerText): Promise<string[]> {
+async function exec({ text: line, isUnclosed }: ScriptStep, text: PlayerText): Promise<string[]> {
+  if (isUnclosed) return [text.unclosed(line)]
   let stderr = ''
   const stop = onTerminalOutput((output) => {
     if (output.stream === 'stderr') stderr = `${stderr}${output.text}`.slice(0, maxErrorLength)
   })
   // The listener has just been given the output of earlier commands.
   stderr = ''
-  const code = await finish(commands.exec(line)).finally(stop)
+  const running = commands.exec(line)
+  const code = await finish(running, isWatch(line) ? settleLimitMs : commandLimitMs).finally(stop)
   if (code === 0) return []
   if (code !== undefined) return [`${text.exited(line, code)}\n${stderr}`.trim()]
   await commands.interrupt()
-  return [text.timedOut(line)]
+  // An editor or an inner shell survives Ctrl-C, and would block every later command.
+  if ((await finish(running, interruptLimitMs)) === undefined) await commands.closeTerminal(0)
+  return isWatch(line) ? [] : [`${text.timedOut(line)}\n${text.noInput}`]
 }
 
 /** Advances time until the task ends. Undefined: it ran into the limit. */
-async function finish<T>(task: Promise<T>): Promise<T | undefined> {
+async function finish<T>(task: Promise<T>, limitMs = commandLimitMs): Promise<T | undefined> {
   const state = { isDone: false }
   const done = (): void => {
     state.isDone = true
   }
   void task.then(done, done)
-  for (let ms = 0; !state.isDone && ms < commandLimitMs; ms += strideMs) await advance()
+  for (let ms = 0; !state.isDone && ms < limitMs; ms += strideMs) await advance()
   return state.isDone ? task : undefined
 }
 

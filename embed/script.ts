@@ -1,10 +1,13 @@
-// Parses what an author writes: manifests, commands and times.
+// Parses what an author writes: manifests and commands.
+import { commandEnd, noCommand, prompt, withoutContinuationPrompts } from './script-syntax.ts'
 
 export type ScriptStep = {
   readonly type: 'yaml' | 'command'
   readonly text: string
   /** Where it starts in a Markdown fence. */
   readonly line?: number
+  /** A quote, loop or here-document stays open. It must not run, because the shell would take later steps for its rest. */
+  readonly isUnclosed?: true
 }
 
 /** A block that runs when the reader presses its button. */
@@ -18,11 +21,14 @@ export type Script = {
   readonly actions: ReaderAction[]
 }
 
+/** Asks the shell's parser, which only the worker has. */
+type NeedsMoreLines = (text: string) => boolean | Promise<boolean>
+
 /**
  * The blocks in a hash of the form `#yaml=…&commands=…`, in order. `setup=` or `try=LABEL` before a block gives it that role,
  * and `line=N` its place in a fence. A run link may come first.
  */
-export function scriptOf(hash: string): Script {
+export async function scriptOf(hash: string, needsMoreLines: NeedsMoreLines): Promise<Script> {
   const script: Script = { setup: [], played: [], actions: [] }
   let marks = new Map<string, string>()
   for (const [key, value] of new URLSearchParams(hash.slice(1))) {
@@ -30,7 +36,7 @@ export function scriptOf(hash: string): Script {
       marks.set(key, value)
       continue
     }
-    const steps = stepsOf(key, dedent(value), Number(marks.get('line')))
+    const steps = await stepsOf(key, dedent(value), Number(marks.get('line')), needsMoreLines)
     const label = marks.get('try')
     if (label === undefined) script[marks.has('setup') ? 'setup' : 'played'].push(...steps)
     else if (steps.length > 0) script.actions.push({ label: label.trim(), steps })
@@ -40,31 +46,37 @@ export function scriptOf(hash: string): Script {
 }
 
 /** `firstLine` is NaN outside a fence. */
-function stepsOf(key: 'yaml' | 'commands', text: string, firstLine: number): ScriptStep[] {
+async function stepsOf(
+  key: 'yaml' | 'commands',
+  text: string,
+  firstLine: number,
+  needsMoreLines: NeedsMoreLines,
+): Promise<ScriptStep[]> {
   const at = (index: number) => firstLine > 0 && { line: firstLine + index }
   if (key === 'yaml') return text === '' ? [] : [{ type: 'yaml', text: `${text}\n`, ...at(0) }]
-  const lines = text.split('\n')
   const steps: ScriptStep[] = []
   // In a fence that starts with a prompt, the other lines are pasted output.
   const isTranscript = firstLine > 0 && prompt.test(text)
+  const lines = isTranscript ? withoutContinuationPrompts(text.split('\n')) : text.split('\n')
   for (let start = 0, end = 0; start < lines.length; start = end) {
     end = start + 1
     if (isTranscript && !prompt.test(lines[start] ?? '')) continue
-    end = commandEnd(lines, start)
-    const command = lines.slice(start, end).join('\n')
-    if (!noCommand.test(command)) steps.push({ type: 'command', text: command.replace(/^\s*(\$ )?/, ''), ...at(start) })
+    const textUntil = (index: number): string => lines.slice(start, index).join('\n').replace(prompt, '').trimStart()
+    if (noCommand.test(textUntil(end))) continue
+    while (end <= lines.length && (await needsMoreLines(textUntil(end)))) end++
+    const isUnclosed = end > lines.length
+    if (isUnclosed) end = commandEnd(lines, start)
+    steps.push({ type: 'command', text: textUntil(end), ...at(start), ...(isUnclosed && { isUnclosed }) })
   }
   return steps
 }
 
-const prompt = /^\s*\$ /
-const noCommand = /^\s*(#|$)/
-
-/** `service/shop` or `service/NAMESPACE/shop` as the target of a traffic fault; undefined for anything else. */
-export function parseTrafficTarget(text: string): string | undefined {
-  const [, kind, namespace = 'default', name] =
-    /^(service|ingress|gateway)\/(?:([a-z0-9-]+)\/)?([a-z0-9.-]+)$/.exec(text.trim()) ?? []
-  return kind && `${kind}/${namespace}/${name}`
+/** Whether the command shows changes until Ctrl-C. In a pipeline or a list, it may be meant to end otherwise. */
+export function isWatch(command: string): boolean {
+  return (
+    /^watch |^(kubectl|k) (.* )?(get|events) (.* )?(-w|--watch(-only|=true)?)( |$)/.test(command) &&
+    !/[|&;]/.test(command)
+  )
 }
 
 /** Removes the indentation and the blank lines that come from the surrounding HTML. */
@@ -78,23 +90,4 @@ function dedent(text: string): string {
     Number.POSITIVE_INFINITY,
   )
   return lines.map((line) => line.slice(indent)).join('\n')
-}
-
-/** The index after the command that starts at `start`. A trailing backslash, pipe or `&&`, or a here-document, continues it. */
-export function commandEnd(lines: readonly string[], start: number): number {
-  if (noCommand.test(lines[start] ?? '')) return start + 1
-  let delimiter: string | undefined
-  for (let index = start; index < lines.length; index++) {
-    const line = lines[index] ?? ''
-    if (delimiter === undefined) delimiter = /(?<!<)<<-?\s*['"]?([A-Za-z_]\w*)/.exec(line)?.[1]
-    else if (line.trim() === delimiter) delimiter = undefined
-    if (delimiter === undefined && !/(\\|\||&&)$/.test(line)) return index + 1
-  }
-  return lines.length
-}
-
-/** `90`, `90.5s` or `1:30` in ms; undefined for anything else. */
-export function parseTime(text: string): number | undefined {
-  const [, minutes = '0', seconds] = /^(?:(\d+):)?(\d+(?:\.\d+)?)s?$/.exec(text.trim()) ?? []
-  return seconds === undefined ? undefined : Math.round((Number(minutes) * 60 + Number(seconds)) * 1000)
 }

@@ -72,6 +72,8 @@ export type ClusterApi = {
   closeTerminal(terminal: TerminalId): Promise<void>
   /** The shell's completions at the cursor. */
   complete(line: string, cursor: number, terminal?: TerminalId): Promise<Completion>
+  /** Whether the shell would wait for another line after these, as inside a quote, loop or here-document. */
+  needsMoreLines(text: string): Promise<boolean>
   chaos(fault: Fault): Promise<void>
   /** Resolves once the Node object has been changed too: with kubectl's error if that failed, or else with ''. */
   changeMachine(change: MachineChange): Promise<string>

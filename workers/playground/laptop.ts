@@ -123,3 +123,5 @@ export class Laptop {
     }
   }
 }
+
+export { needsMoreLines } from './needs-more-lines.ts'

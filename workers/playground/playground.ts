@@ -224,6 +224,10 @@ export class Playground implements ClusterApi {
     return this.#run?.laptop.complete(line, cursor, terminal) ?? { from: cursor, candidates: [] }
   }
 
+  async needsMoreLines(text: string): Promise<boolean> {
+    return (await import('./laptop.ts')).needsMoreLines(text)
+  }
+
   columnsOf(plural: string) {
     return columnsOf(plural, this.#running().projector)
   }
