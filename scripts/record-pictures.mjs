@@ -1,5 +1,5 @@
 // Records the pictures of the manual and the README's animation from the production build.
-//   npm run build && node scripts/record-pictures.mjs [app] [problems] [views] [page] [talk] [homework] [demo]
+//   npm run build && node scripts/record-pictures.mjs [app] [problems] [traffic] [views] [page] [talk] [homework] [demo]
 import { spawn } from 'node:child_process'
 import { mkdirSync, readFileSync } from 'node:fs'
 import { chromium, expect } from '@playwright/test'
@@ -10,6 +10,7 @@ const address = `http://127.0.0.1:${process.env.E2E_PORT ?? 4189}/`
 const directory = 'docs/pictures'
 const viewport = { width: 1280, height: 680 }
 const shop = readFileSync('public/manifests/small-shop.yaml', 'utf8')
+const shopWithoutProbe = shop.replace(/ +# Gets requests.*?periodSeconds: 2\n/s, '')
 const traffic = { type: 'traffic', target: 'service/default/shop', perSecond: 10 }
 
 // The commands in this file run in the simulated terminal.
@@ -55,6 +56,7 @@ const scenes = [
 const recorders = {
   app: recordApp,
   problems: recordProblems,
+  traffic: recordTraffic,
   views: recordViews,
   page: recordPage,
   talk: recordTalk,
@@ -93,6 +95,21 @@ async function recordProblems() {
   await page.getByRole('heading', { name: 'Problems (4)' }).waitFor()
   await page.waitForTimeout(1200)
   await page.locator('.view-pane').screenshot({ path: `${directory}/problems.png` })
+}
+
+/** A rollout without a readiness probe, with one of its failed requests selected. */
+async function recordTraffic() {
+  const { page, call, run } = await open('?seed=1')
+  await run(`${applying(shopWithoutProbe)}\nkubectl rollout status deployment/shop; sleep 3`)
+  await call('chaos', traffic)
+  await run('sleep 30')
+  await run('kubectl set image deployment/shop shop=example/shop:2; sleep 25')
+  await call('show', 'workload:shop')
+  await page.locator('.view-stage').waitFor()
+  await page.locator('.traffic-failed').click()
+  await page.locator('.traffic-details-error').waitFor()
+  await page.waitForTimeout(1200)
+  await page.screenshot({ path: `${directory}/traffic.png` })
 }
 
 async function recordViews() {
@@ -169,9 +186,7 @@ async function recordHomework() {
 /** A rollout that drops requests, beside the same rollout with a readiness probe, saved through Share → Picture. */
 async function recordDemo() {
   const { page, call, run } = await open('?seed=1')
-  await run(
-    `${applying(shop.replace(/ +# Gets requests.*?periodSeconds: 2\n/s, ''))}\nkubectl rollout status deploy/shop`,
-  )
+  await run(`${applying(shopWithoutProbe)}\nkubectl rollout status deploy/shop`)
   await run(`cat > with-probe.yaml <<'END'\n${shop.replace('shop:1', 'shop:2')}END\nsleep 3`)
   await call('chaos', traffic)
   await run('sleep 20')
