@@ -285,7 +285,13 @@ export async function infoFromManifest(
   const resource = await client.discovery.ofKind(apiVersion, kind)
   if (!resource) throw noMatch(name, own, source, apiVersion, kind)
   const base = { resource, name, source, ...(document ? { document } : {}) }
-  if (!resource.namespaced) return { ...base, namespace: '', object }
+  // Like FilterNamespace.
+  if (!resource.namespaced)
+    return {
+      ...base,
+      namespace: '',
+      object: own === '' ? object : withAt(object, ['metadata', 'namespace'], undefined),
+    }
   const { namespace, namespaceGiven } = client.config
   if (own !== '' && namespaceGiven && own !== namespace)
     fail(

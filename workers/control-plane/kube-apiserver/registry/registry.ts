@@ -326,8 +326,9 @@ export class Registry {
       generation: _generation,
       ...rest
     } = sent
+    const { namespace: _namespace, ...clusterScoped } = rest
     return {
-      ...rest,
+      ...(this.kind.namespaced ? rest : clusterScoped),
       ...(this.kind.namespaced && old.namespace ? { namespace: sent.namespace ?? old.namespace } : {}),
       ...(old.uid === undefined ? {} : { uid: sent.uid || old.uid }),
       ...(old.generation === undefined ? {} : { generation: old.generation }),
