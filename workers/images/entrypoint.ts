@@ -12,9 +12,10 @@ import { exitWith } from './server-flags.ts'
 export const serverId = 999
 
 /** `docker-entrypoint.sh COMMAND …`: runs the command. */
-export const runCommandLine: Behavior = (argv) => (host) => exec(host, argv)
+export const runCommandLine: Behavior = (argv) => (host) => execCommandLine(host, argv)
 
-async function exec(host: Host, argv: readonly string[], options?: StartOptions): Promise<number> {
+/** Replaces the process with the command that follows `argv[0]`. */
+export async function execCommandLine(host: Host, argv: readonly string[], options?: StartOptions): Promise<number> {
   const running = attempt(() => host.processes.replace(argv.slice(1), options))
   if (!(running instanceof ErrnoError)) return running
   host.stdio.error(
@@ -34,15 +35,15 @@ export function serverEntrypoint(
   return ([script = '', ...words]) =>
     (host) => {
       const argv = [script, ...(/^-|\.conf$/.test(words[0] ?? '') ? [server] : []), ...words]
-      if (!dataDirectory || argv[1] !== server || host.fs.credentials.uid !== 0) return exec(host, argv)
+      if (!dataDirectory || argv[1] !== server || host.fs.credentials.uid !== 0) return execCommandLine(host, argv)
       const { fs } = host
       // Without CAP_CHOWN, the server stays root.
-      if (!fs.can('CHOWN')) return exec(host, argv)
+      if (!fs.can('CHOWN')) return execCommandLine(host, argv)
       attempt(() => {
         fs.mkdir(dataDirectory(host, argv), { recursive: true })
         chownTree(fs, dataDirectory(host, argv))
       })
-      return exec(host, argv, {
+      return execCommandLine(host, argv, {
         fs: fs.with({ credentials: { ...fs.credentials, uid: serverId, gid: serverId, groups: [] } }),
       })
     }

@@ -159,6 +159,18 @@ DELIMITER ;`,
     },
     log: /replSet has no effect.*"db.a.insertOne\(\{\}\)" has no effect/s,
   },
+  'mongo-launchers': {
+    image: 'mongo',
+    args: ['numactl', '--interleave=all', 'gosu', 'mongodb', 'mongod', '--bind_ip', '0.0.0.0'],
+    checks: {
+      'mongosh $IP:27017 --eval "db.version()"': /^8/,
+      'numactl -i all gosu mongodb id -u': /^999$/m,
+      'gosu 12:34 id -g': /^34\n$/,
+      'gosu absent id': /unable to find user absent/,
+      'gosu mongodb gosu root id': /operation not permitted/,
+    },
+    log: /The NUMA policy has no effect/,
+  },
   'mongo-file': {
     image: 'mongo',
     args: ['-f', '/etc/m.conf'],

@@ -29,6 +29,8 @@ export const mongoImage: ImageBehavior = {
     mongod: lazyProgram(async () => (await import('./server.ts')).mongod),
     mongosh: shell,
     mongo: shell,
+    gosu: lazyProgram(async () => (await import('../database/launchers.ts')).gosu),
+    numactl: lazyProgram(async () => (await import('../database/launchers.ts')).numactl),
     ...unsupportedPrograms('mongodump mongoexport mongoimport mongorestore'),
     'docker-entrypoint.sh': entrypoint,
   },

@@ -15,6 +15,7 @@ export const mysqlImage: ImageBehavior = {
     mysql: lazyProgram(async () => (await import('./clients.ts')).mysql),
     mysqladmin: lazyProgram(async () => (await import('./clients.ts')).mysqladmin),
     mysqld: lazyProgram(async () => (await import('./server.ts')).mysqld),
+    gosu: lazyProgram(async () => (await import('../database/launchers.ts')).gosu),
     ...unsupportedPrograms('mysql_tzinfo_to_sql mysqldump mysqlimport mysqlsh'),
     'docker-entrypoint.sh': serverEntrypoint('mysqld', (_host, argv) => directoryOf(argv)),
   },

@@ -20,6 +20,7 @@ export const postgresImage: ImageBehavior = {
     pg_isready: client('pgIsReady'),
     createdb: client('createdb'),
     createuser: client('createuser'),
+    gosu: lazyProgram(async () => (await import('../database/launchers.ts')).gosu),
     ...unsupportedPrograms(
       'dropdb dropuser initdb pg_basebackup pg_ctl pg_dump pg_dumpall pg_restore pgbench vacuumdb',
     ),
