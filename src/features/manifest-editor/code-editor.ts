@@ -1,5 +1,6 @@
 // The text area: a Monaco editor that shows the file in sight and keeps step with the files, the last Apply and the page's
 // theme. Loaded when the editor is first needed.
+
 import type { Messages } from '../../i18n/text.ts'
 import { openOverlay } from '../../state/workspace.ts'
 import { applyActiveFile, useApplied } from './apply-results.ts'
@@ -7,6 +8,7 @@ import { type Checks, inWords } from './checker-words.ts'
 import { followFiles, modelOf, saveNow, saveSoon } from './editor-models.ts'
 import { editorOptions } from './editor-options.ts'
 import { followEditorTheme } from './editor-theme.ts'
+import { isNullField } from './is-null-field.ts'
 import { manifestFiles } from './manifest-files.ts'
 import { configureYaml, monaco } from './monaco.ts'
 import { type Problem, useEditorStatus } from './problems.ts'
@@ -90,7 +92,8 @@ export function createCodeEditor(host: HTMLElement): CodeEditor {
     }),
     monaco.editor.onDidChangeMarkers((resources) => {
       const own = editor.getModel()?.uri.toString()
-      if (resources.some((resource) => resource.toString() === own)) readProblems()
+      // Monaco does not redraw markers that are set during this event.
+      if (resources.some((resource) => resource.toString() === own)) queueMicrotask(readProblems)
     }),
   ]
   const stops = [
@@ -139,7 +142,10 @@ function reword(model: monaco.editor.ITextModel, checks: Checks): void {
     const isEmptyDocument =
       marker.message.startsWith('Incorrect type') &&
       /^(---)?\s*(#.*)?$/.test(model.getLineContent(marker.startLineNumber))
-    if (isBlank || isEmptyDocument || lines.has(marker.startLineNumber)) return []
+    const isUnset =
+      /^(Incorrect type|Value is not accepted)/.test(marker.message) &&
+      isNullField(model.getLineContent(marker.startLineNumber), marker.startColumn)
+    if (isBlank || isEmptyDocument || isUnset || lines.has(marker.startLineNumber)) return []
     lines.add(marker.startLineNumber)
     const message = inWords(marker.message, model.getLineContent(marker.startLineNumber), checks)
     return { ...marker, message, severity: monaco.MarkerSeverity.Error }
