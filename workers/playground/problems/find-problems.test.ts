@@ -278,3 +278,59 @@ it('blames the typo, and not what depends on it', async () => {
     'orders: The readiness probe of `orders` uses a port named `htttp`, which the container does not have.',
   ])
 })
+
+it('checks the addresses that a stand-in never calls', async () => {
+  const env = Object.entries({
+    PORT_ADDR: 'db:81',
+    SUFFIX_HOST: 'db-svc',
+    NAMESPACE_URL: 'http://db.prod.svc.cluster.local',
+    CORRECT_URL: 'postgres://db:1234@db:80/db',
+    HEADLESS_ADDR: 'caller:9000',
+    EXTERNAL_URL: 'https://db.example.com:8443',
+    OPTIONAL_ADDR: 'assistant:80',
+  }).map(([name, value]) => ({ name, value }))
+  const text = file(
+    deployment('db', 'image: nginx'),
+    service('db'),
+    deployment('caller', `image: acme/caller:1\n          env: ${JSON.stringify(env)}`),
+    service('caller', 'clusterIP: None'),
+  )
+  const problems = await (await applied(text, 30)).api.problems()
+  expect(problems.map(({ title, evidence }) => [title.en, evidence])).toEqual([
+    ['The Service `db` is called on port `81`, but has only `80`.', 'PORT_ADDR: db:81'],
+    ['There is no Service `db-svc`.', 'SUFFIX_HOST: db-svc'],
+    ['There is no Service `db`.', 'NAMESPACE_URL: db.prod.svc.cluster.local'],
+  ])
+})
+
+it('finds a missing separator and a wrong memory unit', async () => {
+  const text = file(
+    deployment('small', 'image: nginx\n          resources: {limits: {memory: 128m}}'),
+    `${deployment('lost', 'image: nginx')}\n${service('lost')}`,
+  )
+  const problems = await (await applied(text, 30)).api.problems()
+  expect(problems.map((problem) => [problem.title.en, lineOf(text, problem)])).toEqual([
+    ['`Deployment/lost` was not created, because no `---` follows it.', 'apiVersion: v1'],
+    ['The memory limit of `128m` is too low for `small`.', 'resources: {limits: {memory: 128m}}'],
+  ])
+})
+
+it('accepts a cluster-scoped object with a namespace a second time', async () => {
+  const run = await applied(
+    'apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: a, namespace: shop}',
+    2,
+  )
+  expect(await run.sh('kubectl apply -f app.yaml')).toMatch(/a unchanged$/)
+  expect(await run.sh(`kubectl patch clusterrole a -p '{"metadata":{"namespace":"shop"}}'`)).toMatch(/\(no change\)$/)
+  expect(await run.api.problems()).toEqual([])
+})
+
+it('lists an undeclared probe port once as a warning, and not as a problem', async () => {
+  const container =
+    'image: acme/api:1\n          ports: [{containerPort: 80}]\n          readinessProbe: {httpGet: {port: 81}}'
+  const run = await applied(deployment('api', container, { replicas: 2 }), 30)
+  expect(await run.api.problems()).toEqual([])
+  expect((await run.api.view({ type: 'app', subject: '' })).content).toMatchObject({
+    model: { warnings: [{ image: 'acme/api:1', message: expect.stringContaining('Port 81 is not declared') }] },
+  })
+})

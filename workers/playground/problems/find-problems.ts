@@ -6,6 +6,7 @@
 import type { Problem } from '../../contract/problems.ts'
 import type { ViewContext } from '../views/view-context.ts'
 import { accessProblems } from './detectors/access.ts'
+import { addressProblems } from './detectors/addresses.ts'
 import { autoscalerProblems } from './detectors/autoscalers.ts'
 import { claimProblems } from './detectors/claims.ts'
 import { connectionProblems } from './detectors/connections.ts'
@@ -15,12 +16,12 @@ import { creationProblems } from './detectors/creation.ts'
 import { dnsProblems } from './detectors/dns.ts'
 import { entryProblems } from './detectors/entries.ts'
 import { failedPodProblems } from './detectors/failed-pods.ts'
-import { misspelledHostProblems } from './detectors/misspelled-hosts.ts'
 import { nodeProblems } from './detectors/nodes.ts'
 import { policyProblems } from './detectors/policies.ts'
 import { referenceProblems } from './detectors/references.ts'
 import { rejectionProblems } from './detectors/rejections.ts'
 import { schedulingProblems } from './detectors/scheduling.ts'
+import { separatorProblems } from './detectors/separators.ts'
 import { serviceProblems } from './detectors/services.ts'
 import { appsOf, effectsOf } from './effects.ts'
 import { type Finding, keyText, shorten } from './finding.ts'
@@ -28,6 +29,7 @@ import { sourceOf } from './manifest-lines.ts'
 import { Survey } from './survey.ts'
 
 const detectors: readonly ((survey: Survey) => Iterable<Finding>)[] = [
+  separatorProblems,
   rejectionProblems,
   controlPlaneProblems,
   nodeProblems,
@@ -42,7 +44,7 @@ const detectors: readonly ((survey: Survey) => Iterable<Finding>)[] = [
   entryProblems,
   autoscalerProblems,
   policyProblems,
-  misspelledHostProblems,
+  addressProblems,
   dnsProblems,
   waitingProblems,
   connectionProblems,

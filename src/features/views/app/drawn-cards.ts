@@ -31,7 +31,7 @@ const workloadKinds = [
   'CronJob',
   'Pod',
 ]
-const rejectionCauses = ['rejected', 'api-version', 'applied-too-early', 'missing-definition']
+const rejectionCauses = ['rejected', 'api-version', 'applied-too-early', 'missing-definition', 'missing-separator']
 
 export function drawnCards(model: AppModel, problems: readonly Problem[]): readonly DrawnCard[] {
   const known = new Set(model.cards.flatMap(({ members }) => members))

@@ -1,5 +1,6 @@
 import { lazy, type ReactNode, use, useEffect, useRef } from 'react'
 import { ProblemList } from '../../../explain/problems/problem-list.tsx'
+import { WarningList } from '../../../explain/problems/warning-list.tsx'
 import { useProblemColumn } from '../../../state/views/problem-column.ts'
 import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
 import { useRunCommand } from '../kit/command.tsx'
@@ -26,12 +27,14 @@ export function SideColumn({ model, problems }: ViewProps<'app'>): ReactNode {
   // Where problems are hidden, as in an exam, a rehearsal would give them away.
   if (!problems) return null
   const namespace = model.namespaces.length === 1 ? model.namespaces[0] : undefined
+  const hasUnready = model.cards.some(({ replicas }) => replicas && replicas.ready < replicas.desired)
   return (
     <div ref={column}>
       <ProblemList problems={problems} canAct={canAct} />
+      {model.warnings && <WarningList warnings={model.warnings} />}
       {canRehearse && model.cards.some(({ type }) => type === 'workload') && (
         <LazyBoundary>
-          <RehearsalPanel namespace={namespace} hasProblems={problems.length > 0} />
+          <RehearsalPanel namespace={namespace} hasProblems={problems.length > 0 && hasUnready} />
         </LazyBoundary>
       )}
     </div>

@@ -32,23 +32,26 @@ export function* connectionProblems(survey: Survey): Iterable<Finding> {
   }
 }
 
-function unusableService(survey: Survey, route: Route, service: Service): Finding | undefined {
-  const { port } = splitAddress(route.target)
+export function missingServicePort(service: Service, port: number): Omit<Finding, 'evidence'> | undefined {
   const name = code(service.metadata.name)
   const ports = (service.spec.ports ?? []).map((one) => one.port)
-  if (!ports.includes(port))
-    return {
-      cause: 'service-port',
-      object: keyFor(service),
-      field: 'spec.ports[0].port',
-      title: sentence(
-        `The Service ${name} is called on port ${code(port)}, but has only ${codeList(ports)}.`,
-        `${name} 서비스를 ${code(port)} 포트로 호출하지만 서비스에는 ${codeList(ports)} 포트만 있습니다.`,
-      ),
-      evidence: `dial tcp ${route.target}: i/o timeout`,
-      command: describeCommand(service),
-      services: [service],
-    }
+  if (ports.includes(port)) return undefined
+  return {
+    cause: 'service-port',
+    object: keyFor(service),
+    field: 'spec.ports[0].port',
+    title: sentence(
+      `The Service ${name} is called on port ${code(port)}, but has only ${codeList(ports)}.`,
+      `${name} 서비스를 ${code(port)} 포트로 호출하지만 서비스에는 ${codeList(ports)} 포트만 있습니다.`,
+    ),
+    command: describeCommand(service),
+    services: [service],
+  }
+}
+
+function unusableService(survey: Survey, route: Route, service: Service): Finding | undefined {
+  const wrongPort = missingServicePort(service, splitAddress(route.target).port)
+  if (wrongPort) return { ...wrongPort, evidence: `dial tcp ${route.target}: i/o timeout` }
   const apps = survey.selectedBy(service)
   const [app] = apps
   if (

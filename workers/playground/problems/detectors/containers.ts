@@ -114,6 +114,9 @@ function notStarting(subject: Subject): ContainerCause | undefined {
       const event = survey.lastEvent(pod, /^Failed(Mount|AttachVolume|CreatePodSandBox|MapVolume)$/)
       if (!event || /(configmap|secret) "[^"]+" not found|non-existent (config|secret) key/.test(event.message))
         return undefined
+      const limit = container.resources?.limits?.['memory']
+      if (limit && event.message.includes('memory limit too low'))
+        return lowMemoryLimit(subject, `${limit}`, event.message)
       const app = code(subject.app.name)
       return {
         cause: 'set-up-failed',
@@ -125,6 +128,25 @@ function notStarting(subject: Subject): ContainerCause | undefined {
     }
     default:
       return undefined
+  }
+}
+
+function lowMemoryLimit(subject: Subject, limit: string, evidence: string): ContainerCause {
+  const name = subjectName(subject)
+  return {
+    cause: 'out-of-memory',
+    field: 'resources.limits.memory',
+    evidence,
+    title: sentence(
+      `The memory limit of ${code(limit)} is too low for ${name.en}.`,
+      `${name.ko}의 메모리 제한 ${code(limit)}이(가) 너무 낮습니다.`,
+    ),
+    advice: /^(\d+m|\d{1,5})$/.test(limit)
+      ? sentence(
+          'A plain number is in bytes, and `m` is a thousandth of a byte. For mebibytes, write `Mi`.',
+          '단위가 없으면 바이트이고 `m`은 1,000분의 1바이트입니다. 메비바이트는 `Mi`로 쓰세요.',
+        )
+      : undefined,
   }
 }
 
@@ -174,19 +196,16 @@ function restarting(subject: Subject): ContainerCause | undefined {
   if (exit.exitCode === 0 && pod.spec.restartPolicy !== 'Always' && !subject.isInit) return undefined
   if (exit.reason === 'OOMKilled') {
     const limit = container.resources?.limits?.['memory']
+    const evidence = `Last State: Terminated, Reason: OOMKilled, Exit Code: ${exit.exitCode}`
+    if (limit) return lowMemoryLimit(subject, `${limit}`, evidence)
     return {
       cause: 'out-of-memory',
       field: 'resources.limits.memory',
-      evidence: `Last State: Terminated, Reason: OOMKilled, Exit Code: ${exit.exitCode}`,
-      title: limit
-        ? sentence(
-            `The memory limit of ${code(limit)} is too low for ${name.en}.`,
-            `${name.ko}의 메모리 제한 ${code(limit)}이(가) 너무 낮습니다.`,
-          )
-        : sentence(
-            `The node runs out of memory and kills ${name.en}.`,
-            `노드의 메모리가 부족해 ${name.ko}가 종료됩니다.`,
-          ),
+      evidence,
+      title: sentence(
+        `The node runs out of memory and kills ${name.en}.`,
+        `노드의 메모리가 부족해 ${name.ko}가 종료됩니다.`,
+      ),
     }
   }
   if (exit.reason === 'StartError')

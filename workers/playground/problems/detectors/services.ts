@@ -50,7 +50,7 @@ function noAddress(survey: Survey, service: Service): Cause | undefined {
       'Nothing in this cluster provides load balancers.',
       '이 클러스터에는 로드 밸런서를 제공하는 것이 없습니다.',
     ),
-    advice: sentence('Its node port works without one.', '노드 포트는 로드 밸런서 없이도 동작합니다.'),
+    advice: sentence('Node ports work without one.', '노드 포트는 로드 밸런서 없이도 동작합니다.'),
     evidence,
     effects: [{ object: keyFor(service), text }],
     standIn: loadBalancerStandIn(),

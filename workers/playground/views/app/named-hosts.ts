@@ -67,7 +67,7 @@ export function calledHosts(
     })
 }
 
-function environmentOf(
+export function environmentOf(
   container: Container,
   configMap: (name: string) => ConfigMap | undefined,
 ): { variables: ReadonlyMap<string, string>; expand: (text: string) => string } {
