@@ -15,5 +15,5 @@ jobs:
         with:
           node-version: 22
       - run: npm ci
-      # For a chart: helm template ./chart | npx --no wheelhouse check - --rehearse
-      - run: npx --no wheelhouse check k8s/ --rehearse
+      # For a chart: helm template ./chart | npx --no wheelhouse check - --stand-ins --rehearse
+      - run: npx --no wheelhouse check k8s/ --recursive --stand-ins --rehearse

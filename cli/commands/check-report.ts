@@ -1,22 +1,35 @@
 // The text that `wheelhouse check` prints. A problem starts with `file:line:`, which editors and CI systems turn into a link.
+import type { StandInWarning } from '../../workers/contract/problems.ts'
 import type { Problem, Rehearsal } from '../../workers/sdk/api.ts'
 
 type CheckResult = {
   readonly problems: readonly Problem[]
   readonly rehearsals: readonly Rehearsal[]
   readonly errors: readonly string[]
+  readonly warnings: readonly StandInWarning[]
+  /** The problems that `--stand-ins` acted on. */
+  readonly standIns: readonly Problem[]
 }
 
-export function checkReport({ problems, rehearsals, errors }: CheckResult): string {
+export function checkReport(
+  { problems, rehearsals, errors, warnings, standIns }: CheckResult,
+  addsStandIns: boolean,
+): string {
   const count = problems.length + errors.length
-  const standIns = [...new Set(rehearsals.flatMap((one) => one.standIns))]
+  const images = [...new Set(rehearsals.flatMap((one) => one.standIns))]
   const blocks = [
+    standIns.length > 0 &&
+      `Stand-ins were added for these. Make sure that your cluster has them:\n${indent(standIns.map(({ title }) => title))}`,
+    ...warnings.map(({ image, message }) => `Warning: ${image}\n${indent([message])}`),
     ...errors,
     ...problems.map(problemText),
     count === 0 ? 'No problems found.' : `${count} ${count === 1 ? 'problem' : 'problems'} found.`,
+    !addsStandIns &&
+      problems.some(({ standIn }) => standIn) &&
+      'If your own cluster has what is missing here, add --stand-ins.',
     ...rehearsals.map(rehearsalText),
-    standIns.length > 0 &&
-      `These images have no description, so they are assumed to start at once, pass their probes and stop at once on SIGTERM:\n${indent(standIns)}`,
+    images.length > 0 &&
+      `These images have no description, so they are assumed to start at once, pass their probes and stop at once on SIGTERM:\n${indent(images)}`,
     rehearsals.length > 0 && 'This is a simulation. Times and counts will differ on a real cluster.',
   ]
   return `${blocks.filter(Boolean).join('\n\n')}\n`

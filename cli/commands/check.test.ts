@@ -60,7 +60,13 @@ it('exits with 1 if only a rehearsal does not complete', async () => {
   expect(code).toBe(1)
 })
 
-it.each(['check', 'check missing.yaml', 'check package.json --json -o trace'])('rejects %s', async (line) => {
+it.each([
+  'check',
+  'check missing.yaml',
+  'check package.json --json -o trace',
+  'check package.json -n a_b',
+  'check package.json --stand-ins --until 1m',
+])('rejects %s', async (line) => {
   expect((await invoke(line)).code).toBe(2)
 })
 
@@ -83,4 +89,23 @@ it('sends requests to find a call to a wrong port, and quotes why a document was
 it('says how to build a kustomization', async () => {
   const { code, stderr } = await invoke('check', [temporaryDirectory({ 'kustomization.yml': 'resources: []' })])
   expect([code, stderr]).toEqual([2, expect.stringContaining('kubectl kustomize')])
+})
+
+it('reads subdirectories into a namespace, and adds stand-ins for all but a typo', async () => {
+  const directory = temporaryDirectory({
+    'settings.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n',
+    'api/app.yaml': deployment(
+      'api',
+      'image: acme/api:1\nenvFrom: [{secretRef: {name: token}}]\nreadinessProbe: {httpGet: {port: 81}}',
+    ).replace('{name: api}', '{name: api, namespace: backend}'),
+    'web/app.yaml': deployment('web', 'image: nginx\nenvFrom: [{configMapRef: {name: setings}}]'),
+  })
+  const { stdout } = await invoke('check --nodes 1 -R -n shop --stand-ins --json', [directory])
+  expect(JSON.parse(stdout)).toMatchObject({
+    standIns: [{ missing: 'Namespace/backend' }, { missing: 'Secret/backend/token' }],
+    problems: [{ missing: 'ConfigMap/shop/setings' }],
+    warnings: [{ image: 'acme/api:1' }],
+    errors: [],
+  })
+  expect((await invoke('check --nodes 0 --until 1s', [directory])).stderr).toContain('Add -R to read them')
 })

@@ -1,6 +1,6 @@
 // What `run` and `check` share: reading manifests, and the flags that set up and pace the cluster.
 import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Downloader } from '../../workers/contract/download.ts'
@@ -36,6 +36,8 @@ export const manifestRunFlags: FlagDefaults = {
   until: '120s',
   speed: 'max',
   o: 'wide',
+  R: false,
+  recursive: false,
   'allow-download': '',
 }
 
@@ -47,7 +49,9 @@ export async function readManifestRun(command: string, flags: Flags, io: Io): Pr
   const format = flags.choice('o', ['wide', 'json', 'trace'])
   const downloader = allowDownloads(flags.list('allow-download'))
   const options = { ...clusterOptions(flags), download: downloadWith(downloader) }
-  const manifests = (await Promise.all(flags.operands.map(readManifests))).flat().sort(descriptionsFirst)
+  const isRecursive = flags.has('R') || flags.has('recursive')
+  const read = await Promise.all(flags.operands.map((path) => readManifests(path, isRecursive, io)))
+  const manifests = read.flat().sort(descriptionsFirst)
 
   const onTrace = ({ atMs, source, text }: TraceEntry): void =>
     io.stdout(`${(atMs / 1000).toFixed(3).padStart(9)} ${source}: ${text}\n`)
@@ -70,12 +74,12 @@ function downloadWith(downloader: Downloader): (url: string) => Promise<Uint8Arr
   }
 }
 
-async function readManifests(path: string): Promise<Manifest[]> {
+async function readManifests(path: string, isRecursive: boolean, io: Io): Promise<Manifest[]> {
   if (/^https?:\/\//.test(path))
     return [{ path, name: path.replace(/[,']/g, (char) => (char === ',' ? '%2C' : '%27')) }]
   if (path === '-') return [{ path: '<stdin>', name: 'STDIN', content: await buffer(process.stdin) }]
   try {
-    const files = statSync(path).isDirectory() ? manifestsIn(path) : [path]
+    const files = statSync(path).isDirectory() ? manifestsIn(path, isRecursive, io) : [path]
     // kubectl splits the value of -f at commas and expands patterns.
     return files.map((file) => ({
       path: file,
@@ -98,15 +102,36 @@ function descriptionsFirst(a: Manifest, b: Manifest): number {
   return Number(hasOnlyDescriptions(b)) - Number(hasOnlyDescriptions(a))
 }
 
-function manifestsIn(directory: string): string[] {
-  const names = readdirSync(directory).filter((name) => /\.(ya?ml|json)$/.test(name))
-  if (names.some((name) => /^kustomization\.ya?ml$/.test(name)))
+function manifestsIn(directory: string, isRecursive: boolean, io: Io): string[] {
+  const files = filesIn(directory, isRecursive)
+  const kustomization = files.find((file) => /^kustomization\.ya?ml$/.test(basename(file)))
+  if (kustomization)
     throw new Error(
-      `it is a kustomization. Build it with "kubectl kustomize ${directory}", and pipe that in with - as the file`,
+      `it has a kustomization. Build it with "kubectl kustomize ${dirname(kustomization)}", and pipe that in with - as the file`,
     )
-  if (names.length === 0)
-    throw new Error('it has no .yaml, .yml or .json file. Subdirectories are not read: name each of them')
-  return names.sort().map((name) => join(directory, name))
+  if (files.length === 0)
+    throw new Error(`it has no .yaml, .yml or .json file${isRecursive ? '' : '. Add -R to read subdirectories'}`)
+  if (!isRecursive && subdirectoriesOf(directory).length > 0)
+    io.stderr(`Warning: the subdirectories of ${directory} are skipped. Add -R to read them.\n`)
+  return files
+}
+
+/** In kubectl's order: files and directories together, by name. */
+function filesIn(directory: string, isRecursive: boolean): string[] {
+  const subdirectories = isRecursive ? subdirectoriesOf(directory) : []
+  return readdirSync(directory)
+    .sort()
+    .flatMap((name) => {
+      if (subdirectories.includes(name)) return filesIn(join(directory, name), true)
+      return /\.(ya?ml|json)$/.test(name) ? [join(directory, name)] : []
+    })
+}
+
+/** Unlike kubectl, without hidden ones such as `.github`. */
+function subdirectoriesOf(directory: string): string[] {
+  return readdirSync(directory, { withFileTypes: true }).flatMap((entry) =>
+    entry.isDirectory() && !entry.name.startsWith('.') ? [entry.name] : [],
+  )
 }
 
 export async function runUntil(cluster: Cluster, untilMs: number, speed: number): Promise<void> {

@@ -12,6 +12,7 @@ Usage: wheelhouse run FILE... [flags]
 FILE is a YAML or JSON file, a directory of them, an https:// URL, or - for standard input.
 
 Flags:
+  -R, --recursive       Also read subdirectories
   --until DURATION      Virtual time to stop at, counted from power-on (default 120s)
   --speed N|max         Virtual seconds per second once the files are applied (default max)
   -o FORMAT             wide: kubectl get all -A -o wide (default); json: every object; trace: every event
