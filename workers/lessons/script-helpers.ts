@@ -33,7 +33,9 @@ const helpers: Readonly<Record<string, string>> = {
   await_deployments: '_k wait deployments "${@:---all}" --for=condition=Available --timeout=3m',
 
   field: '_k get "$1" -o jsonpath="{$2}"',
-  holds: '[ "$(_k get "$1" -o json | jq "$2")" = true ]',
+  holds: '[ "$(_k get "$1" -o json | _grade normalize | jq "$2")" = true ]',
+  has_schedule: '_k get cronjob "$1" -o json | _grade has-schedule "$2"',
+  survives_rollout: `[ "$(_k get service "$1" -o json | jq '.spec.selector // {} | length > 0 and (has("pod-template-hash") or has("controller-revision-hash") | not)')" = true ]`,
   answer: 'xargs < "/opt/answers/$1"',
   inside: '_k exec "deploy/$1" -- "${@:2}"',
   responds: `curl -fsm 2 "$(_k get service "$1" -o jsonpath='{.spec.clusterIP}')"`,

@@ -4,6 +4,7 @@ import { conditionMarker } from '../../lib/condition-marker.ts'
 import { type Context, tool } from '../../os/tools/context.ts'
 import type { Program } from '../../simulation/host.ts'
 import { connectionsOf } from './connections.ts'
+import { isSameSchedule, normalizeValue } from './equivalence.ts'
 import { excess, formatPermission, parsePermissions, permissionsOf } from './permissions.ts'
 import {
   type ApiObject,
@@ -90,12 +91,21 @@ const comparisons: Readonly<Record<string, Comparison>> = {
       ]
     })
   },
+  'has-schedule'(_, [expected = ''], [cronJobs]) {
+    const { schedule = '' } = (cronJobs?.[0]?.['spec'] ?? {}) as { schedule?: string }
+    return isSameSchedule(schedule, expected) ? [] : [`the schedule is "${schedule}"`]
+  },
   allows: connections((isAllowed, isListed) => isListed && !isAllowed),
   'allows-only': connections((isAllowed, isListed) => isAllowed && !isListed),
 }
 
 export const grade: Program = tool({ usage: 'COMPARISON [ARG]...', stopAtOperand: true }, async (io) => {
   const [name = '', ...args] = io.operands
+  if (name === 'normalize') {
+    const text = await io.stdin.readAll()
+    if (text !== '') io.print(JSON.stringify(JSON.parse(text), normalizeValue))
+    return
+  }
   const comparison = comparisons[name]
   if (!comparison) throw io.failure(`unknown comparison '${name}'`)
   // kubectl indents everything but the braces around a document.

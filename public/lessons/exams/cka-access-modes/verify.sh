@@ -1,7 +1,7 @@
 claim() { k get pvc "$1" -o jsonpath='{.status.phase} {.spec.volumeName} {.spec.accessModes[*]}'; }
 mounted() {
   k get deployment indexer -o json | jq -e --arg claim "$1" --argjson readOnly "$2" '.spec.template.spec | (.volumes[]? | select(.persistentVolumeClaim.claimName == $claim)) as $volume |
-    any(.containers[0].volumeMounts[]?; .name == $volume.name and .mountPath == "/" + $claim and (.readOnly or $volume.persistentVolumeClaim.readOnly) == $readOnly)'
+    any(.containers[0].volumeMounts[]?; .name == $volume.name and (.mountPath | rtrimstr("/")) == "/" + $claim and (.readOnly or $volume.persistentVolumeClaim.readOnly) == $readOnly)'
 }
 
 [ "$(claim journal)" = 'Bound disk-c ReadWriteOncePod' ]

@@ -1,5 +1,5 @@
 bound() { [ "$(k get pvc "data-broker-$1" -o jsonpath='{.status.phase} {.spec.storageClassName} {.status.capacity.storage} {.spec.accessModes[*]}')" = "Bound $CLASS $SIZE ReadWriteOnce" ]; }
-mounted() { k get pod "broker-$1" -o json | jq -e --arg claim "data-broker-$1" '(.spec.volumes[] | select(.persistentVolumeClaim.claimName == $claim) | .name) as $volume | any(.spec.containers[0].volumeMounts[]; .name == $volume and .mountPath == "/data") and .status.containerStatuses[0].ready'; }
+mounted() { k get pod "broker-$1" -o json | jq -e --arg claim "data-broker-$1" '(.spec.volumes[] | select(.persistentVolumeClaim.claimName == $claim) | .name) as $volume | any(.spec.containers[0].volumeMounts[]; .name == $volume and (.mountPath | rtrimstr("/")) == "/data") and .status.containerStatuses[0].ready'; }
 
 [ "$(kubectl get storageclass "$CLASS" -o jsonpath='{.provisioner} {.volumeBindingMode} {.reclaimPolicy}')" = 'rancher.io/local-path WaitForFirstConsumer Retain' ]
 check 'The class waits for a pod and retains its volumes' '클래스가 파드를 기다리고 볼륨을 보존합니다' 2

@@ -2,10 +2,12 @@ template() { k get deployment payments -o json | jq -e ".spec.template.spec | $1
 
 holds configmap/shipper .immutable && same_bytes configmap/shipper '*' /opt/shipper/ship.sh
 check 'The immutable ConfigMap holds the script' '변경 불가능한 컨피그맵에 스크립트가 있습니다' 1
-same_bytes secret/shipper '*' /opt/shipper/api-token.txt
+same_files /opt/shipper/api-token.txt && same_bytes secret/shipper '*' /opt/shipper/api-token.txt
 check 'The Secret holds the token' '시크릿에 토큰이 있습니다' 1
 rolled_out payments 1 && template 'any(.initContainers[]?; .name == "shipper" and .restartPolicy == "Always") and any(.volumes[]?; .configMap.name == "shipper" or any(.projected.sources[]?; .configMap.name == "shipper"))'
 check 'shipper runs as a sidecar that starts first' 'shipper가 먼저 시작하는 사이드카로 실행됩니다' 2
+holds deployment/payments 'any(.spec.template.spec | .initContainers[]?, .containers[]; .name == "shipper" and (.image | test("^busybox(:|$)")))'
+check 'shipper uses busybox' 'shipper가 busybox 이미지를 사용합니다' 1
 template 'any(.volumes[]?; .secret.secretName == "shipper" or any(.projected.sources[]?; .secret.name == "shipper"))' && k exec deployment/payments -c shipper -- cat /etc/shipper/token | cmp - /opt/shipper/api-token.txt
 check 'shipper has the token from the Secret' 'shipper가 시크릿의 토큰을 갖고 있습니다' 1
 k logs deployment/payments -c shipper --tail=3 | grep -x "$SITE: payment accepted"

@@ -4,5 +4,5 @@ check 'The class has the provisioner' '클래스에 해당 프로비저너가 �
 check 'Its volumes outlive their claims' '클레임을 삭제해도 볼륨이 유지됩니다' 1
 [ "$(field "storageclass/$CLASS" .volumeBindingMode)" = WaitForFirstConsumer ]
 check 'Provisioning waits for a pod' '프로비저닝이 파드를 기다립니다' 1
-! holds "storageclass/$CLASS" '.metadata.annotations["storageclass.kubernetes.io/is-default-class"] == "true"'
+! kubectl get storageclass "$CLASS" | grep -F '(default)'
 check 'It is not the default class' '기본 클래스가 아닙니다' 0

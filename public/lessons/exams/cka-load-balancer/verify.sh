@@ -2,8 +2,8 @@ address=$(field service/public '.status.loadBalancer.ingress[0].ip')
 
 [ "$(field service/public .spec.type)" = LoadBalancer ]
 check 'public is a LoadBalancer Service' 'public이 LoadBalancer 서비스입니다' 1
-[ -n "$address" ] && curl -fsm 2 "$address:$PORT" | grep shop
-check "store responds on port $PORT of the external address" "외부 주소의 $PORT 포트에서 store가 응답합니다" 2
+[ -n "$address" ] && curl -fsm 2 "$address:$PORT" | grep shop && survives_rollout public
+check "store responds on port $PORT of the external address, also after a rollout" "롤아웃 후에도 외부 주소의 $PORT 포트에서 store가 응답합니다" 2
 [ -n "$address" ] && [ "$(answer address.txt)" = "$address" ]
 check 'The answer has the external address' '답안에 외부 주소가 적혀 있습니다' 1
 unchanged deployment/store

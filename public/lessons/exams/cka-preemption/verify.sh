@@ -5,8 +5,10 @@ cores=$(kubectl get node worker-1 -o jsonpath='{.status.allocatable.cpu}')
 check 'urgent ranks between batch and ledger' 'urgent가 batch와 ledger 사이에 있습니다' 2
 rolled_out checkout 1 && [ "$(k get deployment checkout -o jsonpath='{.spec.template.spec.priorityClassName}')" = urgent ]
 check 'checkout runs with urgent' 'checkout이 urgent로 실행됩니다' 3
-[ "$(kubectl get priorityclass patient -o jsonpath='{.value} {.preemptionPolicy}')" = "$value Never" ]
-check 'patient has the same value and never preempts' 'patient의 값이 같고 선점하지 않습니다' 2
+holds priorityclass/patient ".value == ${value:-null}"
+check 'patient has the same value' 'patient의 값이 같습니다' 1
+holds priorityclass/patient '.preemptionPolicy == "Never"'
+check 'Its pods never preempt others' '그 파드는 다른 파드를 선점하지 않습니다' 1
 [ "$(field deployment/checkout '.spec.template.spec.containers[0].resources.requests.cpu')" = "$((cores * 300))m" ] && kept deployment/checkout '.spec.template.spec.containers[].resources.requests'
 check 'checkout keeps its requests' 'checkout의 요청량이 그대로입니다' 0
 unchanged deployment/batch

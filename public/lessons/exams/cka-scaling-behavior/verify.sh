@@ -4,8 +4,10 @@ hpa ".spec | .minReplicas == 2 and .maxReplicas == $MAX and (.metrics | length) 
 check 'The autoscaler has the right range and target' '오토스케일러의 범위와 목표가 맞습니다' 1
 [ "$(k get hpa -o jsonpath='{.items[?(@.spec.scaleTargetRef.name=="quotes")].metadata.name}')" = quotes ]
 check 'It is the only autoscaler of quotes' 'quotes의 유일한 오토스케일러입니다' 1
-hpa ".spec.behavior.scaleDown | .stabilizationWindowSeconds == $WINDOW and .selectPolicy != \"Disabled\" and [.policies[]? | [.type, .value, .periodSeconds]] == [[\"Pods\", 1, 60]]"
-check 'Scaling down is delayed and limited' '축소가 지연되고 제한됩니다' 2
+hpa ".spec.behavior.scaleDown.stabilizationWindowSeconds == $WINDOW"
+check 'Scaling down has the stabilization window' '축소에 안정화 윈도우가 적용됩니다' 1
+hpa '.spec.behavior.scaleDown | .selectPolicy != "Disabled" and [.policies[]? | [.type, .value, .periodSeconds]] == [["Pods", 1, 60]]'
+check 'It removes at most one pod in 60 seconds' '60초에 파드를 최대 1개만 줄입니다' 1
 hpa 'any(.status.conditions[]?; .type == "ScalingActive" and .status == "True")' && [ "$(k get deployment quotes -o jsonpath='{.spec.template.spec.containers[?(@.name=="proxy")].resources.requests.cpu}')" = 50m ]
 check 'The autoscaler computes the utilization' '오토스케일러가 사용률을 계산합니다' 3
 [ "$(field deployment/quotes '.spec.template.spec.containers[?(@.name=="app")].resources.requests.cpu')" = 150m ]

@@ -2,7 +2,7 @@ serves() {
   address=$(k get pods -l app=site --field-selector "spec.nodeName=$1,status.phase=Running" -o jsonpath='{.items[0].status.podIP}') && [ "$(curl -sm 1 "$address")" = "edition $SEED" ]
 }
 
-kubectl get pv assets -o json | jq -e --arg path "/srv/$EXPORT" '.spec | (.nfs.path // "" | rtrimstr("/")) == $path and .capacity.storage == "5Gi" and any(.accessModes[]; . == "ReadWriteMany")'
+holds pv/assets '.spec | (.nfs.path // "" | rtrimstr("/")) == "/srv/'"$EXPORT"'" and .capacity.storage == "5Gi" and any(.accessModes[]; . == "ReadWriteMany")'
 check 'The volume describes the export' '볼륨이 내보낸 디렉터리를 가리킵니다' 2
 [ "$(k get pvc assets -o jsonpath='{.status.phase} {.spec.volumeName}')" = 'Bound assets' ]
 check 'The claim is bound to it' '클레임이 그 볼륨에 바인딩되었습니다' 2

@@ -1,6 +1,8 @@
-field cronjob/heartbeat .spec.schedule | grep -xE "30 +0?$HOUR +[*?] +[*] +[*?]"
-check "heartbeat is scheduled daily at 0$HOUR:30" "heartbeat가 매일 0$HOUR:30에 예약되었습니다" 2
-[ "$(field cronjob/heartbeat '.spec.jobTemplate.spec.template.spec.containers[0].image')" = busybox:1.36 ]
+has_schedule heartbeat "30 $HOUR * * *"
+check "heartbeat is scheduled daily at 0$HOUR:30" "heartbeat가 매일 0$HOUR:30에 실행되도록 예약되었습니다" 2
+holds cronjob/heartbeat '.spec.suspend != true'
+check 'It is not suspended' '일시 중지되어 있지 않습니다' 1
+holds cronjob/heartbeat '.spec.jobTemplate.spec.template.spec.containers[0].image == "busybox:1.36"'
 check 'It uses busybox:1.36' 'busybox:1.36 이미지를 사용합니다' 1
 holds job/heartbeat-now '.metadata.ownerReferences[0].name == "heartbeat"'
 check 'heartbeat-now was created from the CronJob' 'heartbeat-now가 크론잡으로부터 만들어졌습니다' 1

@@ -10,7 +10,9 @@ check 'It has the application, without the key in any layer' '애플리케이션
 listing=$(tar -tf /opt/answers/report.tar)
 id=$(podman image inspect -f '{{.Id}}' "report:$VERSION")
 [ -n "$id" ] && grep -q oci-layout <<< "$listing" && grep -q "${id#sha256:}" <<< "$listing"
-check 'The OCI archive contains this image' 'OCI 아카이브에 이 이미지가 들어 있습니다' 2
+check 'The OCI archive contains this image' 'OCI 아카이브에 이 이미지가 들어 있습니다' 1
+tar -xOf /opt/answers/report.tar index.json | grep -F "report:$VERSION\""
+check 'The image keeps its name in the OCI archive' 'OCI 아카이브에 이미지 이름이 남아 있습니다' 1
 grep -x 'not for customers' /opt/build/report/signing.key
 check 'The key is still in its directory' '키가 원래 디렉터리에 있습니다' 0
 unchanged deployment/billing

@@ -2,7 +2,7 @@
 check 'The API server accepts the three files' 'API 서버가 세 파일을 받아들입니다' 2
 [ "$(field deployment/catalog .status.availableReplicas)" = 2 ] && inside billing curl -fsm 2 catalog
 check 'Two pods serve catalog' '파드 두 개가 catalog의 요청을 처리합니다' 2
-[ "$(field cronjob/reindex .spec.schedule)" = "$MINUTE 3 * * *" ]
+has_schedule reindex "$MINUTE 3 * * *"
 check 'The CronJob has its schedule' '크론잡의 스케줄이 유지되었습니다' 1
 holds ingress/catalog '.spec.rules[0] | .host == "catalog.example.com" and (.http.paths[0] | .path == "/books" and .pathType == "Prefix" and .backend.service.name == "catalog" and .backend.service.port.number == 80)'
 check 'The Ingress routes the prefix /books to catalog' '인그레스가 /books 접두사를 catalog로 라우팅합니다' 2

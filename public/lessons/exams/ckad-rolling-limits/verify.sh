@@ -12,7 +12,7 @@ holds deployment/tickets '.spec.replicas == 3 and (.spec.strategy.rollingUpdate 
 check 'Updates keep the capacity and fit the quota' '업데이트가 처리 용량을 유지하고 쿼터에 맞습니다' 2
 holds deployment/tickets ".spec.minReadySeconds == $WAIT"' and .spec.template.spec.containers[0].readinessProbe.httpGet.path == "/healthz"' && times 'any(.[]; .ready - .started >= 9)'
 check 'New pods must prove their health first' '새 파드는 먼저 정상임을 확인받습니다' 2
-holds replicasets 'all(.items[].spec.template.spec.containers[0]; .image != "example/shop:2" or .readinessProbe != null)' && rolled_out tickets && [ "$(field deployment/tickets '.spec.template.spec.containers[0].image')" = example/shop:2 ] && times "length == 3 and ([.[1].created - .[0].ready, .[2].created - .[1].ready] | min) >= $WAIT - 1"
+holds replicasets 'all(.items[].spec.template.spec.containers[0]; .image != "example/shop:2" or .readinessProbe != null)' && rolled_out tickets && holds deployment/tickets '.spec.template.spec.containers[0].image == "example/shop:2"' && times "length == 3 and ([.[1].created - .[0].ready, .[2].created - .[1].ready] | min) >= $WAIT - 1"
 check 'Version 2 was rolled out one available pod at a time' '버전 2가 파드 하나씩, 사용 가능해진 뒤에 롤아웃되었습니다' 2
 holds replicasets 'any(.items[]; .spec.replicas > 0 and .spec.template.spec.containers[0].image == "example/shop:2" and .metadata.annotations["kubernetes.io/change-cause"] == "Release 2")'
 check 'The history has the change cause' '이력에 변경 사유가 있습니다' 1

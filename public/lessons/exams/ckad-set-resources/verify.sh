@@ -2,9 +2,9 @@ resources='.spec.template.spec.containers[0].resources'
 
 [ "$(field deployment/resizer "$resources.requests.cpu")" = "$CPU" ]
 check "The CPU request is $CPU" "CPU 요청량이 ${CPU}입니다" 1
-[ "$(field deployment/resizer "$resources.requests.memory")" = 128Mi ]
+holds deployment/resizer "$resources.requests.memory == \"128Mi\""
 check 'The memory request is 128Mi' '메모리 요청량이 128Mi입니다' 1
-[ "$(field deployment/resizer "$resources.limits.memory")" = "$LIMIT" ]
+holds deployment/resizer "$resources.limits.memory == \"$LIMIT\""
 check "The memory limit is $LIMIT" "메모리 상한이 ${LIMIT}입니다" 1
 holds deployment/resizer "$resources | length > 0" && rolled_out resizer 1
 check 'The change is rolled out' '변경 사항이 롤아웃되었습니다' 1

@@ -5,8 +5,10 @@ pod_has() {
   holds pods "any(.items[]; .metadata.labels.app == \"pricing\" and .spec.containers[0].$1 == $probe and (.status.containerStatuses[0] | $2))"
 }
 
-container '.startupProbe | ((.initialDelaySeconds // 0) + .periodSeconds * .failureThreshold) as $time | $time >= 90 and $time <= 120 and (.initialDelaySeconds // 0) <= 25 and .periodSeconds <= 30' && pod_has startupProbe '.started and .restartCount == 0'
-check 'A probe allows 90 to 120 seconds, and the pod starts without a restart' '프로브가 시작 시간을 90~120초 허용하고 파드가 재시작 없이 시작됩니다' 2
+container '.startupProbe | ((.initialDelaySeconds // 0) + .periodSeconds * .failureThreshold) as $time | $time >= 90 and $time <= 120' && pod_has startupProbe '.started and .restartCount == 0'
+check 'The pod starts under a probe that allows 90 to 120 seconds' '시작 시간을 90~120초 허용하는 프로브로 파드가 시작됩니다' 1
+container '.startupProbe != null and all(.startupProbe, .readinessProbe; (.initialDelaySeconds // 0) <= 25 and .periodSeconds <= 30)'
+check 'The new probes do not delay a pod that starts sooner' '새 프로브가 더 빨리 시작한 파드를 지연시키지 않습니다' 1
 container '.readinessProbe | .httpGet.path == "/healthz" and .periodSeconds == 4 and .failureThreshold == 2' && pod_has readinessProbe .ready
 check 'The pod passes a probe that would take it out of the Service' '실패하면 서비스에서 제외되는 프로브를 파드가 통과합니다' 2
 rolled_out pricing && inside billing curl -fsm 2 pricing

@@ -1,0 +1,33 @@
+// Values that the API server stores as they were written, although several spellings mean the same.
+import { formatQuantity, quantityOf } from '../../apimachinery/quantity.ts'
+import { parseSchedule } from '../../apis/batch/cron-job/schedule.ts'
+
+const sizeKeys: readonly string[] = ['memory', 'storage', 'sizeLimit']
+
+/** A replacer for `JSON.stringify` that gives images, sizes and mount paths their usual spelling. */
+export function normalizeValue(key: string, value: unknown): unknown {
+  if (typeof value !== 'string') return value
+  if (key === 'image') return value.replace(/^((index\.)?docker\.io\/)?(library\/)?/, '')
+  if (key === 'mountPath') return value.replace(/(.)\/+$/, '$1')
+  if (sizeKeys.includes(key) && /^\d{1,15}$/.test(value)) return formatQuantity(quantityOf(Number(value), 'BinarySI'))
+  return value
+}
+
+/** Whether two cron expressions fire at the same times. */
+export function isSameSchedule(first: string, second: string): boolean {
+  const times = firingTimes(first)
+  return times !== undefined && times === firingTimes(second)
+}
+
+function firingTimes(text: string): string | undefined {
+  const schedule = parseSchedule(text)
+  if ('error' in schedule) return undefined
+  if (schedule.type === 'every') return `${schedule.ms}`
+  const { minutes, hours, months, days, weekdays, anyDay, anyWeekday } = schedule
+  // If both day fields are restricted, cron fires when either matches: `1-31 * 1-5` is every day.
+  const dates = Array.from({ length: 31 * 7 }, (_, index) => {
+    const [isDay, isWeekday] = [days.has((index % 31) + 1), weekdays.has(index % 7)]
+    return anyDay || anyWeekday ? isDay && isWeekday : isDay || isWeekday
+  })
+  return JSON.stringify([dates, [minutes, hours, months].map((values) => [...values].sort((a, b) => a - b))])
+}
