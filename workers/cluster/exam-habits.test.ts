@@ -31,3 +31,14 @@ it('records a line as `!$` expands it, and replays a recorded `!$` as text', asy
   }
   expect(run.api.inputs.slice(-2)).toMatchObject([{ line: 'echo applying pod.yaml' }, { line: 'echo applying !$' }])
 })
+
+it.each([
+  ['kubectl get service kube', ['kube-dns']],
+  ['kubectl -ndefault get service kube', ['kubernetes']],
+  ['kubectl --namespace=none get service -n default kube', ['kubernetes']],
+])('completes `%s` in a context with the namespace kube-system', async (line, expected) => {
+  await run.sh('kubectl config set-context --current --namespace=kube-system')
+  const { candidates } = await run.api.complete(line, line.length)
+  await run.sh('kubectl config set-context --current --namespace=default')
+  expect(candidates.map(({ text }) => text)).toEqual(expected)
+})

@@ -14,43 +14,53 @@ export async function completeRemotely(
   terminal: TerminalId,
 ): Promise<Completion> {
   const [, user, host, cwd = ''] = /^([\w-]+)@([\w.-]+):(.*)[#$] $/.exec(prompt) ?? []
-  const words = (
+  const typed = (
     line
       .slice(0, cursor)
       .split(/[;|&(]/)
       .at(-1) ?? ''
-  )
-    .replace(/^\s*(sudo\s+)?/, '')
-    .split(/[\s=<>]+/)
+  ).replace(/^\s*(sudo\s+)?/, '')
+  const words = typed.split(/[\s=<>]+/)
   const word = words.at(-1) ?? ''
   const offer = (texts: readonly string[]): Completion => ({
     from: cursor - word.length,
     candidates: [...new Set(texts)].filter((text) => text.startsWith(word)).map((text) => ({ text, hint: '' })),
   })
   if (host === undefined) return offer([])
+  const home = user === 'root' ? '/root' : `/home/${user}`
   const command = words.length > 1 ? words[0] : undefined
   if (!word.includes('/')) {
     if (command === undefined) {
       const files = await Promise.all(commandDirectories.map((path) => list(host, path)))
       return offer(files.flat().map(({ name }) => name))
     }
-    if ((command === 'kubectl' || command === 'k') && words.at(-2) !== '-f') return complete(line, cursor, terminal)
+    if ((command === 'kubectl' || command === 'k') && words.at(-2) !== '-f') {
+      const args = typed.slice(command.length)
+      const local = `kubectl --namespace=${await namespaceOn(host, home)}${args}`
+      const { from, candidates } = await complete(local, local.length, terminal)
+      return { from: from + cursor - local.length, candidates }
+    }
     if ((command === 'systemctl' || command === 'journalctl') && words.length > 2) {
       const details = await machineDetails(host, { type: 'units' })
       return offer(details.type === 'units' ? details.units.map(({ name }) => name) : [])
     }
   }
   const prefix = word.slice(0, word.lastIndexOf('/') + 1)
-  const path = (/^[/~]/.test(prefix) ? prefix : `${cwd}/${prefix}`).replace(
-    /^~/,
-    user === 'root' ? '/root' : `/home/${user}`,
-  )
+  const path = (/^[/~]/.test(prefix) ? prefix : `${cwd}/${prefix}`).replace(/^~/, home)
   return offer(
     (await list(host, path)).map(
       ({ name, type }) =>
         `${prefix}${name.replace(/[^\p{L}\p{N}_.@:+,-]/gu, '\\$&')}${type === 'directory' ? '/' : ''}`,
     ),
   )
+}
+
+async function namespaceOn(machine: string, home: string): Promise<string> {
+  const [{ contextNamespace }, details] = await Promise.all([
+    import('../../../workers/client-go/context-namespace.ts'),
+    machineDetails(machine, { type: 'path', path: `${home}/.kube/config` }),
+  ])
+  return contextNamespace(details.type === 'file' ? details.text : undefined)
 }
 
 async function list(machine: string, path: string): Promise<readonly FileView[]> {

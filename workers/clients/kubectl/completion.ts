@@ -1,5 +1,6 @@
 // Completion of kubectl's commands, flags, kinds and names. Pure: names of objects come from whoever asks.
 import * as resources from '../../apis/resources.ts'
+import { contextNamespace } from '../../client-go/context-namespace.ts'
 import type { FlagTable } from '../../lib/flags/pflag.ts'
 import type { Command } from './command.ts'
 import { commands } from './commands.ts'
@@ -174,7 +175,11 @@ const namesFor: Readonly<Record<string, readonly [plural: string, others: readon
 }
 
 /** Candidates for the last of `words`; undefined when files are what could stand there. */
-export function completeKubectl(words: readonly string[], source: NameSource): readonly Candidate[] | undefined {
+export function completeKubectl(
+  words: readonly string[],
+  source: NameSource,
+  readFile?: (path: string) => string | undefined,
+): readonly Candidate[] | undefined {
   const last = words.at(-1) ?? ''
   const before = words.slice(0, -1)
   const { command, path, args, subcommands } = follow(before)
@@ -190,7 +195,9 @@ export function completeKubectl(words: readonly string[], source: NameSource): r
     if (found.length > 0) return found
   }
   const kind = argumentsOf[path]
-  return kind === undefined ? undefined : argumentCandidates(kind, args, last, source, namespaceOf(before))
+  if (kind === undefined) return undefined
+  const namespace = namespaceOf(before) ?? contextNamespace(readFile?.('/home/user/.kube/config'))
+  return argumentCandidates(kind, args, last, source, namespace)
 }
 
 type Place = {
@@ -233,11 +240,10 @@ function flagNamed(word: string, table: FlagTable): string | undefined {
   return word.startsWith('-') ? Object.keys(table).find((name) => table[name]?.short === word.slice(1)) : undefined
 }
 
-function namespaceOf(words: readonly string[]): string {
-  const at = words.findIndex((word) => word === '-n' || word === '--namespace')
-  const joined = words.find((word) => word.startsWith('--namespace='))
+/** The last flag wins. */
+function namespaceOf(words: readonly string[]): string | undefined {
   if (words.includes('-A') || words.includes('--all-namespaces')) return ''
-  return at >= 0 ? (words[at + 1] ?? 'default') : (joined?.slice('--namespace='.length) ?? 'default')
+  return /.* (?:--namespace[= ]|-n[= ]?)(\S+)/.exec(` ${words.join(' ')}`)?.[1]
 }
 
 function flagCandidates(
