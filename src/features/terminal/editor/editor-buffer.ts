@@ -17,10 +17,12 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import { currentText } from '../../../i18n/text.ts'
 import type { EditedFile } from '../edited-file.ts'
 import { loadDraft, storeDraft } from './drafts.ts'
+import { relativeNumbers } from './relative-numbers.ts'
 
 /** Named as in Vim. */
 export type BufferOptions = {
   readonly number: boolean
+  readonly relativenumber: boolean
   readonly list: boolean
   readonly wrap: boolean
   readonly autoindent: boolean
@@ -76,15 +78,18 @@ export class EditorBuffer {
   readonly #colored = new Compartment()
   /** The text of a write that is still on its way, so that `:w` followed by `:q` works over a slow link. */
   #writing: string | undefined
+  readonly isYaml: boolean
   options: BufferOptions
 
   constructor(file: EditedFile, host: string, keys: (buffer: EditorBuffer) => Extension) {
     const isYaml = /\.ya?ml$/.test(file.path) || file.savedText.startsWith('apiVersion:')
     const indent = isYaml ? 2 : 8
     this.file = file
+    this.isYaml = isYaml
     this.#draftName = `${host}:${file.path}`
     this.options = {
       number: true,
+      relativenumber: false,
       list: false,
       wrap: true,
       autoindent: false,
@@ -238,10 +243,18 @@ export class EditorBuffer {
   }
 }
 
-function extensionsOf({ number, list, wrap, expandtab, tabstop, shiftwidth }: BufferOptions): Extension {
+function extensionsOf({
+  number,
+  relativenumber,
+  list,
+  wrap,
+  expandtab,
+  tabstop,
+  shiftwidth,
+}: BufferOptions): Extension {
   const indent = shiftwidth || tabstop
   return [
-    number ? lineNumbers() : [],
+    relativenumber ? relativeNumbers(number) : number ? lineNumbers() : [],
     list ? highlightWhitespace() : [],
     wrap ? EditorView.lineWrapping : [],
     EditorState.tabSize.of(tabstop),

@@ -28,6 +28,8 @@ export function define(names: string, run: (buffer: EditorBuffer, call: Call) =>
       const ends = line === undefined ? undefined : [line + 1, (lineEnd ?? line) + 1]
       const range = ends && { first: Math.min(...ends), last: Math.max(...ends) }
       if (!buffer) return
+      // An earlier error would read as this command's.
+      buffer.report('')
       if (range && (range.first < 0 || range.last > buffer.view.state.doc.lines))
         buffer.report('E16: Invalid range', true)
       else

@@ -3,6 +3,7 @@ import { evaluateSet, evaluateVimrc } from './vim-options.ts'
 
 const options = {
   number: true,
+  relativenumber: false,
   list: false,
   wrap: true,
   autoindent: false,
@@ -15,6 +16,9 @@ const options = {
 
 it.each([
   ['nonu', { change: { number: false } }],
+  ['rnu', { change: { relativenumber: true } }],
+  ['ruler', { change: {} }],
+  ['noruler', { isError: true }],
   ['list!', { change: { list: true } }],
   ['ts=2', { change: { tabstop: 2 } }],
   ['sw', { message: 'shiftwidth=2' }],
@@ -35,3 +39,12 @@ it('applies the set lines of a .vimrc, and lists what has no effect', () => {
     ignored: ['cursorcolumn', 'colorscheme desert'],
   })
 })
+
+it.each(['autocmd FileType yaml', 'au Filetype json,yaml', 'au BufRead,BufNewFile *.yaml,*.yml'])(
+  'applies `%s` last, and only to YAML',
+  (event) => {
+    const text = `${event} setlocal ts=2 | set ai\nset ts=4`
+    expect(evaluateVimrc(text, options, true)).toMatchObject({ options: { tabstop: 2, autoindent: true }, ignored: [] })
+    expect(evaluateVimrc(text, options)).toMatchObject({ options: { tabstop: 4, autoindent: false }, ignored: [] })
+  },
+)

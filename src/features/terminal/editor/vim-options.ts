@@ -2,18 +2,24 @@ import type { BufferOptions } from './editor-buffer.ts'
 
 const abbreviations: ReadonlyMap<string, keyof BufferOptions> = new Map([
   ['nu', 'number'],
+  ['rnu', 'relativenumber'],
   ['ai', 'autoindent'],
   ['et', 'expandtab'],
   ['ts', 'tabstop'],
   ['sw', 'shiftwidth'],
   ['sts', 'softtabstop'],
 ])
+/** Settings that describe what this editor always does. */
+const alwaysSet =
+  /^(nocompatible|nocp|ruler|ru|hlsearch|hls|incsearch|is|showmode|smd|mouse=a|(backspace|bs)=(2|indent,eol,start)|(encoding|enc)=utf-?8)$/
+const yamlAutocommand = /^au(?:tocmd)? +(?:FileType +(?:\S+,)?yaml|Buf\S+ +\S*\bya?ml)\S* +/i
 const maxWidth = 64
 
 type SetResult = { readonly change: Partial<BufferOptions> } | { readonly message: string; readonly isError: boolean }
 
 /** Evaluates one argument of `:set`: `nu`, `nonu`, `nu!`, `ts=2` or `ts?`. */
 export function evaluateSet(argument: string, options: BufferOptions): SetResult {
+  if (alwaysSet.test(argument)) return { change: {} }
   const [, negation, given = '', suffix] = /^(no)?([a-z]+)([!?]|=.*)?$/.exec(argument) ?? []
   const name = abbreviations.get(given) ?? given
   if (!Object.hasOwn(options, name))
@@ -40,26 +46,34 @@ type Vimrc = {
   readonly ignored: readonly string[]
 }
 
-/** Applies the `set` and `syntax` lines of a .vimrc. */
-export function evaluateVimrc(text: string, defaults: BufferOptions): Vimrc {
+/** Applies the `set` and `syntax` lines of a .vimrc, including those in an autocommand for YAML. */
+export function evaluateVimrc(text: string, defaults: BufferOptions, isYaml = false): Vimrc {
   let options = defaults
   let isColored = true
   const ignored: string[] = []
-  for (const line of text.split(/[\n|]/).map((one) =>
-    one
-      .replace(/(^|\s)".*/, '')
-      .replace(/^[\s:]+/, '')
-      .trim(),
-  )) {
+  const lines = text.split('\n').map(trimLine)
+  // Autocommands run when the file opens, after the whole .vimrc.
+  const commands = [
+    ...lines.filter((line) => !yamlAutocommand.test(line)),
+    ...lines.filter((line) => isYaml && yamlAutocommand.test(line)).map((line) => line.replace(yamlAutocommand, '')),
+  ]
+  for (const line of commands.flatMap((one) => one.split('|')).map(trimLine)) {
     const [command = '', ...words] = line.split(/\s+/)
     if (/^sy(n|ntax)? (on|enable|off)$/.test(line)) isColored = words[0] !== 'off'
     else if (/^(se|set|setl|setlocal)$/.test(command))
       for (const word of words) {
         const result = evaluateSet(word, options)
         if ('change' in result) options = { ...options, ...result.change }
-        else if (word !== 'nocompatible') ignored.push(word)
+        else ignored.push(word)
       }
     else if (line !== '') ignored.push(line)
   }
   return { options, isColored, ignored }
+}
+
+function trimLine(line: string): string {
+  return line
+    .replace(/(^|\s)".*/, '')
+    .replace(/^[\s:]+/, '')
+    .trim()
 }

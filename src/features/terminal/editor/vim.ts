@@ -72,7 +72,7 @@ function syntax(buffer: EditorBuffer, { argument }: Call): void {
 }
 
 function applyVimrc(buffer: EditorBuffer, text: string): void {
-  const { options, isColored, ignored } = evaluateVimrc(text, buffer.options)
+  const { options, isColored, ignored } = evaluateVimrc(text, buffer.options, buffer.isYaml)
   buffer.configure(options)
   buffer.setColored(isColored)
   // The notice of a recovered draft matters more.

@@ -22,14 +22,20 @@ type PaneCommand = {
 
 type Send = (message: object) => void
 
-export async function editInPane(io: Context, path: string, text: string | undefined, word: string): Promise<number> {
+export async function editInPane(
+  io: Context,
+  path: string,
+  text: string | undefined,
+  word: string,
+  startLine?: number,
+): Promise<number> {
   // JSON leaves DEL unescaped, and the terminal would turn it into ^?.
   const send: Send = (message) => {
     io.out(`\x1b]777;edit;${word};${JSON.stringify(message).replaceAll('\x7f', '\\u007f')}\x07`)
     io.flush()
   }
   const vimrc = io.name === 'nano' ? undefined : io.fs.tryRead(`${io.host.env['HOME'] ?? ''}/.vimrc`)
-  send({ editor: io.name, path, text: text ?? '', isNew: text === undefined, vimrc })
+  send({ editor: io.name, path, text: text ?? '', isNew: text === undefined, line: startLine, vimrc })
   let child: ChildProcess | undefined
   for (;;) {
     const line = await io.stdin.readLine()

@@ -223,8 +223,13 @@ class Editor {
   }
 }
 
-/** `+N` would only move the cursor. */
-const editor: Program = tool({ usage: 'FILE', harmless: 'n w' }, (io) => {
+/** The line of `+12`, or the last for `+`. */
+function startLine(position: string | undefined, text = ''): number | undefined {
+  if (position === undefined) return undefined
+  return position === '+' ? text.split('\n').length : Number(position)
+}
+
+const editor: Program = tool({ usage: '[+LINE] FILE', harmless: 'n w' }, (io) => {
   const { fs, name } = io
   const paths = io.operands.filter((operand) => !/^\+\d*$/.test(operand))
   const [path] = paths
@@ -233,7 +238,8 @@ const editor: Program = tool({ usage: 'FILE', harmless: 'n w' }, (io) => {
   // A pane would hand back U+FFFD for each byte that it cannot show.
   if (!isUtf8(text ?? '')) throw io.failure(`${path} is not a text file; view it with xxd`)
   const pane = io.host.env[paneVariable]
-  if (pane) return editInPane(io, path, text, pane)
+  const position = io.operands.findLast((operand) => operand !== path)
+  if (pane) return editInPane(io, path, text, pane, startLine(position, text))
   const session = new Editor(io, path, text ?? '')
   session.greet(name)
   return session.run()
