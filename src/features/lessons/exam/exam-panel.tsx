@@ -1,5 +1,5 @@
 import { ArrowRight, Flag, Timer } from 'lucide-react'
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
 import { taskShares } from '../../../../lesson/exam.ts'
 import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
@@ -9,6 +9,7 @@ import { Dialog } from '../../../ui/dialog.tsx'
 import { showProblem } from '../catalog/open-source.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { SettingUp, SetUpStatus } from '../player/set-up-status.tsx'
+import { loadFiles } from '../sources/library.ts'
 import { type Exam, finishExam, isOwned, openTask, taskSeed, updateTask, useExam } from './exam.ts'
 import { TaskText } from './task-text.tsx'
 import { useTimeLeft } from './use-time-left.ts'
@@ -53,6 +54,11 @@ function Running({ exam }: { readonly exam: Exam }): ReactNode {
   const task = exam.tasks[index]
   const share = Math.round(taskShares(exam.name, exam.tasks)[index] ?? 0)
   const isReady = index === shown && activity === 'idle' && attempt?.entries[attempt.page]?.isStarted === true
+  const { tasks } = exam
+  useEffect(() => {
+    // Selecting a task then shows its text without a download. Opening it reports a failure.
+    if (isReady) for (const { key } of tasks) loadFiles(key).catch(() => undefined)
+  }, [isReady, tasks])
   const open = (at: number): void => void openTask(at).catch(showProblem)
   return (
     <div className="lesson exam-running" data-ready={isReady}>
