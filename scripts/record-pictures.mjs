@@ -1,5 +1,5 @@
 // Records the pictures of the manual and the README's animation from the production build.
-//   npm run build && node scripts/record-pictures.mjs [app] [problems] [traffic] [views] [page] [talk] [homework] [demo]
+//   npm run build && node scripts/record-pictures.mjs [app] [problems] [traffic] [views] [page] [talk] [homework] [exam] [incident] [demo]
 import { spawn } from 'node:child_process'
 import { mkdirSync, readFileSync } from 'node:fs'
 import { chromium, expect } from '@playwright/test'
@@ -59,6 +59,8 @@ const recorders = {
   traffic: recordTraffic,
   views: recordViews,
   page: recordPage,
+  exam: recordExam,
+  incident: recordIncident,
   talk: recordTalk,
   homework: recordHomework,
   demo: recordDemo,
@@ -140,6 +142,35 @@ async function recordPage() {
   await lesson.run('kubectl apply -f shop.yaml; sleep 7')
   await lesson.page.waitForTimeout(1500)
   await lesson.page.screenshot({ path: `${directory}/lesson.png` })
+}
+
+async function recordExam() {
+  const { page } = await open('?exam=5&draw=2&format=ckad-short')
+  await page.getByRole('button', { name: 'Start the exam' }).click()
+  await recordTask(page, 'exam', [
+    ['ssh control-plane', 'candidate@'],
+    ['k -n pixel get deployments', 'AVAILABLE'],
+    ['k -n pixel describe quota', 'requests.memory'],
+  ])
+}
+
+async function recordIncident() {
+  const { page } = await open('?lesson=incident-v2-easy-7')
+  await recordTask(page, 'incident', [['kubectl get deployments -A', 'storefront']])
+}
+
+/** Types each line, and waits for its output. */
+async function recordTask(page, name, lines) {
+  await page.locator('.lesson[data-ready="true"]').waitFor()
+  await page.locator('.xterm').click()
+  for (const [line, output] of lines) {
+    await page.keyboard.insertText(line)
+    await page.keyboard.press('Enter')
+    await page.locator('.xterm-rows', { hasText: output }).waitFor()
+  }
+  await page.waitForTimeout(2000)
+  await page.screenshot({ path: `${directory}/${name}.png` })
+  await page.close()
 }
 
 async function recordTalk() {
