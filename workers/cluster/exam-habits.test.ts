@@ -39,6 +39,8 @@ it.each([
 ])('completes `%s` in a context with the namespace kube-system', async (line, expected) => {
   await run.sh('kubectl config set-context --current --namespace=kube-system')
   const { candidates } = await run.api.complete(line, line.length)
+  const details = await run.api.machineDetails('laptop', { type: 'kubeconfig', path: '/home/user/.kube/config' })
+  expect(details).toEqual({ type: 'kubeconfig', namespace: 'kube-system' })
   await run.sh('kubectl config set-context --current --namespace=default')
   expect(candidates.map(({ text }) => text)).toEqual(expected)
 })

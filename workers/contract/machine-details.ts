@@ -2,6 +2,7 @@
 
 export type MachineQuery =
   | { readonly type: 'path'; readonly path: string }
+  | { readonly type: 'kubeconfig'; readonly path: string }
   | { readonly type: 'units' }
   | { readonly type: 'processes' }
 
@@ -9,6 +10,7 @@ export type MachineDetails =
   | { readonly type: 'directory'; readonly entries: readonly FileView[]; readonly omitted: number }
   /** Binary, large and special files have no text. */
   | { readonly type: 'file'; readonly text: string | undefined }
+  | { readonly type: 'kubeconfig'; readonly namespace: string }
   | { readonly type: 'units'; readonly units: readonly UnitView[] }
   | { readonly type: 'processes'; readonly processes: readonly ProcessView[] }
   | { readonly type: 'error'; readonly message: string }

@@ -1,5 +1,6 @@
 // A machine's files, units and processes for the inspector. Looking is not an input, so nothing here may change state.
 import { isUtf8 } from '../apimachinery/bytes-in-text.ts'
+import { contextNamespace } from '../client-go/context-namespace.ts'
 import type { FileView, MachineDetails, MachineQuery, ProcessView, UnitView } from '../contract/machine-details.ts'
 import { ErrnoError } from '../os/fs/errno.ts'
 import type { FileSystem } from '../os/fs/file-system.ts'
@@ -17,7 +18,9 @@ export function machineDetails(machine: Machine, query: MachineQuery): MachineDe
   if (query.type === 'units') return { type: 'units', units: unitsOf(machine) }
   if (query.type === 'processes') return { type: 'processes', processes: machine.on ? processTree(machine) : [] }
   try {
-    return readPath(machine.disk.fs, query.path)
+    const details = readPath(machine.disk.fs, query.path)
+    if (query.type === 'path' || details.type !== 'file') return details
+    return { type: 'kubeconfig', namespace: contextNamespace(details.text) }
   } catch (error) {
     if (!(error instanceof ErrnoError)) throw error
     return { type: 'error', message: error.message }

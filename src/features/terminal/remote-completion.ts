@@ -56,11 +56,8 @@ export async function completeRemotely(
 }
 
 async function namespaceOn(machine: string, home: string): Promise<string> {
-  const [{ contextNamespace }, details] = await Promise.all([
-    import('../../../workers/client-go/context-namespace.ts'),
-    machineDetails(machine, { type: 'path', path: `${home}/.kube/config` }),
-  ])
-  return contextNamespace(details.type === 'file' ? details.text : undefined)
+  const details = await machineDetails(machine, { type: 'kubeconfig', path: `${home}/.kube/config` })
+  return details.type === 'kubeconfig' ? details.namespace : 'default'
 }
 
 async function list(machine: string, path: string): Promise<readonly FileView[]> {

@@ -5,7 +5,11 @@ import { machineDetails } from '../../../bridge/commands.ts'
 const refreshMs = 700
 
 /** Polls a machine. Undefined until the first response to this query. */
-export function useMachineDetails(machine: string, type: MachineQuery['type'], path = '/'): MachineDetails | undefined {
+export function useMachineDetails(
+  machine: string,
+  type: Exclude<MachineQuery['type'], 'kubeconfig'>,
+  path = '/',
+): MachineDetails | undefined {
   const key = `${machine} ${type} ${path}`
   const [response, setResponse] = useState<{ readonly key: string; readonly details: MachineDetails }>()
   useEffect(() => {
