@@ -14,7 +14,7 @@ const subjects: Readonly<Record<MomentType, string>> = {
   'blocked-eviction': '',
   'failed-request': '',
 }
-const topics: readonly Topic[] = ['probes', 'resources', 'rollouts', 'taints']
+const topics: readonly Topic[] = ['probes', 'replicasets', 'resources', 'rollouts', 'taints']
 
 export function readMoment(reader: LessonReader, field: JsonField): Moment {
   const [, type = '', subject = ''] = /^([a-z-]+)(?::([\w.-]+))?$/.exec(reader.string(field)) ?? []

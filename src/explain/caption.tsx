@@ -3,8 +3,9 @@ import { lazy, type ReactNode, useEffect, useState } from 'react'
 import type { CauseStep } from '../../workers/contract/causes.ts'
 import { followWalkthrough } from '../bridge/walkthrough.ts'
 import { useLazyText } from '../i18n/lazy-text.ts'
-import { useIsOmitted, useLesson } from '../state/lessons/lesson.ts'
+import { useLesson } from '../state/lessons/lesson.ts'
 import { useNarration } from '../state/narration/narration.ts'
+import { isOmittedEvent, stepSentence } from '../state/narration/omitted-topics.ts'
 import { useTour } from '../state/narration/tour.ts'
 import { sentenceOf } from '../state/narration/visible-steps.ts'
 import { useWalkthrough } from '../state/narration/walkthrough.ts'
@@ -79,7 +80,7 @@ function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingFo
   const text = useLazyText('steps')
   const { view, notice } = useWalkthrough()
   const isLesson = useLesson(({ mode }) => mode !== 'none')
-  const omitsTaints = useIsOmitted('taints')
+  const captions = useLesson((lesson) => lesson.captions)
   if (!text) return null
   const { current, outages } = view
   const step = isWaitingForNext ? undefined : current?.steps[current.index]
@@ -88,10 +89,7 @@ function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingFo
   const sentence = (): string => {
     if (notice) return text[notice]
     if (isWaitingForNext) return text.starting
-    if (step && current?.isActive) {
-      const isAboutTaints = step.key === 'taint' || step.key === 'evict'
-      return (omitsTaints && isAboutTaints ? text.withoutTaints[step.key] : text.sentences[step.key].text)(step.values)
-    }
+    if (step && current?.isActive) return stepSentence(step, text, captions)
     if (outage) return text.outage.summary(outage.node, text.outage.actual[outage.actual], outage.reported)
     if (!current) return ''
     const title = `${text.kinds[current.kind]}: ${current.subject}`
@@ -150,7 +148,8 @@ function Sentence({ children, isEmbedded }: { readonly children: string; readonl
 
 /** The latest narrated event. It expires while the cluster runs, and once a later step has been reached. */
 function useFreshEvent(): CauseStep | undefined {
-  const event = useNarration(({ steps }) => steps.at(-1))
+  const captions = useLesson((lesson) => lesson.captions)
+  const event = useNarration(({ steps }) => steps.findLast(({ fact }) => !isOmittedEvent(fact, captions)))
   const stepRecord = useWalkthrough(({ view: { current } }) => current?.steps[current.index]?.record ?? 0)
   const [expired, setExpired] = useState<CauseStep>()
   const isPlaying = usePlayback(({ playing }) => playing)

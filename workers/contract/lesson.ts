@@ -16,7 +16,7 @@ type CkaDomain = 'troubleshooting' | 'architecture' | 'networking' | 'workloads'
 export type ExamDomain = CkaDomain | 'design' | 'deployment' | 'observability' | 'environment'
 
 /** A subject that captions and views mention in passing, and that a lesson may not have taught yet. */
-export type Topic = 'probes' | 'resources' | 'rollouts' | 'taints'
+export type Topic = 'probes' | 'replicasets' | 'resources' | 'rollouts' | 'taints'
 export type Captions = { readonly isShown: boolean; readonly omitted: readonly Topic[] }
 
 export type Quiz = {

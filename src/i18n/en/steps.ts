@@ -1,4 +1,5 @@
 import type { Fact } from '../../../workers/contract/causes.ts'
+import type { Topic } from '../../../workers/contract/lesson.ts'
 import type { WalkthroughStepKey } from '../../../workers/contract/walkthrough.ts'
 import { plainError } from './errors.ts'
 import { hopSteps } from './hop-steps.ts'
@@ -201,13 +202,28 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   ),
 }
 
+/** Sentences for a lesson that has not taught a topic yet. */
+export type SimplerSentences = Partial<Record<Topic, Partial<Record<WalkthroughStepKey, Step['text']>>>>
+
+const without = {
+  taints: {
+    taint: (v) => `${v['node']} may come back, so the cluster waits before it gives up on the pods there.`,
+    evict: (v) => `The wait is over: the cluster gives up on ${v['name']}, and marks it Terminating.`,
+    unschedulable: () => 'The pod stays Pending, because no node can take it.',
+  },
+  replicasets: {
+    'create-replica-set': (v) => `A controller notices, and asks for ${count(v['to'], 'pod')}.`,
+    'create-pod': (v) => `A controller finds too few pods and creates ${v['name']}.`,
+    replace: (v) => `A controller finds a pod missing and creates a new one, ${v['name']}.`,
+    'new-replica-set': () => 'The Deployment changed, so it begins to replace its pods.',
+    'scale-up': (v) => `The Deployment goes from ${v['from']} to ${count(v['to'], 'up-to-date pod')}.`,
+    'scale-down': (v) => `The Deployment goes from ${v['from']} to ${count(v['to'], 'old pod')}.`,
+  },
+} satisfies SimplerSentences
+
 export const steps = {
   sentences,
-  withoutTaints: {
-    taint: (v: Fact['values']) =>
-      `${v['node']} may come back, so the cluster waits before it gives up on the pods there.`,
-    evict: (v: Fact['values']) => `The wait is over: the cluster gives up on ${v['name']}, and marks it Terminating.`,
-  },
+  without,
   kinds: {
     pod: 'Follow one pod',
     rollout: 'Rolling update',

@@ -197,9 +197,20 @@ export const steps: typeof english = {
       (v) => `${v['node']}의 장애가 복구되어 kubelet이 다시 하트비트를 보낼 수 있습니다.`,
     ),
   },
-  withoutTaints: {
-    taint: (v) => josa`${v['node']}가 돌아올 수도 있으므로 클러스터는 그곳의 파드를 바로 포기하지 않고 기다립니다.`,
-    evict: (v) => josa`기다리는 시간이 끝났습니다. 클러스터가 ${v['name']}를 포기하고 Terminating으로 표시합니다.`,
+  without: {
+    taints: {
+      taint: (v) => josa`${v['node']}가 돌아올 수도 있으므로 클러스터는 그곳의 파드를 바로 포기하지 않고 기다립니다.`,
+      evict: (v) => josa`기다리는 시간이 끝났습니다. 클러스터가 ${v['name']}를 포기하고 Terminating으로 표시합니다.`,
+      unschedulable: () => '받아 줄 노드가 없어 파드가 Pending 상태에 머뭅니다.',
+    },
+    replicasets: {
+      'create-replica-set': (v) => `컨트롤러가 이를 감지하고 파드 ${v['to']}개를 요청합니다.`,
+      'create-pod': (v) => `파드가 부족하므로 컨트롤러가 ${v['name']} 파드를 만듭니다.`,
+      replace: (v) => `파드가 하나 없어져 컨트롤러가 ${v['name']} 파드를 새로 만듭니다.`,
+      'new-replica-set': () => '디플로이먼트가 바뀌어 파드 교체를 시작합니다.',
+      'scale-up': (v) => `디플로이먼트가 최신 파드를 ${v['from']}개에서 ${v['to']}개로 늘립니다.`,
+      'scale-down': (v) => `디플로이먼트가 이전 파드를 ${v['from']}개에서 ${v['to']}개로 줄입니다.`,
+    },
   },
   kinds: {
     pod: '파드 하나 따라가기',
