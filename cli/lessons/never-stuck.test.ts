@@ -18,6 +18,43 @@ function lessonWith(step: object, script = verify) {
   return readLesson('web', new Map(files.map(([name, text]) => [name, new TextEncoder().encode(text)])), 1)
 }
 
+function twoSteps(second: string) {
+  const index = {
+    title: 'Settings',
+    details: {
+      steps: [
+        { text: 'a.md', verify: 'a.sh' },
+        { text: 'a.md', verify: 'b.sh' },
+      ],
+    },
+    wheelhouse: { revision: 1, workers: 1, steps: [{ editor: { file: 'a.yaml' } }, { solution: second }] },
+  }
+  const files = Object.entries({
+    'index.json': JSON.stringify(index),
+    'a.md': 'Go on.',
+    'a.yaml': '{apiVersion: v1, kind: ConfigMap, metadata: {name: web}}',
+    'a.sh': 'ran_ok apply; check Applied',
+    'b.sh': 'ran_ok label; check Labeled',
+  })
+  return readLesson('settings', new Map(files.map(([name, text]) => [name, new TextEncoder().encode(text)])), 1)
+}
+
+it.each([
+  ['wbe', 0],
+  ['web', undefined],
+])('offers the previous step after a failed Show me only if its file was edited: %s', async (name, earlierPage) => {
+  const learner = await SimulatedLearner.begin(twoSteps('kubectl label configmap missing a=b'), nodePlatform)
+  await learner.enter(0)
+  await learner.write('a.yaml', `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}`)
+  await learner.type('kubectl apply -f a.yaml')
+  await learner.check(0)
+  await learner.enter(1)
+  await learner.dispatch({ type: 'show-me' })
+  await learner.wait(20_000)
+  await learner.check(0)
+  expect(learner.state.obstacles[1]?.earlierPage).toBe(earlierPage)
+})
+
 it('ends each derived mistake in a reason, an open goal or a pass', async () => {
   expect(await testLesson(lessonWith({}), nodePlatform)).toMatchObject({
     problems: [],
@@ -56,4 +93,32 @@ it('ends a skipped wait at the reason, and opens the step again when Undo remove
   const inputCount = learner.inputs.findLastIndex(({ type }) => type === 'exec')
   await learner.reopenAt({ inputCount, atMs: learner.inputs[inputCount]?.atMs ?? 0 })
   expect(learner.state.attempt).toMatchObject({ page: 0, passed: [] })
+})
+
+it('ends a skipped wait once it is overdue, and lets a second skip go on', async () => {
+  const script = "kubectl get pod web --no-headers | grep -Eq ' [3-9]m[0-9s]*$'; eventually Ages"
+  const learner = await SimulatedLearner.begin(lessonWith({}, script), nodePlatform)
+  await learner.enter(0)
+  await learner.type(solution)
+  await learner.check('wait')
+  expect(learner.state.obstacles[0]).toMatchObject({ type: 'overdue', maySkip: true })
+  expect((await learner.check('wait')).isPassed).toBe(true)
+})
+
+it('lets a learner skip the back-off that delays a repair', async () => {
+  const learner = await SimulatedLearner.begin(lessonWith({}), nodePlatform)
+  await learner.enter(0)
+  await learner.type('sudo apt-get update; sudo apt-get install -y docker.io; sudo chown user /var/run/docker.sock')
+  await learner.type('docker login -u learner -p practice registry.example.com')
+  await learner.type(
+    '(echo FROM nginx; echo COPY Dockerfile /) > Dockerfile; docker build -t registry.example.com/web:1 .',
+  )
+  await learner.type('kubectl run web --image=registry.example.com/web:1')
+  await learner.wait(100_000)
+  await learner.check(0)
+  expect(learner.state.obstacles[0]).toMatchObject({ type: 'problem', maySkip: false })
+  await learner.type('docker push registry.example.com/web:1')
+  await learner.check(0)
+  expect(learner.state.obstacles[0]).toMatchObject({ type: 'problem', maySkip: true })
+  expect((await learner.check('wait')).isPassed, learner.typist.transcript).toBe(true)
 })

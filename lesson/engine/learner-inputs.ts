@@ -2,6 +2,7 @@
 import type { LessonPage } from '../../workers/contract/lesson.ts'
 import type { RecordedInput } from '../../workers/contract/recording.ts'
 import { mayChange } from '../command-effect.ts'
+import { shellQuote } from '../shell-quote.ts'
 
 export function isChange(input: RecordedInput): boolean {
   if (input.type === 'exec') return mayChange(input.line)
@@ -16,6 +17,12 @@ export function isOwnChange(input: RecordedInput, page: LessonPage | undefined):
   const line = input.type === 'exec' ? input.line : input.type === 'stdin' ? input.text : undefined
   const isGiven = line && [page?.foreground, page?.solution, page?.commands].some((text) => text?.includes(line.trim()))
   return !isGiven && isChange(input)
+}
+
+/** Whether the editor has saved a text of the learner's own. It saves with a hidden script that has the file's name. */
+export function isOwnEdit(input: RecordedInput, { file }: LessonPage): boolean {
+  if (input.type !== 'script' || !file || input.name !== file.name) return false
+  return ![file.text, file.solution ?? file.text].some((text) => input.text.includes(shellQuote(text)))
 }
 
 /** Where a comparison starts again: just before the first change after `inputCount` inputs. */

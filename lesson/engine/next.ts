@@ -76,7 +76,7 @@ function apply(lesson: Lesson, state: LessonState, run: Run, event: LessonEvent)
     case 'check':
       if (activityOf(state) !== 'idle' || !lesson.pages[page]?.verify || !attempt.entries[page]?.result)
         return only(state)
-      return { state: { ...state, isChecking: true }, effects: [checkEffect(attempt, event.patience)] }
+      return { state: { ...state, isChecking: true }, effects: [checkEffect(state, event.patience)] }
     case 'retry': {
       const { page: index = page, fileText: text } = event
       if (!canRewind(state, index)) return only(state)
@@ -157,7 +157,7 @@ function rewindToStart(state: LessonState, keepsResults = false): Step {
 
 function record(lesson: Lesson, state: LessonState, run: Run, page: number, result: CheckResult): Step {
   const attempt = withKnownProblems(state.attempt, run, page, result)
-  const obstacle = findObstacle(lesson, attempt, run, page, result)
+  const obstacle = findObstacle(lesson, attempt, run, page, result, state.obstacles[page])
   const recorded = {
     ...state,
     results: { ...state.results, [page]: result },

@@ -4,7 +4,7 @@ import type { Problem } from '../../workers/contract/problems.ts'
 import { isDiagnosis } from '../lesson-kind.ts'
 import type { Attempt } from './attempt.ts'
 import { waitsForCluster } from './condition-states.ts'
-import { hasActed, isChange, isOwnChange } from './learner-inputs.ts'
+import { hasActed, isChange, isOwnChange, isOwnEdit } from './learner-inputs.ts'
 import type { Obstacle, Run } from './protocol.ts'
 
 export const defaultWaitMs = 90_000
@@ -18,7 +18,7 @@ export function explainsChecks({ exams, pages }: Lesson, index: number): boolean
 
 export function unexpectedProblems(
   page: LessonPage | undefined,
-  { problems = [] }: CheckResult,
+  { problems = [] }: Pick<CheckResult, 'problems'>,
   knownProblems: readonly string[],
 ): Problem[] {
   return problems.filter(({ id, cause }) => !knownProblems.includes(id) && !page?.expectation?.problems.includes(cause))
@@ -30,6 +30,7 @@ export function findObstacle(
   { inputs, nowMs }: Run,
   index: number,
   result: CheckResult,
+  shown?: Obstacle,
 ): Obstacle | undefined {
   const page = lesson.pages[index]
   const start = attempt.entries[index]?.result
@@ -41,11 +42,21 @@ export function findObstacle(
   const isOverdue = waitedMs >= (page.expectation?.waitMs ?? defaultWaitMs)
   const caused = unexpectedProblems(page, result, start.knownProblems ?? [])
   const earlierPage = attempt.shown?.includes(index) ? pageToRepeat(lesson, attempt, inputs, index) : undefined
-  const isStuck = isOverdue && (isWaiting || earlierPage !== undefined)
+  const last = own.at(-1)
+  const hasSolutionFailed =
+    last?.type === 'exec' && (last.result ?? 0) !== 0 && page.solution?.trim().endsWith(last.line.trim()) === true
+  const isStuck = isWaiting
+    ? isOverdue
+    : earlierPage !== undefined && (isOverdue || (hasSolutionFailed && waitedMs >= repairMs))
+  const problemIds = caused.map(({ id }) => id)
+  const inputCount = shown && problemIds.every((id) => shown.problemIds.includes(id)) ? shown.inputCount : inputs.length
   const obstacle = (type: Obstacle['type'], problems: readonly Problem[]): Obstacle => ({
     type,
     problems,
     earlierPage,
+    problemIds,
+    inputCount,
+    maySkip: isWaiting && (type === 'overdue' || inputs.slice(inputCount).some(isChange)),
   })
   // An imported scenario does not say whether its task is a diagnosis.
   if (isDiagnosis(lesson, index) || !lesson.isNative) {
@@ -65,7 +76,7 @@ function pageToRepeat({ pages }: Lesson, attempt: Attempt, inputs: Run['inputs']
     if (!page || branch !== undefined) return false
     const until = entries[index + 1]?.from.inputCount ?? 0
     if (page.verify && (!passed.includes(index) || (passedAt?.[index]?.inputCount ?? 0) > until)) return true
-    return inputs.slice(from.inputCount, until).some((input) => isOwnChange(input, page))
+    return inputs.slice(from.inputCount, until).some((input) => isOwnChange(input, page) || isOwnEdit(input, page))
   })
   return found < 0 ? undefined : found
 }

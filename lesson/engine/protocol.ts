@@ -15,6 +15,12 @@ export type Obstacle = {
   readonly problems: readonly Problem[]
   /** If Show me has not helped: the page to repeat, because this one may lack what that should have left. */
   readonly earlierPage: number | undefined
+  /** The learner's problems, including those that a diagnosis does not name. */
+  readonly problemIds: readonly string[]
+  /** The run's number of inputs when they were first reported. */
+  readonly inputCount: number
+  /** Waiting may help after all: no cause is known, or the learner has tried a repair, which a back-off can delay for minutes. */
+  readonly maySkip: boolean
 }
 
 /** Only `attempt` survives a reload. */

@@ -1,7 +1,7 @@
 // Brings the run to the attempt's page, one effect at a time. It compares the two and remembers nothing, so it also repairs
 // a set-up that a reload, Undo or a branch has cut short.
 import type { Lesson } from '../../workers/contract/lesson.ts'
-import { type Attempt, changeEntry, forgetFrom, hasWarnings } from './attempt.ts'
+import { changeEntry, forgetFrom, hasWarnings } from './attempt.ts'
 import { branchPoint } from './learner-inputs.ts'
 import type { Effect, LessonState, Run, Step } from './protocol.ts'
 
@@ -44,9 +44,11 @@ export function startPage(lesson: Lesson, state: LessonState, index: number): St
   }
 }
 
-export function checkEffect({ page, entries }: Attempt, patience: number | 'wait'): Effect {
+export function checkEffect({ attempt: { page, entries }, obstacles }: LessonState, patience: number | 'wait'): Effect {
   const { readyAtMs: sinceMs = 0, knownProblems = [] } = entries[page]?.result ?? {}
-  return { type: 'check', page, patience, sinceMs, knownProblems }
+  // A skip ends at a new problem, not at one that the learner has seen.
+  const seen = obstacles[page]?.problemIds ?? []
+  return { type: 'check', page, patience, sinceMs, knownProblems: [...knownProblems, ...seen] }
 }
 
 /** The next page builds on what passed the check, so a page is open again once Undo has removed that. */

@@ -35,6 +35,6 @@ function enter(lesson: Lesson, page: LessonPage, state: LessonState, run: Run): 
   const waits = branch !== undefined && !hasActed(run.inputs, inputCount) && !passed.includes(index) && !state.intent
   const checks = waits && page.verify !== undefined && state.connection === 'live'
   if (waits) effects.push({ type: 'pause' })
-  if (checks) effects.push(checkEffect(attempt, 0))
+  if (checks) effects.push(checkEffect(state, 0))
   return { state: { ...state, entered: index, speed, isChecking: state.isChecking || checks }, effects }
 }

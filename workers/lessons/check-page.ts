@@ -1,9 +1,10 @@
-import { explainsChecks, unexpectedProblems } from '../../lesson/engine/obstacle.ts'
+import { isChange } from '../../lesson/engine/learner-inputs.ts'
+import { defaultWaitMs, explainsChecks, unexpectedProblems } from '../../lesson/engine/obstacle.ts'
 import type { CheckResult, Condition, Lesson, LessonPage, LessonScript } from '../contract/lesson.ts'
 import { conditionMarker as marker } from '../lib/condition-marker.ts'
 import type { Playground } from '../playground/playground.ts'
 import { checkPrelude } from './check-prelude.ts'
-import { advance, runHidden } from './hidden-script.ts'
+import { advance, runHidden, virtualNow } from './hidden-script.ts'
 import { plainText } from './plain-text.ts'
 
 const timeoutMs = 300_000
@@ -20,9 +21,10 @@ export async function checkPage(
   sinceMs = 0,
   knownProblems: readonly string[] = [],
 ): Promise<CheckResult> {
+  const limitMs = patience === 'wait' ? await timeUntilOverdue(playground, lesson, index, sinceMs) : patience
   for (let waitedMs = 0; ; ) {
     const result = await checkOnce(playground, lesson, index, sinceMs, false)
-    const patienceMs = patience === 'wait' ? waitFor(result, lesson.pages[index]) : patience
+    const patienceMs = patience === 'wait' ? Math.min(limitMs, waitFor(result, lesson.pages[index])) : patience
     if (patience === 'wait' && unexpectedProblems(lesson.pages[index], result, knownProblems).length > 0) return result
     if (result.isPassed || result.needs || result.mistakes || waitedMs >= patienceMs) return result
     // Short gaps end a skipped wait soon after the moment that it was for.
@@ -31,6 +33,20 @@ export async function checkPage(
     await advance(playground, delayMs)
     waitedMs += delayMs
   }
+}
+
+/** A skip ends as soon as the page would call the wait overdue. A learner who then skips again gets the longest wait. */
+async function timeUntilOverdue(
+  playground: Playground,
+  lesson: Lesson,
+  index: number,
+  sinceMs: number,
+): Promise<number> {
+  const change = playground.inputs.findLast((input) => input.atMs >= sinceMs && isChange(input))
+  if (!change || !explainsChecks(lesson, index)) return Number.POSITIVE_INFINITY
+  const leftMs =
+    change.atMs + (lesson.pages[index]?.expectation?.waitMs ?? defaultWaitMs) - (await virtualNow(playground))
+  return leftMs > 0 ? leftMs : Number.POSITIVE_INFINITY
 }
 
 function waitFor({ conditions }: CheckResult, page: LessonPage | undefined): number {
@@ -51,9 +67,10 @@ async function checkOnce(
   sinceMs: number,
   keepsPace: boolean,
 ): Promise<CheckResult> {
+  // Read first: a problem that appears while the script runs may be the very state that the script waits for.
+  const problems = explainsChecks(lesson, index) ? await playground.problems() : []
   const result = await runCheck(playground, lesson, verifyOf(lesson, index), sinceMs, keepsPace)
-  const problems = result.isPassed || !explainsChecks(lesson, index) ? [] : await playground.problems()
-  return problems.length > 0 ? { ...result, problems } : result
+  return problems.length > 0 && !result.isPassed ? { ...result, problems } : result
 }
 
 export async function runCheck(

@@ -14,12 +14,13 @@ type Props = {
   /** The check's own words come first, because they are written for the step. */
   readonly mistakes: readonly Localized[] | undefined
   readonly obstacle: Obstacle | undefined
+  readonly skip: ReactNode
 }
 
 const maxProblems = 2
 
 /** Why the step does not pass, and the way back. */
-export function ObstacleNotice({ mistakes, obstacle }: Props): ReactNode {
+export function ObstacleNotice({ mistakes, obstacle, skip }: Props): ReactNode {
   const text = useText(lessonText).player
   const earlier = obstacle?.earlierPage
   const problems = obstacle?.problems.slice(0, maxProblems) ?? []
@@ -43,6 +44,7 @@ export function ObstacleNotice({ mistakes, obstacle }: Props): ReactNode {
             {text.repeatStep(earlier + 1)}
           </Button>
         )}
+        {obstacle?.maySkip && !mistakes && skip}
       </div>
     </div>
   )
@@ -56,7 +58,7 @@ function Reason({ problem }: { readonly problem: Problem }): ReactNode {
   return (
     <p>
       {sentence.split('`').map((part, index) => (index % 2 === 0 ? part : <code key={index}>{part}</code>))}
-      {!advice && (
+      {!advice && evidence !== '' && (
         <code className="lesson-output">
           {source && `${source.file}:${source.line}: `}
           {evidence}

@@ -25,6 +25,11 @@ export function StepStatus({ lesson, attempt, page }: PageProps): ReactNode {
     ? conditionStates(result, { hasActed, isStalled, isSettling, isAsked, isBlocked: obstacle !== undefined })
     : []
   const isWaiting = states.includes('waiting') || (states.length === 0 && isSettling && !result?.mistakes && !obstacle)
+  const skip = (
+    <Button size="small" variant="quiet" icon={<FastForward />} onClick={() => void skipWait()}>
+      {activity === 'checking' ? text.skipping : text.skipWait}
+    </Button>
+  )
   return (
     <div className="lesson-status" role="status">
       {isShown && (
@@ -33,17 +38,11 @@ export function StepStatus({ lesson, attempt, page }: PageProps): ReactNode {
           {isAsked && !isPassed && (
             <strong className={isWaiting ? undefined : 'is-danger'}>{isWaiting ? text.waitingFor : text.notYet}</strong>
           )}
-          {(result.mistakes || obstacle) && <ObstacleNotice mistakes={result.mistakes} obstacle={obstacle} />}
+          {(result.mistakes || obstacle) && (
+            <ObstacleNotice mistakes={result.mistakes} obstacle={obstacle} skip={skip} />
+          )}
           {!result.mistakes && obstacle?.type !== 'problem' && (
-            <Conditions
-              result={isAsked ? result : { ...result, detail: '' }}
-              states={states}
-              waiting={
-                <Button size="small" variant="quiet" icon={<FastForward />} onClick={() => void skipWait()}>
-                  {activity === 'checking' ? text.skipping : text.skipWait}
-                </Button>
-              }
-            />
+            <Conditions result={isAsked ? result : { ...result, detail: '' }} states={states} waiting={skip} />
           )}
         </>
       )}
