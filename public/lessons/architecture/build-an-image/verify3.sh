@@ -4,7 +4,7 @@ service=$(field service/menu '.spec.type} {..targetPort')
 [[ -n $service && $service != 'NodePort 80' ]]
 mistake 'The Service needs the type NodePort and the port 80, on which nginx listens.' '서비스의 타입은 NodePort, 포트는 nginx가 여는 80이어야 합니다.'
 [ -n "$service" ]
-check 'The Service exists' '서비스를 만듭니다'
+check 'The Service menu exists' 'menu 서비스를 만듭니다'
 rolled_out menu
 eventually 'The pods run' '파드가 실행됩니다'
 ran_ok 'curl '

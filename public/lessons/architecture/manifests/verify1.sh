@@ -1,5 +1,5 @@
 ready=$(kubectl get pod shop -o jsonpath='{..ready}')
-check 'You apply the manifest' '매니페스트를 적용합니다'
+check 'You apply the pod shop' 'shop 파드를 적용합니다'
 [ "$ready" = true ]
 eventually 'The pod runs' '파드가 실행됩니다'
 ran_ok 'get +(po|pod|pods)( +|/)(shop +)?(-o|--output)[ =]?yaml' || ran_ok 'get .*yaml +(pods?[ /])?shop'

@@ -1,5 +1,5 @@
 kubectl get networkpolicy deny-all
-check 'Apply the policy' '정책을 적용합니다'
+check 'Apply the policy deny-all' 'deny-all 정책을 적용합니다'
 [ "$FAILED" -gt 20 ]
 eventually 'It takes effect' '정책이 효력을 냅니다'
 ran_failed 'exec.*blog.*orders' && ran_failed 'exec.*shop.*orders'

@@ -1,5 +1,5 @@
 kubectl get networkpolicy shop orders
-check 'Apply both policies' '두 정책을 적용합니다'
+check 'Apply the policies shop and orders' 'shop 정책과 orders 정책을 적용합니다'
 [ "$RECENTLY_SUCCEEDED" -gt 20 ]
 eventually 'They take effect' '정책이 효력을 냅니다'
 ran_failed 'exec.*blog.*orders' && ran_ok 'exec.*shop.*orders'

@@ -1,5 +1,5 @@
 wanted=$(kubectl get replicaset shop -o jsonpath='{.spec.replicas}')
-check 'The ReplicaSet exists' '레플리카셋을 만듭니다'
+check 'The ReplicaSet shop exists' 'shop 레플리카셋을 만듭니다'
 kubectl get events --field-selector reason=Killing -o name | grep -q /shop-
 check 'One of its pods is deleted' '파드 하나를 삭제합니다'
 pods=$(kubectl get pods -l app=shop --no-headers)

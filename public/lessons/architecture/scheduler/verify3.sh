@@ -1,4 +1,4 @@
 node=$(kubectl get pod train -o jsonpath='{.spec.nodeName}')
-check 'You apply the manifest' '매니페스트를 적용합니다'
+check 'You apply the pod train' 'train 파드를 적용합니다'
 [ -n "$node" ]
 eventually 'The scheduler decides' '스케줄러가 판단합니다'

@@ -2,6 +2,8 @@ image=$(field deployment/tickets '..image')
 [[ -n $image && $image != *example/tickets:1 ]]
 mistake 'The image must stay `example/tickets:1`.' '이미지는 `example/tickets:1` 그대로여야 합니다.'
 container='.spec.template.spec.containers[0]'
+holds deployment/tickets "$container"' | [(.readinessProbe, .startupProbe) | (.httpGet // .tcpSocket).port] | any(type == "number" and . != 3000)'
+mistake 'The probe asks a port on which the application does not listen, so a new pod never becomes Ready.' '프로브가 애플리케이션이 열지 않은 포트를 확인하므로 새 파드가 Ready가 되지 않습니다.'
 holds deployment/tickets "$container"' | (.readinessProbe // .startupProbe) | . != null and (.httpGet != null or .tcpSocket != null or (.initialDelaySeconds // 0) >= 9)'
 check 'A new pod waits until it can answer' '새 파드는 응답할 수 있을 때까지 기다립니다'
 holds deployment/tickets "$container"'.lifecycle.preStop | (.sleep.seconds // ((.exec.command // []) | join(" ") | capture("sleep +(?<s>[0-9]+)").s | tonumber) // 0) >= 2'
