@@ -8,6 +8,7 @@ import { classTable, type Submission, summarize } from '../../lesson/homework/cl
 import { Duplicates } from '../../lesson/homework/duplicates.ts'
 import { type HandIn, handInFileName } from '../../lesson/homework/hand-in.ts'
 import { homeworkLimits } from '../../lesson/homework/limits.ts'
+import { omittedItems } from '../../lesson/homework/omitted-items.ts'
 import { unpackRuns } from '../../lesson/homework/packed-runs.ts'
 import { readHandIn } from '../../lesson/homework/read-hand-in.ts'
 import { verdictOf, withVersionDoubt } from '../../lesson/homework/verdict.ts'
@@ -106,6 +107,22 @@ describe('a hand-in', () => {
     expect(() => readHandIn('a.json', bytes)).toThrow(`a.json: ${cause}`)
   })
 
+  it.each([
+    ['screen.png', Buffer.from([0x89, 0x50, 0x4e, 0x47]), /^screen.png: it is not a hand-in/],
+    ['pod.yaml', Buffer.from('kind: Pod'), /^pod.yaml: it is not a hand-in/],
+    ['cut.txt', Buffer.from(JSON.stringify(file).slice(0, 99)), /^cut.txt: not valid JSON.*hand in again$/],
+  ])('that is damaged is distinguished from the wrong file: %s', (name, bytes, message) => {
+    expect(() => readHandIn(name, bytes)).toThrow(message)
+  })
+
+  it.each([
+    [[work], [], true],
+    [[{ ...work, task: 0 }], [1], false],
+    [[work, { ...work, task: 0 }], [], false],
+  ])('names what it lacks of the assignment %#', (works, lessons, isExamOmitted) => {
+    expect(omittedItems(readAssignment(file.assignment), works)).toEqual({ lessons, isExamOmitted })
+  })
+
   it('cannot unpack to more than the limit', () => {
     const bomb = gzipSync(Buffer.alloc(homeworkLimits.runBytes + 1, ' '), { level: 1 }).toString('base64')
     expect(() => unpackRuns(bomb)).toThrow('exceed the limit of 100 MB')
@@ -174,6 +191,13 @@ describe('the class table', () => {
   it('has the reported steps of a lesson that the teacher lacks', () => {
     const { sections } = classTable([submission({})], [{ ...copy, lesson: undefined }])
     expect(sections).toMatchObject([{ title: { en: 'Settings' }, pages: [0] }])
+  })
+
+  it('has no score for an exam that was not handed in, and 0 for one without points', () => {
+    const failed = submission({ lessons: [{ ...work, task: 0, steps: [{ ...step, score: 0 }] }] })
+    const table = classTable([submission({}), failed], [{ ...copy, task: 0, lesson: { ...lesson, domain: 'storage' } }])
+    const lines = classCsv(table, new Map(), () => 'Step').split('\r\n', 3)
+    expect(lines.map((line) => line.split(',')[8])).toEqual(['Exam %', '', '0'])
   })
 
   it('scores an exam with what the replay reached in place of an edited score', () => {

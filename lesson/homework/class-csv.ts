@@ -7,6 +7,7 @@ import {
   type ClassTable,
   type Column,
   cellVerdict,
+  hasExam,
   isPredictionRight,
   summarize,
   type Verifications,
@@ -21,10 +22,9 @@ const byteOrderMark = '\ufeff'
 /** `nameOf` names a step in the teacher's language. */
 export function classCsv(table: ClassTable, verifications: Verifications, nameOf: (column: Column) => string): string {
   const fields = table.columns.map((column) => fieldsOf(column, verifications))
-  const hasExam = table.sections.some(({ task }) => task !== undefined)
   const headings = [
     ...['Student', 'File', 'Saved at', 'Steps', 'Solved', 'Verified', 'Edited', 'Unverified'],
-    ...(hasExam ? ['Exam %'] : []),
+    ...(hasExam(table) ? ['Exam %'] : []),
     ...table.columns.flatMap((column, at) => (fields[at] ?? []).map(([heading]) => `${nameOf(column)}: ${heading}`)),
   ]
   const rows = table.rows.map((row): Value[] => {
@@ -32,7 +32,7 @@ export function classCsv(table: ClassTable, verifications: Verifications, nameOf
     return [
       ...[row.handIn.student, row.fileName, row.handIn.savedAt],
       ...[table.columns.length, solved, verified, edited, unverified + pending],
-      ...(hasExam ? [examPercent] : []),
+      ...(hasExam(table) ? [examPercent] : []),
       ...row.cells.flatMap((cell, at) => (fields[at] ?? []).map(([, value]) => cell.step && value(cell))),
     ]
   })

@@ -65,6 +65,10 @@ export function classTable(
   return { group: groupOf(handIn), assignment, sections, columns, rows }
 }
 
+export function hasExam({ sections }: ClassTable): boolean {
+  return sections.some(({ task }) => task !== undefined)
+}
+
 function workOf({ lessons }: HandIn, { source, task }: Part): LessonWork | undefined {
   return lessons.find((work) => work.source === source && work.task === task)
 }
@@ -96,13 +100,13 @@ export function isPredictionRight(column: Column, cell: Cell): boolean | undefin
 export type RowSummary = Readonly<Record<Verdict['type'], number>> & {
   /** As the student reports, without the steps that a replay contradicts. */
   readonly solved: number
-  /** The same for the assignment's exam. */
+  /** The same for the assignment's exam. Undefined if the student handed in none. */
   readonly examPercent: number | undefined
 }
 
 export function summarize(
   { assignment, columns }: ClassTable,
-  { cells }: Row,
+  { cells, handIn }: Row,
   verifications: Verifications,
 ): RowSummary {
   const counts = { none: 0, pending: 0, verified: 0, edited: 0, unverified: 0 }
@@ -112,7 +116,7 @@ export function summarize(
     counts[verdict.type]++
     return verdict.type === 'edited' ? verdict.score : (cell.step?.score ?? 0)
   })
-  const exam = assignment && examOf(assignment)
+  const exam = assignment && handIn.lessons.some(({ task }) => task !== undefined) ? examOf(assignment) : undefined
   const tasks = columns.flatMap(({ section: { task, lesson } }, at) =>
     task !== undefined && lesson?.domain
       ? [{ domain: lesson.domain, weight: lesson.weight, score: scores[at] ?? 0 }]

@@ -6,6 +6,7 @@ import { cleanName } from './clean-name.ts'
 import { type HandIn, handInFormat, type LessonWork, type StepReport } from './hand-in.ts'
 import { homeworkLimits } from './limits.ts'
 
+const notAHandIn = 'it is not a hand-in. Students save one with Hand in'
 const maxCount = 1_000_000
 const maxTasks = 100
 /** With the introduction and the closing page. */
@@ -21,9 +22,9 @@ export function checkHandInSize(name: string, bytes: number): void {
 export function readHandIn(name: string, bytes: Uint8Array): HandIn {
   checkHandInSize(name, bytes.length)
   if (bytes.length === 0) throw new LessonError(name, 'the file is empty')
-  const file = new JsonField(name, parseJson(name, decodeText(name, bytes, homeworkLimits.fileBytes)))
+  const file = new JsonField(name, readJson(name, bytes))
   if (Array.isArray(file.value) || typeof file.value !== 'object' || file.get('format').value !== handInFormat)
-    throw new LessonError(name, 'it is not a hand-in. Students save one with Hand in')
+    throw new LessonError(name, notAHandIn)
   if (file.get('version').integer(1, maxCount) > 1)
     throw new LessonError(name, 'a newer release of Wheelhouse wrote it. Open it with that release')
   file.only('format', 'version', 'release', 'student', 'savedAt', 'assignment', 'lessons')
@@ -46,6 +47,19 @@ export function readHandIn(name: string, bytes: Uint8Array): HandIn {
     savedAt,
     ...(assignment && { assignment: assignmentQuery(assignment) }),
     lessons,
+  }
+}
+
+/** A screenshot or a manifest is the wrong file, and no parser's message helps with that. */
+function readJson(name: string, bytes: Uint8Array): unknown {
+  try {
+    return parseJson(name, decodeText(name, bytes, homeworkLimits.fileBytes))
+  } catch (error) {
+    // Without its zero bytes, the format's name is the same in UTF-16.
+    const start = String.fromCharCode(...bytes.subarray(0, 1000).filter(Boolean))
+    if (!/\.json$/i.test(name) && !start.includes(handInFormat)) throw new LessonError(name, notAHandIn)
+    const cause = (error as Error).message.replace(`${name}: `, '')
+    throw new LessonError(name, `${cause}. If it is damaged, ask the student to hand in again`)
   }
 }
 

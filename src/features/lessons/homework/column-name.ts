@@ -15,5 +15,7 @@ export function stepName({ section, page, content }: Column): string {
 }
 
 export function columnName(column: Column): string {
-  return `${localize(column.section.title)} · ${stepName(column)}`
+  const { title, lesson, task } = column.section
+  const isOnlyPage = task === undefined && lesson?.pages.length === 1
+  return isOnlyPage ? localize(title) : `${localize(title)} · ${stepName(column)}`
 }

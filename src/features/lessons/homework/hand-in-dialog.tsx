@@ -5,6 +5,7 @@ import { gradedPages } from '../../../../lesson/homework/class-table.ts'
 import { cleanName } from '../../../../lesson/homework/clean-name.ts'
 import { type HandIn, handInFileName, handInFormat, handInText } from '../../../../lesson/homework/hand-in.ts'
 import { homeworkLimits } from '../../../../lesson/homework/limits.ts'
+import { type OmittedItems, omittedItems } from '../../../../lesson/homework/omitted-items.ts'
 import { readHandIn } from '../../../../lesson/homework/read-hand-in.ts'
 import { version as release } from '../../../../package.json'
 import { homeworkText } from '../../../i18n/bundled/homework.ts'
@@ -85,6 +86,7 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
           />
         </label>
         {collected ? <WorkList collected={collected} /> : !error && <progress aria-label={text.preparing} />}
+        {assignment && isReady && <Omissions {...omittedItems(assignment, handIn.lessons)} />}
         <h3>{text.contains}</h3>
         <ul className="homework-contents">
           {text.contents.map((line) => (
@@ -138,6 +140,17 @@ function WorkList({ collected }: { readonly collected: readonly CollectedWork[] 
         )
       })}
     </ul>
+  )
+}
+
+function Omissions({ lessons, isExamOmitted }: OmittedItems): ReactNode {
+  const text = useText(homeworkText).handIn
+  if (lessons.length === 0 && !isExamOmitted) return null
+  return (
+    <div className="lesson-box is-warning" role="alert">
+      {lessons.length > 0 && <p>{text.omittedLessons(lessons)}</p>}
+      {isExamOmitted && <p>{text.omittedExam}</p>}
+    </div>
   )
 }
 

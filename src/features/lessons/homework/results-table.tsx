@@ -5,6 +5,7 @@ import {
   type ClassTable,
   type Column,
   cellVerdict,
+  hasExam,
   isPredictionRight,
   type Row,
   summarize,
@@ -33,8 +34,7 @@ const markIcons = { prediction: <Zap />, hints: <Lightbulb />, showMe: <Play /> 
 export function ResultsTable({ table }: { readonly table: ClassTable }): ReactNode {
   const text = useText(homeworkText).results
   const localize = useLocalize()
-  const hasExam = table.sections.some(({ task }) => task !== undefined)
-  const headings = [text.student, text.solved, ...(hasExam ? [text.exam] : []), text.replay]
+  const headings = [text.student, text.solved, ...(hasExam(table) ? [text.exam] : []), text.replay]
   return (
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also with the keyboard. */}
@@ -92,6 +92,8 @@ const StudentRow = memo(function StudentRow({ table, row }: { readonly table: Cl
   const text = useText(homeworkText).results
   const language = useLanguage()
   const { student, savedAt, lessons } = row.handIn
+  const time = new Date(savedAt).toLocaleString(language)
+  const isNameShared = table.rows.some((other) => other !== row && other.handIn.student === student)
   // A result renders only the row that it belongs to.
   useResults((results) => lessons.filter((work) => results.verifications.has(work)).length)
   const { verifications } = useResults.getState()
@@ -106,7 +108,7 @@ const StudentRow = memo(function StudentRow({ table, row }: { readonly table: Cl
     <tr>
       <th scope="row">
         <div>
-          <bdi data-tooltip={`${row.fileName} · ${new Date(savedAt).toLocaleString(language)}`}>{student}</bdi>
+          <bdi data-tooltip={`${row.fileName} · ${time}`}>{student}</bdi>
           <IconButton
             size="small"
             label={text.remove(row.fileName)}
@@ -114,9 +116,12 @@ const StudentRow = memo(function StudentRow({ table, row }: { readonly table: Cl
             onClick={() => void removeSubmission(row.id)}
           />
         </div>
+        {isNameShared && <small>{time}</small>}
       </th>
       <td>{`${summary.solved}/${table.columns.length}`}</td>
-      {summary.examPercent !== undefined && <td>{summary.examPercent}%</td>}
+      {hasExam(table) && (
+        <td>{summary.examPercent === undefined ? <small>{text.noExam}</small> : `${summary.examPercent}%`}</td>
+      )}
       <td className="homework-verdict">
         {verdict && <Badge tone={tones[verdict]}>{text.verdicts[verdict]}</Badge>}
         {[...new Set(doubts)].map((doubt) => (
