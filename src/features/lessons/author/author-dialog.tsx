@@ -25,14 +25,16 @@ import '../lessons.css'
 import './author.css'
 
 export function AuthorDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
-  const { author: text, close } = useText(lessonText)
+  const { author: text, close, review } = useText(lessonText)
   const frame = useText('lessonFrame')
   const { draft } = useDraft()
   const isUnsaved = useUnsavedKeys(({ keys }) => keys.some((key) => key.includes('lesson-draft')))
   const [choices, setChoices] = useState<RunChoices>({ checks: [], views: [], isTruncated: false })
   const [loadProblem, setLoadProblem] = useState<string>()
   useEffect(openDraft, [])
-  useEffect(() => void loadRunChoices().then(setChoices, (error: Error) => setLoadProblem(error.message)), [])
+  useEffect(() => {
+    if (loadProblem === undefined) loadRunChoices().then(setChoices, (error: Error) => setLoadProblem(error.message))
+  }, [loadProblem])
   if (!draft) return null
   const cardCount = noteCards(storedNotes()).length
   return (
@@ -68,9 +70,12 @@ export function AuthorDialog({ onClose }: { readonly onClose: () => void }): Rea
         </section>
         <section className="lesson-stack">
           {loadProblem && (
-            <p className="lesson-box is-danger" role="alert">
-              {text.objectsFailed(loadProblem)}
-            </p>
+            <div className="lesson-box lesson-row is-danger" role="alert">
+              <span>{text.objectsFailed(loadProblem)}</span>
+              <Button size="small" onClick={() => setLoadProblem(undefined)}>
+                {review.retry}
+              </Button>
+            </div>
           )}
           {cardCount > 0 && (
             <div className="lesson-box lesson-row">
