@@ -75,6 +75,12 @@ describe('effects', () => {
     expect([toy.current.entered, typed(toy)]).toEqual([0, ['ls', 'make 0']])
   })
 
+  it('types the commands of a page without a solution, as a talk asks', async () => {
+    const toy = await at(0, toyLesson({}, { solution: undefined, commands: 'ls' }))
+    await toy.send({ type: 'show-me' })
+    expect(typed(toy)).toEqual(['ls'])
+  })
+
   it('stays usable after an effect has failed', async () => {
     const toy = await at(0)
     toy.during = () => Promise.reject(new Error('no'))

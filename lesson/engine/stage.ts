@@ -16,7 +16,8 @@ export function stage(lesson: Lesson, state: LessonState, run: Run): Step {
   const text = intent.type === 'solve' ? (page.file?.solution ?? page.file?.text) : intent.text
   const effects = [...before, ...step.effects]
   if (page.file && text !== undefined) effects.push({ type: 'writeFile', name: page.file.name, text })
-  if (intent.type === 'solve') effects.push({ type: 'type', script: page.solution ?? '', role: 'solution' })
+  if (intent.type === 'solve')
+    effects.push({ type: 'type', script: page.solution ?? page.commands ?? '', role: 'solution' })
   return { state: { ...step.state, intent: undefined }, effects }
 }
 

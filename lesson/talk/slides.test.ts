@@ -17,7 +17,7 @@ const manifest = 'spec:\n  image: a\n  probe:\n    port: 80\n'
 /** Each slide after the title as `type: text | code`. */
 function slidesOf(
   text: string,
-  addition: object,
+  addition: object | undefined,
   more: Record<string, string> = {},
   language: 'en' | 'ko' = 'en',
 ): string[] {
@@ -27,13 +27,16 @@ function slidesOf(
       steps: [{ title: 'Step', text: 'step.md' }],
       ...(more['finish.md'] && { finish: { text: 'finish.md' } }),
     },
-    wheelhouse: { steps: [addition] },
+    wheelhouse: addition && { steps: [addition] },
   }
   const files = Object.entries({ 'index.json': JSON.stringify(index), 'step.md': text, ...more })
   const lesson = readLesson('lesson', new Map(files.map(([name, content]) => [name, strToU8(content)])), 1)
   return talkSlides(lesson, language)
     .slice(1)
-    .map(({ type, text: shown, code }) => `${type}: ${shown}${code ? ` | ${code.lines.join('⏎')}` : ''}`)
+    .map(
+      ({ type, text: shown, code, output }) =>
+        `${output ? `output ${output.part + 1}/${output.count}` : type}: ${shown}${code ? ` | ${code.lines.join('⏎')}` : ''}`,
+    )
 }
 
 it.each<[string, Parameters<typeof slidesOf>, string[]]>([
@@ -54,7 +57,27 @@ it.each<[string, Parameters<typeof slidesOf>, string[]]>([
   [
     'a long script takes several slides',
     [`Do.${exec('a\nb\nc\nd\ne\nf\ng')}`, {}],
-    ['problem: Do. | a⏎b⏎c⏎d⏎e⏎f', 'problem: Do. | g', 'run: Step'],
+    [
+      'problem: Do. | a⏎b⏎c⏎d⏎e⏎f',
+      'problem: Do. | g',
+      'run: Step',
+      ...[1, 2, 3, 4].map((part) => `output ${part}/4: Step`),
+    ],
+  ],
+  [
+    'a Killercoda step without a solution runs its commands',
+    ['Run `ls`{{exec}}.', undefined],
+    ['problem: Run `ls`.', 'run: Step'],
+  ],
+  [
+    'a pause in the solution does not repeat its commands',
+    [`Do.${exec('ls')}`, { solution: 'sleep 5\nls' }],
+    ['problem: Do. | ls', 'run: Step'],
+  ],
+  [
+    'YAML in the text has the room of a manifest',
+    [`See.\n\n\`\`\`yaml\n${'a: b\n'.repeat(8)}\`\`\``, undefined],
+    [`problem: See. | ${'a: b⏎'.repeat(7)}a: b`],
   ],
   [
     'a task shows its solution before it runs',

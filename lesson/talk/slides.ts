@@ -3,6 +3,7 @@ import type { Lesson, LessonFile, LessonPage, Localized, Quiz } from '../../work
 import { isExecutable } from '../code-blocks.ts'
 import { markedLines } from '../editor-file.ts'
 import { splitAtPrediction } from '../quiz.ts'
+import { commandStarts } from './command-starts.ts'
 import { splitText } from './split-text.ts'
 
 export type SlideType =
@@ -19,6 +20,8 @@ export type SlideType =
 export type SlideCode = {
   readonly type: 'command' | 'manifest' | 'listing'
   readonly lines: readonly string[]
+  /** For each line, whether it gets a prompt. */
+  readonly prompts: readonly boolean[]
 }
 
 export type Slide = {
@@ -30,6 +33,8 @@ export type Slide = {
   readonly code?: SlideCode
   /** The prediction or quiz that the slide asks or answers. */
   readonly quiz?: Quiz
+  /** The slide shows this one of `count` equal parts of the run's commands, with their output. */
+  readonly output?: { readonly part: number; readonly count: number }
 }
 
 type Draft = Omit<Slide, 'page'>
@@ -38,6 +43,9 @@ type Localize = (text: Localized) => string
 /** Widths are in Latin letters. The recap has the whole stage, and a manifest has two columns. */
 export const slideLimits = { text: 180, recap: 480, codeColumns: 100, codeRows: 6, manifestRows: 12 } as const
 
+/** A run of more commands has no room for their output, which follows on slides of its own. */
+const commandsPerSlide = { run: 4, output: 2 }
+
 export function talkSlides(lesson: Lesson, language: 'en' | 'ko'): Slide[] {
   const localize: Localize = (text) => text[language] || text.en
   const [description = '', ...rest] = textsOf(localize(lesson.description))
@@ -45,7 +53,8 @@ export function talkSlides(lesson: Lesson, language: 'en' | 'ko'): Slide[] {
     ...[description, ...rest].map((text): Slide => ({ page: 0, type: 'title', text })),
     ...lesson.pages.flatMap((page, index) => {
       const title = localize(page.title ?? lesson.title)
-      const drafts = page.type === 'finish' ? recapSlides(page, localize) : stepSlides(page, localize)
+      const drafts =
+        page.type === 'finish' ? recapSlides(page, localize) : stepSlides(page, scriptOf(lesson, page), localize)
       // A page without text still opens, and a command without a sentence stands under the page's title.
       return (drafts.length > 0 ? drafts : [{ type: 'problem', text: '' } as const]).map((draft) => ({
         ...draft,
@@ -56,8 +65,17 @@ export function talkSlides(lesson: Lesson, language: 'en' | 'ko'): Slide[] {
   ]
 }
 
-function stepSlides(page: LessonPage, localize: Localize): Draft[] {
-  const { prediction, file, solution } = page
+/** An introduction may share its file with a step. The commands in it are then that step's. */
+function scriptOf({ pages }: Lesson, page: LessonPage): string | undefined {
+  const isRepeated =
+    page.type === 'intro' &&
+    page.text.en !== '' &&
+    pages.some(({ type, text }) => type === 'step' && text.en === page.text.en)
+  return isRepeated ? undefined : (page.solution ?? page.commands)
+}
+
+function stepSlides(page: LessonPage, solution: string | undefined, localize: Localize): Draft[] {
+  const { prediction, file } = page
   const [before, after] = splitAtPrediction(page.text)
   const marked = file ? excerpts(file.text, markedLines(file.text, file.marks)) : []
   const withManifest = (draft: Draft): Draft => (draft.code || !marked[0] ? draft : { ...draft, code: marked[0] })
@@ -69,20 +87,31 @@ function stepSlides(page: LessonPage, localize: Localize): Draft[] {
   const shown = opening.flatMap(({ code }) => code ?? [])
   const shownCommands = shown.flatMap(({ type, lines }) => (type === 'command' ? lines : []))
   const commands = solution?.trimEnd().split('\n') ?? []
+  const needsSlide = (line: string): boolean =>
+    !/^sleep \d+$/.test(line) &&
+    !shownCommands.includes(line) &&
+    !opening.some(({ text }) => text.includes(`\`${line}\``))
   const isApplyOnly = file !== undefined && page.commands === undefined && commands.length === 1
   const unseen = [
     ...(file?.solution === undefined ? marked.filter((code) => !shown.includes(code)) : editedLines(file)),
-    ...(isApplyOnly || commands.every((line) => shownCommands.includes(line)) ? [] : codeParts('command', commands)),
+    ...(isApplyOnly || !commands.some(needsSlide) ? [] : codeParts('command', commands)),
   ]
   return [
     ...opening,
     ...unseen.map((code): Draft => ({ type: 'change', text: '', code })),
     ...(solution === undefined ? [] : [{ type: 'run', text: '' } as const]),
     ...(solution !== undefined && page.moment ? [{ type: 'event', text: '' } as const] : []),
+    ...outputSlides(commands),
     ...(prediction ? answerSlides(prediction, localize) : []),
     ...page.quizzes.flatMap((quiz) => [...questionSlides(quiz, localize), ...answerSlides(quiz, localize)]),
     ...textSlides('explanation', page.explanation ? localize(page.explanation) : ''),
   ]
+}
+
+function outputSlides(lines: readonly string[]): Draft[] {
+  const commands = commandStarts(lines).filter(Boolean).length
+  const count = commands > commandsPerSlide.run ? Math.ceil(commands / commandsPerSlide.output) : 0
+  return Array.from({ length: count }, (_, part) => ({ type: 'explanation', text: '', output: { part, count } }))
 }
 
 function recapSlides(page: LessonPage, localize: Localize): Draft[] {
@@ -111,9 +140,11 @@ function textSlides(type: SlideType, markdown: string, maxWidth: number = slideL
       slides.push({ type, text })
       continue
     }
-    const codeType = isExecutable(block) ? 'command' : 'listing'
-    // Commands with no sentence between them share a slide.
-    const previous = text === '' && slides.at(-1)?.code?.type === codeType ? slides.pop() : undefined
+    const codeType = isExecutable(block) ? 'command' : /^ya?ml$/i.test(block.language) ? 'manifest' : 'listing'
+    // Commands with no sentence between them share a slide, unless it begins in the middle of one.
+    const last = slides.at(-1)?.code
+    const canShare = text === '' && last?.type === codeType && (codeType !== 'command' || last.prompts[0])
+    const previous = canShare ? slides.pop() : undefined
     const lines = [...(previous?.code?.lines ?? []), ...block.code.split('\n')]
     for (const code of codeParts(codeType, lines)) slides.push({ type, text: previous?.text ?? text, code })
   }
@@ -160,7 +191,8 @@ function codeParts(type: SlideCode['type'], lines: readonly string[]): SlideCode
     if (last && rowCount([...last, line]) <= maxRows) last.push(line)
     else parts.push([line])
   }
-  return parts.map((part) => ({ type, lines: part }))
+  const prompts = type === 'command' ? commandStarts(lines) : []
+  return parts.map((part) => ({ type, lines: part, prompts: prompts.splice(0, part.length) }))
 }
 
 /** The rows that lines take on the stage, where long ones wrap. */

@@ -29,6 +29,10 @@ it.each<[string, string, number, string[]]>([
   ['splits a list between items', '- one\n  more\n- two\n- three', 16, ['- one more\n- two', '- three']],
   ['turns a table into a list', '| A | B |\n|---|---|\n| 1 | 2 |', 40, ['- A · B\n- 1 · 2']],
   ['leaves out collapsed sections', 'Try.\n<details><summary>Solution</summary>\n\nls\n</details>', 40, ['Try.']],
+  ['ends a text at a line of <br> tags', '<br>\n\nOne.\n\n<br><br />\n\nTwo.\n<br>\n', 40, ['One.', 'Two.']],
+  ['joins the lines around another <br>', 'One.<br><br>Use `<br>`.', 40, ['One. Use `<br>`.']],
+  ['gives an image a text of its own', 'See:\n![a](b.png)\nSo.', 40, ['See:', '![a](b.png)', 'So.']],
+  ['leaves out a line for the learner alone', 'One.\n\nPress Tab. <!-- no-talk -->\n', 40, ['One.']],
   ['makes nothing of nothing', ' \n<!-- predict -->\n', 40, []],
 ])('%s', (_, markdown, width, expected) => {
   expect(splitText(markdown, width).map(({ text }) => text)).toEqual(expected)

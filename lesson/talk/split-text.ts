@@ -8,6 +8,9 @@ export type Passage = { readonly text: string; readonly block?: CodeBlock }
 type Unit = { readonly text: string; readonly separator: string }
 
 const inlineMarkup = /`[^`]+`|\*\*.+?\*\*|\*[^*\s][^*]*\*|!\[[^\]]*\]\([^)]*\)|<[^>]+>/g
+/** A line of `<br>` tags ends a text, and an image on a line of its own needs all the room. */
+const divider = /^[ \t]*(?:(?:<br\s*\/?>[ \t]*)+|(!\[[^\]]*\]\([^)]*\)|<img\b[^>]*>)[ \t]*)$/im
+const learnerOnlyLine = /^.*<!-- *no-talk *-->[ \t]*$/gm
 const listMarker = /^\s*(?:[-*+]|\d+\.)\s+/
 /** In order of preference: after a sentence, after a clause, between words. */
 const breaks = [/(?<=[.?!]["”)]?)(?<!\b(?:e\.g|i\.e|vs)\.) +/g, /(?<=[,;:]) +/g, / +/g]
@@ -18,17 +21,17 @@ export function textWidth(markdown: string): number {
   return plain.length + (plain.match(/[\u2e80-\ud7af]/g)?.length ?? 0)
 }
 
-/** Collapsed sections are left out: they are optional reading, or give a solution away. */
+/** Collapsed sections are left out: they are optional reading, or give a solution away. So is a line that ends with `<!-- no-talk -->`. */
 export function splitText(markdown: string, maxWidth: number): Passage[] {
   const blocks: CodeBlock[] = []
-  const visible = markdown.replace(/<details[\s\S]*?<\/details>|<!--[\s\S]*?-->/g, '')
+  const visible = markdown.replace(learnerOnlyLine, '').replace(/<details[\s\S]*?<\/details>|<!--[\s\S]*?-->/g, '')
   const prose = replaceCodeBlocks(visible, (block) => {
     if (block.isInline) return `\`${block.code}\``
     blocks.push(block)
     return '\0'
   })
   return prose.split('\0').flatMap((part, index): Passage[] => {
-    const texts = pack(unitsOf(part, maxWidth), maxWidth)
+    const texts = part.split(divider).flatMap((section) => (section ? pack(unitsOf(section, maxWidth), maxWidth) : []))
     const block = blocks[index]
     if (!block) return texts.map((text) => ({ text }))
     return [...texts.slice(0, -1).map((text) => ({ text })), { text: texts.at(-1) ?? '', block }]
@@ -38,6 +41,7 @@ export function splitText(markdown: string, maxWidth: number): Passage[] {
 function unitsOf(markdown: string, maxWidth: number): Unit[] {
   const withoutLinks = markdown.replace(/(?<!!)\[([^\]]+)\]\((?:[^()]|\([^()]*\))*\)/g, '$1')
   return withoutLinks
+    .replace(/(`[^`]+`)|(?: *<br\s*\/?>)+ */gi, (_, code: string | undefined) => code ?? ' ')
     .split(/\n\s*\n/)
     .flatMap(itemsOf)
     .flatMap((item) => {

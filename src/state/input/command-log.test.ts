@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { TerminalEvent } from '../../../workers/contract/terminal.ts'
-import { type LoggedCommand, logOutput, logRows } from './command-log.ts'
+import { type LoggedCommand, logOutput, logPart, logRows } from './command-log.ts'
 
 function logOf(...parts: readonly (string | TerminalEvent)[]): readonly LoggedCommand[] {
   const outputs = parts.map((part) => (typeof part === 'string' ? { text: part } : { text: '', event: part }))
@@ -32,4 +32,23 @@ it.each([
   const log = logOf({ type: 'exec', line: 'a' }, '1\n2\n3\n4\n5\n', exit, { type: 'exec', line: 'b' }, 'x\n', exit)
   const rows = logRows(log, maxRows).map(({ type, text }) => (type === 'command' ? `$${text}` : text))
   expect(rows.join(' ')).toBe(expected)
+})
+
+const fiveCommands = logOf(
+  ...['a', 'b', 'c', 'd', 'e'].flatMap((line) => [{ type: 'exec', line } as const, 'x\n', exit]),
+)
+
+it('drops the oldest commands to leave room for output', () => {
+  expect(logRows(fiveCommands, 4).map(({ text }) => text)).toEqual(['d', 'x', 'e', 'x'])
+})
+
+it('keeps an error rather than the exit code after it', () => {
+  const log = logOf({ type: 'exec', line: 'a' }, 'No such file\ncommand terminated with exit code 1\n', exit)
+  expect(logRows(log, 2).map(({ text }) => text)).toEqual(['a', 'No such file'])
+  expect(logRows(log, 3)).toHaveLength(3)
+})
+
+it('puts each command in exactly one part', () => {
+  const parts = [0, 1, 2].map((part) => logPart(fiveCommands, part, 3).map(({ line }) => line))
+  expect(parts).toEqual([['a', 'b'], ['c', 'd'], ['e']])
 })

@@ -9,12 +9,15 @@ export type LoggedCommand = {
 }
 export type LogRow = { readonly type: 'command' | 'output' | 'gap'; readonly text: string }
 
-const maxCommands = 30
+const maxCommands = 60
 const maxOutputLength = 6000
 const [escapeCode, bell] = ['\x1b', '\x07']
 const escapeSequence = new RegExp(`${escapeCode}\\][^${bell}]*${bell}|${escapeCode}\\[[\\d;?]*[A-Za-z]|\r`, 'g')
 /** Of a shell behind ssh, which reports no exit for its commands. */
 const remotePrompt = /(\S+@\S+|^\S* ?)[$#] $(?![\s\S])/m
+
+/** kubectl exec prints it after the error that says why. */
+const exitNotice = /^command terminated with exit code \d+$/
 
 export function logOutput(
   log: readonly LoggedCommand[],
@@ -30,7 +33,12 @@ export function logOutput(
   return log.with(index, { ...last, output: output.replace(remotePrompt, ''), isDone: remotePrompt.test(output) })
 }
 
-/** At most `maxRows` rows. The commands share them, and a long output keeps its first line, often a header, and its end. */
+/** One of `count` equal parts, counted from 0. */
+export function logPart(log: readonly LoggedCommand[], part: number, count: number): readonly LoggedCommand[] {
+  return log.slice(Math.ceil((log.length * part) / count), Math.ceil((log.length * (part + 1)) / count))
+}
+
+/** At most `maxRows` rows. The latest commands share them, and a long output keeps its first line, often a header, and its end. */
 export function logRows(log: readonly LoggedCommand[], maxRows: number): LogRow[] {
   const commands = log.slice(-maxRows).map(({ line, output }) => ({
     line: line.replace(/\n[\s\S]*/, ' …'),
@@ -40,6 +48,10 @@ export function logRows(log: readonly LoggedCommand[], maxRows: number): LogRow[
       .filter((text) => text.trim() !== ''),
     rows: 0,
   }))
+  const isCrowded = (): boolean => commands.reduce((sum, { lines }) => sum + 1 + lines.length, 0) > maxRows
+  if (isCrowded())
+    for (const { lines } of commands) if (lines.length > 1 && exitNotice.test(lines.at(-1) ?? '')) lines.pop()
+  while (isCrowded() && commands.length > Math.ceil(maxRows / 2)) commands.shift()
   for (let free = maxRows - commands.length; free > 0; free--) {
     const waiting = commands.filter(({ lines, rows }) => rows < lines.length)
     const next = waiting.findLast(({ rows }) => waiting.every((other) => other.rows >= rows))

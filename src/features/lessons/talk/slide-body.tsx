@@ -9,7 +9,7 @@ import { CommandRows } from '../../../explain/command-rows.tsx'
 import { momentText } from '../../../i18n/bundled/moments.ts'
 import { talkText } from '../../../i18n/bundled/talk.ts'
 import { useText } from '../../../i18n/text.ts'
-import { logRows } from '../../../state/input/command-log.ts'
+import { logPart, logRows } from '../../../state/input/command-log.ts'
 import { useWalkthrough } from '../../../state/narration/walkthrough.ts'
 import { usePlayback } from '../../../state/time/playback.ts'
 import { classNames } from '../../../ui/class-names.ts'
@@ -22,12 +22,13 @@ const outputRows = { run: 8, later: 5 }
 type Props = { readonly slide: Slide; readonly lessonPage: LessonPage | undefined }
 
 export function SlideBody({ slide, lessonPage }: Props): ReactNode {
-  const { type, code, quiz, page } = slide
+  const { type, code, quiz, page, output } = slide
   const { moment, captions, text: { directory } = { directory: '' } } = lessonPage ?? {}
   const steps = useText(momentText)
   const hasHappened = useTalk(({ runs }) => runs[page]?.momentMs !== undefined)
   const event = type === 'event' && hasHappened && moment && steps.moments[moment.type](moment.subject)
-  const log = useTalk(({ runs }) => runs[page]?.log)
+  const fullLog = useTalk(({ runs }) => runs[page]?.log)
+  const log = fullLog && output ? logPart(fullLog, output.part, output.count) : fullLog
   const isRunning = useTalk(({ status }) => status === 'running')
   const isAuto = usePlayback(({ speed }) => speed === 'story')
   const isNarrated = useWalkthrough(({ view }) => view.current?.isActive) && isAuto && isRunning && type === 'run'
@@ -40,7 +41,7 @@ export function SlideBody({ slide, lessonPage }: Props): ReactNode {
       </div>
       {quiz && <Choices quiz={quiz} isAnswered={type === 'answer'} />}
       {code && <Code code={code} />}
-      {showsOutput && <CommandRows rows={logRows(log, type === 'run' ? outputRows.run : outputRows.later)} />}
+      {showsOutput && <CommandRows rows={logRows(log, type === 'run' || output ? outputRows.run : outputRows.later)} />}
     </>
   )
 }
@@ -62,15 +63,11 @@ function Choices({ quiz, isAnswered }: { readonly quiz: Quiz; readonly isAnswere
   )
 }
 
-function Code({ code: { type, lines } }: { readonly code: SlideCode }): ReactNode {
-  // The lines of a here-document, and those after a backslash, are no commands of their own.
-  const firstData = lines.findIndex((line) => line.includes('<<')) + 1 || lines.length
-  const isCommand = (index: number): boolean =>
-    type === 'command' && index < firstData && !/^\s/.test(lines[index] ?? '') && !lines[index - 1]?.endsWith('\\')
+function Code({ code: { type, lines, prompts } }: { readonly code: SlideCode }): ReactNode {
   return (
     <CommandRows
       className={classNames(`is-${type}`, lines.length > slideLimits.codeRows && 'has-columns')}
-      rows={lines.map((line, index) => ({ type: isCommand(index) ? 'command' : 'output', text: line || ' ' }))}
+      rows={lines.map((line, index) => ({ type: prompts[index] ? 'command' : 'output', text: line || ' ' }))}
     />
   )
 }
