@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { lessonsIn, readLessonDirectory } from '../cli/lessons/lesson-directory.ts'
+import { zipFiles } from '../lesson/archive.ts'
 import { isTeaching } from '../lesson/lesson-kind.ts'
 import { readLesson } from '../lesson/read-lesson.ts'
 import { type Slide, type SlideType, talkSlides } from '../lesson/talk/slides.ts'
@@ -124,4 +125,26 @@ test('both windows drive the talk, a detour is undone, and the teacher’s own p
   expect(await progress()).toBe(before)
   await page.getByRole('button', { name: 'End the talk' }).click()
   await expect(page.locator('.lesson-predicted')).toBeVisible({ timeout: 90_000 })
+})
+
+test('a link presents a Killercoda scenario from another site, and runs its commands', async ({
+  page,
+  troubles: _,
+}) => {
+  test.setTimeout(300_000)
+  const index = { title: 'Imported', details: { steps: [{ text: 'a.md' }] } }
+  const files = new Map([
+    ['index.json', Buffer.from(JSON.stringify(index))],
+    ['a.md', Buffer.from('Run `expr 40 + 2`{{exec}}.')],
+  ])
+  const url = 'https://lessons.example/a.zip'
+  await page.route(url, (route) =>
+    route.fulfill({ body: Buffer.from(zipFiles(files)), headers: { 'access-control-allow-origin': '*' } }),
+  )
+  await page.goto(`?lesson=${url}&talk`)
+  await page.getByRole('button', { name: 'Download', exact: true }).click()
+  await expect(talk(page)).toBeVisible({ timeout: 60_000 })
+  await expectSlide(page, 1)
+  await press(page, 'PageDown', 2)
+  await expect(talk(page).locator('.command-rows > .is-output')).toHaveText('42', { timeout: 60_000 })
 })

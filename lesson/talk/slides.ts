@@ -3,6 +3,7 @@ import type { Lesson, LessonFile, LessonPage, Localized, Quiz } from '../../work
 import { isExecutable } from '../code-blocks.ts'
 import { markedLines } from '../editor-file.ts'
 import { splitAtPrediction } from '../quiz.ts'
+import { abridgeScript } from './abridge-script.ts'
 import { commandStarts } from './command-starts.ts'
 import { splitText } from './split-text.ts'
 
@@ -86,7 +87,7 @@ function stepSlides(page: LessonPage, solution: string | undefined, localize: Lo
   ]
   const shown = opening.flatMap(({ code }) => code ?? [])
   const shownCommands = shown.flatMap(({ type, lines }) => (type === 'command' ? lines : []))
-  const commands = solution?.trimEnd().split('\n') ?? []
+  const commands = solution === undefined ? [] : abridgeScript(solution).trimEnd().split('\n')
   const needsSlide = (line: string): boolean =>
     !/^sleep \d+$/.test(line) &&
     !shownCommands.includes(line) &&
@@ -145,7 +146,7 @@ function textSlides(type: SlideType, markdown: string, maxWidth: number = slideL
     const last = slides.at(-1)?.code
     const canShare = text === '' && last?.type === codeType && (codeType !== 'command' || last.prompts[0])
     const previous = canShare ? slides.pop() : undefined
-    const lines = [...(previous?.code?.lines ?? []), ...block.code.split('\n')]
+    const lines = [...(previous?.code?.lines ?? []), ...abridgeScript(block.code).split('\n')]
     for (const code of codeParts(codeType, lines)) slides.push({ type, text: previous?.text ?? text, code })
   }
   return slides

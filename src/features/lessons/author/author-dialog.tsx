@@ -174,7 +174,7 @@ function Export({ draft }: { readonly draft: LessonDraft }): ReactNode {
     nameRun(title)
     rememberTrial(importKey(title, ''))
     rememberReturn()
-    void importAndStart(async () => treeOf(title, files), isTalk)
+    void importAndStart(async () => treeOf(title, files), { isTalk })
   }
   const { link, problem } = outcome?.draft === draft ? outcome : {}
   return (

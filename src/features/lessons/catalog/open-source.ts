@@ -15,7 +15,11 @@ import { type ImportControl, type Tree, treeOf } from '../sources/tree.ts'
 import { webTree } from '../sources/web-tree.ts'
 import { type CatalogState, useCatalog } from './catalog-store.ts'
 
-type Link = { readonly key: string; readonly seed: number | undefined; readonly isTalk: boolean }
+type StartOptions = { readonly seed: number | undefined; readonly isTalk: boolean }
+type Link = StartOptions & { readonly key: string }
+
+/** What the page's address asked for, until the user has confirmed the download from another site. */
+let unconfirmedLink: { readonly href: string; readonly options: StartOptions } | undefined
 
 export function showProblem(error: unknown): undefined {
   showCatalog({ problem: error instanceof Error ? error.message : String(error) })
@@ -25,8 +29,8 @@ export function showProblem(error: unknown): undefined {
 export async function lessonOfLink(): Promise<Link | undefined> {
   const query = new URLSearchParams(location.search)
   const wanted = query.get('lesson')
-  const link = (key: string | undefined): Link | undefined =>
-    key === undefined ? undefined : { key, seed: seedIn(query, 'seed'), isTalk: query.has('talk') }
+  const options = { seed: seedIn(query, 'seed'), isTalk: query.has('talk') }
+  const link = (key: string | undefined): Link | undefined => (key === undefined ? undefined : { key, ...options })
   if (location.hash.startsWith(packedPrefix)) {
     const files = await unpackLink(location.hash)
     const { title } = readCard('', 'link', files.get('index.json') ?? new Uint8Array())
@@ -43,7 +47,10 @@ export async function lessonOfLink(): Promise<Link | undefined> {
   if (useLibrary.getState().siteCards.some(({ key }) => key === wanted)) return link(wanted)
   if (!/[/.]/.test(wanted)) throw new LessonError(wanted, 'this site has no such lesson')
   const url = parseUrl(wanted)
-  if (url.origin !== location.origin) return showCatalog({ tab: 'imports', unconfirmedUrl: url.href })
+  if (url.origin !== location.origin) {
+    unconfirmedLink = { href: url.href, options }
+    return showCatalog({ tab: 'imports', unconfirmedUrl: url.href })
+  }
   // The built-in course and its sections are in the catalog. An exported site does not have their directories.
   const builtIn = /^lessons(\/(architecture|exams|outages|tasks|troubleshooting))?\/?(structure\.json)?$/
   if (builtIn.test(url.href.replace(new URL('./', location.href).href, ''))) return showCatalog({})
@@ -63,7 +70,9 @@ export async function requestUrl(text: string): Promise<void> {
 }
 
 export function importUrl(href: string): Promise<void> {
-  return importAndStart((control) => urlTree(new URL(href), control))
+  const options = unconfirmedLink?.href === href ? unconfirmedLink.options : {}
+  unconfirmedLink = undefined
+  return importAndStart((control) => urlTree(new URL(href), control), options)
 }
 
 /** Imports what is at an address, and starts nothing. False if it was canceled. */
@@ -92,11 +101,14 @@ export function importChosen(files: readonly File[]): Promise<void> {
   return importAndStart((control) => directoryTree(baseName(name), listing, control))
 }
 
-export async function importAndStart(read: (control: ImportControl) => Promise<Tree>, isTalk = false): Promise<void> {
+export async function importAndStart(
+  read: (control: ImportControl) => Promise<Tree>,
+  options: Partial<StartOptions> = {},
+): Promise<void> {
   try {
     showCatalog({ tab: 'imports' })
     const key = await importTree(read)
-    if (key !== undefined) await startLesson(key, { isFresh: true, isTalk })
+    if (key !== undefined) await startLesson(key, { isFresh: true, ...options })
   } catch (error) {
     showProblem(error)
   }
