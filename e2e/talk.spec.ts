@@ -122,6 +122,10 @@ test('both windows drive the talk, a detour is undone, and the teacher’s own p
 
   await page.reload()
   await expect(talk(page)).toHaveAttribute('data-slide', String(question), { timeout: 60_000 })
+  await expectSlide(page, question)
+  await press(desk, 'b')
+  await expect(page.locator('.talk-blank')).toBeVisible()
+  await press(page, 'b')
   expect(await progress()).toBe(before)
   await page.getByRole('button', { name: 'End the talk' }).click()
   await expect(page.locator('.lesson-predicted')).toBeVisible({ timeout: 90_000 })

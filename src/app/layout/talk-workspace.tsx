@@ -1,6 +1,6 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { TalkStage } from '../../features/lessons/talk/talk-stage.tsx'
-import { openPresenter } from '../../features/presenter/present.ts'
+import { openPresenter, reconnectPresenter } from '../../features/presenter/present.ts'
 import { linkOfRun } from '../../features/share/link-of-run.ts'
 import { TerminalPanel } from '../../features/terminal/terminal-panel.tsx'
 import { MainPane } from './main-pane.tsx'
@@ -9,6 +9,7 @@ import './stage-terminal.css'
 
 /** Takes the place of the workspace while a lesson is presented. */
 export function TalkWorkspace(): ReactNode {
+  useEffect(reconnectPresenter, [])
   return (
     <TalkStage
       view={

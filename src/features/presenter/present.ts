@@ -15,20 +15,43 @@ const tellEveryMs = 250
 const maxReported = 6
 
 let channel: BroadcastChannel | undefined
+const idKey = 'wheelhouse.presenter-channel'
+const earlierId = swapStoredId('')
 // crypto.randomUUID does not exist on plain http.
-const id = crypto.getRandomValues(new Uint32Array(4)).join('-')
+const id = earlierId || crypto.getRandomValues(new Uint32Array(4)).join('-')
 
-/** False: the browser lets no window be opened. */
-export function openPresenter(): boolean {
-  if (!channel) {
-    channel = channelOf(id)
-    channel.onmessage = ({ data }) => {
-      const wish = readWish(data)
-      if (wish) void grant(wish).then(tell)
-    }
-    setInterval(tell, tellEveryMs)
-    useTalkRemote.subscribe(tell)
+/** The ID is stored only during a reload, so that a duplicated tab does not follow the same presenter window. */
+function swapStoredId(next: string): string {
+  try {
+    const stored = sessionStorage.getItem(idKey) ?? ''
+    sessionStorage.setItem(idKey, next)
+    return stored
+  } catch {
+    // Without storage, the presenter window has to be opened again.
+    return ''
   }
+}
+
+function connect(): void {
+  if (channel) return
+  channel = channelOf(id)
+  channel.onmessage = ({ data }) => {
+    const wish = readWish(data)
+    if (wish) void grant(wish).then(tell)
+  }
+  setInterval(tell, tellEveryMs)
+  useTalkRemote.subscribe(tell)
+  addEventListener('pagehide', () => swapStoredId(id))
+}
+
+/** Connects to the presenter window that was open before a reload. */
+export function reconnectPresenter(): void {
+  if (earlierId) connect()
+}
+
+/** False if the browser blocks the window. */
+export function openPresenter(): boolean {
+  connect()
   const address = new URL(location.href)
   address.search = `?presenter=${id}`
   address.hash = ''

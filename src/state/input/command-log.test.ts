@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { TerminalEvent } from '../../../workers/contract/terminal.ts'
-import { type LoggedCommand, logOutput, logPart, logRows } from './command-log.ts'
+import { fittedRows, type LoggedCommand, logOutput, logPart, logRows } from './command-log.ts'
 
 function logOf(...parts: readonly (string | TerminalEvent)[]): readonly LoggedCommand[] {
   const outputs = parts.map((part) => (typeof part === 'string' ? { text: part } : { text: '', event: part }))
@@ -51,4 +51,12 @@ it('keeps an error rather than the exit code after it', () => {
 it('puts each command in exactly one part', () => {
   const parts = [0, 1, 2].map((part) => logPart(fiveCommands, part, 3).map(({ line }) => line))
   expect(parts).toEqual([['a', 'b'], ['c', 'd'], ['e']])
+})
+
+it.each([
+  [10, 5],
+  [5, 3],
+])('fits output that wraps at %i columns into five lines with %i rows', (columns, rows) => {
+  const log = logOf({ type: 'exec', line: 'a' }, '0123456789\n'.repeat(4), exit)
+  expect(fittedRows(log, 5, 5, columns)).toHaveLength(rows)
 })

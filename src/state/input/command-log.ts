@@ -63,3 +63,10 @@ export function logRows(log: readonly LoggedCommand[], maxRows: number): LogRow[
     return [{ type: 'command', text: line }, ...start, ...lines.slice(lines.length - rows + start.length).map(output)]
   })
 }
+
+/** Like {@link logRows}, with fewer rows if they would take more than `height` lines when wrapped at `columns`. */
+export function fittedRows(log: readonly LoggedCommand[], maxRows: number, height: number, columns: number): LogRow[] {
+  const rows = logRows(log, maxRows)
+  const lines = rows.reduce((sum, { text }) => sum + Math.ceil(text.length / columns), 0)
+  return lines <= height || maxRows <= 2 ? rows : fittedRows(log, maxRows - 1, height, columns)
+}

@@ -9,7 +9,7 @@ import { CommandRows } from '../../../explain/command-rows.tsx'
 import { momentText } from '../../../i18n/bundled/moments.ts'
 import { talkText } from '../../../i18n/bundled/talk.ts'
 import { useText } from '../../../i18n/text.ts'
-import { logPart, logRows } from '../../../state/input/command-log.ts'
+import { fittedRows, logPart } from '../../../state/input/command-log.ts'
 import { useWalkthrough } from '../../../state/narration/walkthrough.ts'
 import { usePlayback } from '../../../state/time/playback.ts'
 import { classNames } from '../../../ui/class-names.ts'
@@ -17,7 +17,7 @@ import { Markdown } from '../text/markdown.tsx'
 import { useTalk } from './talk-store.ts'
 
 /** The run's slide has little text, and room for more output. */
-const outputRows = { run: 8, later: 5 }
+const outputRoom = { run: { rows: 8, height: 8 }, later: { rows: 5, height: 6 } }
 
 type Props = { readonly slide: Slide; readonly lessonPage: LessonPage | undefined }
 
@@ -33,6 +33,9 @@ export function SlideBody({ slide, lessonPage }: Props): ReactNode {
   const isAuto = usePlayback(({ speed }) => speed === 'story')
   const isNarrated = useWalkthrough(({ view }) => view.current?.isActive) && isAuto && isRunning && type === 'run'
   const showsOutput = !code && log && log.length > 0 && ['run', 'event', 'explanation'].includes(type)
+  const room = type === 'run' || output ? outputRoom.run : outputRoom.later
+  // Type scales with --stage-px, so only a stage wider than 1536 × 1080 has more columns.
+  const columns = slideLimits.codeColumns * Math.max(1, innerWidth / 1536 / (innerHeight / 1080))
   const words = <Markdown text={{ en: event || slide.text, directory }} />
   return (
     <>
@@ -41,7 +44,7 @@ export function SlideBody({ slide, lessonPage }: Props): ReactNode {
       </div>
       {quiz && <Choices quiz={quiz} isAnswered={type === 'answer'} />}
       {code && <Code code={code} />}
-      {showsOutput && <CommandRows rows={logRows(log, type === 'run' || output ? outputRows.run : outputRows.later)} />}
+      {showsOutput && <CommandRows rows={fittedRows(log, room.rows, room.height, columns)} />}
     </>
   )
 }
