@@ -99,6 +99,15 @@ it.each<[string, Parameters<typeof slidesOf>, string[]]>([
     ['problem: Edit.', 'change: Step | other:⏎  port: 80', 'run: Step'],
   ],
   [
+    'edits at different depths keep their parents',
+    [
+      'Edit.',
+      { editor: { file: 'a.yaml', solution: 'b.yaml' } },
+      { 'a.yaml': manifest, 'b.yaml': `${manifest.replace(': a', ': b')}    delay: 5\n` },
+    ],
+    ['problem: Edit.', 'change: Step | image: b⏎probe:⏎  delay: 5', 'run: Step'],
+  ],
+  [
     'a quiz comes after the run',
     ['Read.', { quiz: predict }],
     ['problem: Read.', 'question: Which?', 'answer: Because B.'],

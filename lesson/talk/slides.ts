@@ -170,7 +170,14 @@ function editedLines({ text, solution = text }: LessonFile): SlideCode[] {
     else if (line.trim() !== '') numbers.push(index + 1)
     if (!isNested) addedIndent = known < 0 ? indentOf(line) : Number.POSITIVE_INFINITY
   }
-  return excerpts(solution, numbers)
+  // Without its own parent, a line would seem to belong to the edited line above it.
+  const outermost = Math.min(...numbers.map((number) => indentOf(lines[number - 1] ?? '')))
+  const withParents = (number: number): number[] => {
+    const indent = indentOf(lines[number - 1] ?? '')
+    const parent = lines.slice(0, number).findLastIndex((line) => /^\s*[^\s#]/.test(line) && indentOf(line) < indent)
+    return indent > outermost && parent >= 0 ? [...withParents(parent + 1), number] : [number]
+  }
+  return excerpts(solution, numbers.flatMap(withParents))
 }
 
 /** The numbered lines, without the indentation that all of them have. */
