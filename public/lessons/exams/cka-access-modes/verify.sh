@@ -8,8 +8,10 @@ mounted() {
 check 'journal is bound for a single pod' 'journal이 파드 하나 전용으로 바인딩되었습니다' 2
 [ "$(claim catalog)" = 'Bound disk-d ReadOnlyMany' ]
 check 'catalog is bound to the right edition' 'catalog가 올바른 에디션의 볼륨에 바인딩되었습니다' 2
-rolled_out indexer 1 && mounted journal false && mounted catalog true
-check 'indexer runs with a writable journal and a read-only catalog' 'indexer가 쓰기 가능한 journal과 읽기 전용 catalog로 실행됩니다' 3
+rolled_out indexer 1 && mounted journal false
+check 'indexer runs with a writable journal' 'indexer가 쓰기 가능한 journal로 실행됩니다' 1
+rolled_out indexer 1 && mounted catalog true
+check 'indexer runs with a read-only catalog' 'indexer가 읽기 전용 catalog로 실행됩니다' 2
 [ "$(kubectl get pv disk-a disk-b -o jsonpath='{.items[*].status.phase}')" = 'Available Available' ]
 check 'The other volumes are available' '나머지 볼륨이 사용 가능합니다' 0
 [ "$(field pv '.items[*].metadata.name')" = 'disk-a disk-b disk-c disk-d' ]

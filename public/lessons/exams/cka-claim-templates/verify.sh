@@ -1,8 +1,10 @@
 bound() { [ "$(k get pvc "data-broker-$1" -o jsonpath='{.status.phase} {.spec.storageClassName} {.status.capacity.storage} {.spec.accessModes[*]}')" = "Bound $CLASS $SIZE ReadWriteOnce" ]; }
 mounted() { k get pod "broker-$1" -o json | jq -e --arg claim "data-broker-$1" '(.spec.volumes[] | select(.persistentVolumeClaim.claimName == $claim) | .name) as $volume | any(.spec.containers[0].volumeMounts[]; .name == $volume and (.mountPath | rtrimstr("/")) == "/data") and .status.containerStatuses[0].ready'; }
 
-[ "$(kubectl get storageclass "$CLASS" -o jsonpath='{.provisioner} {.volumeBindingMode} {.reclaimPolicy}')" = 'rancher.io/local-path WaitForFirstConsumer Retain' ]
-check 'The class waits for a pod and retains its volumes' '클래스가 파드를 기다리고 볼륨을 보존합니다' 2
+holds "storageclass/$CLASS" '.provisioner == "rancher.io/local-path" and .volumeBindingMode == "WaitForFirstConsumer"'
+check 'The class provisions a local volume only once a pod needs it' '클래스가 파드에 필요할 때만 로컬 볼륨을 프로비저닝합니다' 1
+holds "storageclass/$CLASS" '.reclaimPolicy == "Retain"'
+check 'The class retains its volumes' '클래스가 볼륨을 보존합니다' 1
 bound 0 && bound 1
 check 'Each replica has a bound claim as specified' '레플리카마다 조건에 맞는 클레임이 바인딩되었습니다' 3
 mounted 0 && mounted 1

@@ -1,7 +1,9 @@
 hpa() { k get hpa quotes -o json | jq -e "$1"; }
 
-hpa ".spec | .minReplicas == 2 and .maxReplicas == $MAX and (.metrics | length) == 1 and .metrics[0].resource.name == \"cpu\" and .metrics[0].resource.target.averageUtilization == 65"
-check 'The autoscaler has the right range and target' '오토스케일러의 범위와 목표가 맞습니다' 1
+hpa ".spec | .minReplicas == 2 and .maxReplicas == $MAX"
+check 'The autoscaler has the right range' '오토스케일러의 범위가 맞습니다' 1
+hpa '.spec.metrics | length == 1 and .[0].resource.name == "cpu" and .[0].resource.target.averageUtilization == 65'
+check 'The autoscaler has the right target' '오토스케일러의 목표가 맞습니다' 1
 [ "$(k get hpa -o jsonpath='{.items[?(@.spec.scaleTargetRef.name=="quotes")].metadata.name}')" = quotes ]
 check 'It is the only autoscaler of quotes' 'quotes의 유일한 오토스케일러입니다' 1
 hpa ".spec.behavior.scaleDown.stabilizationWindowSeconds == $WINDOW"

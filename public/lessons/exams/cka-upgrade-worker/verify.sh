@@ -1,7 +1,10 @@
 version() { kubectl get node "$1" -o jsonpath='{.status.nodeInfo.kubeletVersion}'; }
 target=$(version control-plane)
-rolled_out sessions 2 && ! k get pods -o name | grep -xFf /var/tmp/.sessions
-check 'The pods of sessions were moved and are ready' 'sessions 파드가 옮겨졌고 준비되었습니다' 2
+moved() { ! k get pods -o name | grep -xFf /var/tmp/.sessions; }
+moved
+check 'The pods of sessions were moved' 'sessions 파드가 옮겨졌습니다' 1
+moved && rolled_out sessions 2
+check 'The moved pods are ready' '옮겨진 파드가 준비되었습니다' 1
 [ "$(ssh worker-1 'kubeadm version -o short; kubectl version --client' | grep -c "$target$")" = 2 ]
 check "kubeadm and kubectl have the control plane's version" 'kubeadm과 kubectl이 컨트롤 플레인과 같은 버전입니다' 2
 [ "$(version worker-1)" = "$target" ]

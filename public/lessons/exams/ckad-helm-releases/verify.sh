@@ -1,7 +1,10 @@
 releases=$(helm list -A -o json | jq -r '.[] | "\(.name) \(.chart) \(.status) \(.revision)"')
 values() { helm get values "$1" -n "$NS" -o json | jq -r "$2"; }
-grep -q '^public forecast-1.1.0 deployed' <<< "$releases" && [ "$(values public '"\(.replicaCount) \(.message)"')" = "$COUNT sunny-$NS" ] && rolled_out public "$COUNT"
-check 'public is upgraded and keeps its values' 'public이 업그레이드되었고 기존 값이 유지됩니다' 3
+upgraded() { grep -q '^public forecast-1.1.0 deployed' <<< "$releases"; }
+upgraded && rolled_out public
+check 'public is upgraded' 'public이 업그레이드되었습니다' 1
+upgraded && [ "$(values public '"\(.replicaCount) \(.message)"')" = "$COUNT sunny-$NS" ] && rolled_out public "$COUNT"
+check 'The upgrade keeps the values of public' '업그레이드 후에도 public의 기존 값이 유지됩니다' 2
 grep -q '^partner forecast-1.0.0 deployed' <<< "$releases" && [ "$(values partner '"\(.image) \(.message)"')" = 'null partners' ] && rolled_out partner
 check 'partner is back at its previous revision' 'partner가 이전 리비전으로 돌아갔습니다' 2
 [ -n "$releases" ] && ! grep -q 'forecast-0.9.0 deployed' <<< "$releases" && ! kubectl -n "$NS-lab" get deployment trial

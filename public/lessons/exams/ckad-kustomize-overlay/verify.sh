@@ -2,8 +2,12 @@ built=$(kubectl kustomize /opt/feed/production)
 has() { grep -qE "^ *(- )?$1$" <<< "$built"; }
 has 'name: prod-feed' && has "namespace: $NS" && k get deployment/prod-feed service/prod-feed
 check 'The objects exist with their prefix' '접두사가 붙은 오브젝트가 있습니다' 1
-has "replicas: $COUNT" && has 'image: example/shop:2' && has 'memory: 128Mi' && rolled_out prod-feed && holds deployment/prod-feed ".spec.replicas == $COUNT"' and (.spec.template.spec.containers[0] | .image == "example/shop:2" and .resources.limits.memory == "128Mi")'
-check 'The overlay sets the replicas, image and limit' '오버레이가 레플리카 수, 이미지, 제한을 지정합니다' 3
+has "replicas: $COUNT" && rolled_out prod-feed "$COUNT"
+check 'The overlay sets the replicas' '오버레이가 레플리카 수를 지정합니다' 1
+has 'image: example/shop:2' && holds deployment/prod-feed '.spec.template.spec.containers[0].image == "example/shop:2"'
+check 'The overlay sets the image' '오버레이가 이미지를 지정합니다' 1
+has 'memory: 128Mi' && holds deployment/prod-feed '.spec.template.spec.containers[0].resources.limits.memory == "128Mi"'
+check 'The overlay sets the limit' '오버레이가 제한을 지정합니다' 1
 has 'LOG_LEVEL: warn' && [ "$(inside prod-feed printenv LOG_LEVEL)" = warn ]
 check 'The setting is overridden' '설정이 변경되었습니다' 1
 inside feed curl -fsm 2 prod-feed | grep -q 'shop 2'

@@ -8,8 +8,11 @@ times() {
   } | map_values(fromdate)] | sort_by(.created) | '"$1"
 }
 
-holds deployment/tickets '.spec.replicas == 3 and (.spec.strategy.rollingUpdate | def pods: if type == "string" then (rtrimstr("%") | tonumber) * 3 / 100 else . end; (.maxUnavailable | pods | floor) == 0 and (.maxSurge | pods | ceil) == 1)'
-check 'Updates keep the capacity and fit the quota' '업데이트가 처리 용량을 유지하고 쿼터에 맞습니다' 2
+limit() { holds deployment/tickets '.spec.replicas == 3 and (.spec.strategy.rollingUpdate | def pods: if type == "string" then (rtrimstr("%") | tonumber) * 3 / 100 else . end; '"$1)"; }
+limit '(.maxUnavailable | pods | floor) == 0'
+check 'Updates keep the capacity' '업데이트가 처리 용량을 유지합니다' 1
+limit '(.maxSurge | pods | ceil) == 1'
+check 'Updates surge as far as the quota allows' '업데이트가 쿼터가 허용하는 만큼 파드를 추가합니다' 1
 holds deployment/tickets ".spec.minReadySeconds == $WAIT"' and .spec.template.spec.containers[0].readinessProbe.httpGet.path == "/healthz"' && times 'any(.[]; .ready - .started >= 9)'
 check 'New pods must prove their health first' '새 파드는 먼저 정상임을 확인받습니다' 2
 holds replicasets 'all(.items[].spec.template.spec.containers[0]; .image != "example/shop:2" or .readinessProbe != null)' && rolled_out tickets && holds deployment/tickets '.spec.template.spec.containers[0].image == "example/shop:2"' && times "length == 3 and ([.[1].created - .[0].ready, .[2].created - .[1].ready] | min) >= $WAIT - 1"
