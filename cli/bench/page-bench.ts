@@ -103,6 +103,7 @@ declare global {
     wheelhouse?: {
       exec(line: string, terminal?: number): Promise<number>
       setSpeed(speed: number): Promise<void>
+      now(): number
       seek(atMs: number): Promise<unknown>
       play(): Promise<void>
       pause(): Promise<void>
