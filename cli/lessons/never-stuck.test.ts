@@ -55,6 +55,12 @@ it.each([
   expect(learner.state.obstacles[1]?.earlierPage).toBe(earlierPage)
 })
 
+it('warns about a problem that shows for only a few seconds before the pass', async () => {
+  const script = "kubectl get pod web --no-headers | grep -Eq ' (1[5-9]|[2-9][0-9])s$'; eventually Ages"
+  const lesson = lessonWith({ solution: `(sleep 3; ${solution.replace('web', 'bad')}:none) & ${solution}` }, script)
+  expect((await testLesson(lesson, nodePlatform, 'authored')).warnings).toEqual([expect.stringContaining('image-pull')])
+})
+
 it('ends each derived mistake in a reason, an open goal or a pass', async () => {
   expect(await testLesson(lessonWith({}), nodePlatform)).toMatchObject({
     problems: [],

@@ -1,5 +1,6 @@
 // Plays a lesson from start to end as a learner who follows its solutions.
 import { explainsChecks } from '../../lesson/engine/obstacle.ts'
+import { isDiagnosis } from '../../lesson/lesson-kind.ts'
 import { repeatedChoice } from '../../lesson/quiz.ts'
 import type { CheckResult, Lesson, LessonPage } from '../contract/lesson.ts'
 import { maxWaitMs } from './check-page.ts'
@@ -94,7 +95,8 @@ export async function testLesson(
     problems.push(...(await testAlternatives(learner, page)))
     problems.push(...(await testWrongSolutions(learner, page, after.at(-1) === true)))
     if (!lesson.repeatsChecks || !explainsChecks(lesson, index) || after.at(-1) !== true) continue
-    for (const line of await findFalseAlarms(learner, page)) warnings.push(`${name}: ${line}`)
+    for (const line of await findFalseAlarms(learner, page, isDiagnosis(lesson, index)))
+      warnings.push(`${name}: ${line}`)
     for (const one of depth === 'derived' ? await tryMistakes(learner, page) : []) {
       derived.push({ ...one, page: name })
       if (one.outcome === 'waiting') report(`the check waits without end after the derived mistake "${one.kind}"`)

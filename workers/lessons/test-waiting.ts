@@ -2,7 +2,7 @@
 import { mayChange } from '../../lesson/command-effect.ts'
 import { type DerivedMistake, deriveMistakes } from '../../lesson/derive-mistakes.ts'
 import { waitsForCluster } from '../../lesson/engine/condition-states.ts'
-import { defaultWaitMs } from '../../lesson/engine/obstacle.ts'
+import { defaultWaitMs, unexpectedProblems } from '../../lesson/engine/obstacle.ts'
 import type { LessonPage } from '../contract/lesson.ts'
 import { maxWaitMs } from './check-page.ts'
 import type { SimulatedLearner } from './simulated-learner.ts'
@@ -15,22 +15,38 @@ export type MistakeOutcome = {
 
 /** How long a learner looks at the result of a command. */
 const pauseMs = 15_000
+/** The page checks every second. A problem that it would show for this long must not be missed between two looks. */
+const glanceMs = 3000
 
 /** Follows the solution at a person's pace, and returns each obstacle that is reported on the way to a pass. */
-export async function findFalseAlarms(solved: SimulatedLearner, page: LessonPage): Promise<string[]> {
+export async function findFalseAlarms(
+  solved: SimulatedLearner,
+  page: LessonPage,
+  isDiagnosis: boolean,
+): Promise<string[]> {
   const learner = await solved.retried()
   const index = learner.state.attempt.page
   const isPassed = (): boolean => learner.state.attempt.passed.includes(index)
   const causes = new Set<string>()
   let wasOverdue = false
-  const look = async (afterMs: number): Promise<void> => {
-    if (isPassed()) return
-    await learner.wait(afterMs)
+  const check = async (): Promise<void> => {
     const { problems = [] } = await learner.check(0)
     const obstacle = learner.state.obstacles[index]
     wasOverdue ||= obstacle?.type === 'overdue'
     if (obstacle?.type === 'problem')
       for (const { cause } of obstacle.problems.length > 0 ? obstacle.problems : problems) causes.add(cause)
+  }
+  const hasNewProblem = async (): Promise<boolean> => {
+    const known = learner.state.attempt.entries[index]?.result?.knownProblems ?? []
+    return unexpectedProblems(page, { problems: await learner.problems() }, known).length > 0
+  }
+  // The problems query is much cheaper than a check. A diagnosis reports no problem that is this brief.
+  const look = async (afterMs: number): Promise<void> => {
+    const stepMs = isDiagnosis ? afterMs : glanceMs
+    for (let leftMs = afterMs; leftMs > 0 && !isPassed(); leftMs -= stepMs) {
+      await learner.wait(Math.min(leftMs, stepMs))
+      if (leftMs <= stepMs || (await hasNewProblem())) await check()
+    }
   }
   await look(pauseMs)
   if (page.file?.solution !== undefined) await learner.write(page.file.name, page.file.solution)
