@@ -196,6 +196,8 @@ function isDeaf(survey: Survey, pod: Pod, port: number | undefined, hasOtherPort
   const processes = survey.processesOf(pod)
   if (port === undefined || processes.length === 0 || processes.some((one) => one.isStarting || one.guessesPorts))
     return false
+  // The pod's status may not show yet that a container has exited.
+  if (pod.spec.containers.some(({ name }) => !survey.processOf(pod, name))) return false
   const sockets = survey.socketsOf(pod)
   if (sockets.some((socket) => socket.port === port && !socket.bind.startsWith('127.'))) return false
   // A server that is being stopped or restarted has closed its sockets, while its pod is still Ready.
