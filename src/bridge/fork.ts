@@ -1,5 +1,4 @@
-// Going back and on from there in another way: the run up to that moment is had again in a fresh worker, and what it had
-// become is kept as another future.
+// Branching: the run is replayed up to the chosen moment in a fresh worker, and its former continuation is kept as a branch.
 import type { Recording, Replayed } from '../../workers/contract/recording.ts'
 import { currentCluster } from '../state/cluster/cluster-store.ts'
 import { useConnection } from '../state/cluster/connection.ts'
@@ -47,7 +46,7 @@ export function lastUndoable({ inputs }: Recording): number {
   return inputs.findLastIndex(({ type }) => type !== 'download' && type !== 'script')
 }
 
-/** Takes up another future where it was left; the run in hand is kept in its place. */
+/** Resumes another branch where it was left, and keeps the current one. */
 export async function returnTo({ name, recording: run }: Branch): Promise<Replayed | undefined> {
   const [whole, end] = await Promise.all([recording(), outcome()])
   return switchBranch(whole, run, () => swapBranch(name, { recording: whole, outcome: end }))
