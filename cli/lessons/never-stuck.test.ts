@@ -55,6 +55,20 @@ it.each([
   expect(learner.state.obstacles[1]?.earlierPage).toBe(earlierPage)
 })
 
+it('offers the previous step at once if its edited file causes the problem', async () => {
+  const learner = await SimulatedLearner.begin(twoSteps('true'), nodePlatform)
+  await learner.enter(0)
+  const spec = "{nodeSelector: {kubernetes.io/hostname: control-plane}, containers: [{name: web, image: 'nginx:none'}]}"
+  await learner.write('a.yaml', `{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: ${spec}}`)
+  await learner.type('kubectl apply -f a.yaml')
+  await learner.check(0)
+  await learner.enter(1)
+  await learner.type('kubectl taint node control-plane node-role.kubernetes.io/control-plane-')
+  await learner.wait(20_000)
+  await learner.check(0)
+  expect(learner.state.obstacles[1]).toMatchObject({ problems: [{ cause: 'image-pull' }], earlierPage: 0 })
+})
+
 it('warns about a problem that shows for only a few seconds before the pass', async () => {
   const script = "kubectl get pod web --no-headers | grep -Eq ' (1[5-9]|[2-9][0-9])s$'; eventually Ages"
   const lesson = lessonWith({ solution: `(sleep 3; ${solution.replace('web', 'bad')}:none) & ${solution}` }, script)

@@ -41,13 +41,23 @@ export function findObstacle(
   const isWaiting = waitsForCluster(result, hasActed(inputs, start.inputCount))
   const isOverdue = waitedMs >= (page.expectation?.waitMs ?? defaultWaitMs)
   const caused = unexpectedProblems(page, result, start.knownProblems ?? [])
-  const earlierPage = attempt.shown?.includes(index) ? pageToRepeat(lesson, attempt, inputs, index) : undefined
+  const suspect = pageToRepeat(lesson, attempt, inputs, index)
+  // Trying this page again cannot undo a typo in the file of an earlier one.
+  const file = suspect === undefined ? undefined : lesson.pages[suspect]?.file?.name
+  const isInherited =
+    file !== undefined &&
+    file !== page.file?.name &&
+    !isDiagnosis(lesson, index) &&
+    unexpectedProblems(page, result, []).some(({ source }) => source?.file === file)
+  const earlierPage = isInherited || attempt.shown?.includes(index) ? suspect : undefined
   const last = own.at(-1)
   const hasSolutionFailed =
     last?.type === 'exec' && (last.result ?? 0) !== 0 && page.solution?.trim().endsWith(last.line.trim()) === true
   const isStuck = isWaiting
     ? isOverdue
-    : earlierPage !== undefined && (isOverdue || (hasSolutionFailed && waitedMs >= repairMs))
+    : earlierPage !== undefined &&
+      attempt.shown?.includes(index) &&
+      (isOverdue || (hasSolutionFailed && waitedMs >= repairMs))
   const problemIds = caused.map(({ id }) => id)
   const inputCount = shown && problemIds.every((id) => shown.problemIds.includes(id)) ? shown.inputCount : inputs.length
   const obstacle = (type: Obstacle['type'], problems: readonly Problem[]): Obstacle => ({
