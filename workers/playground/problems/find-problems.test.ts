@@ -225,6 +225,16 @@ it.each(['editor', 'terminal'])(
   },
 )
 
+it('gives the reason of a rejected update without the object that the error quotes', async () => {
+  const run = await applied(deployment('web', 'image: nginx'), 5)
+  const text = deployment('web', 'image: nginx', { pod: 'hostnetwork: true' })
+  await run.api.submit({ type: 'apply', text, file: 'app.yaml', dryRun: false })
+  await run.sh('sleep 2')
+  expect(await run.api.problems()).toMatchObject([
+    { evidence: 'strict decoding error: unknown field "spec.template.spec.hostnetwork"' },
+  ])
+})
+
 it('quotes names from a manifest in the command of a stand-in', async () => {
   const run = await applied(`apiVersion: "a.example.com/v1'; touch made; '"\nkind: Thing\nmetadata: {name: a}`, 5)
   const [problem] = await run.api.problems()

@@ -53,12 +53,14 @@ export function ObstacleNotice({ mistakes, obstacle, skip }: Props): ReactNode {
 /** A problem quotes the learner's own text, so it is not read as Markdown. */
 function Reason({ problem }: { readonly problem: Problem }): ReactNode {
   const localize = useLocalize()
-  const { title, advice, evidence, source } = problem
+  const { cause, title, advice, evidence, source } = problem
   const sentence = [title, advice].flatMap((one) => (one ? localize(one) : [])).join(' ')
+  // The scheduler's message fills a phone's screen, and adds nothing once the title names the cause.
+  const isRedundant = cause !== 'unschedulable' && /^0\/\d+ nodes/.test(evidence)
   return (
     <p>
       {sentence.split('`').map((part, index) => (index % 2 === 0 ? part : <code key={index}>{part}</code>))}
-      {!advice && evidence !== '' && (
+      {!advice && !isRedundant && evidence !== '' && (
         <code className="lesson-output">
           {source && `${source.file}:${source.line}: `}
           {evidence}

@@ -27,7 +27,7 @@ export function* rejectionProblems(survey: Survey): Iterable<Finding> {
       const name = code(`${object.kind}/${object.name}`)
       yield {
         object,
-        evidence: /no matches for kind .*/.exec(rejection.message)?.[0] ?? rejection.message,
+        evidence: reasonIn(rejection.message),
         command: `${applyCommand(report)} --dry-run=server`,
         ...(line !== undefined && report.file !== 'STDIN' && { source: { file: report.file, line } }),
         ...(cause.cause !== 'rejected' &&
@@ -37,6 +37,12 @@ export function* rejectionProblems(survey: Survey): Iterable<Finding> {
         ...cause,
       }
     }
+}
+
+/** The error of a rejected update quotes the whole patch or object before it gives the reason. */
+function reasonIn(message: string): string {
+  const reason = /(no matches for kind |strict decoding error: |json: cannot unmarshal ).*/.exec(message)?.[0]
+  return reason ?? message.replace(/^.*error when applying patch:.*error when patching "[^"]*": /s, '')
 }
 
 function applyCommand({ file, namespace }: ManifestReport): string {
