@@ -73,9 +73,13 @@ async function idlePercent(page: Page, browser: Browser): Promise<number> {
 
 async function secondsToShowDemo(page: Page): Promise<number> {
   const nowMs = (): Promise<number> => page.evaluate(() => window.wheelhouse?.now() ?? 0)
-  const file = { name: 'demo.yaml', mimeType: 'text/yaml', buffer: Buffer.from(demoManifest()) }
-  await page.locator('input[type="file"]').first().setInputFiles(file)
-  await page.getByText(file.name).first().waitFor()
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.evaluate((text) => navigator.clipboard.writeText(text), demoManifest())
+  await page.locator('.editor-code').hover()
+  await page.locator('.editor-host .view-lines').click()
+  await page.keyboard.press('ControlOrMeta+a')
+  await page.keyboard.press('ControlOrMeta+v')
+  await page.locator('.editor-host').getByText('initialDelaySeconds').first().waitFor()
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   const [startMs, untilMs] = [performance.now(), (await nowMs()) + demoMs]
   const autoplay = page.getByRole('button', { name: 'Autoplay' }).first()
