@@ -38,12 +38,12 @@ class WheelhouseCluster extends HTMLElement {
   readonly #waiting = new Map<number, Waiting>()
 
   connectedCallback(): void {
-    addEventListener('message', this.#hear)
+    addEventListener('message', this.#onMessage)
     void this.#draw()
   }
 
   disconnectedCallback(): void {
-    removeEventListener('message', this.#hear)
+    removeEventListener('message', this.#onMessage)
     this.#forget()
   }
 
@@ -145,7 +145,7 @@ class WheelhouseCluster extends HTMLElement {
     return this.getAttribute('label') ?? 'Kubernetes cluster (Wheelhouse)'
   }
 
-  readonly #hear = ({ data, source, origin }: MessageEvent<Partial<Hello> | null>): void => {
+  readonly #onMessage = ({ data, source, origin }: MessageEvent<Partial<Hello> | null>): void => {
     const frame = this.#frame
     if (!frame || source !== frame.contentWindow || data?.type !== 'wheelhouse:hello') return
     const { origin: expected } = this.#address()

@@ -1,6 +1,6 @@
 import { currentCluster, onFrame } from '../src/state/cluster/cluster-store.ts'
 import { shownMs, usePlayback } from '../src/state/time/playback.ts'
-import { tell } from './player.ts'
+import { emit } from './player.ts'
 import { type PlayerState, protocolVersion } from './protocol.ts'
 
 /** More in one frame than anybody would listen to. */
@@ -18,7 +18,7 @@ export function playerState(): PlayerState {
 }
 
 /** Tells the parent page what people cause in the cluster, and when time comes to a stand. */
-export function tellHappenings(): void {
+export function reportHappenings(): void {
   let last = currentCluster().trace.at(-1)?.id ?? 0
   let wasPlaying = usePlayback.getState().playing
   let lastMs = currentCluster().nowMs
@@ -27,9 +27,9 @@ export function tellHappenings(): void {
     last = trace.at(-1)?.id ?? 0
     const caused = trace.slice(first).filter((line) => line.root !== 0 && line.type !== 'message')
     for (const { atMs, source, text } of caused.slice(-mostInAFrame))
-      tell({ event: 'event', detail: { atMs, source, text } })
+      emit({ event: 'event', detail: { atMs, source, text } })
     const { playing } = usePlayback.getState()
-    if (!playing && (wasPlaying || nowMs !== lastMs)) tell({ event: 'step', detail: playerState() })
+    if (!playing && (wasPlaying || nowMs !== lastMs)) emit({ event: 'step', detail: playerState() })
     wasPlaying = playing
     lastMs = nowMs
   })

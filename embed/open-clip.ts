@@ -12,7 +12,7 @@ import { releaseFrames } from './frames.ts'
 import { holdPicture } from './hold-picture.ts'
 import { misspelledViews } from './misspelled-views.ts'
 import type { Options } from './options.ts'
-import { tell } from './player.ts'
+import { emit } from './player.ts'
 import { fileNameOf, messageOf, runScript, startTraffic } from './run-script.ts'
 import { type ScriptStep, scriptOf } from './script.ts'
 import { parseTime } from './script-syntax.ts'
@@ -93,7 +93,7 @@ async function openClip(
   releaseFrames()
   followClip()
   useClip.setState({ problems, isPoster: !isRequested(), isPreparing: false })
-  for (const message of problems) tell({ event: 'error', detail: { message } })
+  for (const message of problems) emit({ event: 'error', detail: { message } })
 }
 
 /** The mistakes that the page found in a fence. Each is `line=N&mistake=KIND`, with its text and what was expected on further lines. */

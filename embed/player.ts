@@ -32,11 +32,11 @@ export function offerPlayer(perform: Perform): void {
 /** The height that suits the frame's width. A narrow diagram stacks its parts, and so needs more. */
 function reportHeight(): void {
   const height = innerWidth < 560 ? 640 : Math.round(Math.min(720, Math.max(480, innerWidth * 0.55)))
-  tell({ event: 'height', detail: { height } })
+  emit({ event: 'height', detail: { height } })
 }
 
 /** Tells the parent page, when it listens. */
-export function tell(happening: Happening): void {
+export function emit(happening: Happening): void {
   port?.postMessage(happening)
 }
 

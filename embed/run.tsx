@@ -17,10 +17,10 @@ import { address, isInline } from './address.ts'
 import { useClip } from './clip.ts'
 import { rest } from './dormancy.ts'
 import { heldFrames, holdFrames, receiveFrame, releaseFrames } from './frames.ts'
-import { playerState, tellHappenings } from './happenings.ts'
+import { playerState, reportHappenings } from './happenings.ts'
 import { isFocusedView, type Options } from './options.ts'
 import type { ClusterVerb } from './perform.ts'
-import { tell } from './player.ts'
+import { emit } from './player.ts'
 import type { Scene } from './scene.ts'
 import { until } from './until.ts'
 import { Widget } from './widget.tsx'
@@ -70,8 +70,8 @@ export async function run(
   }
   showPageView(view)
   if (options.isViewChosen) openView(homeView)
-  tellHappenings()
-  tell({ event: 'ready', detail: playerState() })
+  reportHappenings()
+  emit({ event: 'ready', detail: playerState() })
   let positionMs = 0
   let picture: Promise<string | undefined> | undefined
   life = rest(root, {

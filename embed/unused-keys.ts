@@ -1,5 +1,5 @@
 // Reports the keys that the widget has no use for to the page around it.
-import { tell } from './player.ts'
+import { emit } from './player.ts'
 
 /** These take every key, and what a reader types is not the page's business. */
 const typing =
@@ -21,5 +21,5 @@ function reportIfUnused(event: KeyboardEvent): void {
     // A presenter's clicker sends these, and must not move the scrubber.
     if (key.startsWith('Page')) event.preventDefault()
   }
-  tell({ event: 'key', detail: { key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey, repeat } })
+  emit({ event: 'key', detail: { key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey, repeat } })
 }

@@ -80,12 +80,12 @@ class LoneServer {
       const request = requests[sent++]
       if (!request) return
       const asked = { ...request, headers: { ...identity, ...request.headers } }
-      const answered = (response: KubeApiResponse) => {
+      const onResponse = (response: KubeApiResponse) => {
         responses.push(response)
         next()
       }
-      const failed = (error: Error) => answered({ status: 503, headers: {}, body: error.message })
-      this.#host?.network.ask<KubeApi>('kube-api', server, asked, answered, failed)
+      const failed = (error: Error) => onResponse({ status: 503, headers: {}, body: error.message })
+      this.#host?.network.ask<KubeApi>('kube-api', server, asked, onResponse, failed)
     }
     for (let i = 0; i < 100; i++) next()
     const { agenda } = this.simulation

@@ -44,7 +44,7 @@ const ownHeaders = new Set([
 export function httpBridge(world: Gateway, identify: Identify, policy: AccessPolicy = new AccessPolicy()): Server {
   const server = createServer({ keepAlive: true }, (incoming, outgoing) => {
     const denial = policy.denial(incoming.headers)
-    if (denial !== undefined) refuse(outgoing, rejection(403, 'Forbidden', denial))
+    if (denial !== undefined) reject(outgoing, rejection(403, 'Forbidden', denial))
     else if (!handleCors(incoming, outgoing)) void serve(world, identify, incoming, outgoing)
   })
   server.on('clientError', (_error, socket) => {
@@ -75,7 +75,7 @@ async function serve(
   try {
     const body = await readBody(incoming)
     const request = requestOf(incoming, identify, body)
-    if ('code' in request) refuse(outgoing, request)
+    if ('code' in request) reject(outgoing, request)
     else forward(world, request, String(incoming.headers['accept-encoding'] ?? ''), outgoing)
   } catch {
     // The client went away while it was sending.
@@ -174,7 +174,7 @@ function forward(world: Gateway, request: OutsideRequest, encodings: string, out
     },
     onEnd(error) {
       if (outgoing.headersSent || outgoing.destroyed) outgoing.end()
-      else refuse(outgoing, rejection(503, 'ServiceUnavailable', error?.message ?? 'unexpected EOF'))
+      else reject(outgoing, rejection(503, 'ServiceUnavailable', error?.message ?? 'unexpected EOF'))
     },
   })
   outgoing.on('close', () => {
@@ -198,6 +198,6 @@ function openStream(outgoing: ServerResponse, { status, headers, body }: KubeApi
   if (typeof body === 'string' && body !== '') outgoing.write(body)
 }
 
-function refuse(outgoing: ServerResponse, status: Status): void {
+function reject(outgoing: ServerResponse, status: Status): void {
   writeResponse(outgoing, { status: status.code, headers: {}, body: status }, '', plain)
 }

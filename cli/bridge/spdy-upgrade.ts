@@ -20,7 +20,7 @@ export function spdyVersion({ headers, url = '' }: IncomingMessage): string | un
 }
 
 /** Asks the API server first: a refusal is told in plain HTTP. */
-export function openSpdy({ world, incoming, socket, head, headers, refuse }: Upgrade, version: string): void {
+export function openSpdy({ world, incoming, socket, head, headers, reject }: Upgrade, version: string): void {
   const { method = 'GET', url = '' } = incoming
   const isForwarding = version === portForwardVersion
   // Which ports are wanted, the streams say.
@@ -32,7 +32,7 @@ export function openSpdy({ world, incoming, socket, head, headers, refuse }: Upg
     { method, path, headers },
     {
       onResponse(response) {
-        if (response.status >= 300) return refuse(response)
+        if (response.status >= 300) return reject(response)
         isOpen = true
         const reply = ['101 Switching Protocols', 'Connection: Upgrade', `Upgrade: ${spdy}`]
         socket.write(`HTTP/1.1 ${reply.join('\r\n')}\r\nX-Stream-Protocol-Version: ${version}\r\n\r\n`)
@@ -48,7 +48,7 @@ export function openSpdy({ world, incoming, socket, head, headers, refuse }: Upg
       onEnd(error) {
         if (command && !error) command.finish()
         else if (isOpen) socket.end()
-        else if (error) refuse({ status: 503, body: rejection(503, 'ServiceUnavailable', error.message) })
+        else if (error) reject({ status: 503, body: rejection(503, 'ServiceUnavailable', error.message) })
       },
     },
   )

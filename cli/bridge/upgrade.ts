@@ -13,7 +13,7 @@ export type Upgrade = {
   readonly head: Buffer
   readonly headers: Readonly<Record<string, string>>
   /** Answers in plain HTTP instead. */
-  refuse(response: PlainResponse): void
+  reject(response: PlainResponse): void
 }
 
 /** Who leaves so much unread is hung up on. */

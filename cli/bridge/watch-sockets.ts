@@ -20,7 +20,7 @@ export function canBeFollowed(path: string): boolean {
   return isStream(path) && !/\/(exec|attach|portforward)(\?|$)/.test(path)
 }
 
-export function follow({ world, sockets, incoming, socket, head, headers, protocol, refuse }: FollowRequest): void {
+export function follow({ world, sockets, incoming, socket, head, headers, protocol, reject }: FollowRequest): void {
   let client: WebSocket | undefined
   const waiting: (WatchEvent | StreamChunk)[] = []
   let over = false
@@ -33,7 +33,7 @@ export function follow({ world, sockets, incoming, socket, head, headers, protoc
   const id = world.send(request, {
     onResponse(response) {
       if (response.status >= 300) {
-        refuse(response)
+        reject(response)
         return world.hangUp(id)
       }
       sockets.handleUpgrade(incoming, socket, head, (opened) => {
@@ -49,7 +49,7 @@ export function follow({ world, sockets, incoming, socket, head, headers, protoc
     onEnd(error) {
       over = true
       if (client) client.close(error ? 1011 : 1000)
-      else if (error) refuse({ status: 503, body: rejection(503, 'ServiceUnavailable', error.message) })
+      else if (error) reject({ status: 503, body: rejection(503, 'ServiceUnavailable', error.message) })
     },
   })
   socket.on('close', () => world.hangUp(id))

@@ -43,12 +43,12 @@ export function acceptUpgrades(
     const offered = String(incoming.headers['sec-websocket-protocol'] ?? '').split(/, */)
     const protocol = protocols.find((one) => offered.includes(one))
     const isWebSocket = String(incoming.headers.upgrade).toLowerCase() === 'websocket'
-    const refuse = (response: PlainResponse) => respond(socket, response)
-    const upgrade = { world, sockets, incoming, socket, head, headers: headersOf(incoming), refuse }
+    const reject = (response: PlainResponse) => respond(socket, response)
+    const upgrade = { world, sockets, incoming, socket, head, headers: headersOf(incoming), reject }
     if (isWebSocket && protocol === undefined && canBeFollowed(incoming.url ?? '')) return followOver(upgrade, offered)
     const version = spdyVersion(incoming)
     if (version !== undefined) return openSpdy(upgrade, version)
-    if (!isWebSocket || protocol === undefined) return refuseUpgrade(upgrade)
+    if (!isWebSocket || protocol === undefined) return rejectUpgrade(upgrade)
     delete incoming.headers['sec-websocket-protocol']
     chosen.set(incoming, protocol)
     openSession(upgrade)
@@ -65,17 +65,17 @@ function followOver(upgrade: SocketUpgrade, offered: readonly string[]): void {
 }
 
 /** kubectl tries SPDY when a WebSocket was refused: it gets the API server's reason for that, if there is one. */
-function refuseUpgrade({ world, incoming, headers, refuse }: Upgrade): void {
+function rejectUpgrade({ world, incoming, headers, reject }: Upgrade): void {
   const reason = rejection(400, 'BadRequest', `the supported subprotocols are ${protocols.join(', ')}`)
   const request = { method: incoming.method ?? 'GET', path: incoming.url ?? '/', headers }
   const id = world.send(request, {
     onResponse(response) {
-      refuse(response.status >= 300 ? response : { status: reason.code, body: reason })
+      reject(response.status >= 300 ? response : { status: reason.code, body: reason })
       world.hangUp(id)
     },
     onEvent: () => {},
     onEnd(error) {
-      if (error) refuse({ status: 503, body: rejection(503, 'ServiceUnavailable', error.message) })
+      if (error) reject({ status: 503, body: rejection(503, 'ServiceUnavailable', error.message) })
     },
   })
 }
@@ -83,7 +83,7 @@ function refuseUpgrade({ world, incoming, headers, refuse }: Upgrade): void {
 type SocketUpgrade = Upgrade & { readonly sockets: WebSocketServer }
 
 /** Asks the API server first: a refusal is told in plain HTTP, before there is a WebSocket. */
-function openSession({ world, sockets, incoming, socket, head, headers, refuse }: SocketUpgrade): void {
+function openSession({ world, sockets, incoming, socket, head, headers, reject }: SocketUpgrade): void {
   let client: WebSocket | undefined
   const waiting: (WatchEvent | StreamChunk)[] = []
   let over = false
@@ -95,7 +95,7 @@ function openSession({ world, sockets, incoming, socket, head, headers, refuse }
   const request = { method: incoming.method ?? 'GET', path: incoming.url ?? '/', headers }
   const id = world.send(request, {
     onResponse(response) {
-      if (response.status >= 300) return refuse(response)
+      if (response.status >= 300) return reject(response)
       sockets.handleUpgrade(incoming, socket, head, (opened) => {
         client = opened
         opened.on('close', () => world.hangUp(id))
@@ -115,7 +115,7 @@ function openSession({ world, sockets, incoming, socket, head, headers, refuse }
     onEnd(error) {
       over = true
       if (client) client.close(error ? 1011 : 1000)
-      else if (error) refuse({ status: 503, body: rejection(503, 'ServiceUnavailable', error.message) })
+      else if (error) reject({ status: 503, body: rejection(503, 'ServiceUnavailable', error.message) })
     },
   })
   socket.on('close', () => world.hangUp(id))

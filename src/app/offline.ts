@@ -3,7 +3,7 @@ import { isBusy, onFrame } from '../state/cluster/cluster-store.ts'
 import { useUpdate } from '../state/update.ts'
 
 const askAgainMs = 3_600_000
-const tellBusyEveryMs = 1000
+const reportBusyEveryMs = 1000
 
 let registered: Promise<ServiceWorkerRegistration> | undefined
 
@@ -17,14 +17,14 @@ export async function keepForOffline(): Promise<ServiceWorkerRegistration> {
 
 async function register(): Promise<ServiceWorkerRegistration> {
   const registration = await navigator.serviceWorker.register('./service-worker.js', { updateViaCache: 'none' })
-  const tell = () => {
+  const report = () => {
     // Without a page of an older build there is nothing to update.
     const { waiting } = registration
     if (!waiting || !navigator.serviceWorker.controller) return
     useUpdate.setState({ update: () => waiting.postMessage('take over') })
   }
-  tell()
-  registration.addEventListener('updatefound', () => registration.installing?.addEventListener('statechange', tell))
+  report()
+  registration.addEventListener('updatefound', () => registration.installing?.addEventListener('statechange', report))
   let isControlled = navigator.serviceWorker.controller !== null
   navigator.serviceWorker.oncontrollerchange = () => {
     if (!isControlled) reportUsedFiles()
@@ -35,7 +35,7 @@ async function register(): Promise<ServiceWorkerRegistration> {
   }
   registration.active?.postMessage({ type: 'complete' })
   setInterval(() => void registration.update().catch(() => undefined), askAgainMs)
-  tellWhenBusy(registration)
+  reportWhenBusy(registration)
   return registration
 }
 
@@ -46,10 +46,10 @@ function reportUsedFiles(): void {
 }
 
 /** The picture comes before the keeping of files. */
-function tellWhenBusy(registration: ServiceWorkerRegistration): void {
+function reportWhenBusy(registration: ServiceWorkerRegistration): void {
   let reportedAtMs = 0
   onFrame(() => {
-    if (!isBusy() || performance.now() - reportedAtMs < tellBusyEveryMs) return
+    if (!isBusy() || performance.now() - reportedAtMs < reportBusyEveryMs) return
     reportedAtMs = performance.now()
     registration.installing?.postMessage('busy')
   })

@@ -20,14 +20,14 @@ export class ControllerStates {
 
   noteLeader(identity: string): void {
     this.#leader = identity
-    this.tell()
+    this.report()
   }
 
   add(controller: string, queue: WorkQueue | undefined): void {
     this.#queues.set(controller, queue)
   }
 
-  tell(): void {
+  report(): void {
     if (this.#isDue) return
     const { clock } = this.#host
     const waitMs = this.#reportedMs + statePeriodMs - clock.nowMs()

@@ -117,7 +117,7 @@ describe('an informer', () => {
   it('lists without a version when the API server says that the list has expired', async () => {
     const { simulation, api, heard, start, startServer } = world()
     startServer()
-    api.refuse = ({ path: asked }) =>
+    api.reject = ({ path: asked }) =>
       asked.endsWith('resourceVersion=0') ? status(410, 'Expired', 'too old') : undefined
     start()
     await simulation.run(1000)

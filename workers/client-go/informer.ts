@@ -1,7 +1,7 @@
 // A local cache of one resource, filled by a list and kept current by a watch. It combines client-go's reflector and
 // shared informer.
 //
-// The cache may lag behind the API server, but is updated before handlers hear of a change. Handlers run synchronously,
+// The cache may lag behind the API server, but is updated before handlers see a change. Handlers run synchronously,
 // with the watch event as their trace cause. Objects are shared by reference and must not be mutated.
 
 import { type KubeList, type KubeObject, keyOf } from '../apimachinery/object.ts'

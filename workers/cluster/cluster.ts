@@ -49,7 +49,7 @@ export class Cluster {
     this.#onNodes = options.programs ? new Map([...programCatalog, ...options.programs]) : programCatalog
     if (!options.isEmpty) for (const machine of options.topology.machines) this.install(machine)
     if (options.clients) this.installClients(options.clients)
-    for (const { name, role } of options.topology.machines) if (role === 'cloud') this.#tellPower(name)
+    for (const { name, role } of options.topology.machines) if (role === 'cloud') this.#reportPower(name)
     this.simulation.trace.subscribe((record) => {
       if (record.type === 'write' && record.verb === 'created' && record.ref.kind === 'NetworkPolicy')
         this.#startPolicyInstaller('installPolicyAgent')
@@ -70,7 +70,7 @@ export class Cluster {
    * Has the provider know which of its machines are on. Its hypervisors know that whatever the guests' network does, so it
    * does not come over that network: it is written to the provider's own disk in the moment when it changes.
    */
-  #tellPower(provider: string): void {
+  #reportPower(provider: string): void {
     const disk = this.simulation.machine(provider)?.disk
     this.simulation.trace.subscribe((record) => {
       if (record.type !== 'machine' || record.machine === provider) return

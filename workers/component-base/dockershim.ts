@@ -28,7 +28,7 @@ export function relay(
     },
   })
   exchange.onUpload((upload) => upstream.upload(upload))
-  exchange.onAnswered(() => upstream.close())
+  exchange.onResponded(() => upstream.close())
   exchange.onClose(() => upstream.close())
 }
 

@@ -48,7 +48,7 @@ export type Inspection =
       readonly addresses: string
       readonly latencyMs: number
       /** The time from sending the request to receiving the response. */
-      readonly answeredAfterMs?: number
+      readonly respondedAfterMs?: number
       readonly api?: ApiExchange
     }
 

@@ -135,7 +135,7 @@ export type HostNetwork = {
     protocol: P['name'],
     address: string,
     request: P['request'],
-    answered: (response: P['response']) => void,
+    onResponse: (response: P['response']) => void,
     failed: (error: NetworkError) => void,
     options?: CallOptions,
   ): void
@@ -175,7 +175,7 @@ export type ServerExchange<P extends Protocol> = {
   /** Calls `handler` when the client disconnects. */
   onClose(handler: () => void): void
   /** Calls `handler` when the client of a unary call has received the response, which ends the exchange. */
-  onAnswered(handler: () => void): void
+  onResponded(handler: () => void): void
   onUpload(handler: (upload: P['upload']) => void): void
 }
 

@@ -189,7 +189,7 @@ class Exchange {
   #server: Process | undefined
   #serverClosed: (() => void) | undefined
   #serverUpload: ((upload: unknown) => void) | undefined
-  #serverAnswered: (() => void) | undefined
+  #serverResponded: (() => void) | undefined
   #lastAtClient = 0
   #lastAtServer = 0
   #held: Parcel[] | undefined
@@ -232,7 +232,7 @@ class Exchange {
     if (timeoutMs !== undefined)
       this.#deadline = agenda.schedule(agenda.nowMs + timeoutMs, () => {
         this.#fail(new NetworkError('timeout', 'context deadline exceeded'))
-        this.#tellServerClosed()
+        this.#reportServerClosed()
       })
     this.#dial()
   }
@@ -277,14 +277,14 @@ class Exchange {
   close(): void {
     if (this.#clientDone) return
     this.#finishClient()
-    this.#tellServerClosed()
+    this.#reportServerClosed()
   }
 
   /** When a process dies, its kernel closes its connections. */
   processDied(process: Process): void {
     if (process === this.#client && !this.#clientDone) {
       this.#finishClient()
-      this.#tellServerClosed()
+      this.#reportServerClosed()
     }
     if (process === this.#server && !this.#serverDone) {
       this.#finishServer()
@@ -312,7 +312,7 @@ class Exchange {
     }
     // The rebooted machine has no state for this connection, so it responds with a reset.
     if (machine === this.#serverMachine && !this.#clientDone) this.#send('reset', undefined, 'client')
-    if (machine === this.#client.machine && !this.#serverDone) this.#tellServerClosed()
+    if (machine === this.#client.machine && !this.#serverDone) this.#reportServerClosed()
   }
 
   /**
@@ -511,8 +511,8 @@ class Exchange {
     this.#serverUpload = handler
   }
 
-  onServerAnswered(handler: () => void): void {
-    this.#serverAnswered = handler
+  onServerResponded(handler: () => void): void {
+    this.#serverResponded = handler
   }
 
   #arriveAtClient({ part, payload }: Parcel): void {
@@ -547,7 +547,7 @@ class Exchange {
     this.#client.enter(() => this.#handlers.onEnd(error))
   }
 
-  #tellServerClosed(): void {
+  #reportServerClosed(): void {
     if (this.#server && !this.#serverDone) this.#send('end', undefined, 'server')
   }
 
@@ -573,9 +573,9 @@ class Exchange {
   /** Ends a unary call after its response has arrived. */
   finishCall(): void {
     this.#finishClient()
-    const answered = this.#serverAnswered
+    const onResponded = this.#serverResponded
     if (this.#server) this.#finishServer()
-    if (answered) this.#server?.enter(answered)
+    if (onResponded) this.#server?.enter(onResponded)
   }
 
   /** Starts the timeout for an unresponsive peer. */

@@ -304,7 +304,7 @@ class ProcessNetwork implements HostNetwork {
     protocol: P['name'],
     address: string,
     request: P['request'],
-    answered: (response: P['response']) => void,
+    onResponse: (response: P['response']) => void,
     failed: (error: NetworkError) => void,
     options: CallOptions = noOptions,
   ): void {
@@ -316,7 +316,7 @@ class ProcessNetwork implements HostNetwork {
       {
         onResponse: (response) => {
           exchange.finishCall()
-          answered(response)
+          onResponse(response)
         },
         onEnd: (error) => failed(error ?? new NetworkError('reset', 'EOF')),
       },

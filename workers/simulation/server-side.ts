@@ -11,7 +11,7 @@ type Exchange = {
   endByServer(): void
   onServerClosed(handler: () => void): void
   onServerUpload(handler: (upload: unknown) => void): void
-  onServerAnswered(handler: () => void): void
+  onServerResponded(handler: () => void): void
 }
 
 export class ServerSide implements ServerExchange<Protocol> {
@@ -60,7 +60,7 @@ export class ServerSide implements ServerExchange<Protocol> {
     this.#exchange.onServerUpload(handler)
   }
 
-  onAnswered(handler: () => void): void {
-    this.#exchange.onServerAnswered(handler)
+  onResponded(handler: () => void): void {
+    this.#exchange.onServerResponded(handler)
   }
 }

@@ -119,21 +119,21 @@ export class Trace {
   write(entry: Omit<Write, 'type'>): number {
     const known = this.#tracedObjects.recordOf(entry)
     if (known !== undefined) return known === 0 ? this.#agenda.cause : known
-    return this.#tell(entry)
+    return this.#addWrite(entry)
   }
 
   /** Appends an object of a checkpoint, whatever the order of resource versions. */
   restore(entry: Omit<Write, 'type'>): void {
-    this.#tell(entry)
+    this.#addWrite(entry)
   }
 
   /** Appends the changes that a list reveals, which happened while no API server was watching. */
   list(list: ObjectList): void {
-    for (const entry of this.#tracedObjects.takeIn(list)) this.#tell(entry)
+    for (const entry of this.#tracedObjects.takeIn(list)) this.#addWrite(entry)
   }
 
   /** Builds the record in a single object literal, which takes a third less memory. */
-  #tell({ verb, ref, resourceVersion, object, manager }: Omit<Write, 'type'>): number {
+  #addWrite({ verb, ref, resourceVersion, object, manager }: Omit<Write, 'type'>): number {
     const { nowMs: atMs, cause } = this.#agenda
     const id = this.#nextId
     const record: WriteRecord = { id, atMs, cause, type: 'write', verb, ref, resourceVersion, object, manager }

@@ -91,7 +91,7 @@ export async function runOfLink(hash: string, fresh: Recording): Promise<FirstRu
       },
     }
   } catch (error) {
-    return { recording: fresh, settle: async () => tellUnreadable(error) }
+    return { recording: fresh, settle: async () => reportUnreadable(error) }
   }
 }
 
@@ -100,10 +100,10 @@ export async function openLink(hash: string): Promise<void> {
   try {
     await openRun(await unpackRun(hash), 'link')
   } catch (error) {
-    tellUnreadable(error)
+    reportUnreadable(error)
   }
 }
 
-function tellUnreadable(error: unknown): void {
+function reportUnreadable(error: unknown): void {
   setRunNotice({ type: 'unreadable', from: 'link', at: error instanceof NotARecording ? error.message : 'link' })
 }

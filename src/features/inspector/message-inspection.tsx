@@ -57,7 +57,7 @@ function StatusBadge({ status }: { readonly status: number }) {
 }
 
 function Overview({ inspection, text }: { readonly inspection: OfMessage; readonly text: Text }) {
-  const { api, line, latencyMs, answeredAfterMs } = inspection
+  const { api, line, latencyMs, respondedAfterMs } = inspection
   return (
     <Facts
       facts={[
@@ -72,7 +72,7 @@ function Overview({ inspection, text }: { readonly inspection: OfMessage; readon
         [text.headers, api !== undefined && api.headers.length > 0 && <Headers key="headers" api={api} />],
         [text.sent, timeText(line.atMs)],
         [text.underWay, Number.isFinite(latencyMs) ? `${latencyMs.toFixed(3)} ms` : text.never],
-        [text.answered, answeredAfterMs !== undefined && `${answeredAfterMs.toFixed(3)} ms`],
+        [text.answered, respondedAfterMs !== undefined && `${respondedAfterMs.toFixed(3)} ms`],
       ]}
     />
   )

@@ -28,7 +28,7 @@ export async function openExample(file: string): Promise<void> {
 }
 
 async function fetchText(path: string): Promise<string> {
-  const answer = await fetch(siteUrl(path))
-  if (!answer.ok) throw new Error(`${path}: ${answer.status}`)
-  return await answer.text()
+  const response = await fetch(siteUrl(path))
+  if (!response.ok) throw new Error(`${path}: ${response.status}`)
+  return await response.text()
 }

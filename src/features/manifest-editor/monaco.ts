@@ -99,9 +99,9 @@ async function configure(): Promise<void> {
 }
 
 async function fetchSchema(): Promise<JSONSchema> {
-  const answer = await fetch(siteUrl('k8s/schema.json'))
-  if (!answer.ok) throw new Error(`schema.json: ${answer.status}`)
-  return (await answer.json()) as JSONSchema
+  const response = await fetch(siteUrl('k8s/schema.json'))
+  if (!response.ok) throw new Error(`schema.json: ${response.status}`)
+  return (await response.json()) as JSONSchema
 }
 
 export { monaco }

@@ -16,7 +16,7 @@ let beat = 0
 export function onShownTime(listener: (nowMs: number, beat: number) => void): () => void {
   listener(shownMs(), beat)
   listeners.add(listener)
-  timer ??= setInterval(tell, everyMs)
+  timer ??= setInterval(notify, everyMs)
   return () => {
     listeners.delete(listener)
     if (listeners.size > 0) return
@@ -25,7 +25,7 @@ export function onShownTime(listener: (nowMs: number, beat: number) => void): ()
   }
 }
 
-function tell(): void {
+function notify(): void {
   const nowMs = shownMs()
   if (nowMs === reportedMs) return
   reportedMs = nowMs

@@ -85,7 +85,7 @@ export class LoadBalancer {
     })
     exchange.onUpload((upload) => stream.upload(upload))
     exchange.onClose(() => stream.close())
-    exchange.onAnswered(() => stream.close())
+    exchange.onResponded(() => stream.close())
   }
 
   #checkAll(): void {

@@ -18,7 +18,7 @@ export class LoadBalancers {
     this.#instances = instances
     const known: readonly CloudLoadBalancer[] = JSON.parse(host.disk.readText(file) ?? '[]')
     for (const facts of known) this.#start(facts)
-    this.#tellState()
+    this.#reportState()
   }
 
   find(name: string): CloudLoadBalancer | undefined {
@@ -49,7 +49,7 @@ export class LoadBalancers {
 
   #start(facts: CloudLoadBalancer): void {
     const addressOf = (instance: string) => this.#instances.find(instance)?.address
-    this.#balancers.set(facts.name, new LoadBalancer(this.#host, facts, addressOf, () => this.#tellState()))
+    this.#balancers.set(facts.name, new LoadBalancer(this.#host, facts, addressOf, () => this.#reportState()))
   }
 
   #freeAddress(): string | undefined {
@@ -60,12 +60,12 @@ export class LoadBalancers {
   }
 
   async #save(): Promise<void> {
-    this.#tellState()
+    this.#reportState()
     this.#host.disk.write(file, JSON.stringify([...this.#balancers.values()].map(({ facts }) => facts)))
     await this.#host.disk.sync()
   }
 
-  #tellState(): void {
+  #reportState(): void {
     const loadBalancers = [...this.#balancers.values()].map(({ facts: { service, address, instances }, healthy }) => {
       return { service, address, instances, healthy }
     })

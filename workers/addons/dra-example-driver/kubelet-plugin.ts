@@ -126,7 +126,7 @@ class KubeletPlugin {
         containerEdits: { env: environmentOf(claim, result) },
       }))
       this.#writeSpec(uid, edits)
-      if (this.#host.env['GPU_DEVICE_STATUS'] === 'true') await this.#tellStatus(namespace, name, own)
+      if (this.#host.env['GPU_DEVICE_STATUS'] === 'true') await this.#reportStatus(namespace, name, own)
       return { devices: own.map((result) => this.#prepared(uid, result)) }
     } catch (error) {
       if (!isApiError(error) && !(error instanceof NetworkError)) throw error
@@ -150,7 +150,7 @@ class KubeletPlugin {
   }
 
   /** What is known of the devices stays in the claim, even when they are gone. Without it they can be used all the same. */
-  async #tellStatus(namespace: string, name: string, own: readonly DeviceRequestAllocationResult[]): Promise<void> {
+  async #reportStatus(namespace: string, name: string, own: readonly DeviceRequestAllocationResult[]): Promise<void> {
     const devices = own.map(({ driver, pool, device }): AllocatedDeviceStatus => {
       const { uuid, model, driverVersion } = this.#devices.find((one) => one.name === device)?.attributes ?? {}
       return { driver, pool, device, data: { uuid, model, driverVersion } }

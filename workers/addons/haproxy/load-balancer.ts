@@ -22,7 +22,7 @@ export function balanceLoad(host: Host, config: string): void {
   for (const [at, backend] of backends.entries())
     host.clock.every(checkMs, () => balancer.check(backend), (checkMs * (at + 1)) / backends.length)
   host.network.listen<KubeApi>('kube-api', port, (exchange) => balancer.serve(exchange, mostTries))
-  balancer.tellState()
+  balancer.reportState()
 }
 
 class LoadBalancer {
@@ -53,7 +53,7 @@ class LoadBalancer {
     })
     exchange.onUpload((upload) => stream.upload(upload))
     exchange.onClose(() => stream.close())
-    exchange.onAnswered(() => stream.close())
+    exchange.onResponded(() => stream.close())
   }
 
   #backendOf(client: string): Backend | undefined {
@@ -82,10 +82,10 @@ class LoadBalancer {
     if (backend.streak < (isWell ? riseChecks : fallChecks)) return
     backend.isUp = isWell
     backend.streak = 0
-    this.tellState()
+    this.reportState()
   }
 
-  tellState(): void {
+  reportState(): void {
     this.#host.trace.state({ backends: Object.fromEntries(this.#backends.map(({ name, isUp }) => [name, isUp])) })
   }
 }

@@ -49,7 +49,7 @@ export class Provisioner {
     const text = `External provisioner is provisioning volume for claim "${key}"`
     this.#recorder.event(claim, 'Normal', 'Provisioning', text)
     const rejection = rejectionOf(claim, node)
-    if (rejection !== undefined || node === undefined) return this.#refuse(claim, storageClass, rejection ?? '')
+    if (rejection !== undefined || node === undefined) return this.#reject(claim, storageClass, rejection ?? '')
     this.#say(`Creating volume ${name} at ${node}:${pathOf(claim)}`)
     try {
       await this.#client.create(persistentVolumes, '', volumeFor(claim, storageClass, node))
@@ -74,7 +74,7 @@ export class Provisioner {
     }
   }
 
-  #refuse(claim: PersistentVolumeClaim, { metadata }: StorageClass, why: string): void {
+  #reject(claim: PersistentVolumeClaim, { metadata }: StorageClass, why: string): void {
     const message = `failed to provision volume with StorageClass "${metadata.name}": ${why}`
     this.#recorder.event(claim, 'Warning', 'ProvisioningFailed', message)
   }

@@ -18,41 +18,41 @@ type Resource = {
 /** What is to be done to a resource, or with a path. */
 export type Question = { readonly verb: string } & (Resource | { readonly path: string })
 /** `account`: a service account that is meant instead of who sends the request. */
-export type Answering = (question: Question, account?: { readonly namespace: string; readonly name: string }) => boolean
+export type Authorize = (question: Question, account?: { readonly namespace: string; readonly name: string }) => boolean
 
 /** The value of `authorizer`. */
 export class CelAuthorizer {
   readonly requestResource: ResourceCheck
-  readonly answer: Answering
-  constructor(response: Answering, requested: Resource) {
-    this.answer = response
-    this.requestResource = new ResourceCheck(response, requested)
+  readonly authorize: Authorize
+  constructor(authorize: Authorize, requested: Resource) {
+    this.authorize = authorize
+    this.requestResource = new ResourceCheck(authorize, requested)
   }
 }
 
 class PathCheck {
-  readonly answer: Answering
+  readonly authorize: Authorize
   readonly path: string
-  constructor(response: Answering, path: string) {
-    this.answer = response
+  constructor(authorize: Authorize, path: string) {
+    this.authorize = authorize
     this.path = path
   }
 }
 
 class GroupCheck {
-  readonly answer: Answering
+  readonly authorize: Authorize
   readonly group: string
-  constructor(response: Answering, group: string) {
-    this.answer = response
+  constructor(authorize: Authorize, group: string) {
+    this.authorize = authorize
     this.group = group
   }
 }
 
 class ResourceCheck {
-  readonly answer: Answering
+  readonly authorize: Authorize
   readonly asked: Resource
-  constructor(response: Answering, asked: Resource) {
-    this.answer = response
+  constructor(authorize: Authorize, asked: Resource) {
+    this.authorize = authorize
     this.asked = asked
   }
 }
@@ -82,30 +82,30 @@ export function addAuthorizer(environment: Environment): void {
     environment.registerFunction(signature, handler as (...values: unknown[]) => unknown)
   add(
     `${authorizerType}.path(string): ${pathCheck}`,
-    (of: CelAuthorizer, path: string) => new PathCheck(of.answer, path),
+    (of: CelAuthorizer, path: string) => new PathCheck(of.authorize, path),
   )
   add(`${authorizerType}.group(string): ${groupCheck}`, (of: CelAuthorizer, name: string) => {
-    return new GroupCheck(of.answer, name)
+    return new GroupCheck(of.authorize, name)
   })
   add(
     `${authorizerType}.serviceAccount(string, string): ${authorizerType}`,
-    ({ answer, requestResource }: CelAuthorizer, namespace: string, name: string) =>
-      new CelAuthorizer((question) => answer(question, { namespace, name }), requestResource.asked),
+    ({ authorize, requestResource }: CelAuthorizer, namespace: string, name: string) =>
+      new CelAuthorizer((question) => authorize(question, { namespace, name }), requestResource.asked),
   )
-  add(`${groupCheck}.resource(string): ${resourceCheck}`, ({ answer, group }: GroupCheck, resource: string) => {
-    return new ResourceCheck(answer, { group, resource })
+  add(`${groupCheck}.resource(string): ${resourceCheck}`, ({ authorize, group }: GroupCheck, resource: string) => {
+    return new ResourceCheck(authorize, { group, resource })
   })
   for (const part of ['subresource', 'namespace', 'name'])
-    add(`${resourceCheck}.${part}(string): ${resourceCheck}`, ({ answer, asked }: ResourceCheck, value: string) => {
-      return new ResourceCheck(answer, { ...asked, [part]: value })
+    add(`${resourceCheck}.${part}(string): ${resourceCheck}`, ({ authorize, asked }: ResourceCheck, value: string) => {
+      return new ResourceCheck(authorize, { ...asked, [part]: value })
     })
   for (const selector of ['fieldSelector', 'labelSelector'])
     add(`${resourceCheck}.${selector}(string): ${resourceCheck}`, (check: ResourceCheck) => check)
-  add(`${pathCheck}.check(string): ${decision}`, ({ answer, path }: PathCheck, verb: string) => {
-    return new Decision(answer({ verb, path }))
+  add(`${pathCheck}.check(string): ${decision}`, ({ authorize, path }: PathCheck, verb: string) => {
+    return new Decision(authorize({ verb, path }))
   })
-  add(`${resourceCheck}.check(string): ${decision}`, ({ answer, asked }: ResourceCheck, verb: string) => {
-    return new Decision(answer({ ...asked, verb }))
+  add(`${resourceCheck}.check(string): ${decision}`, ({ authorize, asked }: ResourceCheck, verb: string) => {
+    return new Decision(authorize({ ...asked, verb }))
   })
   add(`${decision}.allowed(): bool`, ({ allowed }: Decision) => allowed)
   add(`${decision}.errored(): bool`, () => false)

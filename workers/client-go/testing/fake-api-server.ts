@@ -10,7 +10,7 @@ type Change = { readonly version: number; readonly path: string; readonly event:
 export class FakeApiServer {
   readonly requests: KubeApiRequest[] = []
   /** If this returns a Status, it is sent instead of the normal response. */
-  refuse: (request: KubeApiRequest) => Status | undefined = () => undefined
+  reject: (request: KubeApiRequest) => Status | undefined = () => undefined
   #version = 100
   #compacted = 0
   readonly #objects = new Map<string, KubeObject>()
@@ -69,7 +69,7 @@ export class FakeApiServer {
   #serve(exchange: ServerExchange<KubeApi>): void {
     const { request } = exchange
     this.requests.push(request)
-    const rejection = this.refuse(request)
+    const rejection = this.reject(request)
     if (rejection) return exchange.respond({ status: rejection.code ?? 500, headers: {}, body: rejection })
     const [path = '', search = ''] = request.path.split('?')
     const query = new Map(search.split('&').map((part) => part.split('=') as [string, string]))

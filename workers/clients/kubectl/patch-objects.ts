@@ -54,11 +54,11 @@ function mergeList(
 
 /** RFC 6902, as far as evanphx/json-patch keeps to it. Throws what kubectl says of it. */
 export function applyJsonPatch(object: JsonObject, patch: unknown): JsonObject {
-  const refuse = (value: unknown, type: string): never =>
+  const reject = (value: unknown, type: string): never =>
     fail(`json: cannot unmarshal ${jsonTypeOf(value)} into Go value of type jsonpatch.${type}`)
-  if (!Array.isArray(patch)) return refuse(patch, 'Patch')
+  if (!Array.isArray(patch)) return reject(patch, 'Patch')
   const stray = patch.find((one) => !isObject(one))
-  if (stray !== undefined) refuse(stray, 'Operation')
+  if (stray !== undefined) reject(stray, 'Operation')
   try {
     const patched = patchDocument(object, patch)
     return isObject(patched) ? patched : object

@@ -18,13 +18,13 @@ export type RequestLog = (sent: Sent) => (response: Pick<KubeApiResponse, 'statu
 const longestBody: Readonly<Record<number, number>> = { 8: 1024, 9: 10_240 }
 
 export function requestLog(host: Host, level: number, err: (text: string) => void): RequestLog {
-  const tell = (file: string, text: string) => logInfo(host, err, file, text)
+  const log = (file: string, text: string) => logInfo(host, err, file, text)
   const body = (what: string, value: unknown) => {
     if (level < 8) return
     const text = value === undefined ? '' : typeof value === 'string' ? value : `${JSON.stringify(value)}\n`
     const most = longestBody[level] ?? Number.POSITIVE_INFINITY
     const shown = text.length > most ? `${text.slice(0, most)} [truncated ${text.length - most} chars]` : text
-    tell(
+    log(
       'helper.go:105',
       `"${what} Body" body=${shown.includes('\n') ? block(shown.trimEnd().split('\n')) : JSON.stringify(shown)}`,
     )
@@ -33,13 +33,13 @@ export function requestLog(host: Host, level: number, err: (text: string) => voi
     const sentMs = host.clock.nowMs()
     const place = `verb="${method}" url=${JSON.stringify(url)}`
     body('Request', sent)
-    if (level >= 7) tell('round_trippers.go:527', `"Request" ${place} headers=${headerLines(headers)}`)
+    if (level >= 7) log('round_trippers.go:527', `"Request" ${place} headers=${headerLines(headers)}`)
     return (response) => {
       const status = `status="${response.status} ${statusText(response.status)}"`
       const shownHeaders = level >= 8 ? ` headers=${headerLines(response.headers)}` : ''
       const tookMs = Math.round(host.clock.nowMs() - sentMs)
       const about = level === 6 ? `${place} ` : ''
-      tell('round_trippers.go:632', `"Response" ${about}${status}${shownHeaders} milliseconds=${tookMs}`)
+      log('round_trippers.go:632', `"Response" ${about}${status}${shownHeaders} milliseconds=${tookMs}`)
       body('Response', response.body)
     }
   }

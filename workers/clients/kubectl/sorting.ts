@@ -13,8 +13,8 @@ export function sortedBy<T>(
   const steps = parseRelaxedPath(expression)
   const keyed = items.map((item) => ({ item, value: findPath(steps, objectOf(item))[0] }))
   if (items.length > 0 && keyed.every(({ value }) => value === undefined)) failWithoutField(expression)
-  const refuse = (reason: string): never => exit(fieldOf(expression), reason)
-  return keyed.sort((a, b) => compare(a.value, b.value, refuse)).map(({ item }) => item)
+  const reject = (reason: string): never => exit(fieldOf(expression), reason)
+  return keyed.sort((a, b) => compare(a.value, b.value, reject)).map(({ item }) => item)
 }
 
 export function failWithoutField(expression: string): never {
@@ -26,12 +26,12 @@ function fieldOf(expression: string): string {
 }
 
 /** Missing values come first. */
-function compare(a: unknown, b: unknown, refuse: (reason: string) => never): number {
+function compare(a: unknown, b: unknown, reject: (reason: string) => never): number {
   if (a === undefined || a === null || b === undefined || b === null) return Number(a != null) - Number(b != null)
   if (typeof a === 'number' && typeof b === 'number') return a - b
   if (typeof a === 'string' && typeof b === 'string') return compareTexts(a, b)
   const type = Array.isArray(a) ? '[]interface {}' : typeof a === 'object' ? 'map[string]interface {}' : typeof a
-  return refuse(
+  return reject(
     ['number', 'string'].includes(type)
       ? 'unsortable interface: interface'
       : `unsortable type: ${type === 'boolean' ? 'bool' : type}`,

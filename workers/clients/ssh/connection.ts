@@ -68,9 +68,9 @@ export async function connect(io: Context, connection: Connection, action: SshAc
     outcome ??= result
     ended.notify()
   }
-  const refuse = (reason: string): void => finish(fail(`ssh: connect to host ${name} port ${port}: ${reason}`))
+  const reject = (reason: string): void => finish(fail(`ssh: connect to host ${name} port ${port}: ${reason}`))
   const limitMs = Number(settings.get('connecttimeout')) * 1000
-  if (limitMs > 0) host.clock.after(limitMs, () => isConnected || refuse('Connection timed out'))
+  if (limitMs > 0) host.clock.after(limitMs, () => isConnected || reject('Connection timed out'))
   const stream = host.network.open<Ssh>(
     'ssh',
     `${found.addresses[0]}:${port}`,
@@ -87,7 +87,7 @@ export async function connect(io: Context, connection: Connection, action: SshAc
       },
       onEnd(error) {
         if (isConnected || !error) finish(fail(`Connection to ${name} closed by remote host.`))
-        else refuse(connectionErrorText(error))
+        else reject(connectionErrorText(error))
       },
     },
   )

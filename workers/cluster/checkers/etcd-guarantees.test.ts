@@ -23,7 +23,7 @@ async function work(client: EtcdClient, id: number, random: Random, names: reado
     const name = names[random.below(names.length)] as string
     const input = choose(random, key, `${id}-${count}`)
     const calledMs = clock.nowMs()
-    const { result } = await client.tell(name, requestOf(input), 3000)
+    const { result } = await client.requestFrom(name, requestOf(input), 3000)
     const output = outputOf(input, result)
     // Of a read that failed there is nothing to say; a write that failed may have been done.
     if (!output.isKnown && input.type === 'get') continue
@@ -40,7 +40,7 @@ function choose(random: Random, key: string, value: string): KeyInput {
   return dice < 9 ? { type: 'delete', key } : { type: 'swap', key, before: undefined, value }
 }
 
-function requestOf(input: KeyInput): Parameters<EtcdClient['tell']>[1] {
+function requestOf(input: KeyInput): Parameters<EtcdClient['requestFrom']>[1] {
   const { key } = input
   switch (input.type) {
     case 'get':
@@ -59,7 +59,7 @@ function requestOf(input: KeyInput): Parameters<EtcdClient['tell']>[1] {
   }
 }
 
-function outputOf(input: KeyInput, result: Awaited<ReturnType<EtcdClient['tell']>>['result']): KeyOutput {
+function outputOf(input: KeyInput, result: Awaited<ReturnType<EtcdClient['requestFrom']>>['result']): KeyOutput {
   if (result.type === 'range') return { isKnown: true, value: result.kvs[0]?.value as string | undefined }
   if (result.type === 'delete-range') return { isKnown: true, isDone: result.deleted > 0 }
   if (result.type === 'txn') return { isKnown: true, isDone: result.succeeded }
@@ -116,7 +116,7 @@ async function run(size: number, seed: number) {
     await host.clock.sleep(workMs + 15_000)
     for (const key of keys) {
       const calledMs = host.clock.nowMs()
-      const { result } = await client.tell(names[0] as string, { type: 'range', key })
+      const { result } = await client.requestFrom(names[0] as string, { type: 'range', key })
       const output = outputOf({ type: 'get', key }, result)
       history.push({ client: 9, input: { type: 'get', key }, output, calledMs, returnedMs: host.clock.nowMs() })
     }

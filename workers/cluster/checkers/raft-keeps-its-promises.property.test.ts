@@ -15,7 +15,7 @@ describe('etcd in any weather', () => {
       let [acknowledged, faults, leaders] = [0, 0, 0]
       for (let seed = 1; seed <= seeds; seed++) {
         const story = new Story(size, seed)
-        await story.tell()
+        await story.report()
         expect(story.violations, `seed ${seed}`).toEqual([])
         expect(await story.lost(), `seed ${seed}`).toEqual([])
         acknowledged += story.written.size
@@ -30,7 +30,7 @@ describe('etcd in any weather', () => {
   it('is the same again with the same seed', async () => {
     const hashOf = async () => {
       const story = new Story(3, 7)
-      await story.tell()
+      await story.report()
       return story.hash
     }
     expect(await hashOf()).toBe(await hashOf())
@@ -72,7 +72,7 @@ class Story {
       this.leaders.add(Number(record.state['term']))
   }
 
-  async tell(): Promise<void> {
+  async report(): Promise<void> {
     const group = this.#group
     const client = group.simulation.machine('client')
     for (let writer = 0; writer < 4; writer++)
@@ -94,7 +94,7 @@ class Story {
       const name = client.host.random.pick(this.#names)
       const [key, value] = [`${writer}/${count}`, `value ${count}`]
       if ((await client.put(name, key, value)) === 'OK') this.written.set(key, value)
-      const { header, result } = await client.tell(name, { type: 'range', key })
+      const { header, result } = await client.requestFrom(name, { type: 'range', key })
       if (result.type !== 'range') continue
       // Whichever member is asked: what was seen once is not unseen.
       if (header.revision < seenRevision) this.violations.push(`revision ${header.revision} after ${seenRevision}`)
@@ -123,7 +123,7 @@ class Story {
     return this.#group.as(async (client) => {
       const lost: string[] = []
       for (const name of this.#names) {
-        const { result } = await client.tell(name, { type: 'range', key: '', rangeEnd: '\0' })
+        const { result } = await client.requestFrom(name, { type: 'range', key: '', rangeEnd: '\0' })
         if (result.type !== 'range') return [`${name} does not answer: ${JSON.stringify(result)}`]
         const found = new Map(result.kvs.map(({ key, value }) => [key, value]))
         for (const [key, value] of this.written) if (found.get(key) !== value) lost.push(`${name} ${key}`)

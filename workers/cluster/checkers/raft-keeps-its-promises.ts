@@ -24,7 +24,7 @@ export function raftKeepsItsPromises(report: Report): Checker {
   const group = new WatchedGroup(report)
   return (record) => {
     if (record.type === 'state') {
-      if (record.source.endsWith('/etcd')) group.hear(record.source, record.state as unknown as Observed)
+      if (record.source.endsWith('/etcd')) group.observe(record.source, record.state as unknown as Observed)
     } else if (record.type === 'message') {
       if (record.protocol === 'raft' && record.part === 'upload') group.see(record, record.payload as RaftMessage)
     } else if (record.type === 'machine') {
@@ -52,7 +52,7 @@ class WatchedGroup {
     this.#report = report
   }
 
-  hear(source: string, { role, term, commit, applied, revision, last }: Observed): void {
+  observe(source: string, { role, term, commit, applied, revision, last }: Observed): void {
     const member = this.#members.get(source) ?? { term: 0, commit: 0, applied: 0 }
     this.#members.set(source, member)
     if (term < member.term) this.#report(`${source} went from term ${member.term} back to ${term}`)

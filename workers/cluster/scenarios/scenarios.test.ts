@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs'
 import { it } from 'vitest'
-import { isUpdate, stories, tell } from '../testing/story.ts'
+import { isUpdate, playStory, stories } from '../testing/story.ts'
 import { isStep } from './transcript.ts'
 
 const seed = 1
 
 it.each(stories)('$name happens as it is written', async ({ file, text, transcript }) => {
-  const outputs = await tell(transcript, seed, false)
+  const outputs = await playStory(transcript, seed, false)
   if (isUpdate) writeFileSync(file, rewrite(text, outputs))
 })
 

@@ -31,7 +31,7 @@ async function start({ topology }: Transcript, seedOfRun: number) {
 }
 
 /** Plays the whole story; compares all outputs, or only those of its end. */
-export async function tell(
+export async function playStory(
   transcript: Transcript,
   seedOfRun: number,
   isEndOnly: boolean,
@@ -78,7 +78,7 @@ export const stories: readonly Story[] = readdirSync(folder)
 export function endTheSameUnder(seeds: readonly number[]): void {
   describe.each(stories)('$name', ({ transcript }) => {
     it.each(seeds)('ends the same under seed %i', async (seed) => {
-      if (!isUpdate) await tell(transcript, seed, true)
+      if (!isUpdate) await playStory(transcript, seed, true)
     })
   })
 }

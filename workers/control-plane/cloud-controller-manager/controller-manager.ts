@@ -47,9 +47,9 @@ export const runControllerManager = component(async (host) => {
   for (const name of ['node-monitor-period', 'node-status-update-frequency'])
     checkPeriod(`--${name}`, flags.duration(name))
   const [provider, configFile] = [flags.string('cloud-provider'), flags.string('cloud-config')]
-  if (provider === '') return refuse(host, '--cloud-provider cannot be empty')
+  if (provider === '') return reject(host, '--cloud-provider cannot be empty')
   const endpoint = readCloudConfig(host, provider, configFile)
-  if (endpoint instanceof Error) return refuse(host, `Cloud provider could not be initialized: ${endpoint.message}`)
+  if (endpoint instanceof Error) return reject(host, `Cloud provider could not be initialized: ${endpoint.message}`)
   const config = await controllerClientConfig(host, flags)
   serveHealth(host, await prepareSecurePort(host, flags))
   klog(host, 'I', 'controllermanager.go:160', `Version: ${releaseOf(host.disk, program)}`)
@@ -61,7 +61,7 @@ export const runControllerManager = component(async (host) => {
   return 0
 })
 
-function refuse(host: Host, why: string): number {
+function reject(host: Host, why: string): number {
   host.stdio.error(`${why}\n`)
   return 1
 }
@@ -130,8 +130,8 @@ function startControllers(
   host.spawn(async () => {
     await informers.waitForSync()
     for (const begin of whenSynced) begin()
-    for (const options of running) runController(host, { ...options, onChange: () => states.tell() })
-    states.tell()
+    for (const options of running) runController(host, { ...options, onChange: () => states.report() })
+    states.report()
   })
 }
 

@@ -42,11 +42,11 @@ export async function joinGroup(
       'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs',
     )
   const urls = (member: EtcdMember) => [...member.peerUrls].sort().join(',')
-  const refuse = (why: string) => new StartError(`error validating peerURLs ${describe(group.members)}: ${why}`)
-  if (group.members.length !== remoteMembers.length) throw refuse('member count is unequal')
+  const reject = (why: string) => new StartError(`error validating peerURLs ${describe(group.members)}: ${why}`)
+  if (group.members.length !== remoteMembers.length) throw reject('member count is unequal')
   const stranger = remoteMembers.find((one) => !group.members.some((member) => urls(member) === urls(one)))
   if (stranger)
-    throw refuse(`unmatched member while checking PeerURLs (no match found for existing member ${stranger.id})`)
+    throw reject(`unmatched member while checking PeerURLs (no match found for existing member ${stranger.id})`)
   const ownMember = remoteMembers.find((member) => member.name === name) as EtcdMember
   const own = group.members.find((member) => urls(member) === urls(ownMember)) as EtcdMember
   const identity = { memberId: own.id, clusterId: group.clusterId }

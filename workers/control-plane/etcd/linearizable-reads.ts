@@ -1,5 +1,5 @@
-// Reads that show all that was committed when they were asked for: the leader, confirmed by a quorum, tells how far this
-// member has to have applied. Those that come while one question is under way go together with the next. Like
+// A linearizable read sees everything that was committed when it arrived. The leader, confirmed by a quorum, names the
+// index that this member must apply first. Reads that arrive during one ReadIndex request share the next. Like
 // linearizableReadLoop in server/etcdserver/v3_server.go.
 import type { EtcdError } from '../../protocols/etcd.ts'
 import type { Timer } from '../../simulation/agenda.ts'
@@ -17,15 +17,15 @@ export class LinearizableReads {
   readonly #ask: (question: object) => void
   readonly #applied: () => number
   #waiting: Reader[] = []
-  /** Those for whom the leader is being asked. */
+  /** The readers of the pending ReadIndex request. */
   #asking: readonly Reader[] = []
   #question: object | undefined
-  /** Who may read once so much has been applied. */
+  /** Readers that wait until their index has been applied. */
   #confirmed: { readonly index: number; readonly readers: readonly Reader[] }[] = []
   #retry: Timer | undefined
   #limit: Timer | undefined
 
-  /** `ask` sends a question to the leader; it may be lost. */
+  /** `ask` sends a ReadIndex request to the leader. It may be lost. */
   constructor(host: Host, timeoutMs: number, ask: (question: object) => void, applied: () => number) {
     this.#host = host
     this.#timeoutMs = timeoutMs
@@ -38,34 +38,34 @@ export class LinearizableReads {
     if (this.#question === undefined) this.#next()
   }
 
-  answered(states: readonly ReadState[]): void {
+  onReadStates(states: readonly ReadState[]): void {
     for (const { index, request } of states) {
       if (request !== this.#question) continue
       const readers = this.#asking
       this.#end()
-      if (this.#applied() >= index) tell(this.#host, readers, undefined)
+      if (this.#applied() >= index) notify(this.#host, readers, undefined)
       else this.#confirmed.push({ index, readers })
     }
   }
 
-  /** What waits for it to be applied may read. */
+  /** Releases the readers that wait for this index or an earlier one. */
   appliedTo(index: number): void {
     if (this.#confirmed.length === 0) return
     const ready = this.#confirmed.filter((one) => one.index <= index)
     if (ready.length === 0) return
     this.#confirmed = this.#confirmed.filter((one) => one.index > index)
-    for (const { readers } of ready) tell(this.#host, readers, undefined)
+    for (const { readers } of ready) notify(this.#host, readers, undefined)
   }
 
-  /** There is another leader than the one that was asked. */
+  /** Called when the leader that got the request has been replaced. */
   leaderChanged(): void {
     if (this.#question === undefined) return
     const readers = this.#asking
     this.#end()
-    tell(this.#host, readers, etcdError('leader-changed'))
+    notify(this.#host, readers, etcdError('leader-changed'))
   }
 
-  /** The leader has committed something in its term: it can answer from now on. */
+  /** Resends the request: a leader can serve it only once it has committed an entry in its term. */
   askAgain(): void {
     if (this.#question !== undefined) this.#ask(this.#question)
   }
@@ -81,7 +81,7 @@ export class LinearizableReads {
     this.#limit = clock.after(this.#timeoutMs, () => {
       const readers = this.#asking
       this.#end()
-      tell(this.#host, readers, etcdError('timeout'))
+      notify(this.#host, readers, etcdError('timeout'))
     })
     this.#host.cause = cause
     this.#ask(this.#question)
@@ -96,7 +96,7 @@ export class LinearizableReads {
   }
 }
 
-function tell(host: Host, readers: readonly Reader[], error: EtcdError | undefined): void {
+function notify(host: Host, readers: readonly Reader[], error: EtcdError | undefined): void {
   const before = host.cause
   for (const { cause, then } of readers) {
     host.cause = cause

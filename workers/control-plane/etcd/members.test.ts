@@ -9,7 +9,7 @@ describe('a group of three etcd members', () => {
     await group.as(async (client) => {
       for (const name of ['m1', 'm2', 'm3']) expect(await client.put(name, name, name)).toBe('OK')
       for (const name of ['m1', 'm2', 'm3']) expect(await client.get(name, 'm1')).toBe('m1')
-      const headers = await Promise.all(['m1', 'm2', 'm3'].map((name) => client.tell(name, { type: 'status' })))
+      const headers = await Promise.all(['m1', 'm2', 'm3'].map((name) => client.requestFrom(name, { type: 'status' })))
       expect(new Set(headers.map(({ header }) => header.revision))).toEqual(new Set([4]))
       expect(new Set(headers.map(({ header }) => header.clusterId)).size).toBe(1)
       expect(new Set(headers.map(({ header }) => header.memberId)).size).toBe(3)
@@ -61,7 +61,7 @@ describe('a group of three etcd members', () => {
       for (const { machine } of others) machine.powerOff()
       // It still believes to lead, and its log takes the entry.
       expect(await client.put(leader.name, 'b', 2)).toMatch('etcdserver: request timed out')
-      const { result } = await client.tell(leader.name, { type: 'status' })
+      const { result } = await client.requestFrom(leader.name, { type: 'status' })
       expect(result).toMatchObject({ leader: '', errors: ['etcdserver: no leader'] })
       expect(await client.put(leader.name, 'c', 3)).toBe('context deadline exceeded')
       expect(await client.get(leader.name, 'a')).toBe('etcdserver: request timed out')
@@ -104,7 +104,7 @@ describe('a group of three etcd members', () => {
     await group.run(5000)
     await group.as(async (client) => {
       expect(await client.get(first.name, 'a')).toBe(2)
-      const { result } = await client.tell(first.name, { type: 'status' })
+      const { result } = await client.requestFrom(first.name, { type: 'status' })
       expect(result).toMatchObject({ errors: [] })
     })
     expect((await group.leader()).name).not.toBe(first.name)
@@ -148,7 +148,7 @@ describe('a group of three etcd members', () => {
       await client.host.clock.sleep(4000)
       expect(await client.get(other, 'a')).toBe(1)
       // Any member is asked; the leader answers.
-      const { result } = await client.tell(other, { type: 'lease-keep-alive', id: 7 })
+      const { result } = await client.requestFrom(other, { type: 'lease-keep-alive', id: 7 })
       expect(result).toMatchObject({ ttlSeconds: 6 })
       await client.host.clock.sleep(8000)
       expect(await client.get(other, 'a')).toBe(undefined)

@@ -1,5 +1,5 @@
-// The other members: a stream of Raft's messages to each, dialled again whenever it breaks, snapshots on connections of their
-// own, and what one member asks another. What cannot be sent is dropped, and Raft is told. Like
+// The peer transport: a stream of Raft messages to each member, redialed whenever it breaks, separate connections for
+// snapshots, and requests between members. A message that cannot be sent is dropped and reported to Raft. Like
 // server/etcdserver/api/rafthttp.
 
 import type { EtcdMember } from '../../protocols/etcd.ts'
@@ -13,10 +13,10 @@ import { raftIdOf } from './member-id.ts'
 import type { Reply } from './proposals.ts'
 import type { Message } from './raft/message.ts'
 
-/** Like rafthttp: how long dialling may take, and how long a connection may be silent while it should not be. */
+/** Like rafthttp: the dial timeout, and how long a connection may stay silent while a response is due. */
 const dialMs = 2000
 const silentMs = 5000
-/** A dial that failed is repeated after so long, then after twice as long. */
+/** The delay before a failed dial is retried. It then doubles. */
 const redialMs = 100
 const mostRedialMs = 1000
 const snapshotMs = 60_000
@@ -27,8 +27,8 @@ type Peer = {
   stream: ClientStream<RaftProtocol> | undefined
   isActive: boolean
   activeSinceMs: number
-  heardMs: number
-  /** When the first message was sent that nothing has been heard after; Infinity: none was. */
+  lastContactMs: number
+  /** When the first message since the peer's last one was sent, or Infinity if none was. */
   unansweredMs: number
   redialMs: number
 }
@@ -51,7 +51,7 @@ export class Peers {
     server.host.clock.every(1000, () => this.#hangUpOnSilence())
   }
 
-  /** How many others there is a connection to. */
+  /** The number of connected peers. */
   get activeCount(): number {
     return [...this.#peers.values()].filter(({ isActive }) => isActive).length
   }
@@ -65,7 +65,7 @@ export class Peers {
     return peer?.isActive === true && peer.activeSinceMs <= sinceMs
   }
 
-  /** The member with which there has been a connection for longest, of those that `isWanted`. Like longestConnected. */
+  /** The wanted member that has been connected longest. Like longestConnected. */
   longestConnected(isWanted: (member: EtcdMember) => boolean): EtcdMember | undefined {
     const active = [...this.#peers.values()].filter((peer) => peer.isActive && isWanted(peer.member))
     return active.sort((a, b) => a.activeSinceMs - b.activeSinceMs)[0]?.member
@@ -87,7 +87,7 @@ export class Peers {
       stream: undefined,
       isActive: false,
       activeSinceMs: 0,
-      heardMs: 0,
+      lastContactMs: 0,
       unansweredMs: Number.POSITIVE_INFINITY,
       redialMs,
     }
@@ -118,7 +118,7 @@ export class Peers {
     }
   }
 
-  /** Asks another member, and answers with what it says. */
+  /** Sends a request to another member, and replies with its result. */
   ask(id: string, request: RaftRequest, reply: Reply): void {
     const peer = this.#peers.get(raftIdOf(id))
     if (!peer) return reply(etcdError('no-leader'))
@@ -176,7 +176,7 @@ export class Peers {
     )
   }
 
-  /** A connection on which nothing comes back is given up, lest what is sent waits in it for a link to be repaired. */
+  /** Closes silent connections. Otherwise messages would queue in them until the link is repaired. */
   #hangUpOnSilence(): void {
     const { clock } = this.#server.host
     for (const peer of this.#peers.values()) {
@@ -260,7 +260,7 @@ export class Peers {
     }
   }
 
-  /** Who calls and is not known yet can be answered from now on: a newcomer's log does not tell of the others. */
+  /** Registers an unknown caller so that it can get responses: a new member's log does not list the others yet. */
   #meet(id: string, peerUrls: readonly string[]): void {
     if (!this.#peers.has(raftIdOf(id))) this.set({ id, name: '', peerUrls, clientUrls: [], isLearner: false })
   }

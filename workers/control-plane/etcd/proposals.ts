@@ -1,5 +1,5 @@
-// Proposals that have not been applied yet: who waits for them, and until when. Like the waiting in
-// server/etcdserver/v3_server.go and its time-outs.
+// Tracks the callers of proposals that have not been applied yet, and their deadlines. Like the waits and timeouts in
+// server/etcdserver/v3_server.go.
 import type { EtcdError, EtcdResult } from '../../protocols/etcd.ts'
 import type { Host } from '../../simulation/host.ts'
 import { type EtcdErrorName, etcdError } from './etcd-error.ts'
@@ -12,11 +12,11 @@ export class Proposals<Proposed extends object> {
   readonly #host: Host
   readonly #timeoutMs: number
   readonly #timeoutReason: (proposed: Proposed, sinceMs: number) => EtcdErrorName
-  /** Oldest first. The very object that was proposed is what is waited for: an earlier run's are others. */
+  /** Oldest first. Keyed by identity, so that proposals from before a restart never match. */
   readonly #waiting = new Map<Proposed, Waiting>()
   #isWatched = false
 
-  /** `timeoutReason` says which error tells why a proposal was not applied in time. */
+  /** `timeoutReason` chooses the error for a proposal that was not applied in time. */
   constructor(host: Host, timeoutMs: number, timeoutReason: (proposed: Proposed, sinceMs: number) => EtcdErrorName) {
     this.#host = host
     this.#timeoutMs = timeoutMs

@@ -1,5 +1,5 @@
-// Drives Raft: what it has ready is stored, sent and applied, in the order that its promises need. A leader sends while its
-// own disk writes; a follower answers when its disk has written. Like server/etcdserver/raft.go.
+// Drives Raft: each Ready is stored, sent and applied before the next is taken. A leader sends while its disk writes,
+// but a follower responds only after its disk has synced. Like server/etcdserver/raft.go.
 import type { Timer } from '../../simulation/agenda.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Logger } from './raft/logger.ts'
@@ -10,15 +10,15 @@ import { RawNode } from './raft/raw-node.ts'
 import type { Ready } from './raft/ready.ts'
 import type { WriteAheadLog } from './write-ahead-log.ts'
 
-/** What is done with what Raft has ready. */
+/** The consumer of each Ready. */
 export type RaftApplication = {
   send(messages: readonly Message[]): void
-  /** Fetches code that applying needs, if it is not there. */
+  /** Loads any missing code that is needed to apply the entries. */
   prepare(entries: readonly Entry[]): Promise<void> | undefined
   apply(entries: readonly Entry[]): void
-  /** Takes over what another member had applied. */
+  /** Replaces the state with another member's snapshot. */
   restore(snapshot: Snapshot): void
-  /** All that has been applied so far. */
+  /** A snapshot of the applied state. */
   snapshot(): Snapshot
   roleChanged(now: SoftState, before: SoftState): void
   /** The log or the vote has changed, with nothing to apply yet. */
@@ -36,7 +36,7 @@ export type RaftSettings = {
   readonly entries: readonly Entry[]
 }
 
-/** Like the settings of etcd: how much goes into one message, how many may be on their way, how much waits to be committed. */
+/** etcd's limits on the size of a message, the messages in flight, and the committed entries in one Ready. */
 const maxSizePerMessage = 512 * 1024
 const maxInflightMessages = 4096 / 8
 const maxCommittedSizePerReady = 64 * 1024 * 1024
@@ -97,7 +97,7 @@ export class RaftLoop {
     return this.#soft.role === 'StateLeader'
   }
 
-  /** It leads and nobody else belongs to the group: no ticks, and nobody to ask, before a read. */
+  /** The only member of a cluster needs no ticks, and no quorum check before a read. */
   get leadsAlone(): boolean {
     return this.isLeader && this.node.raft.tracker.isSingleton && this.node.raft.tracker.progress.size === 1
   }
@@ -106,29 +106,29 @@ export class RaftLoop {
     return this.#state
   }
 
-  /** An election comes sooner by so many ticks. */
+  /** Brings the next election forward by `ticks`. */
   advanceTicks(ticks: number): void {
     for (let i = 0; i < ticks; i++) this.node.tick()
     this.work()
   }
 
-  /** Does all there is to do; to be called whenever Raft was told something. */
+  /** Handles every pending Ready. Call it after each input to Raft. */
   work(): void {
     while (!this.#isBusy && this.node.hasReady()) {
       this.#isBusy = true
       const ready = this.node.ready()
       const preparing = this.#application.prepare(ready.committedEntries)
-      if (preparing === undefined) this.#carryOut(ready)
+      if (preparing === undefined) this.#handleReady(ready)
       else
         this.#host.spawn(async () => {
           await preparing
-          this.#carryOut(ready)
+          this.#handleReady(ready)
           this.work()
         })
     }
   }
 
-  #carryOut(ready: Ready): void {
+  #handleReady(ready: Ready): void {
     const { softState, hardState, readStates, entries, snapshot, committedEntries, messages } = ready
     const before = this.#soft
     if (softState) this.#soft = softState
@@ -142,14 +142,14 @@ export class RaftLoop {
       this.storage.setHardState(hardState)
     }
     if (entries.length > 0) this.#log.saveEntries(entries)
-    // What is committed is on a quorum's disks, whatever this one has: it need not wait, unless a snapshot comes first.
+    // Committed entries are on a quorum's disks, so they need not wait for this disk, unless a snapshot precedes them.
     if (!snapshot && committedEntries.length > 0) this.#application.apply(committedEntries)
     if (softState) {
       this.#tick(!this.leadsAlone)
       this.#application.roleChanged(softState, before)
     } else if (ready.mustSync && !snapshot && committedEntries.length === 0) this.#application.logChanged()
     const finish = (): void => {
-      if (snapshot) this.#takeOver(snapshot)
+      if (snapshot) this.#applySnapshot(snapshot)
       if (entries.length > 0) this.storage.append(entries)
       if (snapshot && committedEntries.length > 0) this.#application.apply(committedEntries)
       if (!isLeader && messages.length > 0) this.#application.send(messages)
@@ -163,12 +163,12 @@ export class RaftLoop {
     })
   }
 
-  #takeOver(snapshot: Snapshot): void {
+  #applySnapshot(snapshot: Snapshot): void {
     this.storage.applySnapshot(snapshot)
     this.#application.restore(snapshot)
   }
 
-  /** The group has changed: somebody alone has nothing to tick for. */
+  /** Call it after a membership change: a single member needs no ticks. */
   adjustTicks(): void {
     this.#tick(!this.leadsAlone)
   }
@@ -185,7 +185,7 @@ export class RaftLoop {
   }
 }
 
-/** A snapshot that another member needs is taken when it is needed, of all that has been applied. */
+/** Takes a snapshot of the applied state on demand, when another member needs one. */
 class StateStorage extends MemoryStorage {
   readonly #take: () => Snapshot
 
@@ -199,5 +199,5 @@ class StateStorage extends MemoryStorage {
   }
 }
 
-const nobody = () => {}
-const silent: Logger = { debug: nobody, info: nobody, warning: nobody, error: nobody }
+const discard = () => {}
+const silent: Logger = { debug: discard, info: discard, warning: discard, error: discard }

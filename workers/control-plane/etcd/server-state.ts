@@ -22,7 +22,7 @@ export class MemberState {
     this.#learners = undefined
   }
 
-  tell(dbBytes: number): void {
+  report(dbBytes: number): void {
     const { raft, machine, appliedIndex: applied, host, clusterId, config } = this.#server
     const { store } = machine
     const { term, vote, commit } = raft.state

@@ -1,5 +1,5 @@
-// One member of etcd as a server: takes requests, has what changes something agreed on by the group, applies what was
-// agreed on, and answers. Raft decides the order (raft-loop.ts); it knows nothing of connections. Like
+// One etcd member: it takes requests, proposes each change to Raft and responds once it has applied that change.
+// Entries are applied once, in the order that Raft decides (raft-loop.ts). Connections are handled elsewhere. Like
 // server/etcdserver/server.go and v3_server.go.
 
 import type { EtcdError, EtcdHeader, EtcdMember, EtcdRequest, EtcdResponse, TxnRequest } from '../../protocols/etcd.ts'
@@ -26,7 +26,7 @@ import { malformed, type Proposal, StateMachine, type StateSnapshot } from './st
 import { WatchHub } from './watch-hub.ts'
 import type { Recovered, WriteAheadLog } from './write-ahead-log.ts'
 
-/** What an entry of the log carries; it is told from others by being itself. */
+/** The payload of a log entry. Payloads are compared by identity. */
 type Proposed = { readonly proposal: Proposal }
 const compactionBatch = 1000
 const compactionSleepMs = 10
@@ -39,15 +39,15 @@ export class EtcdServer implements RaftApplication {
   readonly watches: WatchHub
   readonly raft: RaftLoop
   readonly leases: LeaseKeeper
-  /** A request is refused before anything else is asked, where users have to log in. */
+  /** Rejects a request before any other check, when authentication is enabled. */
   guard: ((request: EtcdRequest) => EtcdError | undefined) | undefined
   /** The other members; undefined until there are any. */
   peers: Peers | undefined
   /** Called when the leader or this member's role has changed. */
   onRoleChange: (() => void) | undefined
-  /** Called when somebody has come to the group or gone. */
+  /** Called when a member has been added or removed. */
   onGroupChange: (() => void) | undefined
-  /** Called when the group has lost this member. */
+  /** Called when this member has been removed from the cluster. */
   onRemoved: (() => void) | undefined
   readonly #log: WriteAheadLog
   readonly #services: Lazy<typeof import('./api/services.ts')>
@@ -63,7 +63,7 @@ export class EtcdServer implements RaftApplication {
   #isSnapshotDue = false
   #database = 0
   #leaderSinceMs = 0
-  /** Proposals that came while nobody led. */
+  /** Proposals that arrived while there was no leader. */
   #held: Proposed[] = []
 
   constructor(host: Host, config: EtcdConfig, log: WriteAheadLog, recovered: Recovered) {
@@ -99,7 +99,7 @@ export class EtcdServer implements RaftApplication {
     )
   }
 
-  /** 5 s, and twice the time of an election. */
+  /** 5 s plus twice the election timeout. */
   get requestTimeoutMs(): number {
     return 5000 + 2 * this.electionMs
   }
@@ -139,7 +139,7 @@ export class EtcdServer implements RaftApplication {
     return this.raft.isLeader
   }
 
-  /** Undefined: nobody leads, or somebody unknown. */
+  /** Undefined if there is no leader, or if it is not a known member. */
   get leader(): EtcdMember | undefined {
     const { lead } = this.raft.soft
     return lead === none ? undefined : this.#machine.membership.byRaftId(lead)
@@ -198,7 +198,7 @@ export class EtcdServer implements RaftApplication {
     }
   }
 
-  /** A learner answers what it has itself, and nothing else. */
+  /** A learner serves only requests that need nothing but its local state. */
   #rejectionOfLearner(request: EtcdRequest): EtcdError | undefined {
     if (!this.isLearner || request.type === 'status' || request.type === 'connect') return undefined
     if (request.type === 'range' && request.serializable === true) return undefined
@@ -216,13 +216,13 @@ export class EtcdServer implements RaftApplication {
     this.read((error) => reply(error ?? this.#machine.apply(request, 0).result))
   }
 
-  /** Calls `then` when what this member has shows all that was committed when it was asked. */
+  /** Calls `then` once this member has applied everything that was committed at the time of the call. */
   read(then: (error: EtcdError | undefined) => void): void {
     if (this.raft.leadsAlone && this.raft.state.commit === this.#appliedIndex) then(undefined)
     else this.#reads.add(then)
   }
 
-  /** The one way in for all that changes something; the answer comes when it has been applied here. */
+  /** The only entry point for writes. It replies once this member has applied the proposal. */
   propose(proposal: Proposal, reply: Reply): void {
     if (proposalBytes(proposal) > this.config.maxRequestBytes) return reply(etcdError('request-too-large'))
     const proposed: Proposed = { proposal }
@@ -237,7 +237,7 @@ export class EtcdServer implements RaftApplication {
     this.raft.work()
   }
 
-  /** A change of who belongs to the group. */
+  /** Proposes a membership change. */
   proposeChange(change: Omit<ConfChange, 'context'>, context: MemberContext, reply: Reply): void {
     const whole: ConfChange = { ...change, context: JSON.stringify(context) }
     this.#proposals.add(whole, reply)
@@ -276,7 +276,7 @@ export class EtcdServer implements RaftApplication {
     this.#machine.lazy = lazyState(this, snapshot)
   }
 
-  /** The part of a snapshot that needs code which is not there yet. */
+  /** Restores the part of a snapshot whose code loads lazily. */
   async recoverLazyState(): Promise<void> {
     const snapshot = this.#machine.lazySnapshot
     if (snapshot !== undefined) await this.#loadLazyState(snapshot)
@@ -285,7 +285,7 @@ export class EtcdServer implements RaftApplication {
   apply(entries: readonly Entry[]): void {
     const { cause } = this.host
     for (const entry of entries) {
-      // What came with a snapshot has been applied already.
+      // Skip the entries that a snapshot already covers.
       if (entry.index <= this.#appliedIndex) continue
       this.#appliedIndex = entry.index
       this.#appliedTerm = entry.term
@@ -294,7 +294,7 @@ export class EtcdServer implements RaftApplication {
     }
     this.host.cause = cause
     this.#reads.appliedTo(this.#appliedIndex)
-    this.tellState()
+    this.reportState()
     const since = this.#appliedIndex - this.#snapshotIndex
     if (since >= this.config.snapshotCount || (this.#isSnapshotDue && since > 0)) this.#saveSnapshot()
   }
@@ -310,12 +310,12 @@ export class EtcdServer implements RaftApplication {
     this.watches.publish(events)
     if (proposal.type === 'lease-grant' || proposal.type === 'lease-revoke') this.leases.watch()
     if (proposal.type !== 'compact' || result.type === 'error') return
-    // After a compaction the log would be the last to remember what history has forgotten.
+    // Otherwise the log would keep the compacted revisions alive.
     this.#isSnapshotDue = true
     this.#forgetCompacted(this.#machine)
   }
 
-  /** A leader's empty entry: all of earlier terms has been applied. */
+  /** Handles a new leader's empty entry, which shows that all entries of earlier terms have been applied. */
   #beginTerm(): void {
     if (this.isLeader) this.leases.promote()
     this.#reads.askAgain()
@@ -353,7 +353,7 @@ export class EtcdServer implements RaftApplication {
     this.#log.forget(this, this.raft.state, [])
     if (data.late !== undefined) this.host.spawn(() => this.recoverLazyState())
     this.#reads.appliedTo(this.#appliedIndex)
-    this.tellState()
+    this.reportState()
   }
 
   snapshot(): Snapshot {
@@ -361,7 +361,7 @@ export class EtcdServer implements RaftApplication {
     return { index: this.#appliedIndex, term: this.#appliedTerm, confState: this.#confState, data }
   }
 
-  /** Saves the whole state, then lets go of the entries that it contains, but for those that somebody may be missing. */
+  /** Saves the whole state, then discards the entries that it covers, except those that a slow follower may need. */
   #saveSnapshot(): void {
     const snapshot = this.snapshot()
     const { storage, node } = this.raft
@@ -389,33 +389,33 @@ export class EtcdServer implements RaftApplication {
       for (const proposed of held) this.#proposeNow(proposed)
     }
     this.onRoleChange?.()
-    this.tellState()
+    this.reportState()
   }
 
   logChanged(): void {
     // A single member commits as soon as its disk has written, and reports then.
-    if (!this.raft.leadsAlone) this.#state.tell(this.#database)
+    if (!this.raft.leadsAlone) this.#state.report(this.#database)
   }
 
   readable(reads: readonly ReadState[]): void {
-    this.#reads.answered(reads)
+    this.#reads.onReadStates(reads)
   }
 
-  /** Makes room a batch at a time, so that requests come between. Like --compaction-batch-limit and its sleep. */
+  /** Frees space in batches, so that requests can run in between. Like --compaction-batch-limit and its sleep. */
   #forgetCompacted(machine: StateMachine): void {
     if (machine.store.forget(compactionBatch)) return
     this.host.clock.after(compactionSleepMs, () => this.#forgetCompacted(machine))
   }
 
-  tellState(): void {
+  reportState(): void {
     this.#database = Math.max(this.#database, databaseBytes(this.#machine.store.bytes))
-    this.#state.tell(this.#database)
+    this.#state.report(this.#database)
   }
 
-  /** A defragmentation has given back what was free. */
+  /** Releases the free space after a defragmentation. */
   shrinkDatabase(): void {
     this.#database = 0
-    this.tellState()
+    this.reportState()
   }
 }
 

@@ -24,7 +24,7 @@ import { arranged } from './mvcc/arranged.ts'
 import { MvccStore, type StoreSnapshot, type StoreWrite } from './mvcc/store.ts'
 import type { V2Proposal } from './v2/proposal.ts'
 
-/** Requests that change something and so go through the log, and what members tell each other by it. */
+/** What goes through the log: client writes, and updates that members publish to each other. */
 export type Proposal =
   | Extract<EtcdRequest, { type: 'put' | 'delete-range' | 'txn' | 'compact' | 'lease-grant' | 'lease-revoke' }>
   | {
@@ -36,7 +36,7 @@ export type Proposal =
   | { readonly type: 'cluster-version'; readonly version: string }
   | LazyProposal
 
-/** What only a part that is fetched when it is needed can apply. */
+/** Proposals that only the lazily loaded part can apply. */
 export type LazyProposal =
   | Extract<
       EtcdRequest,
@@ -46,10 +46,10 @@ export type LazyProposal =
     >
   | V2Proposal
 
-/** That part: it has state of its own, and may refuse what others would apply. */
+/** The lazily loaded part. It has its own state, and may reject any proposal. */
 export type LazyState = {
-  /** Why a proposal is refused, before it is applied. */
-  refuse(proposal: Proposal): EtcdError | undefined
+  /** Why a proposal is rejected, before it is applied. */
+  reject(proposal: Proposal): EtcdError | undefined
   apply(proposal: LazyProposal): EtcdResult | EtcdError
   snapshot(): unknown
 }
@@ -66,17 +66,17 @@ export type StateSnapshot = {
 }
 
 const nothing: readonly MvccEvent[] = []
-/** Nobody but members asks for it. */
+/** The result of proposals that only members make. */
 const done: Applied = { result: { type: 'health', health: true }, events: nothing }
 
 export class StateMachine {
   readonly store: MvccStore
   readonly lessor = new Lessor()
   readonly membership: Membership
-  /** What all members understand; '' until a leader has told. */
+  /** The cluster version, which all members support. Empty until a leader has set it. */
   version: string
   lazy: LazyState | undefined
-  /** What the lazy part of a snapshot had, until that part is there. */
+  /** The lazy part's state in a snapshot, kept until that part has loaded. */
   readonly lazySnapshot: unknown
 
   constructor(snapshot: StateSnapshot | undefined, nowMs: number) {
@@ -103,7 +103,7 @@ export class StateMachine {
 
   /** `nowMs` only dates leases. */
   apply(proposal: Proposal, nowMs: number): Applied {
-    const rejection = this.lazy?.refuse(proposal)
+    const rejection = this.lazy?.reject(proposal)
     if (rejection) return { result: rejection, events: nothing }
     switch (proposal.type) {
       case 'put':
@@ -242,7 +242,7 @@ export class StateMachine {
   }
 }
 
-/** What is wrong with a request however the keys are: it does not come to the log. Like server/etcdserver/api/v3rpc/key.go. */
+/** Finds errors that do not depend on the stored keys. Such a request never reaches the log. Like server/etcdserver/api/v3rpc/key.go. */
 export function malformed(op: RequestOp): EtcdError | undefined {
   if (op.type !== 'txn')
     return op.key === '' && (op.type === 'put' || op.rangeEnd === undefined) ? etcdError('empty-key') : undefined

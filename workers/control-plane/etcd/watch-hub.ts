@@ -1,5 +1,5 @@
-// etcd's watchers: who wants to hear of which keys. A watcher that asks for the past first gets its history in one go
-// and is in step from then on. Like server/storage/mvcc/watchable_store.go.
+// Delivers events to the watchers of key ranges. A watcher that starts at a past revision first gets its history at
+// once, and is synced from then on. Like server/storage/mvcc/watchable_store.go.
 import type { EtcdHeader, EtcdWatchResponse, MvccEvent, WatchRequest } from '../../protocols/etcd.ts'
 import { etcdError } from './etcd-error.ts'
 import type { MvccStore } from './mvcc/store.ts'
@@ -8,7 +8,7 @@ import { isWithin } from './state-machine.ts'
 type Watcher = {
   readonly request: WatchRequest
   readonly push: (response: EtcdWatchResponse) => void
-  /** Whether it heard anything since the last progress notification. */
+  /** True if it got no event since the last progress notification. */
   quiet: boolean
 }
 
@@ -50,7 +50,7 @@ export class WatchHub {
     this.#byDirectory.clear()
   }
 
-  /** Another member's state has taken the place of this one's: watchers are told what they missed, if it is still known. */
+  /** Switches to a store from another member's snapshot. Watchers get the events that they missed, unless those are compacted. */
   replaceStore(store: MvccStore): void {
     const nextRevision = this.#store.revision + 1
     this.#store = store
@@ -61,7 +61,7 @@ export class WatchHub {
     }
   }
 
-  /** Ends the watches that want to know when nobody leads. */
+  /** Ends the watches that require a leader. */
   cancelLeaderless(): void {
     for (const watcher of this.#watchers)
       if (watcher.request.requireLeader === true) this.#cancel(watcher, etcdError('no-leader').message)
@@ -76,7 +76,7 @@ export class WatchHub {
     })
   }
 
-  /** Tells the events of one revision to those who asked for them. */
+  /** Sends the events of one revision to the matching watchers. */
   publish(events: readonly MvccEvent[]): void {
     if (events.length === 0) return
     const header = this.#header()
@@ -107,7 +107,7 @@ export class WatchHub {
     return found
   }
 
-  /** Tells the revision to the watchers that asked for it and heard nothing since the last time. */
+  /** Sends the revision to the watchers that asked for progress and got no event since the last notification. */
   notifyProgress(): void {
     for (const watcher of this.#watchers) {
       if (watcher.request.progressNotify === true && watcher.quiet) watcher.push({ header: this.#header(), events: [] })

@@ -1,13 +1,13 @@
-// What a member of etcd has on its disk: the log of Raft with what Raft must not forget, and a snapshot of the state every
-// so often, with which the log starts anew. Like server/storage/wal and server/etcdserver/api/snap.
+// A member's durable state: the Raft log, the hard state and a periodic snapshot, after which the log is truncated.
+// Like server/storage/wal and server/etcdserver/api/snap.
 import type { HostDisk } from '../../simulation/host.ts'
 import type { Entry, HardState, Snapshot } from './raft/message.ts'
 
 export type LogRecord =
-  /** Which member of which group this is: the first record. */
+  /** The first record, which identifies the member and its cluster. */
   | { readonly type: 'metadata'; readonly memberId: string; readonly clusterId: string }
   | { readonly type: 'state'; readonly state: HardState }
-  /** Entries at places that were written before replace those, and what came after them. */
+  /** An entry at an existing index replaces that entry and all later ones. */
   | { readonly type: 'entries'; readonly entries: readonly Entry[] }
 
 export type Identity = { readonly memberId: string; readonly clusterId: string }
@@ -28,7 +28,7 @@ export class WriteAheadLog {
     this.#snapPath = `${dataDir}/member/snap/db`
   }
 
-  /** Undefined: the disk knows of no earlier run. */
+  /** Undefined if the disk has no earlier state. */
   recover(): Recovered | undefined {
     const records = this.#disk.readLog(this.#walPath) as readonly LogRecord[]
     return recoverFrom(records, this.#disk.read(this.#snapPath) as Snapshot | undefined)
@@ -51,7 +51,7 @@ export class WriteAheadLog {
     this.#disk.write(this.#snapPath, snapshot)
   }
 
-  /** Starts the log anew with what a snapshot that is on the disk does not have. */
+  /** Rewrites the log with only what the synced snapshot does not cover. */
   forget(identity: Identity, state: HardState, entries: readonly Entry[]): void {
     const records: LogRecord[] = [
       { type: 'metadata', ...identity },

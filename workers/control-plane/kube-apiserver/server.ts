@@ -221,16 +221,16 @@ export class Server {
     if (!isRead) this.mutating--
     this.#requests++
     if (info) this.metrics.countRequest(info, code, tookMs)
-    this.#tellState()
+    this.#reportState()
   }
 
   countWatch(info: RequestInfo, change: 1 | -1): void {
     this.#watches += change
     this.metrics.countWatch(info, change)
-    this.#tellState()
+    this.#reportState()
   }
 
-  #tellState(): void {
+  #reportState(): void {
     this.host.trace.state({ requestsInFlight: this.inFlight, requests: this.#requests, watches: this.#watches })
   }
 

@@ -12,6 +12,6 @@ export class StatusError extends Error {
   }
 }
 
-export function refuse(status: Status): never {
+export function reject(status: Status): never {
   throw new StatusError(status)
 }

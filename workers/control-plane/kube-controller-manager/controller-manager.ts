@@ -62,8 +62,8 @@ export class ControllerManager {
     host.spawn(async () => {
       await informers.waitForSync()
       for (const start of whenSynced) start()
-      for (const options of running) runController(host, { ...options, onChange: () => this.#states.tell() })
-      this.#states.tell()
+      for (const options of running) runController(host, { ...options, onChange: () => this.#states.report() })
+      this.#states.report()
     })
   }
 

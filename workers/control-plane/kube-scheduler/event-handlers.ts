@@ -32,7 +32,7 @@ export function addEventHandlers(host: Host, informers: InformerFactory, sinks: 
   addNodeHandler(host, informers, sinks)
 }
 
-function tell(host: Host, { queue, wake }: Sinks, event: ClusterEvent): void {
+function notify(host: Host, { queue, wake }: Sinks, event: ClusterEvent): void {
   queue.moveFor(event, host.clock.nowMs(), host.cause)
   wake()
 }
@@ -70,10 +70,10 @@ function setAssigned(host: Host, sinks: Sinks, pod: Pod, old: Pod | undefined): 
     return
   }
   cache.setPod(podInfo(pod))
-  if (old?.spec.nodeName) return tell(host, sinks, { type: 'pod-changed', pod, old })
+  if (old?.spec.nodeName) return notify(host, sinks, { type: 'pod-changed', pod, old })
   queue.remove(uid)
   nominator.remove(uid)
-  tell(host, sinks, { type: 'pod-assigned', pod })
+  notify(host, sinks, { type: 'pod-assigned', pod })
 }
 
 function updateWaiting(host: Host, { queue, nominator, cache, wake }: Sinks, old: Pod, pod: Pod): void {
@@ -94,7 +94,7 @@ function removePod(host: Host, sinks: Sinks, pod: Pod): void {
   nominator.remove(uid)
   if (!pod.spec.nodeName) return sinks.wake()
   cache.removePod(uid)
-  tell(host, sinks, { type: 'pod-deleted', pod })
+  notify(host, sinks, { type: 'pod-deleted', pod })
 }
 
 /** Whether only the status changed. The generation increases with every change of the spec. */
@@ -109,17 +109,17 @@ function addNodeHandler(host: Host, informers: InformerFactory, sinks: Sinks): v
   informers.informer<Node>(nodes).addHandler({
     onAdd: (node) => {
       cache.setNode(node)
-      tell(host, sinks, { type: 'node-added', node })
+      notify(host, sinks, { type: 'node-added', node })
     },
     onUpdate: (old, node) => {
       const changed = nodeChange(old, node)
       const matters = changed.labels || changed.taints || changed.unschedulable || changed.allocatable
       if (matters || !deepEqual(old.status?.images, node.status?.images)) cache.setNode(node)
-      if (matters) tell(host, sinks, { type: 'node-changed', node, old, changed })
+      if (matters) notify(host, sinks, { type: 'node-changed', node, old, changed })
     },
     onDelete: (node) => {
       cache.removeNode(keyOf(node))
-      tell(host, sinks, { type: 'node-deleted', node })
+      notify(host, sinks, { type: 'node-deleted', node })
     },
   })
 }

@@ -59,14 +59,14 @@ describe('kube-scheduler', () => {
   it('tries again with growing pauses when a binding is refused, and gives the node back meanwhile', async () => {
     const cluster = new FakeCluster()
     cluster.addNode('n1', small)
-    cluster.refuseBindings = 409
+    cluster.rejectBindings = 409
     cluster.addPod('web', '1')
     await cluster.runTo(8)
     expect(cluster.condition('web')).toMatchObject({
       reason: 'SchedulerError',
       message: 'running Bind plugin "DefaultBinder": the pod is in the way',
     })
-    cluster.refuseBindings = 0
+    cluster.rejectBindings = 0
     await cluster.runTo(30)
     expect(cluster.pod('web')?.spec.nodeName).toBe('n1')
   })

@@ -70,17 +70,17 @@ export const kubeScheduler: Program = component(async (host) => {
     settings.profiles.map(({ schedulerName, plugins }) => ({ schedulerName, plugins: [...plugins, gate] })),
     settings.backoff,
   )
-  const tell = (event: ClusterEvent) => {
+  const notify = (event: ClusterEvent) => {
     queue.moveFor(event, host.clock.nowMs(), host.cause)
     loop.wake()
   }
   const volumes = new LazyCache(host, informers, async () => {
     const { VolumeBinder } = await import('./volume-binder.ts')
-    return new VolumeBinder(host, informers, client(), () => tell({ type: 'storage-changed' }))
+    return new VolumeBinder(host, informers, client(), () => notify({ type: 'storage-changed' }))
   })
   const devices = new LazyCache(host, informers, async () => {
     const { Devices } = await import('./devices/devices.ts')
-    return new Devices(host, informers, client(), queue, tell)
+    return new Devices(host, informers, client(), queue, notify)
   })
   const cache = new NodeCache(lookupsOf(informers, volumes, devices))
   const nominator = new Nominator()

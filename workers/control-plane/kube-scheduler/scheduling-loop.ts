@@ -48,8 +48,8 @@ export class SchedulingLoop {
 
   /** Must be called whenever the queue may have gained a pod. */
   wake(): void {
-    if (this.#busy || !this.#leading) return this.#tellState()
-    if (!this.#options.queue.hasNext) return this.#tellState()
+    if (this.#busy || !this.#leading) return this.#reportState()
+    if (!this.#options.queue.hasNext) return this.#reportState()
     this.#busy = true
     this.#host.clock.after(0, () => this.#step())
   }
@@ -60,10 +60,10 @@ export class SchedulingLoop {
     this.#inHand = queued?.info.key ?? ''
     if (queued) this.#host.clock.after(cycleMs, () => this.#step())
     else this.#busy = false
-    this.#tellState()
+    this.#reportState()
   }
 
-  #tellState(): void {
+  #reportState(): void {
     const { active, backoff, unschedulable } = this.#options.queue.lengths
     const state = { leader: this.#leading, active, backoff, unschedulable, inHand: this.#inHand }
     if (sameJson(state, this.#lastReported)) return

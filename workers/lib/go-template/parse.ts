@@ -54,14 +54,14 @@ export function parseGoTemplate(file: string, source: string, functions: Readonl
   return { main, named: parser.named }
 }
 
-type Refuse = (offset: number, message: string) => never
+type Reject = (offset: number, message: string) => never
 type Token = { readonly text: string; readonly at: number }
 type Item = { readonly text?: string; readonly tokens?: readonly Token[]; readonly at: number }
 
 const isSpace = (character: string | undefined): boolean => character !== undefined && ' \t\r\n'.includes(character)
 
 /** Texts and actions in turn; `{{-` and `-}}` trim the text beside them. */
-function itemsOf(source: string, refuse: Refuse): Item[] {
+function itemsOf(source: string, reject: Reject): Item[] {
   const items: Item[] = []
   let at = 0
   let trim = false
@@ -77,8 +77,8 @@ function itemsOf(source: string, refuse: Refuse): Item[] {
     const comment = /^\s*\/\*/.test(source.slice(start, start + 10))
     const end = comment ? source.indexOf('*/', start) : start
     const { tokens, next, trims } = comment
-      ? { tokens: [], ...afterComment(source, end, () => refuse(open, 'unclosed comment')) }
-      : tokensOf(source, start, (message) => refuse(open, message))
+      ? { tokens: [], ...afterComment(source, end, () => reject(open, 'unclosed comment')) }
+      : tokensOf(source, start, (message) => reject(open, message))
     if (!comment) items.push({ tokens, at: open })
     trim = trims
     at = next
@@ -86,9 +86,9 @@ function itemsOf(source: string, refuse: Refuse): Item[] {
   return items
 }
 
-function afterComment(source: string, end: number, refuse: () => never): { next: number; trims: boolean } {
+function afterComment(source: string, end: number, reject: () => never): { next: number; trims: boolean } {
   const match = end < 0 ? null : /^\*\/(\s-)?\}\}/.exec(source.slice(end, end + 10))
-  if (!match) return refuse()
+  if (!match) return reject()
   return { next: end + match[0].length, trims: match[1] !== undefined }
 }
 
@@ -98,7 +98,7 @@ const tokenPattern =
 function tokensOf(
   source: string,
   start: number,
-  refuse: (message: string) => never,
+  reject: (message: string) => never,
 ): { tokens: Token[]; next: number; trims: boolean } {
   const tokens: Token[] = []
   for (let at = start; at < source.length; ) {
@@ -116,15 +116,15 @@ function tokensOf(
     tokenPattern.lastIndex = at
     const token = tokenPattern.exec(source)?.[0]
     if (token === undefined) {
-      if (source[at] === '"' || source[at] === '`') refuse('unterminated quoted string')
-      if (/[-+]/.test(source[at] ?? '')) refuse(`illegal number syntax: ${JSON.stringify(source[at])}`)
-      refuse(`unexpected ${JSON.stringify(source[at])} in command`)
+      if (source[at] === '"' || source[at] === '`') reject('unterminated quoted string')
+      if (/[-+]/.test(source[at] ?? '')) reject(`illegal number syntax: ${JSON.stringify(source[at])}`)
+      reject(`unexpected ${JSON.stringify(source[at])} in command`)
     }
     tokens.push({ text: token ?? '', at })
-    if (/^[$.]?[\p{L}_]/u.test(token) && source[at + token.length] === '-') refuse("bad character U+002D '-'")
+    if (/^[$.]?[\p{L}_]/u.test(token) && source[at + token.length] === '-') reject("bad character U+002D '-'")
     at += (token ?? ' ').length
   }
-  return refuse('unclosed action')
+  return reject('unclosed action')
 }
 
 const keywords: ReadonlySet<string> = new Set('if else end range with template define block break continue'.split(' '))

@@ -27,7 +27,7 @@ export function iptablesRules(
   const balanced = new Map<string, readonly string[]>()
   const match = (ip: string, dport: number, text: string, more = '') =>
     `${ip && `-d ${ip}/32 `}-p ${protocol} ${comment(name + text)}${more} -m ${protocol} --dport ${dport}`
-  const refuse = (chain: string, ip: string, dport: number, isDropped: boolean) =>
+  const reject = (chain: string, ip: string, dport: number, isDropped: boolean) =>
     filter.push(
       `-A ${chain} ${match(ip, dport, ` has no ${isDropped ? 'local ' : ''}endpoints`, ip ? '' : toLocal)} -j ${isDropped ? 'DROP' : 'REJECT --reject-with icmp-port-unreachable'}`,
     )
@@ -38,14 +38,14 @@ export function iptablesRules(
     if (masqueradeAll || clusterCIDR)
       nat.push(`-A ${internalChain} ${masqueradeAll ? '' : `! -s ${clusterCIDR} `}${toClusterIp} ${mark}`)
     balanced.set(internalChain, internal)
-  } else refuse('KUBE-SERVICES', clusterIP, port, internalDropped)
+  } else reject('KUBE-SERVICES', clusterIP, port, internalDropped)
 
   const outside = nodePort > 0 ? ['', ...externalIPs] : externalIPs
   for (const ip of outside) {
     const dport = ip ? port : nodePort
     const kind = ip && (spec.externalIPs?.includes(ip) ? ' external IP' : ' loadbalancer IP')
     const sources = kind === ' loadbalancer IP' ? (spec.loadBalancerSourceRanges ?? []) : []
-    if (external.length === 0) refuse('KUBE-EXTERNAL-SERVICES', ip, dport, externalDropped)
+    if (external.length === 0) reject('KUBE-EXTERNAL-SERVICES', ip, dport, externalDropped)
     if (cluster.length === 0) continue
     const firewall = sources.length > 0 && `KUBE-FW-${hash}`
     nat.push(`-A KUBE-${ip ? 'SERVICES' : 'NODEPORTS'} ${match(ip, dport, kind)} -j ${firewall || externalChain}`)

@@ -263,7 +263,7 @@ async function introduceStorage(host: Host, client: RestClient, node: Node | und
 /** Tells how many pods there are and how many are in hand: when that changed, and not more often than is seen. */
 function cardState(host: Host, manager: PodManager): (change: 1 | -1) => void {
   let [inHand, reportedPods, reportedInProgress, planned] = [0, -1, -1, false]
-  const tell = () => {
+  const report = () => {
     planned = false
     const pods = manager.workers.size
     if (pods === reportedPods && inHand === reportedInProgress) return
@@ -275,6 +275,6 @@ function cardState(host: Host, manager: PodManager): (change: 1 | -1) => void {
     inHand += change
     if (planned) return
     planned = true
-    host.clock.after(cardMs, tell)
+    host.clock.after(cardMs, report)
   }
 }

@@ -32,8 +32,8 @@ export function forwardPort(host: Host, exchange: Exchange, target: ForwardTarge
     if (!couldBeHttp(waiting)) {
       const line = waiting
       waiting = ''
-      const answered = (response: Tcp['response']) => exchange.push({ channel: 'stdout', text: response.line })
-      return host.network.ask<Tcp>('tcp', `${target.ip}:${target.port}`, { line }, answered, fail)
+      const onResponse = (response: Tcp['response']) => exchange.push({ channel: 'stdout', text: response.line })
+      return host.network.ask<Tcp>('tcp', `${target.ip}:${target.port}`, { line }, onResponse, fail)
     }
     for (let request = takeRequest(waiting); request; request = takeRequest(waiting)) {
       waiting = request.rest

@@ -72,7 +72,7 @@ function adapt(exchange: ServerExchange<Http>, respond: ServerExchange<Kubelet>[
     push: ignore,
     end: ignore,
     onClose: (handler) => exchange.onClose(handler),
-    onAnswered: ignore,
+    onResponded: ignore,
     onUpload: ignore,
   }
 }

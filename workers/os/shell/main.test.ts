@@ -8,7 +8,7 @@ import { type ShellSession, shell } from './main.ts'
 import { shellMachine } from './testing/shell-machine.ts'
 
 /** Says its arguments, its variables and what it reads. */
-const tell: Program = async (host) => {
+const report: Program = async (host) => {
   host.stdio.stdout(`${host.args.join(',')}\n`)
   return host.args[0] === 'fail' ? 3 : 0
 }
@@ -35,7 +35,7 @@ const confirm: Program = async (host) => {
 }
 
 function terminal({ hasPane = false, completers = new Map<string, Completer>(), restore = '' } = {}) {
-  const { simulation, machine: laptop } = shellMachine('debian', { kubectl: tell, endless, reader, confirm })
+  const { simulation, machine: laptop } = shellMachine('debian', { kubectl: report, endless, reader, confirm })
   let session: ShellSession | undefined
   const written: string[] = []
   const codes: number[] = []
@@ -372,7 +372,7 @@ describe('the shell', () => {
 
   it('decides by [[ ]] as bash does', async () => {
     const shell = await terminal().boot()
-    const tell = (condition: string) => shell.type(`x='a b'; n=3; [[ ${condition} ]] && echo yes || echo no`)
+    const report = (condition: string) => shell.type(`x='a b'; n=3; [[ ${condition} ]] && echo yes || echo no`)
     for (const holds of [
       '$x',
       '-n $x && $n -gt 2',
@@ -385,9 +385,9 @@ describe('the shell', () => {
       '$x =~ ^(a|c)[[:space:]]b$',
       '-d /home/user || -d ~',
     ])
-      expect([holds, await tell(holds)]).toEqual([holds, 'yes\n'])
+      expect([holds, await report(holds)]).toEqual([holds, 'yes\n'])
     for (const fails of ['$y', '-z $x', "$x == 'a*'", '$n -lt 3 || $n -gt 3', '$x =~ ^b', 'b < a', '$x == a* && -z $x'])
-      expect([fails, await tell(fails)]).toEqual([fails, 'no\n'])
+      expect([fails, await report(fails)]).toEqual([fails, 'no\n'])
     expect(
       await shell.type('if [[ -z $y ]]; then echo empty; fi; until [[ $n -ge 5 ]]; do n=$((n+1)); done; echo $n'),
     ).toBe('empty\n5\n')

@@ -350,8 +350,8 @@ export class Timekeeper {
     this.#frameNumber += 1
     this.#unseen += 1
     const nowMs = this.shownMs
-    if (this.#goalMs !== undefined) this.#projector.tellNoMessages()
-    else if (this.#isJump) this.#projector.tellUnderWay(nowMs)
+    if (this.#goalMs !== undefined) this.#projector.dropMessages()
+    else if (this.#isJump) this.#projector.sendInFlight(nowMs)
     const frame: Frame = {
       number: this.#frameNumber,
       nowMs,

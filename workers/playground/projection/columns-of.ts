@@ -8,7 +8,7 @@ export async function columnsOf(
   const kind = projector.kinds.withPlural(plural)
   if (kind && !kind.columns) {
     await kind.open()
-    projector.tellAgain(kind)
+    projector.resend(kind)
   }
   return (kind?.columns ?? []).map(({ name, priority, type }) => ({
     name,

@@ -57,7 +57,7 @@ function isApplied({ metadata: { annotations, managedFields = [] } }: KubeObject
 
 type Cell = string | number | boolean | null
 
-/** Empty until the kind's columns have been loaded; see {@link Projector.tellAgain}. */
+/** Empty until the kind's columns have been loaded; see {@link Projector.resend}. */
 function cellsOf(kind: ShownKind | undefined, object: KubeObject, unixMs: number): Map<string, Cell> {
   return new Map((kind?.columns ?? []).map((column) => [column.name, column.cell(object, unixMs)]))
 }

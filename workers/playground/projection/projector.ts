@@ -147,7 +147,7 @@ export class Projector {
   }
 
   /** Resends all objects of a kind in the next frame, after its table columns have been loaded. */
-  tellAgain({ group, kind }: ShownKind): void {
+  resend({ group, kind }: ShownKind): void {
     for (const [uid, known] of this.#shown.objects)
       if (known.object.kind === kind && known.group === group && isReported(known)) this.#changes.objects.add(uid)
   }
@@ -159,12 +159,12 @@ export class Projector {
   }
 
   /** After a jump in time, sends only the messages that are in flight at `atMs`. */
-  tellUnderWay(atMs: number): void {
+  sendInFlight(atMs: number): void {
     this.#changes.messages = this.history.underWayAt(atMs)
   }
 
   /** Drops the pending messages, when time runs too fast for them to be seen. */
-  tellNoMessages(): void {
+  dropMessages(): void {
     this.#changes.messages = []
   }
 

@@ -54,7 +54,7 @@ export class Interaction {
       case 'process-ready':
         return this.#forEach(args, 'handling Ready', (member) => member.processReady(this.#send))
       case 'raft-state':
-        return this.#tellStates()
+        return this.#printStates()
       case 'report-unreachable':
         return this.#reportUnreachable(args)
       case 'send-snapshot':
@@ -89,7 +89,7 @@ export class Interaction {
       case 'propose-conf-change':
         return this.#proposeConfChange(member(), args.slice(1), input)
       case 'raft-log':
-        return this.#tellLog(member())
+        return this.#printLog(member())
       case 'set-randomized-election-timeout':
         member().node.raft.randomizedElectionTimeout = Number(argument(args, 'timeout'))
         return undefined
@@ -156,10 +156,10 @@ export class Interaction {
 
   #compact(member: Member, index: number): Fault {
     if (!member.storage.compact(index)) return 'requested index is unavailable due to compaction'
-    return this.#tellLog(member)
+    return this.#printLog(member)
   }
 
-  #tellLog({ storage }: Member): Fault {
+  #printLog({ storage }: Member): Fault {
     const [first, last] = [storage.firstIndex(), storage.lastIndex()]
     const entries = last < first ? [] : (storage.entries(first, last + 1, Number.POSITIVE_INFINITY) ?? [])
     if (last < first) this.#output.write(`log is empty: first index=${first}, last index=${last}`)
@@ -167,7 +167,7 @@ export class Interaction {
     return undefined
   }
 
-  #tellStates(): Fault {
+  #printStates(): Fault {
     for (const { node } of this.#members) {
       const { id, softState, hardState, group } = node.status()
       const voter = isVoter(group.voters, id) ? '(Voter)' : '(Non-Voter)'

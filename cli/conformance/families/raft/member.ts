@@ -67,7 +67,7 @@ export class Member {
       this.#output.write('no append work to perform')
       return undefined
     }
-    this.#tellWork(message)
+    this.#printWork(message)
     const { term, vote, commit, entries, snapshot } = message
     const fault = this.#append({ term, vote, commit }, entries, snapshot)
     if (fault === undefined) this.#respond(message, send)
@@ -80,12 +80,12 @@ export class Member {
       this.#output.write('no apply work to perform')
       return
     }
-    this.#tellWork(message)
+    this.#printWork(message)
     this.#apply(message.entries)
     this.#respond(message, send)
   }
 
-  #tellWork(message: Message): void {
+  #printWork(message: Message): void {
     this.#output.write(`Processing:\n${describeMessage({ ...message, responses: [] })}\n`)
   }
 

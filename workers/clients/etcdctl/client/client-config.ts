@@ -27,7 +27,7 @@ type Source = Asker & {
 export async function clientConfig(source: Source): Promise<ClientConfig> {
   const { host, flags } = source
   takeEnvironment(source)
-  if (flags.bool('debug')) tellFlags(source)
+  if (flags.bool('debug')) printFlags(source)
   for (const name of ['cert', 'key', 'cacert'])
     if (flags.changed(name) && flags.string(name) === '')
       throw new Failure(exitCodes.arguments, `empty string is passed to --${name} option`)
@@ -62,7 +62,7 @@ export async function userOf(user: string, given: string, prompt: string, asker:
 }
 
 /** What --debug shows of all flags. The lines that gRPC logs after them are left out. */
-function tellFlags({ flags, inherited, err }: Source): void {
+function printFlags({ flags, inherited, err }: Source): void {
   for (const name of [...inherited].sort()) {
     const text = flags.string(name)
     const shown = flags.specs.get(name)?.type === 'list' ? `[${flags.list(name).join(',')}]` : text

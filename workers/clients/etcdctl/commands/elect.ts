@@ -52,7 +52,7 @@ async function observe(context: Context, client: Client, name: string): Promise<
   const session = await Session.begin(client, sessionTtlSeconds)
   const prefix = `${name}/`
   const range = { key: prefix, rangeEnd: prefixEnd(prefix) }
-  const tell = (header: EtcdHeader, kv: KeyValue) =>
+  const printLeader = (header: EtcdHeader, kv: KeyValue) =>
     context.printer().get(header, { type: 'range', kvs: [kv], more: false, count: 1 })
   let printed = 0
   await client.watch(
@@ -70,7 +70,7 @@ async function observe(context: Context, client: Client, name: string): Promise<
     const [leader] = result.kvs
     if (leader && leader.modRevision !== printed) {
       printed = leader.modRevision
-      tell(header, leader)
+      printLeader(header, leader)
     }
     await session.changed.wait()
     if (session.isOver) throw new Failure(exitCodes.error, 'elect: observer lost')

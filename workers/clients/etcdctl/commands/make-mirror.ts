@@ -13,7 +13,7 @@ import type { Release } from '../release.ts'
 import { prefixEnd } from '../values.ts'
 
 const pageSize = 1000
-const tellMs = 30_000
+const progressIntervalMs = 30_000
 
 export function makeMirrorCommand({ minor }: Release): Command {
   const text = (name: string, usage: string): FlagSpec => ({ name, type: 'string', value: '', usage })
@@ -98,7 +98,7 @@ async function mirror(context: Context, source: Client, target: Client): Promise
   const moved = (key: string) => (prefix === '' ? `${into}${key}` : key.replace(prefix, into))
   const range = prefix === '' ? { key: '\0', rangeEnd: '\0' } : { key: prefix, rangeEnd: prefixEnd(prefix) }
   let total = 0
-  host.clock.every(tellMs, () => out(`${total}\n`))
+  host.clock.every(progressIntervalMs, () => out(`${total}\n`))
   const asked = flags.number('rev')
   let revision = asked > 0 ? asked - 1 : 0
   if (revision === 0) {
@@ -114,17 +114,17 @@ async function mirror(context: Context, source: Client, target: Client): Promise
     }
   }
   const waiting: EtcdWatchResponse[] = []
-  const heard = host.signal()
+  const activity = host.signal()
   let isOver = false
   await source.watch(
     { type: 'watch', ...range, startRevision: revision + 1 },
     (response) => {
       waiting.push(response)
-      heard.notify()
+      activity.notify()
     },
     () => {
       isOver = true
-      heard.notify()
+      activity.notify()
     },
   )
   const most = flags.specs.has('max-txn-ops') ? flags.number('max-txn-ops') : 128
@@ -132,7 +132,7 @@ async function mirror(context: Context, source: Client, target: Client): Promise
     const response = waiting.shift()
     if (!response) {
       if (isOver) throw new Failure(exitCodes.error, '<nil>')
-      await heard.wait()
+      await activity.wait()
       continue
     }
     if (response.canceled) throw new Failure(exitCodes.error, response.canceled.reason)

@@ -123,7 +123,7 @@ async function follow(context: Context, client: Client, { keys, command, flags: 
   const isPrefix = given.bool('prefix')
   const range = isPrefix ? { key: key === '' ? '\0' : key, rangeEnd: key === '' ? '\0' : prefixEnd(key) } : { key }
   const waiting: EtcdWatchResponse[] = []
-  const heard = host.signal()
+  const activity = host.signal()
   let isLost = false
   let nextRevision = given.number('rev')
   const open = () => {
@@ -140,11 +140,11 @@ async function follow(context: Context, client: Client, { keys, command, flags: 
       },
       (response) => {
         waiting.push(response)
-        heard.notify()
+        activity.notify()
       },
       () => {
         isLost = true
-        heard.notify()
+        activity.notify()
       },
     )
   }
@@ -153,7 +153,7 @@ async function follow(context: Context, client: Client, { keys, command, flags: 
     const response = waiting.shift()
     if (!response) {
       if (isLost) await open()
-      await heard.wait()
+      await activity.wait()
       continue
     }
     if (response.canceled) err(`watch was canceled (${response.canceled.reason})\n`)

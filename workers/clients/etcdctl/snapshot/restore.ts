@@ -66,7 +66,7 @@ export async function restore(context: Context, plan: Restore, log: Log): Promis
   log(`snapshot/v3_snapshot.go:${from.restoring}`, 'restoring snapshot', places)
   const database = readDatabase(host, plan.path, 'open')
   if (typeof database === 'string') return fail(database)
-  tellSteps(log, minor, database)
+  logSteps(log, minor, database)
   const clusterId = clusterIdOf(members)
   for (const { id, peerUrls, isLearner } of members)
     log(from.added, 'added member', {
@@ -81,7 +81,7 @@ export async function restore(context: Context, plan: Restore, log: Log): Promis
   log(`snapshot/v3_snapshot.go:${from.restored}`, 'restored snapshot', places)
 }
 
-function tellSteps(log: Log, minor: number, { state }: EtcdDatabase): void {
+function logSteps(log: Log, minor: number, { state }: EtcdDatabase): void {
   const { compactRevision } = (state as { readonly store: { readonly compactRevision: number } }).store
   if (minor >= 5)
     log(`membership/store.go:${minor < 6 ? 141 : 138}`, 'Trimming membership information from the backend...')

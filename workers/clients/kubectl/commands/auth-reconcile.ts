@@ -59,10 +59,10 @@ async function reconcileOne(context: Context, info: Info): Promise<void> {
   const isProtected = at(existing, 'metadata', 'annotations', optOut) === 'false'
   const done = dryRun === 'client' || isProtected ? plan.object : await carryOut(context, info, namespace, plan)
   new DonePrinter(context, dryRun).done(resource, name, 'reconciled', done)
-  tell(context, plan, isRole ? 'rules' : 'subjects', isProtected)
+  printPlan(context, plan, isRole ? 'rules' : 'subjects', isProtected)
 }
 
-function tell(context: Context, { operation, added, removed }: Plan, what: string, isProtected: boolean): void {
+function printPlan(context: Context, { operation, added, removed }: Plan, what: string, isProtected: boolean): void {
   if (operation === 'none') return
   const caveat = isProtected ? `, but object opted out (${optOut}: false)` : ''
   const list = (title: string, items: readonly string[]) =>

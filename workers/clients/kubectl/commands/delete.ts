@@ -19,8 +19,8 @@ import {
   infoOf,
   infosFromFiles,
   namedTargets,
-  refuseArgsWithFiles,
-  refuseNamesWithSelector,
+  rejectArgsWithFiles,
+  rejectNamesWithSelector,
   wantedFromArgs,
 } from '../resource/selection.ts'
 
@@ -131,7 +131,7 @@ async function targetsOf(context: Context): Promise<Targets> {
   if (all && selector !== '') fail("setting 'all' parameter but found a non empty selector. ")
   const client = context.client()
   if (files.length > 0) {
-    await refuseArgsWithFiles(context)
+    await rejectArgsWithFiles(context)
     const { infos, errors, hasDescriptions } = await infosFromFiles(context, files)
     return { targets: infos, errors, hasDescriptions, ignoreMissing: flags.bool('ignore-not-found') }
   }
@@ -140,7 +140,7 @@ async function targetsOf(context: Context): Promise<Targets> {
   if (args.length === 0) failNothing()
   if (flags.string('output') !== '' && flags.string('output') !== 'name')
     failUsage(context.path, `unexpected -o output mode: ${flags.string('output')}. We only support '-o name'`)
-  if (all || selector !== '' || fieldSelector !== '') await refuseNamesWithSelector(client, args)
+  if (all || selector !== '' || fieldSelector !== '') await rejectNamesWithSelector(client, args)
   const wanted = await wantedFromArgs(client, args)
   const named = namedTargets(context, wanted)
   if (named.length > 0) {

@@ -14,7 +14,7 @@ import {
   type Info,
   infoOf,
   infosFromFiles,
-  refuseArgsWithFiles,
+  rejectArgsWithFiles,
   type Selected,
   selectObjects,
   wantedFromArgs,
@@ -86,7 +86,7 @@ async function found(context: Context): Promise<Pick<Selected, 'infos' | 'errors
 }
 
 async function fromFiles(context: Context): Promise<{ infos: Info[]; errors: unknown[] }> {
-  await refuseArgsWithFiles(context)
+  await rejectArgsWithFiles(context)
   const { infos, errors: problems } = await infosFromFiles(context, context.flags.all('filename'))
   // What is wrong with files is told as a list, be it of one.
   const errors: unknown[] = problems.length > 0 ? [new ErrorList(problems)] : []

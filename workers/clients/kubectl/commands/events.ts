@@ -66,7 +66,7 @@ async function selectorFor(context: Context): Promise<string | undefined> {
   const [type = '', name, ...more] = target.split('/')
   if (name === undefined) return fail('--for must be in resource/name form')
   if (more.length > 0) fail('arguments in resource/name form may not have more than one slash')
-  const found = await context.client().discovery.findOrTell(type)
+  const found = await context.client().discovery.findOrExit(type)
   const apiVersion = apiVersionOf(found)
   return `involvedObject.kind=${found.kind},involvedObject.apiVersion=${apiVersion},involvedObject.name=${name}`
 }

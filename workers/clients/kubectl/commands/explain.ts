@@ -54,7 +54,7 @@ async function typeAndFields(context: Context, argument: string): Promise<readon
 
 async function findResource(context: Context, type: string): Promise<ApiResource> {
   const wanted = context.flags.string('api-version')
-  const found = await context.client().discovery.findOrTell(type)
+  const found = await context.client().discovery.findOrExit(type)
   if (wanted === '' || apiVersionOf(found) === wanted) return found
   const other = await context.client().discovery.ofKind(wanted, found.kind)
   return (

@@ -21,8 +21,8 @@ import {
   gather,
   infosFromFiles,
   namedTargets,
-  refuseArgsWithFiles,
-  refuseNamesWithSelector,
+  rejectArgsWithFiles,
+  rejectNamesWithSelector,
   wantedFromArgs,
   withType,
 } from '../resource/selection.ts'
@@ -175,14 +175,14 @@ async function requestsOf(context: Context, client: Client, errors: unknown[]): 
   const { flags, args } = context
   const files = flags.all('filename')
   if (files.length > 0) {
-    await refuseArgsWithFiles(context)
+    await rejectArgsWithFiles(context)
     const { infos, errors: problems, singular } = await infosFromFiles(context, files)
     // What is wrong with files is told as a list, be it of one.
     if (problems.length > 0) errors.push(new ErrorList(problems))
     const kinds = new Set(infos.map(({ resource }) => resource.plural))
     return { list: infos, single: singular, mixed: kinds.size > 1 }
   }
-  if (flags.string('selector') || flags.string('field-selector')) await refuseNamesWithSelector(client, args)
+  if (flags.string('selector') || flags.string('field-selector')) await rejectNamesWithSelector(client, args)
   const wanted = await wantedFromArgs(client, args)
   const targets = namedTargets(context, wanted)
   if (targets.length > 0) {

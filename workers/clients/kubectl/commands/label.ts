@@ -119,7 +119,7 @@ async function changeOne(
   const isTaken = ([key, value]: readonly [string, string]): boolean =>
     old[key] !== undefined && old[key] !== value && !(kind.name === 'annotate' && key === changeCause)
   const clashes = flags.bool('overwrite') ? [] : [...wanted.set].filter(isTaken)
-  refuseOverwriting(
+  rejectOverwriting(
     kind,
     clashes.map(([key]) => `'${key}' already has a value (${old[key] ?? ''})`),
   )
@@ -152,7 +152,7 @@ async function changeOne(
 }
 
 /** One line for each label, or one for all annotations. */
-function refuseOverwriting(kind: Kind, clashes: readonly string[]): void {
+function rejectOverwriting(kind: Kind, clashes: readonly string[]): void {
   if (clashes.length > 0 && kind.name === 'annotate')
     fail(`--overwrite is false but found the following declared annotation(s): ${clashes.join('; ')}`)
   throwAll(clashes.map((clash) => new CommandError(`error: ${clash}, and --overwrite is false`)))

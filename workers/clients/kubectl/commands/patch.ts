@@ -16,7 +16,7 @@ import {
   gather,
   type Info,
   infosFromFiles,
-  refuseArgsWithFiles,
+  rejectArgsWithFiles,
   selectObjects,
   wantedFromArgs,
 } from '../resource/selection.ts'
@@ -91,7 +91,7 @@ async function targets(context: Context): Promise<{ infos: readonly Info[]; erro
   if (flags.bool('local')) return selectObjects(context, { args: context.args, files: true, local: true })
   const files = flags.all('filename')
   if (files.length > 0) {
-    await refuseArgsWithFiles(context)
+    await rejectArgsWithFiles(context)
     return infosFromFiles(context, files)
   }
   if (context.args.length === 0) failNothing()

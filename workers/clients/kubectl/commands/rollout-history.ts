@@ -114,7 +114,7 @@ function templateText(template: PodTemplateSpec, cause = ''): string {
 export async function undoRollout(context: Context, info: Info): Promise<void> {
   const dryRun = dryRunOf(context)
   const printer = new DonePrinter(context, dryRun)
-  refuseWithoutRollback(info)
+  rejectWithoutRollback(info)
   warnOfLastApplied(context, info)
   const number = context.flags.int('to-revision')
   if (number < 0) fail(`unable to find specified revision ${number} in history`)
@@ -190,7 +190,7 @@ async function revisionTarget(context: Context, info: Info, number: number): Pro
 
 const visited = 'CronJob DaemonSet Deployment Job Pod ReplicaSet ReplicationController StatefulSet'.split(' ')
 
-function refuseWithoutRollback({ resource: { group, kind } }: Info): void {
+function rejectWithoutRollback({ resource: { group, kind } }: Info): void {
   if (['Deployment', 'DaemonSet', 'StatefulSet'].includes(kind)) return
   if (visited.includes(kind)) fail(`no rollbacker has been implemented for "${kind}"`)
   fail(`error retrieving rollbacker for "${kind}", no visitor method exists for {${group} ${kind}}`)

@@ -192,7 +192,7 @@ async function attachAndWait(context: Context, created: JsonObject): Promise<voi
   const isOver = (pod: JsonObject) => isCompleted(pod) && (restart === 'Never' || phaseOf(pod) === 'Succeeded')
   const ended = await wait(isOver)
   if (!ended) fail('timed out waiting for the condition')
-  if (phaseOf(ended) === 'Failed') tellFailure(ended, namespace, name)
+  if (phaseOf(ended) === 'Failed') reportFailure(ended, namespace, name)
 }
 
 function phaseOf(pod: JsonObject | undefined): string {
@@ -208,7 +208,7 @@ function isReady(pod: JsonObject): boolean {
   return phaseOf(pod) === 'Running' && conditions.some((one) => one['type'] === 'Ready' && one['status'] === 'True')
 }
 
-function tellFailure(pod: JsonObject | undefined, namespace: string, name: string): never {
+function reportFailure(pod: JsonObject | undefined, namespace: string, name: string): never {
   const [first] = listAt(pod, 'status', 'containerStatuses')
   const terminated = at(first, 'state', 'terminated')
   const code = at(terminated, 'exitCode')

@@ -32,9 +32,9 @@ export const taint: Command = {
     if (specs.length === 0) fail('at least one taint update is required')
     const wanted = parseTaints(context, specs)
     const type = (targets[0] ?? '').toLowerCase()
-    const { kind } = await context.client().discovery.findOrTell(type)
+    const { kind } = await context.client().discovery.findOrExit(type)
     if (kind !== 'Node') fail(`invalid resource type ${type}, only node types are supported`)
-    refuseBoth(wanted)
+    rejectBoth(wanted)
     const [selector, all] = [flags.string('selector'), flags.bool('all')]
     if (all && selector !== '') fail("setting 'all' parameter with a non empty selector is prohibited")
     const isNamed = !all && selector === ''
@@ -128,7 +128,7 @@ function parseTaints({ path }: Context, specs: readonly string[]): Wanted {
   return { add, remove }
 }
 
-function refuseBoth({ add, remove }: Wanted): void {
+function rejectBoth({ add, remove }: Wanted): void {
   const both = remove.filter(({ key, effect }) =>
     add.some((one) => one.key === key && (effect === '' || one.effect === effect)),
   )

@@ -17,7 +17,7 @@ export function applyPreferences(host: Host, words: readonly string[], err: (tex
   return withAlias(preference, words, err) ?? { words: withDefaults(preference, words, err) }
 }
 
-function refuse(message: string): never {
+function reject(message: string): never {
   throw new CommandError(`error occurred while applying preferences ${message}`)
 }
 
@@ -25,8 +25,8 @@ function refuse(message: string): never {
 function explicitPath(words: readonly string[]): string {
   for (const [index, word] of words.entries()) {
     if (word === '--') return ''
-    if (word === '--kuberc') return words[index + 1] ?? refuse('kuberc file is not found')
-    if (word.includes('--kuberc=')) return word.split('=')[1] || refuse('kuberc file is not found')
+    if (word === '--kuberc') return words[index + 1] ?? reject('kuberc file is not found')
+    if (word.includes('--kuberc=')) return word.split('=')[1] || reject('kuberc file is not found')
   }
   return ''
 }
@@ -44,8 +44,8 @@ function load(host: Host, flag: string, err: (text: string) => void): Preference
   } catch (error) {
     if (!(error instanceof CommandError)) throw error
     const reason = error.message.replace(/^error: /, '')
-    if (!file) return refuse(`kuberc error ${reason}`)
-    if (file.asked) return refuse(`kuberc error kuberc: ${reason}`)
+    if (!file) return reject(`kuberc error ${reason}`)
+    if (file.asked) return reject(`kuberc error kuberc: ${reason}`)
     if (!reason.endsWith('no such file or directory')) err(`kuberc: no preferences loaded from ${file.path}: ${reason}`)
     return undefined
   }
@@ -54,9 +54,9 @@ function load(host: Host, flag: string, err: (text: string) => void): Preference
 function validate({ aliases = [], defaults = [], ...policy }: Preference): void {
   const names = new Set<string>()
   for (const { name, options = [] } of aliases) {
-    if (!/^[a-zA-Z]+$/.test(name)) refuse('invalid alias name, can only include alphabetical characters')
+    if (!/^[a-zA-Z]+$/.test(name)) reject('invalid alias name, can only include alphabetical characters')
     checkNames(options)
-    if (names.has(name)) refuse(`duplicate alias name ${name}`)
+    if (names.has(name)) reject(`duplicate alias name ${name}`)
     names.add(name)
   }
   for (const { options = [] } of defaults) checkNames(options)
@@ -65,21 +65,21 @@ function validate({ aliases = [], defaults = [], ...policy }: Preference): void 
 
 function checkNames(options: readonly Option[]): void {
   const dashed = options.find(({ name }) => name.startsWith('-'))
-  if (dashed) refuse(`flag name ${dashed.name} should be in long form without dashes`)
+  if (dashed) reject(`flag name ${dashed.name} should be in long form without dashes`)
 }
 
 /** Like ValidatePluginPolicy of client-go. */
 function checkPolicy({ credentialPluginPolicy: policy = '', credentialPluginAllowlist: list }: Preference): void {
   if (['', 'AllowAll', 'DenyAll'].includes(policy)) {
-    if (list) refuse(`misconfigured credential plugin allowlist: plugin policy is "${policy}" but allowlist is non-nil`)
+    if (list) reject(`misconfigured credential plugin allowlist: plugin policy is "${policy}" but allowlist is non-nil`)
     return
   }
-  if (policy !== 'Allowlist') refuse(`unknown plugin policy: ${JSON.stringify(policy)}`)
-  if (!list) refuse('credential plugin policy set to "Allowlist", but allowlist is unspecified')
+  if (policy !== 'Allowlist') reject(`unknown plugin policy: ${JSON.stringify(policy)}`)
+  if (!list) reject('credential plugin policy set to "Allowlist", but allowlist is unspecified')
   if (list?.length === 0)
-    refuse('credential plugin policy set to "Allowlist", but allowlist is empty; use "DenyAll" policy instead')
+    reject('credential plugin policy set to "Allowlist", but allowlist is empty; use "DenyAll" policy instead')
   const empty = (list ?? []).findIndex(({ command }) => command === '')
-  if (empty >= 0) refuse(`misconfigured credential plugin allowlist: empty allowlist entry #${empty + 1}`)
+  if (empty >= 0) reject(`misconfigured credential plugin allowlist: empty allowlist entry #${empty + 1}`)
 }
 
 /** Only words that are no command can be an alias. */
@@ -98,7 +98,7 @@ function withAlias(
   }
   const target = fields(alias.command)
   const found = commandOf(target)
-  if (!found) return refuse(`command "${alias.command}" not found to set alias "${alias.name}": [${target.join(' ')}]`)
+  if (!found) return reject(`command "${alias.command}" not found to set alias "${alias.name}": [${target.join(' ')}]`)
   const flags = defaultFlags(alias.options ?? [], tableOf(found.command), words, {
     unknown: (flag) => `invalid alias flag ${flag} in alias kubectl`,
     wrong: (flag, value) => `could not apply value ${value} to flag ${flag} in alias kubectl`,
@@ -115,7 +115,7 @@ function withAlias(
 function checkOverrides({ defaults = [] }: Preference, { name }: Alias, err: (text: string) => void): void {
   for (const { command } of defaults) {
     const found = commandOf(fields(command))
-    if (fields(command)[0] === name || found?.command.name === name) refuse(`alias ${name} can not be overridden`)
+    if (fields(command)[0] === name || found?.command.name === name) reject(`alias ${name} can not be overridden`)
     if (!found) warnOfCommand(command, err)
   }
 }
@@ -154,10 +154,10 @@ function defaultFlags(
 ): readonly string[] {
   return options.flatMap(({ name, default: value }) => {
     const spec = Object.hasOwn(table, name) ? table[name] : undefined
-    if (!spec) return refuse(complaints.unknown(name))
+    if (!spec) return reject(complaints.unknown(name))
     if (isGiven(name, spec.short, words)) return []
     const flag = `--${name}=${value}`
-    parseLine([flag], table, (message) => refuse(`${complaints.wrong(name, value)} err: ${message}`))
+    parseLine([flag], table, (message) => reject(`${complaints.wrong(name, value)} err: ${message}`))
     return [flag]
   })
 }

@@ -64,14 +64,14 @@ export function readPreference(
 /** The file as `kubectl kuberc` takes it: of the newest version whatever it says, with numbers and booleans as text. */
 export function preferenceOf(text: string): Preference | undefined {
   const { documents, errors } = readYamlDocuments(text)
-  const refuse = (reason: string): never => fail(`error parsing kuberc file: ${reason}`)
-  if (errors[0]) refuse(`error converting YAML to JSON: ${errors[0].message}`)
+  const reject = (reason: string): never => fail(`error parsing kuberc file: ${reason}`)
+  if (errors[0]) reject(`error converting YAML to JSON: ${errors[0].message}`)
   if (!documents[0]) return undefined
   try {
     return readStruct(documents[0].value, v1beta1, { isLenient: true }) as Preference
   } catch (error) {
     if (!(error instanceof StructError)) throw error
-    return refuse(`error unmarshaling JSON: while decoding JSON: ${error.message}`)
+    return reject(`error unmarshaling JSON: while decoding JSON: ${error.message}`)
   }
 }
 

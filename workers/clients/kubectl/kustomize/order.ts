@@ -31,8 +31,8 @@ export function inOrder(objects: readonly JsonObject[], sortOptions: unknown): r
 }
 
 function rankOf(kind: string, first: readonly string[], last: readonly string[]): number {
-  const late = last.indexOf(kind)
-  if (late >= 0) return late + 1
+  const lastIndex = last.indexOf(kind)
+  if (lastIndex >= 0) return lastIndex + 1
   const early = first.indexOf(kind)
   return early >= 0 ? early - first.length : 0
 }

@@ -32,8 +32,15 @@ export function withReferences(built: readonly Built[], references: readonly Nam
     for (const target of references)
       for (const spec of target.fieldSpecs) {
         if (!isOfKind(original, spec)) continue
-        const find: Find = (name, isPossible, tell) =>
-          referral({ referrer: next, accounts }, target, spec, (renamed.get(name) ?? []).filter(isPossible), name, tell)
+        const find: Find = (name, isPossible, format) =>
+          referral(
+            { referrer: next, accounts },
+            target,
+            spec,
+            (renamed.get(name) ?? []).filter(isPossible),
+            name,
+            format,
+          )
         // The kind of the referrer may have been changed since.
         const id = currentId(next)
         const field = { ...spec, group: id.group, version: id.version, kind: id.kind }
@@ -46,8 +53,8 @@ export function withReferences(built: readonly Built[], references: readonly Nam
   })
 }
 
-/** `tell` is what several possible referrals must have in common. */
-type Find = (name: string, isPossible: (one: Built) => boolean, tell: (one: Built) => string) => Built | undefined
+/** `format` gives what several possible referrals must have in common. */
+type Find = (name: string, isPossible: (one: Built) => boolean, format: (one: Built) => string) => Built | undefined
 
 /** A field holds a name, an object with a name and perhaps a namespace, or a list of either. */
 function updated(value: unknown, find: Find): unknown {
@@ -84,7 +91,7 @@ function referral(
   spec: FieldSpec,
   named: readonly Built[],
   name: string,
-  tell: (one: Built) => string,
+  format: (one: Built) => string,
 ): Built | undefined {
   const id = currentId(referrer)
   const role = spec.path.endsWith('roleRef/name') ? roleOf(referrer.object) : undefined
@@ -100,7 +107,7 @@ function referral(
   if (possible.length <= 1) return possible[0]
   const near = possible.filter((one) => isOfSameLayer(referrer, one, true))
   const nearest = near.length > 1 ? near.filter((one) => isOfSameLayer(referrer, one, false)) : near
-  if (new Set(nearest.map(tell)).size <= 1) return nearest[0]
+  if (new Set(nearest.map(format)).size <= 1) return nearest[0]
   const details = nearest.map((one, index) => `--- possible referral ${index}:\n${printYaml(withNotes(one))}\n`)
   return fail(
     `found multiple possible referrals: ${nearest.map((one) => idText(currentId(one))).join(', ')}\n\n**** Too many possible referral targets to referrer:\n${printYaml(withNotes(referrer))}\n${details.join('')}`,

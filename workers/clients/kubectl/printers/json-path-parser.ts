@@ -31,8 +31,8 @@ export type PathStep =
 const maxLength = 10_000
 
 export function parseTemplate(template: string, lead = `error parsing jsonpath ${template}, `): readonly PathPart[] {
-  const refuse = (reason: string): never => fail(`${lead}${reason}`)
-  if (template.length > maxLength) refuse('the template is too long')
+  const reject = (reason: string): never => fail(`${lead}${reason}`)
+  if (template.length > maxLength) reject('the template is too long')
   const root: PathPart[] = []
   const open: PathPart[][] = []
   for (let at = 0; at < template.length; ) {
@@ -40,7 +40,7 @@ export function parseTemplate(template: string, lead = `error parsing jsonpath $
     const brace = template.indexOf('{', at)
     if (brace !== at) parts.push({ type: 'text', text: template.slice(at, brace < 0 ? undefined : brace) })
     if (brace < 0) break
-    const action = new ActionReader(template, brace + 1, refuse)
+    const action = new ActionReader(template, brace + 1, reject)
     const steps = action.steps()
     at = action.at
     const [first, ...rest] = steps
@@ -58,27 +58,27 @@ export function parseTemplate(template: string, lead = `error parsing jsonpath $
 /** Reads what stands between braces. Fails with upstream's reasons. */
 class ActionReader {
   readonly #text: string
-  readonly #refuse: (reason: string) => never
+  readonly #reject: (reason: string) => never
   at: number
 
-  constructor(text: string, at: number, refuse: (reason: string) => never) {
+  constructor(text: string, at: number, reject: (reason: string) => never) {
     this.#text = text
     this.at = at
-    this.#refuse = refuse
+    this.#reject = reject
   }
 
   steps(): readonly PathStep[] {
     const steps: PathStep[] = []
     for (;;) {
       const char = String.fromCodePoint(this.#text.codePointAt(this.at) ?? 0)
-      if (this.at >= this.#text.length || char === '\n' || char === '\r') this.#refuse('unclosed action')
+      if (this.at >= this.#text.length || char === '\n' || char === '\r') this.#reject('unclosed action')
       if (char === '}') {
         this.at++
         return steps
       }
       if (this.#text.startsWith('[?(', this.at)) steps.push(this.#filter())
       else if (this.#text.startsWith('..', this.at)) {
-        if (steps.at(-1)?.type === 'recursive') this.#refuse('invalid multiple recursive descent')
+        if (steps.at(-1)?.type === 'recursive') this.#reject('invalid multiple recursive descent')
         this.at += 2
         steps.push({ type: 'recursive' })
         if (/^[\p{L}\p{Nd}_]/u.test(this.#text.slice(this.at, this.at + 2))) steps.push(this.#field())
@@ -90,7 +90,7 @@ class ActionReader {
         steps.push(this.#field())
       } else if (/[-+\p{Nd}]/u.test(char)) steps.push(this.#number())
       else if (/[\p{L}_]/u.test(char)) steps.push(this.#word())
-      else this.#refuse(`unrecognized character in action: ${codePoint(char)}`)
+      else this.#reject(`unrecognized character in action: ${codePoint(char)}`)
     }
   }
 
@@ -113,17 +113,17 @@ class ActionReader {
 
   #number(): PathStep {
     const text = this.#take(/[-+]?[\d.]*/y)
-    if (!/^[-+]?(\d+\.?\d*|\.\d+)$/.test(text)) this.#refuse(`cannot parse number ${text}`)
+    if (!/^[-+]?(\d+\.?\d*|\.\d+)$/.test(text)) this.#reject(`cannot parse number ${text}`)
     return { type: 'value', value: Number(text) }
   }
 
   #quoted(quote: string): PathStep {
     for (let end = this.at + 1; ; end++) {
       const char = this.#text[end]
-      if (char === undefined || char === '\n') this.#refuse('unterminated quoted string')
+      if (char === undefined || char === '\n') this.#reject('unterminated quoted string')
       if (char !== quote || this.#text[end - 1] === '\\') continue
       const quoted = this.#text.slice(this.at, end + 1)
-      const text = goUnquote(quoted) ?? this.#refuse(`unquote string ${quoted} error invalid syntax`)
+      const text = goUnquote(quoted) ?? this.#reject(`unquote string ${quoted} error invalid syntax`)
       this.at = end + 1
       return { type: 'text', text }
     }
@@ -131,7 +131,7 @@ class ActionReader {
 
   #bracket(): readonly PathStep[] {
     const inner = /^\[([^\]\n]*)\]/.exec(this.#text.slice(this.at))
-    if (!inner) return this.#refuse('unterminated array')
+    if (!inner) return this.#reject('unterminated array')
     this.at += inner[0].length
     const text = inner[1] === '*' ? ':' : (inner[1] ?? '')
     const choices = text.split(',')
@@ -140,7 +140,7 @@ class ActionReader {
     const key = /^'([^']*)'$/.exec(text)
     if (key) return this.#inner(`.${key[1]}`)
     const slice = /^(-?\d*)(:-?\d*)?(:-?\d*)?$/.exec(text)
-    if (!slice) return this.#refuse(`invalid array index ${text}`)
+    if (!slice) return this.#reject(`invalid array index ${text}`)
     const [from, to, step] = slice.slice(1).map((bound) => this.#bound(bound))
     const start = from ?? 0
     // A single index is a slice of one; that of the last one ends where the list does.
@@ -150,7 +150,7 @@ class ActionReader {
 
   #bound(text = ''): number | undefined {
     const digits = text.replace(':', '')
-    if (digits === '-') this.#refuse('array index - is not a number')
+    if (digits === '-') this.#reject('array index - is not a number')
     return digits === '' ? undefined : Number(digits)
   }
 
@@ -158,9 +158,9 @@ class ActionReader {
     const start = this.at + 3
     // A closing parenthesis within quotes does not end it.
     const match = /^(?:[^"')\n]|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*')*\)/.exec(this.#text.slice(start))
-    if (!match) return this.#refuse('unterminated filter')
+    if (!match) return this.#reject('unterminated filter')
     this.at = start + match[0].length
-    if (this.#text[this.at++] !== ']') this.#refuse('unclosed array expect ]')
+    if (this.#text[this.at++] !== ']') this.#reject('unclosed array expect ]')
     const text = match[0].slice(0, -1)
     const [, left, operator, right] = /^([^!<>=]+)([!<>=]+)(.+)$/.exec(text) ?? []
     if (left === undefined || operator === undefined || right === undefined)
@@ -170,7 +170,7 @@ class ActionReader {
 
   /** Steps that are written within others. */
   #inner(text: string): readonly PathStep[] {
-    return new ActionReader(`${text}}`, 0, this.#refuse).steps()
+    return new ActionReader(`${text}}`, 0, this.#reject).steps()
   }
 }
 

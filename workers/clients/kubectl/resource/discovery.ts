@@ -71,8 +71,8 @@ export class Discovery {
     return found ?? fail(`the server doesn't have a resource type "${argument.split('.')[0]}"`)
   }
 
-  /** As `find`, for commands that tell of a type that there is not without the word `error`. */
-  async findOrTell(argument: string): Promise<ApiResource> {
+  /** As `find`, for commands that report an unknown type without the word `error`. */
+  async findOrExit(argument: string): Promise<ApiResource> {
     const found = await this.findOptional(argument)
     if (found) return found
     throw new CommandError(`the server doesn't have a resource type "${argument}"`)

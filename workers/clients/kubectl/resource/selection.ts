@@ -90,7 +90,7 @@ export async function categoriesOf(
 }
 
 /** Files or arguments, not both; whether the arguments mean anything is looked at first. */
-export async function refuseArgsWithFiles({ args, client }: Context): Promise<void> {
+export async function rejectArgsWithFiles({ args, client }: Context): Promise<void> {
   if (args.length === 0) return
   if (args[0]?.includes('/')) fail('resource/name arguments cannot be provided when a path is specified')
   await categoriesOf(client(), args)
@@ -98,7 +98,7 @@ export async function refuseArgsWithFiles({ args, client }: Context): Promise<vo
 }
 
 /** Selectors and names do not go together; whether the arguments mean anything is looked at first. */
-export async function refuseNamesWithSelector(client: Client, args: readonly string[]): Promise<void> {
+export async function rejectNamesWithSelector(client: Client, args: readonly string[]): Promise<void> {
   if (args.some((arg) => arg.includes('/')))
     fail('selectors and the all flag cannot be used when passing resource/name arguments')
   if (args.length < 2) return
@@ -156,7 +156,7 @@ export async function selectObjects(context: Context, selection: Selection): Pro
   if (selection.local && args.length > 0) failLocalArguments()
   if (selection.local && files.length === 0) failNothing()
   if (files.length > 0) {
-    await refuseArgsWithFiles({ ...context, args })
+    await rejectArgsWithFiles({ ...context, args })
     return fromFiles(context, files, selection)
   }
   if (args.length === 0) {
@@ -165,7 +165,7 @@ export async function selectObjects(context: Context, selection: Selection): Pro
   }
   if (selector !== '' && all) fail("setting 'all' parameter but found a non empty selector. ")
   const client = context.client()
-  if (selector !== '' || fieldSelector !== '' || all) await refuseNamesWithSelector(client, args)
+  if (selector !== '' || fieldSelector !== '' || all) await rejectNamesWithSelector(client, args)
   const wanted = await wantedFromArgs(client, args)
   const infos: Info[] = []
   const errors: unknown[] = []
@@ -307,16 +307,16 @@ function failKindless(object: JsonObject, source: string): never {
 
 /** Labels, annotations and names are read by kubectl itself, so their types are checked before anything is sent. */
 function checkMetadata(object: JsonObject, source: string): void {
-  const refuse = (value: unknown, field: string): void => {
+  const reject = (value: unknown, field: string): void => {
     if (value === undefined || value === null || typeof value === 'string') return
     const kind = jsonTypeOf(value)
     fail(
       `unable to decode "${source}": json: cannot unmarshal ${kind} into Go struct field ObjectMeta.metadata.${field} of type string`,
     )
   }
-  for (const field of ['name', 'generateName', 'namespace']) refuse(at(object, 'metadata', field), field)
+  for (const field of ['name', 'generateName', 'namespace']) reject(at(object, 'metadata', field), field)
   for (const field of ['labels', 'annotations'])
-    for (const value of Object.values(mapAt(object, 'metadata', field))) refuse(value, field)
+    for (const value of Object.values(mapAt(object, 'metadata', field))) reject(value, field)
 }
 
 function mapAt(object: unknown, ...path: readonly string[]): JsonObject {

@@ -112,7 +112,7 @@ class Balancers {
   }
 
   async #ensure(service: Service, key: string): Promise<void> {
-    this.#tell(service, 'EnsuringLoadBalancer', 'Ensuring load balancer')
+    this.#recordEvent(service, 'EnsuringLoadBalancer', 'Ensuring load balancer')
     if (!hasFinalizer(service)) {
       const metadata = { finalizers: [cleanupFinalizer] }
       await during('failed to add load balancer cleanup finalizer', this.#patch(service, { metadata }))
@@ -122,7 +122,7 @@ class Balancers {
     this.#nodes.set(key, nodes)
     const making = this.#context.cloud.ensureLoadBalancer(balancerName(service), balancerSpec(service, nodes))
     const { address } = await during('failed to ensure load balancer', making)
-    this.#tell(service, 'EnsuredLoadBalancer', 'Ensured load balancer')
+    this.#recordEvent(service, 'EnsuredLoadBalancer', 'Ensured load balancer')
     // Its connections come to node ports, not with its own address: nodes must not take that address for theirs.
     await this.#writeStatus(service, [{ ip: address, ipMode: 'Proxy' }])
   }
@@ -132,20 +132,20 @@ class Balancers {
     const name = balancerName(service)
     const looking = cloud.findLoadBalancer(name)
     if (await during('failed to check if load balancer exists before cleanup', looking)) {
-      this.#tell(service, 'DeletingLoadBalancer', 'Deleting load balancer')
+      this.#recordEvent(service, 'DeletingLoadBalancer', 'Deleting load balancer')
       await during('failed to delete load balancer', cloud.deleteLoadBalancer(name))
     }
     if (hasFinalizer(service)) {
       const metadata = { '$deleteFromPrimitiveList/finalizers': [cleanupFinalizer] }
       await during('failed to remove load balancer cleanup finalizer', this.#patch(service, { metadata }))
     }
-    this.#tell(service, 'DeletedLoadBalancer', 'Deleted load balancer')
+    this.#recordEvent(service, 'DeletedLoadBalancer', 'Deleted load balancer')
     await this.#writeStatus(service, [])
   }
 
   async #deleteLeftOver(service: Service): Promise<void> {
     if (!wantsLoadBalancer(service)) return
-    this.#tell(service, 'DeletingLoadBalancer', 'Deleting load balancer')
+    this.#recordEvent(service, 'DeletingLoadBalancer', 'Deleting load balancer')
     try {
       await this.#context.cloud.deleteLoadBalancer(balancerName(service))
     } catch (error) {
@@ -153,7 +153,7 @@ class Balancers {
         this.#warn(service, 'DeleteLoadBalancerFailed', `Error deleting load balancer: ${error.message}`)
       throw error
     }
-    this.#tell(service, 'DeletedLoadBalancer', 'Deleted load balancer')
+    this.#recordEvent(service, 'DeletedLoadBalancer', 'Deleted load balancer')
   }
 
   /** Leads all load balancers to the nodes of now; returns the Services for which that failed. */
@@ -186,7 +186,7 @@ class Balancers {
       return false
     }
     if (nodes.length === 0) this.#warnOfNoNodes(service)
-    else this.#tell(service, 'UpdatedLoadBalancer', 'Updated load balancer with new hosts')
+    else this.#recordEvent(service, 'UpdatedLoadBalancer', 'Updated load balancer with new hosts')
     return true
   }
 
@@ -210,7 +210,7 @@ class Balancers {
     return this.#client.patch(services, metadata.namespace ?? '', metadata.name, 'strategic-merge', patch, 'status')
   }
 
-  #tell(service: Service, reason: string, message: string): void {
+  #recordEvent(service: Service, reason: string, message: string): void {
     this.#recorder.event(service, 'Normal', reason, message)
   }
 

@@ -47,7 +47,7 @@ export class ServicesState implements LazyState {
   }
 
   /** A full or damaged member's group takes nothing that would make it fuller. Like applierV3Capped. */
-  refuse(proposal: Proposal): EtcdError | undefined {
+  reject(proposal: Proposal): EtcdError | undefined {
     if (this.#alarms.length === 0) return undefined
     const { type } = proposal
     const grows =

@@ -16,15 +16,15 @@ export function stepFollower(raft: Raft, message: Message): ProposalDropped | un
     case 'MsgProp':
       return forwardProposal(raft, message)
     case 'MsgApp':
-      hearFrom(raft, message)
+      acceptLeader(raft, message)
       onAppend(raft, message)
       break
     case 'MsgHeartbeat':
-      hearFrom(raft, message)
+      acceptLeader(raft, message)
       onHeartbeat(raft, message)
       break
     case 'MsgSnap':
-      hearFrom(raft, message)
+      acceptLeader(raft, message)
       onSnapshot(raft, message)
       break
     case 'MsgTransferLeader':
@@ -55,7 +55,7 @@ export function stepFollower(raft: Raft, message: Message): ProposalDropped | un
   return undefined
 }
 
-function hearFrom(raft: Raft, { from }: Message): void {
+function acceptLeader(raft: Raft, { from }: Message): void {
   raft.electionElapsed = 0
   raft.lead = from
 }

@@ -82,9 +82,9 @@ export class EtcdGroup {
       for (;;) {
         for (const { name, machine } of this.members) {
           if (!machine.on) continue
-          const { result } = await client.tell(name, { type: 'status' })
+          const { result } = await client.requestFrom(name, { type: 'status' })
           if (result.type !== 'status' || result.leader === '') continue
-          const list = await client.tell(name, { type: 'member-list', linearizable: false })
+          const list = await client.requestFrom(name, { type: 'member-list', linearizable: false })
           const found = list.result.type === 'member-list' && list.result.members.find(({ id }) => id === result.leader)
           if (found && this.member(found.name).machine.on) return this.member(found.name)
         }
@@ -119,7 +119,7 @@ export class EtcdClient {
   }
 
   /** Like `call`; whoever cannot be reached gives an error too. */
-  async tell(name: string, request: EtcdRequest, timeoutMs = 10_000): Promise<EtcdResponse> {
+  async requestFrom(name: string, request: EtcdRequest, timeoutMs = 10_000): Promise<EtcdResponse> {
     try {
       return await this.host.network.call<Etcd>('etcd', `${this.#group.member(name).address}:2379`, request, {
         timeoutMs,
@@ -131,12 +131,12 @@ export class EtcdClient {
   }
 
   async put(name: string, key: string, value: unknown): Promise<string> {
-    const { result } = await this.tell(name, { type: 'put', key, value })
+    const { result } = await this.requestFrom(name, { type: 'put', key, value })
     return result.type === 'error' ? result.message : 'OK'
   }
 
   async get(name: string, key: string, serializable = false): Promise<unknown> {
-    const { result } = await this.tell(name, { type: 'range', key, serializable })
+    const { result } = await this.requestFrom(name, { type: 'range', key, serializable })
     return result.type === 'range' ? result.kvs[0]?.value : result.type === 'error' ? result.message : undefined
   }
 

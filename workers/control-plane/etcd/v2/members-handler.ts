@@ -10,33 +10,33 @@ export function handleMembers(server: EtcdServer, request: HttpRequest, respond:
   const headers = { 'content-type': 'application/json', 'x-etcd-cluster-id': server.clusterId }
   const sendResponse = (status: number, value: unknown) =>
     respond({ status, headers, body: value === undefined ? '' : `${JSON.stringify(value)}\n` })
-  const refuse = (status: number, message: string) => sendResponse(status, { message })
+  const reject = (status: number, message: string) => sendResponse(status, { message })
   const path = (request.path.split('?', 1)[0] ?? '').slice('/v2/members'.length).replace(/^\//, '')
   switch (request.method) {
     case 'GET': {
       if (path === '') return sendResponse(200, { members: server.members.map(shown) })
-      if (path !== 'leader') return refuse(404, 'Not found')
+      if (path !== 'leader') return reject(404, 'Not found')
       const { leader } = server
-      return leader ? sendResponse(200, shown(leader)) : refuse(503, 'During election')
+      return leader ? sendResponse(200, shown(leader)) : reject(503, 'During election')
     }
     case 'POST': {
       const peerUrls = urlsOf(request.body)
-      if (!peerUrls) return refuse(400, 'Bad Request')
+      if (!peerUrls) return reject(400, 'Bad Request')
       return handleCluster(server, { type: 'member-add', peerUrls, isLearner: false }, (result) =>
-        result.type === 'member-add' ? sendResponse(201, shown(result.member)) : refuse(409, messageOf(result)),
+        result.type === 'member-add' ? sendResponse(201, shown(result.member)) : reject(409, messageOf(result)),
       )
     }
     case 'PUT': {
       const peerUrls = urlsOf(request.body)
-      if (!peerUrls) return refuse(400, 'Bad Request')
+      if (!peerUrls) return reject(400, 'Bad Request')
       return handleCluster(server, { type: 'member-update', id: path, peerUrls }, (result) =>
-        result.type === 'error' ? refuse(409, messageOf(result)) : sendResponse(204, undefined),
+        result.type === 'error' ? reject(409, messageOf(result)) : sendResponse(204, undefined),
       )
     }
     case 'DELETE':
-      if (server.machine.membership.isRemoved(path)) return refuse(410, `Member permanently removed: ${path}`)
+      if (server.machine.membership.isRemoved(path)) return reject(410, `Member permanently removed: ${path}`)
       return handleCluster(server, { type: 'member-remove', id: path }, (result) =>
-        result.type === 'error' ? refuse(404, `No such member: ${path}`) : sendResponse(204, undefined),
+        result.type === 'error' ? reject(404, `No such member: ${path}`) : sendResponse(204, undefined),
       )
     default:
       respond({ status: 405, headers, body: 'Method Not Allowed\n' })

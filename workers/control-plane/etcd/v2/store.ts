@@ -21,7 +21,7 @@ type SavedNode = Omit<Node, 'parent' | 'children'> & { readonly children: readon
 export type V2Snapshot = { readonly index: number; readonly root: SavedNode }
 export type V2Outcome = V2Event | V2Error
 
-type Watcher = { readonly key: string; readonly recursive: boolean; readonly heard: (event: V2Event) => void }
+type Watcher = { readonly key: string; readonly recursive: boolean; readonly onEvent: (event: V2Event) => void }
 
 export class V2Store {
   #index: number
@@ -67,24 +67,29 @@ export class V2Store {
     }
   }
 
-  /** Calls `heard` once with the first event that concerns the key; the answer takes that back, or says why not. */
-  watch(key: string, recursive: boolean, sinceIndex: number, heard: (event: V2Event) => void): (() => void) | V2Error {
+  /** Calls `onEvent` once with the first event that concerns the key. Returns a function that cancels the watch, or an error. */
+  watch(
+    key: string,
+    recursive: boolean,
+    sinceIndex: number,
+    onEvent: (event: V2Event) => void,
+  ): (() => void) | V2Error {
     if (sinceIndex > 0) {
       const found = this.#history.scan(key, recursive, sinceIndex)
       if (found === 'cleared')
         return this.#error(401, `the requested history has been cleared [${this.#history.firstIndex}/${sinceIndex}]`)
       if (found) {
-        heard(found)
+        onEvent(found)
         return () => {}
       }
     }
     const watcher: Watcher = {
       key,
       recursive,
-      heard: (event) => {
+      onEvent: (event) => {
         if (event.index < sinceIndex) return
         this.#watchers.delete(watcher)
-        heard(event)
+        onEvent(event)
       },
     }
     this.#watchers.add(watcher)
@@ -165,7 +170,7 @@ export class V2Store {
     const prevNode = view(node, nowMs, 'none', false)
     this.#index++
     this.#detach(node)
-    return this.#tell(isCompared ? 'compareAndDelete' : 'delete', gone(node, this.#index), prevNode)
+    return this.#notify(isCompared ? 'compareAndDelete' : 'delete', gone(node, this.#index), prevNode)
   }
 
   #expire(nowMs: number): void {
@@ -176,7 +181,7 @@ export class V2Store {
       const prevNode = view(node, nowMs, 'none', false)
       this.#index++
       this.#detach(node)
-      this.#tell('expire', gone(node, this.#index), prevNode)
+      this.#notify('expire', gone(node, this.#index), prevNode)
     }
   }
 
@@ -192,7 +197,7 @@ export class V2Store {
     const node: Node = dir ? directory(path, parent, index, expiresAtMs) : leaf(path, parent, value, index, expiresAtMs)
     parent.children?.set(basename(path), node)
     if (expiresAtMs > 0) this.#mortal.add(node)
-    return this.#tell(action, view(node, nowMs, 'none', false), prevNode)
+    return this.#notify(action, view(node, nowMs, 'none', false), prevNode)
   }
 
   #change(action: V2Action, node: Node, proposal: V2Proposal, prevNode: V2NodeView): V2Outcome {
@@ -202,7 +207,7 @@ export class V2Store {
     node.expiresAtMs = proposal.expiresAtMs
     if (node.expiresAtMs > 0) this.#mortal.add(node)
     else this.#mortal.delete(node)
-    return this.#tell(action, view(node, proposal.nowMs, 'none', false), prevNode, proposal.refresh)
+    return this.#notify(action, view(node, proposal.nowMs, 'none', false), prevNode, proposal.refresh)
   }
 
   #detach(node: Node): void {
@@ -214,12 +219,12 @@ export class V2Store {
     forget(node)
   }
 
-  #tell(action: V2Action, node: V2NodeView, prevNode: V2NodeView | undefined, isRefresh = false): V2Event {
+  #notify(action: V2Action, node: V2NodeView, prevNode: V2NodeView | undefined, isRefresh = false): V2Event {
     const event = { action, node, prevNode, index: this.#index, isRefresh }
     this.#history.add(event)
     if (!isRefresh)
       for (const watcher of [...this.#watchers])
-        if (concerns(event, watcher.key, watcher.recursive)) watcher.heard(event)
+        if (concerns(event, watcher.key, watcher.recursive)) watcher.onEvent(event)
     return event
   }
 

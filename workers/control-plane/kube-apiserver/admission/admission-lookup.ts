@@ -17,7 +17,7 @@ type Server = Registries & {
   readonly parts: LazyParts
 }
 
-export function admissionLookup(server: Server): Omit<Lookup, 'answer'> {
+export function admissionLookup(server: Server): Omit<Lookup, 'callOnce'> {
   const { host } = server
   /** Memoizes the caches of the few kinds that every write checks. */
   const caches = new Map<string, WatchCache>()

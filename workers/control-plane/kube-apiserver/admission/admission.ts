@@ -54,7 +54,7 @@ export type Lookup = {
    * Returns the response to an asynchronous call. The first time, it starts `ask` and pauses the write, and the plugin
    * is called again once the response has arrived. `key` identifies the call.
    */
-  answer<T>(attributes: Attributes, key: string, ask: (answered: (response: T) => void) => void): T
+  callOnce<T>(attributes: Attributes, key: string, ask: (onResponse: (response: T) => void) => void): T
   /** Updates an object's status, unless `change` returns undefined. `done` receives the error, if any. */
   writeStatus(
     plural: string,
@@ -141,7 +141,7 @@ type Progress = {
   /** How many mutating calls have finished. `object` is their result. */
   readonly admitted: number
   readonly object: KubeObject | undefined
-  readonly answers: ReadonlyMap<string, unknown>
+  readonly responses: ReadonlyMap<string, unknown>
 }
 
 export class AdmissionChain {
@@ -151,9 +151,9 @@ export class AdmissionChain {
   /** The result of the last `admit`. No other write runs between that call and its `validate`. */
   #last: KubeObject | undefined
 
-  constructor(plugins: readonly AdmissionPlugin[], lookup: Omit<Lookup, 'answer'>) {
+  constructor(plugins: readonly AdmissionPlugin[], lookup: Omit<Lookup, 'callOnce'>) {
     this.#plugins = plugins
-    this.#lookup = { ...lookup, answer: (attributes, key, ask) => this.#callOnce(attributes, key, ask) }
+    this.#lookup = { ...lookup, callOnce: (attributes, key, ask) => this.#callOnce(attributes, key, ask) }
   }
 
   /**
@@ -209,17 +209,17 @@ export class AdmissionChain {
   #remember(attributes: Attributes, changed: Partial<Progress>): void {
     const all = this.#progress.get(attributes.context) ?? new Map<string, Progress>()
     this.#progress.set(attributes.context, all)
-    const none: Progress = { old: attributes.old, admitted: 0, object: undefined, answers: new Map() }
+    const none: Progress = { old: attributes.old, admitted: 0, object: undefined, responses: new Map() }
     all.set(keyOf(attributes), { ...(this.#progressOf(attributes) ?? none), ...changed })
   }
 
-  #callOnce<T>(attributes: Attributes, key: string, ask: (answered: (response: T) => void) => void): T {
-    const responses = this.#progressOf(attributes)?.answers
+  #callOnce<T>(attributes: Attributes, key: string, ask: (onResponse: (response: T) => void) => void): T {
+    const responses = this.#progressOf(attributes)?.responses
     if (responses?.has(key)) return responses.get(key) as T
     throw new Pause((resume) =>
       ask((response) => {
-        const known = this.#progressOf(attributes)?.answers ?? []
-        this.#remember(attributes, { answers: new Map([...known, [key, response]]) })
+        const known = this.#progressOf(attributes)?.responses ?? []
+        this.#remember(attributes, { responses: new Map([...known, [key, response]]) })
         resume()
       }),
     )

@@ -4,7 +4,7 @@ import type { ParseResult } from '@marcbachmann/cel-js'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { MatchCondition } from '../../../apis/admissionregistration/types.ts'
 import { evaluationProblem } from '../../../apis/apiextensions/cel/evaluation-error.ts'
-import { type Answering, CelAuthorizer } from '../../../apis/cel/authorizer-library.ts'
+import { type Authorize, CelAuthorizer } from '../../../apis/cel/authorizer-library.ts'
 import { newCelEnvironment } from '../../../apis/cel/environment.ts'
 import { parseExpression } from '../../../apis/cel/parse-expression.ts'
 import { apiVersionOf } from '../../../apis/define-kind.ts'
@@ -62,7 +62,7 @@ export function valuesOf(attributes: Attributes, lookup: Lookup): Values {
 }
 
 function authorizerFor({ kind, subresource, namespace, name, context }: Attributes, lookup: Lookup): CelAuthorizer {
-  const response: Answering = (question, account) => {
+  const response: Authorize = (question, account) => {
     const asking = account ? { ...context, user: serviceAccountUser(account) } : context
     return lookup.may(asking, 'path' in question ? { group: '', resource: '', ...question } : question)
   }

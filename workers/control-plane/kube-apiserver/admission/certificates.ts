@@ -6,7 +6,7 @@ import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import type { CertificateSigningRequest } from '../../../apis/certificates/types.ts'
 import { readCertificateRequest } from '../../../lib/x509/certificate-request.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
 const group = 'certificates.k8s.io'
@@ -41,7 +41,7 @@ function checkSigner(
   )
   if (isAllowed) return
   const detail = `user not permitted to ${verb} requests with signerName ${JSON.stringify(signerName)}`
-  refuse(forbiddenStatus(kind, name, detail))
+  reject(forbiddenStatus(kind, name, detail))
 }
 
 function checkSubject({ kind, name }: Attributes, { spec }: CertificateSigningRequest): void {
@@ -49,5 +49,5 @@ function checkSubject({ kind, name }: Attributes, { spec }: CertificateSigningRe
   const asked = readCertificateRequest(decodeBase64(spec.request) ?? '')
   if (!asked?.subject.organizations.includes('system:masters')) return
   const detail = `use of ${clientSigner} signer with system:masters group is not allowed`
-  refuse(forbiddenStatus(kind, name, detail))
+  reject(forbiddenStatus(kind, name, detail))
 }

@@ -3,7 +3,7 @@
 import { forbidden } from '../../../apimachinery/field-error.ts'
 import { invalidStatus } from '../../../apimachinery/status-error.ts'
 import type { ResourceClaim, ResourceClaimTemplate } from '../../../apis/resource/types.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { AdmissionPlugin } from './admission.ts'
 
 const label = 'resource.kubernetes.io/admin-access'
@@ -16,6 +16,6 @@ export const plugin: Omit<AdmissionPlugin, 'name'> = {
     if (asks < 0 || lookup.get('namespaces', '', '', namespace)?.metadata.labels?.[label] === 'true') return
     const path = `spec.devices.requests[${asks}].adminAccess`
     const detail = `admin access to devices requires the \`${label}: true\` label on the containing namespace`
-    refuse(invalidStatus(kind, name, [forbidden(path, detail)]))
+    reject(invalidStatus(kind, name, [forbidden(path, detail)]))
   },
 }

@@ -5,7 +5,7 @@ import { compareQuantities, formatQuantity, type Quantity } from '../../../apima
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import { type Amounts, amountsOf, podAmounts } from '../../../apis/core/pod/pod-amounts.ts'
 import type { Container, LimitRange, LimitRangeItem, PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
 const annotation = 'kubernetes.io/limit-ranger'
@@ -24,7 +24,7 @@ export const plugin: Omit<AdmissionPlugin, 'name'> = {
       const limits = spec.limits ?? []
       const errors = kind.plural === 'pods' ? podErrors(object as Pod, limits) : claimErrors(object, limits)
       const [first = ''] = errors
-      if (errors.length > 0) refuse(forbiddenStatus(kind, name, errors.length === 1 ? first : `[${errors.join(', ')}]`))
+      if (errors.length > 0) reject(forbiddenStatus(kind, name, errors.length === 1 ? first : `[${errors.join(', ')}]`))
     }
   },
 }
@@ -57,12 +57,12 @@ function withAmounts(container: Container, given: Given, what: string, messages:
     [...from].filter(([name]) => present?.[name] === undefined)
   const newRequests = missing(given.requests, requests)
   const newLimits = missing(given.limits, limits)
-  const tell = (added: readonly (readonly [string, string])[], which: string) => {
+  const format = (added: readonly (readonly [string, string])[], which: string) => {
     const names = added.map(([name]) => name).sort()
     if (names.length > 0) messages.push(`${names.join(', ')} ${which} for ${what} ${container.name}`)
   }
-  tell(newRequests, 'request')
-  tell(newLimits, 'limit')
+  format(newRequests, 'request')
+  format(newLimits, 'limit')
   if (newRequests.length + newLimits.length === 0) return container
   const resources = {
     ...container.resources,

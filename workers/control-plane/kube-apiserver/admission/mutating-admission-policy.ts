@@ -12,7 +12,7 @@ import type {
   Mutation,
 } from '../../../apis/admissionregistration/types.ts'
 import { mergeTypeOfKind } from '../field-manager/field-changes.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 import { evaluate, meets, toCel, type Values, valuesOf } from './cel-conditions.ts'
 import { isExempt, matchesResources } from './matching.ts'
@@ -72,17 +72,17 @@ function mutated(
     }
   } catch (error) {
     if (!(error instanceof Error)) throw error
-    if (spec.failurePolicy !== 'Ignore') refuseFor(policy, binding, attributes, error.message)
+    if (spec.failurePolicy !== 'Ignore') rejectFor(policy, binding, attributes, error.message)
     return object
   }
   const next = attributes.kind.defaults(changed)
   return sameJson(next, object) ? object : next
 }
 
-function refuseFor(policy: Policy, binding: Binding, { kind, name }: Attributes, why: string): never {
+function rejectFor(policy: Policy, binding: Binding, { kind, name }: Attributes, why: string): never {
   const where = `policy '${policy.metadata.name}' with binding '${binding.metadata.name}'`
   const status = forbiddenStatus(kind, name, `${where} denied request: ${why}`)
-  return refuse({ ...status, reason: 'Invalid', code: 422 })
+  return reject({ ...status, reason: 'Invalid', code: 422 })
 }
 
 function applied(mutation: Mutation, { kind }: Attributes, object: KubeObject, values: Values): KubeObject {

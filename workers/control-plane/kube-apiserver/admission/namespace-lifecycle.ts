@@ -2,7 +2,7 @@
 // apiserver/pkg/admission/plugin/namespace/lifecycle.
 import { forbiddenStatus, notFoundStatus } from '../../../apimachinery/status-error.ts'
 import type { Namespace } from '../../../apis/core/types.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
 const immortal: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-public'])
@@ -24,12 +24,12 @@ function check(attributes: Attributes, lookup: Lookup): void {
   const { kind, operation, name, namespace } = attributes
   if (kind.group === '' && kind.plural === 'namespaces') {
     if (operation === 'DELETE' && immortal.has(name))
-      refuse(forbiddenStatus(namespaces, name, 'this namespace may not be deleted'))
+      reject(forbiddenStatus(namespaces, name, 'this namespace may not be deleted'))
     return
   }
   if (!kind.namespaced || operation === 'DELETE') return
   const found = lookup.get('namespaces', '', '', namespace) as Namespace | undefined
-  if (!found) refuse(notFoundStatus(namespaces, namespace))
+  if (!found) reject(notFoundStatus(namespaces, namespace))
   if (operation !== 'CREATE' || found.status?.phase !== 'Terminating') return
   const detail = `unable to create new content in namespace ${namespace} because it is being terminated`
   const status = forbiddenStatus(kind, name, detail)
@@ -38,5 +38,5 @@ function check(attributes: Attributes, lookup: Lookup): void {
     message: `namespace ${namespace} is being terminated`,
     field: 'metadata.namespace',
   }
-  refuse({ ...status, details: { ...status.details, causes: [cause] } })
+  reject({ ...status, details: { ...status.details, causes: [cause] } })
 }

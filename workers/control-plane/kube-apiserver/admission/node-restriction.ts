@@ -6,7 +6,7 @@ import { forbiddenStatus, notFoundStatus } from '../../../apimachinery/status-er
 import type { Node, PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
 import { nodeOf } from '../authorization/node-authorizer.ts'
 import { refersToConfigMap, refersToSecret } from '../authorization/pod-references.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
 export const plugin: Omit<AdmissionPlugin, 'name'> = {
@@ -43,7 +43,7 @@ function check(attributes: Attributes, object: KubeObject | undefined, node: str
 }
 
 function forbid({ kind, name }: Attributes, detail: string): never {
-  return refuse(forbiddenStatus(kind, name, detail))
+  return reject(forbiddenStatus(kind, name, detail))
 }
 
 function withoutOwn(object: KubeObject | undefined): unknown {
@@ -82,7 +82,7 @@ function checkPod(attributes: Attributes, pod: Pod | undefined, node: string, lo
         forbid(attributes, `node ${shown} cannot update resource claim statues`)
       return
     case 'eviction':
-      if (!present) refuse(notFoundStatus(kind, name))
+      if (!present) reject(notFoundStatus(kind, name))
       if (!isOwn) forbid(attributes, `node ${node} can only evict pods with spec.nodeName set to itself`)
       return
     default:
@@ -108,7 +108,7 @@ function checkMirrorPod(attributes: Attributes, { metadata, spec }: Pod, node: s
   if (owner.controller !== true) refused('can only create pods with a controller owner reference set to itself')
   if (owner.blockOwnerDeletion === true) refused('must not set blockOwnerDeletion on an owner reference')
   const uid = lookup.get('nodes', '', '', node)?.metadata.uid
-  if (uid === undefined) refuse(notFoundStatus({ group: '', plural: 'nodes' }, node))
+  if (uid === undefined) reject(notFoundStatus({ group: '', plural: 'nodes' }, node))
   if (owner.uid !== uid) forbid(attributes, `node ${node} UID mismatch: expected ${owner.uid} got ${uid}`)
   const pod = { metadata, spec } as Pod
   if (spec?.serviceAccountName) refused('can not create pods that reference a service account')

@@ -3,7 +3,7 @@
 import { parseQuantity } from '../../../apimachinery/quantity.ts'
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import type { PersistentVolumeClaim } from '../../../apis/core/types.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { AdmissionPlugin } from './admission.ts'
 
 export const plugin: Omit<AdmissionPlugin, 'name'> = {
@@ -13,14 +13,14 @@ export const plugin: Omit<AdmissionPlugin, 'name'> = {
     const [claim, before] = [object as PersistentVolumeClaim, old as PersistentVolumeClaim]
     if (storageOf(claim) <= storageOf(before)) return
     if (before.status?.phase !== 'Bound')
-      refuse(forbiddenStatus(kind, name, 'Only bound persistent volume claims can be expanded'))
+      reject(forbiddenStatus(kind, name, 'Only bound persistent volume claims can be expanded'))
     const className =
       before.metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? before.spec?.storageClassName ?? ''
     const found = className === '' ? undefined : lookup.get('storageclasses', 'storage.k8s.io', '', className)
     if ((found as { readonly allowVolumeExpansion?: boolean } | undefined)?.allowVolumeExpansion === true) return
     const detail =
       'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
-    refuse(forbiddenStatus(kind, name, detail))
+    reject(forbiddenStatus(kind, name, detail))
   },
 }
 

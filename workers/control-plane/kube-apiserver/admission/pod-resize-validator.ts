@@ -3,7 +3,7 @@ import { formatQuantity, integerValue, milliValue } from '../../../apimachinery/
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import { usageOf } from '../../../apis/core/resource-quota/usage.ts'
 import type { Node, Pod } from '../../../apis/core/types.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { AdmissionPlugin } from './admission.ts'
 
 const resizable = [
@@ -24,6 +24,6 @@ export const plugin: Omit<AdmissionPlugin, 'name'> = {
       return requested > available ? [`${resource}, requested: ${requested}, allocatable: ${available}`] : []
     })
     if (shortages.length > 0)
-      refuse(forbiddenStatus(kind, name, `node didn't have enough allocatable resources: ${shortages.join('; ')}`))
+      reject(forbiddenStatus(kind, name, `node didn't have enough allocatable resources: ${shortages.join('; ')}`))
   },
 }

@@ -6,7 +6,7 @@ import { controllerOf, type KubeObject } from '../../../apimachinery/object.ts'
 import { forbiddenStatus, invalidStatus } from '../../../apimachinery/status-error.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import { warn } from '../endpoints/request-context.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 import { podSecurityPrefix as prefix, templates } from './concerns.ts'
 import { type Level, type Violation, violations } from './pod-security/checks.ts'
@@ -31,7 +31,7 @@ export function validatePodSecurity(attributes: Attributes, lookup: Lookup, defa
   const policy = policyOf(lookup.get('namespaces', '', '', namespace)?.metadata.labels ?? {}, defaults)
   if (kind.plural === 'pods') return validatePod(attributes, policy)
   const template = templateOf(attributes)
-  if (template) tellWarnings(attributes, template, policy)
+  if (template) reportWarnings(attributes, template, policy)
 }
 
 export function templateOf({ kind, object }: Attributes): Pod | undefined {
@@ -47,11 +47,11 @@ function validatePod(attributes: Attributes, policy: Policy): void {
   if (old && !changesImages(pod, old as Pod)) return
   const found = violations(pod, policy.enforce.level, minorOf(policy.enforce))
   if (found.length > 0)
-    refuse(forbiddenStatus(kind, name, `violates PodSecurity "${textOf(policy.enforce)}": ${describe(found)}`))
-  tellWarnings(attributes, pod, policy)
+    reject(forbiddenStatus(kind, name, `violates PodSecurity "${textOf(policy.enforce)}": ${describe(found)}`))
+  reportWarnings(attributes, pod, policy)
 }
 
-function tellWarnings({ context }: Attributes, pod: Pod, { warn: rule }: Policy): void {
+function reportWarnings({ context }: Attributes, pod: Pod, { warn: rule }: Policy): void {
   const found = violations(pod, rule.level, minorOf(rule))
   if (found.length > 0) warn(context, `would violate PodSecurity "${textOf(rule)}": ${describe(found)}`)
 }
@@ -71,7 +71,7 @@ function validateNamespace(attributes: Attributes, lookup: Lookup, defaults: Lab
   const policy = policyOf(object?.metadata.labels ?? {}, defaults)
   const before = old && policyOf(old.metadata.labels ?? {}, defaults)
   if (policy.errors.length > 0 && !(before && sameJson(policy.errors, before.errors)))
-    refuse(invalidStatus(kind, name, policy.errors))
+    reject(invalidStatus(kind, name, policy.errors))
   if (!before) return
   const [now, then] = [policy.enforce, before.enforce]
   if (now.level === 'privileged') return

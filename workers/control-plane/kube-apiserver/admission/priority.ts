@@ -5,7 +5,7 @@ import { joined } from '../../../apimachinery/share.ts'
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import type { PriorityClass } from '../../../apis/scheduling/types.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
 type Priority = { readonly className: string; readonly value: number; readonly preemptionPolicy: string }
@@ -29,7 +29,7 @@ export const priority: AdmissionPlugin = {
     const other = defaultClass(lookup)
     if (other === undefined || other.metadata.name === name) return
     const detail = `PriorityClass ${JSON.stringify(other.metadata.name)} is already marked as default. Only one default can exist`
-    refuse(forbiddenStatus(kind, name, detail))
+    reject(forbiddenStatus(kind, name, detail))
   },
 }
 
@@ -37,15 +37,15 @@ function admitNew({ kind, name }: Attributes, pod: Pod, lookup: Lookup): Pod {
   const { spec } = pod
   const computed = priorityOf(spec?.priorityClassName ?? '', lookup)
   if (computed === undefined)
-    refuse(forbiddenStatus(kind, name, `no PriorityClass with name ${spec?.priorityClassName} was found`))
+    reject(forbiddenStatus(kind, name, `no PriorityClass with name ${spec?.priorityClassName} was found`))
   const given = 'must not be provided in pod spec; priority admission controller computed'
   if (spec?.priority !== undefined && spec.priority !== computed.value) {
     const detail = `the integer value of priority (${spec.priority}) ${given} ${computed.value} from the given PriorityClass name`
-    refuse(forbiddenStatus(kind, name, detail))
+    reject(forbiddenStatus(kind, name, detail))
   }
   if (spec?.preemptionPolicy && spec.preemptionPolicy !== computed.preemptionPolicy) {
     const detail = `the string value of PreemptionPolicy (${spec.preemptionPolicy}) ${given} ${computed.preemptionPolicy} from the given PriorityClass name`
-    refuse(forbiddenStatus(kind, name, detail))
+    reject(forbiddenStatus(kind, name, detail))
   }
   const { className, value, preemptionPolicy } = computed
   const filled = { priority: value, preemptionPolicy }

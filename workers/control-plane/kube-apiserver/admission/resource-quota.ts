@@ -7,7 +7,7 @@ import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import { type Amounts, amountsOf } from '../../../apis/core/pod/pod-amounts.ts'
 import { computeUsage, concernedNames, quotaMatches, usageOf } from '../../../apis/core/resource-quota/usage.ts'
 import type { Pod, ResourceQuota } from '../../../apis/core/types.ts'
-import { refuse, StatusError } from '../status-error.ts'
+import { reject, StatusError } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
 /** The maximum number of attempts when quotas change concurrently. */
@@ -17,10 +17,10 @@ export const plugin: Omit<AdmissionPlugin, 'name'> = {
   validate: (attributes, lookup) => {
     if (interestingQuotas(attributes, lookup).length === 0) return
     if (attributes.dryRun) return void planCharges(attributes, lookup)
-    const rejection = lookup.answer<Status | undefined>(attributes, 'quota', (answered) =>
-      enqueue({ attributes, answered, attempt: 1 }, lookup),
+    const rejection = lookup.callOnce<Status | undefined>(attributes, 'quota', (onResponse) =>
+      enqueue({ attributes, onResponse, attempt: 1 }, lookup),
     )
-    if (rejection) refuse(rejection)
+    if (rejection) reject(rejection)
   },
 }
 
@@ -29,7 +29,7 @@ const queues = new WeakMap<Lookup, Map<string, Waiter[]>>()
 
 type Waiter = {
   readonly attributes: Attributes
-  readonly answered: (rejection: Status | undefined) => void
+  readonly onResponse: (rejection: Status | undefined) => void
   readonly attempt: number
 }
 
@@ -48,7 +48,7 @@ function chargeFirst(queue: Waiter[], lookup: Lookup): void {
   if (!waiter) return
   chargeOne(waiter, lookup, (rejection) => {
     queue.shift()
-    waiter.answered(rejection)
+    waiter.onResponse(rejection)
     chargeFirst(queue, lookup)
   })
 }
@@ -80,7 +80,7 @@ function interestingQuotas({ kind, object, namespace }: Attributes, lookup: Look
 
 /** A quota on CPU or memory requires every container to specify that resource. */
 function checkConstraints({ kind, name }: Attributes, object: KubeObject, quota: ResourceQuota): void {
-  const refused = (detail: string) => refuse(forbiddenStatus(kind, name, detail))
+  const refused = (detail: string) => reject(forbiddenStatus(kind, name, detail))
   const names = concernedNames(kind, Object.keys(quota.status?.hard ?? {}))
   if (kind.group === '' && kind.plural === 'pods') {
     const missing = missingAmounts(object as Pod, names)
@@ -118,13 +118,13 @@ function planCharge({ kind, name }: Attributes, quota: ResourceQuota, delta: Amo
   const after = requested.map(([one, amount]): [string, Quantity] => [one, sum(used.get(one), amount)])
   const exceeded = after.filter(([one, amount]) => compareQuantities(amount, hard.get(one) as Quantity) > 0)
   if (exceeded.length > 0) {
-    const tell = (from: Amounts) =>
+    const format = (from: Amounts) =>
       exceeded
         .map(([one]) => `${one}=${formatQuantity(from.get(one) as Quantity)}`)
         .sort()
         .join(',')
-    const detail = `exceeded quota: ${quota.metadata.name}, requested: ${tell(delta)}, used: ${tell(used)}, limited: ${tell(hard)}`
-    refuse(forbiddenStatus(kind, name, detail))
+    const detail = `exceeded quota: ${quota.metadata.name}, requested: ${format(delta)}, used: ${format(used)}, limited: ${format(hard)}`
+    reject(forbiddenStatus(kind, name, detail))
   }
   const written = after.map(([one, amount]): [string, string] => [one, formatQuantity(amount)])
   return [{ quota, used: { ...quota.status?.used, ...Object.fromEntries(written) } }]

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../apimachinery/object.ts'
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import type { RuntimeClass } from '../../../apis/node/types.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
 export const plugin: Omit<AdmissionPlugin, 'name'> = {
@@ -20,7 +20,7 @@ export const plugin: Omit<AdmissionPlugin, 'name'> = {
     if (spec?.overhead === undefined || Object.keys(spec.overhead).length === 0) return
     const found = classOf(attributes, object as Pod, lookup)
     if (!found)
-      refuse(
+      reject(
         forbiddenStatus(
           kind,
           name,
@@ -39,12 +39,12 @@ function classOf({ kind, name }: Attributes, { spec }: Pod, lookup: Lookup): Run
   if (wanted === undefined) return undefined
   const found = lookup.get('runtimeclasses', 'node.k8s.io', '', wanted) as RuntimeClass | undefined
   if (found) return found
-  return refuse(forbiddenStatus(kind, name, `pod rejected: RuntimeClass ${JSON.stringify(wanted)} not found`))
+  return reject(forbiddenStatus(kind, name, `pod rejected: RuntimeClass ${JSON.stringify(wanted)} not found`))
 }
 
 function withClass({ kind, name }: Attributes, pod: Pod, { overhead, scheduling }: RuntimeClass): Pod {
   const { spec } = pod
-  const refused = (detail: string) => refuse(forbiddenStatus(kind, name, `pod rejected: ${detail}`))
+  const refused = (detail: string) => reject(forbiddenStatus(kind, name, `pod rejected: ${detail}`))
   const fixed = overhead?.podFixed
   if (fixed && spec?.overhead && !sameJson(spec.overhead, fixed))
     refused("Pod's Overhead doesn't match RuntimeClass's defined Overhead")

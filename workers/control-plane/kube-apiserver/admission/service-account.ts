@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../apimachinery/object.ts'
 import { joined, withFields } from '../../../apimachinery/share.ts'
 import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import type { Container, Pod, PodSpec, ServiceAccount, Volume } from '../../../apis/core/types.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { type AdmissionPlugin, type Attributes, type Lookup, NotYet } from './admission.ts'
 
 const mirrorAnnotation = 'kubernetes.io/config.mirror'
@@ -40,7 +40,7 @@ function accountOf({ namespace, name: pod, kind }: Attributes, name: string, loo
   const detail = `error looking up service account ${namespace}/${name}: serviceaccount ${JSON.stringify(name)} not found`
   const status = forbiddenStatus(kind, pod, detail)
   if (name === 'default') throw new NotYet(status)
-  return refuse(status)
+  return reject(status)
 }
 
 function mounts(pod: Pod, account: ServiceAccount): boolean {
@@ -90,7 +90,7 @@ function tokenVolume(name: string): Volume {
 
 /** A static pod runs without the API server, so its mirror pod may not reference API objects. */
 function checkMirrorPod({ kind, name }: Attributes, pod: Pod): void {
-  const wrong = (detail: string) => refuse(forbiddenStatus(kind, name, detail))
+  const wrong = (detail: string) => reject(forbiddenStatus(kind, name, detail))
   if (pod.spec?.serviceAccountName) wrong('a mirror pod may not reference service accounts')
   for (const volume of pod.spec?.volumes ?? []) {
     if (volume.secret) wrong('a mirror pod may not reference secrets')

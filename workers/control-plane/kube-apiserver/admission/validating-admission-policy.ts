@@ -8,7 +8,7 @@ import type {
   Validation,
 } from '../../../apis/admissionregistration/types.ts'
 import { warn } from '../endpoints/request-context.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 import { evaluate, meets, toCel, type Values, valuesOf } from './cel-conditions.ts'
 import { isExempt, matchesResources } from './matching.ts'
@@ -59,7 +59,7 @@ function enforce(
   const message = `${where} denied request: ${first.message}`
   const status = forbiddenStatus(kind, name, message)
   const details = { ...status.details, causes: [{ message }] }
-  refuse({ ...status, reason: first.reason, code: codes[first.reason] ?? 422, details })
+  reject({ ...status, reason: first.reason, code: codes[first.reason] ?? 422, details })
 }
 
 function denialsOf(policy: Policy, binding: Binding, values: Values, attributes: Attributes, lookup: Lookup): Denial[] {

@@ -18,10 +18,10 @@ export function callWebhook(
   seconds: number,
   review: object,
   lookup: Caller,
-  answered: (response: WebhookResponse) => void,
+  onResponse: (response: WebhookResponse) => void,
 ): void {
   const place = placeOf(clientConfig, seconds, lookup)
-  const failed = (why: string) => answered({ error: `Post "${place.url}": ${why}` })
+  const failed = (why: string) => onResponse({ error: `Post "${place.url}": ${why}` })
   if (place.problem !== undefined) return failed(place.problem)
   const headers = {
     'content-type': 'application/json',
@@ -38,7 +38,7 @@ export function callWebhook(
       // A stand-in shows no certificate and is trusted.
       const untrusted = certificate && certificateError(certificate, handshake, lookup.host.clock.unixMs())
       if (untrusted || status === 0) failed(untrusted || body)
-      else answered({ status, body })
+      else onResponse({ status, body })
     },
     (error) =>
       failed(

@@ -13,7 +13,7 @@ import type {
   ValidatingWebhookConfiguration,
 } from '../../../apis/admissionregistration/types.ts'
 import { warn } from '../endpoints/request-context.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 import { meets, requestOf, typed, valuesOf } from './cel-conditions.ts'
 import { isExempt, matchesRule, matchesSelectors } from './matching.ts'
@@ -52,8 +52,8 @@ export const mutating: Omit<AdmissionPlugin, 'name'> = {
         const key = `${operation} ${namespace}/${name} ${metadata.name} ${hook.name}`
         if (isSecondRound && !isAskedAgain(hook, left.get(key), changed)) continue
         if (!isFor(hook, present, lookup)) continue
-        const ask = (answered: (response: WebhookResponse) => void) => call(hook, present, lookup, answered)
-        const response = lookup.answer<WebhookResponse>(
+        const ask = (onResponse: (response: WebhookResponse) => void) => call(hook, present, lookup, onResponse)
+        const response = lookup.callOnce<WebhookResponse>(
           attributes,
           `mutating ${isSecondRound ? 'again ' : ''}${metadata.name} ${hook.name}`,
           ask,
@@ -74,12 +74,12 @@ export const validating: Omit<AdmissionPlugin, 'name'> = {
       .flatMap(({ webhooks = [] }) => webhooks)
       .filter((hook) => isFor(hook, attributes, lookup))
     if (hooks.length === 0) return
-    const responses = lookup.answer<readonly WebhookResponse[]>(attributes, 'validating', (answered) => {
+    const responses = lookup.callOnce<readonly WebhookResponse[]>(attributes, 'validating', (onResponse) => {
       const collected = new Map<number, WebhookResponse>()
       for (const [index, hook] of hooks.entries())
         call(hook, attributes, lookup, (response) => {
           collected.set(index, response)
-          if (collected.size === hooks.length) answered(hooks.map((_, i) => collected.get(i) as WebhookResponse))
+          if (collected.size === hooks.length) onResponse(hooks.map((_, i) => collected.get(i) as WebhookResponse))
         })
     })
     for (const [index, hook] of hooks.entries()) verdictOf(hook, attributes, responses[index] as WebhookResponse)
@@ -98,13 +98,18 @@ function isFor(hook: Hook, attributes: Attributes, lookup: Lookup): boolean {
   const condition = meets(hook.matchConditions, valuesOf(attributes, lookup))
   if ('met' in condition) return condition.met
   if (hook.failurePolicy === 'Ignore') return false
-  return refuse(internalErrorStatus(`failed evaluating match conditions of webhook "${hook.name}": ${condition.error}`))
+  return reject(internalErrorStatus(`failed evaluating match conditions of webhook "${hook.name}": ${condition.error}`))
 }
 
-function call(hook: Hook, attributes: Attributes, lookup: Lookup, answered: (response: WebhookResponse) => void): void {
+function call(
+  hook: Hook,
+  attributes: Attributes,
+  lookup: Lookup,
+  onResponse: (response: WebhookResponse) => void,
+): void {
   const { dryRun, object, old } = attributes
   if (dryRun && hook.sideEffects !== 'None' && hook.sideEffects !== 'NoneOnDryRun')
-    return answered({ status: 200, body: rejection(`admission webhook "${hook.name}" does not support dry run`) })
+    return onResponse({ status: 200, body: rejection(`admission webhook "${hook.name}" does not support dry run`) })
   const request = {
     uid: uidOf(attributes),
     ...requestOf(attributes),
@@ -112,7 +117,7 @@ function call(hook: Hook, attributes: Attributes, lookup: Lookup, answered: (res
     oldObject: typed(old, attributes),
   }
   const review = { kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1', request }
-  callWebhook(hook.clientConfig, hook.timeoutSeconds ?? defaultSeconds, review, lookup, answered)
+  callWebhook(hook.clientConfig, hook.timeoutSeconds ?? defaultSeconds, review, lookup, onResponse)
 }
 
 /** The UID of a review is derived from the object and the operation, so it is stable for one write. */
@@ -124,7 +129,7 @@ function uidOf({ object, old, operation }: Attributes): string {
 function verdictOf(hook: Hook, { context }: Attributes, reply: WebhookResponse): Review['response'] {
   const ignored = hook.failurePolicy === 'Ignore'
   const failed = (why: string): undefined => {
-    if (!ignored) refuse(internalErrorStatus(`failed calling webhook "${hook.name}": ${why}`))
+    if (!ignored) reject(internalErrorStatus(`failed calling webhook "${hook.name}": ${why}`))
   }
   if ('error' in reply) return failed(`failed to call webhook: ${reply.error}`)
   const response = readReview<Review>(reply.body)?.response
@@ -136,7 +141,7 @@ function verdictOf(hook: Hook, { context }: Attributes, reply: WebhookResponse):
     )
   for (const text of response.warnings ?? []) warn(context, text)
   if (response.allowed === true) return response
-  return refuse(denial(hook.name, response.status ?? {}))
+  return reject(denial(hook.name, response.status ?? {}))
 }
 
 /** Like webhookerrors.ToStatusErr. */
@@ -166,6 +171,6 @@ function patched(hook: Hook, { kind }: Attributes, object: KubeObject, response:
     return sameJson(next, object) ? object : next
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error)
-    return refuse(internalErrorStatus(`admission webhook "${hook.name}" sent a patch that can't be applied: ${why}`))
+    return reject(internalErrorStatus(`admission webhook "${hook.name}" sent a patch that can't be applied: ${why}`))
   }
 }

@@ -7,7 +7,7 @@ import type { Group } from './group-discovery.ts'
 export type AggregatedApis = {
   /** Whether the request was one for another server. */
   serve(context: RequestContext): boolean
-  /** All groups as discovery tells them, in its old form or in the aggregated one: the server's own and what is added. */
+  /** The built-in and added groups, in legacy or aggregated discovery format. */
   groups(own: readonly Group[], isAggregated: boolean): readonly object[]
 }
 

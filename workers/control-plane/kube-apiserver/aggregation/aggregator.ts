@@ -75,7 +75,7 @@ export class Aggregator implements AggregatedApis {
   #checkAll(): void {
     const nowMs = this.#server.host.clock.nowMs()
     for (const entry of this.#entries.values()) {
-      // That its pods are gone is seen at once, that they do not answer when they are asked again.
+      // Missing pods are noticed at once, and unresponsive ones at the next check.
       const isDue =
         entry.dueMs <= nowMs || (entry.isAvailable && typeof addressOf(this.#server, entry.service) !== 'string')
       if (isDue && !entry.checking && entry.service.spec.service) this.#check(entry)
@@ -90,12 +90,12 @@ export class Aggregator implements AggregatedApis {
       entry.isAvailable = checked.condition.status === 'True'
       if (checked.resources) entry.resources = checked.resources
       entry.dueMs = host.clock.nowMs() + (entry.isAvailable ? resyncMs : retryMs)
-      this.#tell(entry, checked)
+      this.#report(entry, checked)
     })
   }
 
   /** Writes the condition if it says something new. */
-  #tell({ service }: Entry, { condition }: Checked): void {
+  #report({ service }: Entry, { condition }: Checked): void {
     const old = conditionOf(service)
     if (old?.status === condition.status && old.reason === condition.reason && old.message === condition.message) return
     const now = this.#server.host.clock.timestamp()
@@ -147,7 +147,7 @@ export class Aggregator implements AggregatedApis {
     const groups = new Map(own.map((group) => [nameOf(group), group.versions]))
     for (const entry of this.#entries.values()) {
       const { group = '', service } = entry.service.spec
-      // Of what nobody serves only the old form tells.
+      // Only legacy discovery lists a version that has no backing service.
       if (isAggregated && service === undefined) continue
       const version = versionOf(entry)
       const others = (groups.get(group) ?? []).filter((one) => one.version !== version)

@@ -1,5 +1,5 @@
-// What discovery tells when APIServices have added versions to what the server has itself: in which order, and of those
-// that other servers have, what. Pure. Like kube-aggregator/pkg/apiserver/handler_apis.go.
+// Pure functions that merge the versions of APIServices into discovery: their order, and the resources of those that
+// other servers provide. Like kube-aggregator/pkg/apiserver/handler_apis.go.
 import { byPriority } from '../../../apimachinery/version-priority.ts'
 import type { APIServiceSpec } from '../../../apis/apiregistration/types.ts'
 
@@ -25,7 +25,7 @@ export type Version = { readonly version: string }
 /** What the APIService of a version says, if there is one. */
 export type SpecOf = (group: string, version: string) => APIServiceSpec | undefined
 
-/** Before a server has told of its own versions, they come first. */
+/** Built-in versions come first until the server has registered their APIServices. */
 const own = { groupPriorityMinimum: 20_000, versionPriority: 1000 }
 
 export function nameOf({ name, metadata }: Group): string {
@@ -48,7 +48,7 @@ export function groupInfo(group: string, versions: readonly Version[]) {
   return { name: group, versions: all, preferredVersion: all[0] }
 }
 
-/** A version in discovery's aggregated form; without resources the server that has it does not answer. */
+/** A version in aggregated discovery format. `resources` is undefined if its server does not respond. */
 export function aggregatedVersion(
   group: string,
   version: string,

@@ -182,7 +182,7 @@ function observeEnd(exchange: Exchange, onEnd: () => void): Exchange {
     },
     respond: (response) => exchange.respond(response),
     push: (event) => exchange.push(event),
-    onAnswered: (handler) => exchange.onAnswered(handler),
+    onResponded: (handler) => exchange.onResponded(handler),
     onUpload: (handler) => exchange.onUpload(handler),
     end: () => {
       onEnd()

@@ -9,7 +9,7 @@ import { verifyError } from '../../../lib/x509/verify.ts'
 import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
 import type { User } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { userOfCertificate } from './client-certificate.ts'
 import { readToken, type TokenClaims } from './service-account-token.ts'
 
@@ -40,14 +40,14 @@ export function authenticate(server: Server, { headers }: KubeApiRequest): User 
     const error = verifyError(certificate, clientCa, server.host.clock.unixMs(), 'client auth')
     return error === undefined ? userOfCertificate(certificate) : unauthorized(server, error)
   }
-  if (authorization === undefined) return server.allowsAnonymous ? anonymous : refuse(unauthorizedStatus())
+  if (authorization === undefined) return server.allowsAnonymous ? anonymous : reject(unauthorizedStatus())
   const token = /^Bearer +(\S+)$/i.exec(authorization.trim())?.[1] ?? ''
   return userOfToken(server, token, settings.audiences) ?? unauthorized(server, 'invalid bearer token')
 }
 
 function unauthorized({ host }: Server, err: string): never {
   klog(host, 'E', 'authentication.go:75', 'Unable to authenticate the request', { err })
-  return refuse(unauthorizedStatus())
+  return reject(unauthorizedStatus())
 }
 
 /** The user of a token that is valid for one of the audiences. */

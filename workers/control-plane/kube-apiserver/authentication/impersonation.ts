@@ -7,7 +7,7 @@ import type { Attributes } from '../authorization/attributes.ts'
 import { demand } from '../authorization/authorization.ts'
 import type { User } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 
 const extraPrefix = 'impersonate-extra-'
 const accountPrefix = 'system:serviceaccount:'
@@ -25,7 +25,7 @@ export function impersonate(server: Server, user: User, { headers }: KubeApiRequ
   const extra = extraOf(headers)
   if (name === '') {
     if (groups.length === 0 && uid === '' && Object.keys(extra).length === 0) return user
-    refuse(badRequestStatus(`requested ${goUser(uid, groups, extra)} without impersonating a user name`))
+    reject(badRequestStatus(`requested ${goUser(uid, groups, extra)} without impersonating a user name`))
   }
   check(server, user, name, groups, uid, extra)
   const byUser = kept.get(user) ?? new Map<string, User>()

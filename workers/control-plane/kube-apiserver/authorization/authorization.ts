@@ -4,7 +4,7 @@ import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
 import type { User } from '../endpoints/request-context.ts'
 import type { RequestInfo } from '../endpoints/request-info.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { Attributes } from './attributes.ts'
 
 const denials = () => import('./denials.ts')
@@ -19,14 +19,14 @@ export function authorize(server: Server, user: User, info: RequestInfo, method:
  */
 export function demand(server: Server, attributes: Attributes): void {
   if (server.authorizer.allows(attributes)) return
-  const { describe, reasonToRefuse } = server.parts.need(denials)
+  const { describe, denialReason } = server.parts.need(denials)
   const { user, verb, resource, group, name, isResource } = attributes
   const text = describe(attributes)
-  const why = reasonToRefuse(server, attributes)
+  const why = denialReason(server, attributes)
   const reason = why === '' ? text : `${text}: ${why}`
   server.host.trace.decision('authorize', undefined, { user: user.name, verb, resource, allowed: false, reason })
-  if (isResource) refuse(forbiddenStatus({ group, plural: resource }, name, reason))
-  refuse(forbiddenStatus({ group: '', plural: '' }, '', reason))
+  if (isResource) reject(forbiddenStatus({ group, plural: resource }, name, reason))
+  reject(forbiddenStatus({ group: '', plural: '' }, '', reason))
 }
 
 function attributesOf(user: User, info: RequestInfo, method: string): Attributes {

@@ -23,7 +23,7 @@ export function describe({
 }
 
 /** Each authorizer's reason for the denial, one per line. */
-export function reasonToRefuse(server: Server, attributes: Attributes): string {
+export function denialReason(server: Server, attributes: Attributes): string {
   const { errors } = server.authorizer.rbac.rulesFor(attributes.user, attributes.namespace)
   const ofRoles = errors.length === 0 ? '' : `RBAC: ${aggregate(errors)}`
   const reasons: Readonly<Record<string, string>> = {

@@ -5,7 +5,7 @@ import type { KubeObject } from '../../../apimachinery/object.ts'
 import { forbiddenStatus, notFoundStatus } from '../../../apimachinery/status-error.ts'
 import type { ClusterRole, PolicyRule, RoleBinding } from '../../../apis/rbac/types.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from '../admission/admission.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { rbacGroup } from './bootstrap-policy.ts'
 import { matchesPath } from './rules.ts'
 
@@ -29,7 +29,7 @@ function checkRole(attributes: Attributes, role: ClusterRole, lookup: Lookup): v
   confirm(attributes, role.rules ?? [], lookup)
   if (!role.aggregationRule) return
   if (missingRights(lookup.rulesFor(context, namespace), everything).length > 0)
-    refuse(forbiddenStatus(kind, name, 'must have cluster-admin privileges to use an aggregationRule'))
+    reject(forbiddenStatus(kind, name, 'must have cluster-admin privileges to use an aggregationRule'))
 }
 
 function checkBinding(attributes: Attributes, binding: RoleBinding, lookup: Lookup): void {
@@ -40,7 +40,7 @@ function checkBinding(attributes: Attributes, binding: RoleBinding, lookup: Look
   const resource = roleRef.kind === 'ClusterRole' ? 'clusterroles' : 'roles'
   const where = resource === 'roles' ? namespace : ''
   const role = lookup.get(resource, rbacGroup, where, roleRef.name) as (KubeObject & ClusterRole) | undefined
-  if (!role) refuse(notFoundStatus({ group: rbacGroup, plural: resource }, roleRef.name))
+  if (!role) reject(notFoundStatus({ group: rbacGroup, plural: resource }, roleRef.name))
   confirm(attributes, role.rules ?? [], lookup)
 }
 
@@ -52,7 +52,7 @@ function confirm({ kind, name, namespace, context }: Attributes, rules: readonly
   const who = `user ${JSON.stringify(user.name)} (groups=${list(user.groups)})`
   const missingRules = [...new Set(compact(missing).map(describe))].sort().join('\n')
   const detail = `${who} is attempting to grant RBAC permissions not currently held:\n${missingRules}`
-  refuse(forbiddenStatus(kind, name, detail))
+  reject(forbiddenStatus(kind, name, detail))
 }
 
 /** The individual wanted permissions that no held rule covers. Like validation.Covers. */

@@ -19,9 +19,9 @@ import type { RequestContext, User } from '../endpoints/request-context.ts'
 import { writeOptionsOf } from '../endpoints/write-options.ts'
 import { updatedManagedFields } from '../field-manager/managed-fields.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { Attributes } from './attributes.ts'
-import { reasonToRefuse } from './denials.ts'
+import { denialReason } from './denials.ts'
 import { nodeOf } from './node-authorizer.ts'
 import { judge } from './rbac.ts'
 
@@ -36,22 +36,22 @@ type ReviewResult = {
 export function serveReview(server: Server, kind: Kind, context: RequestContext): void {
   const accepted = context.request.headers['accept']?.split(',')
   if (accepted?.every((type) => type.includes('as=Table')))
-    refuse(notAcceptableStatus(`the resource ${kind.plural}.${kind.group} does not support being converted to a Table`))
+    reject(notAcceptableStatus(`the resource ${kind.plural}.${kind.group} does not support being converted to a Table`))
   const options = writeOptionsOf(context, 'CreateOptions')
   const sent = decodeBody(server, kind, context, options.fieldValidation)
   const { namespace } = context.info
   const given = sent.metadata as Partial<ObjectMeta> | undefined
   if (given?.namespace && given.namespace !== namespace)
-    refuse(badRequestStatus('the namespace of the provided object does not match the namespace sent on the request'))
+    reject(badRequestStatus('the namespace of the provided object does not match the namespace sent on the request'))
   const metadata = { ...given, ...(namespace === '' ? {} : { namespace }) } as ObjectMeta
   const review = { ...sent, metadata }
   if (kind.plural === 'tokenreviews' && !(review as unknown as TokenReview).spec?.token)
-    refuse(badRequestStatus('token is required for TokenReview in authentication'))
+    reject(badRequestStatus('token is required for TokenReview in authentication'))
   if (kind.plural === 'selfsubjectrulesreviews' && !(review as unknown as SelfSubjectRulesReview).spec?.namespace)
-    refuse(badRequestStatus('no namespace on request'))
+    reject(badRequestStatus('no namespace on request'))
   const errors = kind.strategy.validate(review)
   // Upstream's decoded review has no kind, so the error has none either.
-  if (errors.length > 0) refuse(invalidStatus({ group: kind.group, kind: '' }, metadata.name ?? '', errors))
+  if (errors.length > 0) reject(invalidStatus({ group: kind.group, kind: '' }, metadata.name ?? '', errors))
   const response = reviewResult(server, kind, context.user, review)
   const by = { manager: options.manager, subresource: '', time: server.host.clock.timestamp() }
   const asked = { ...review, status: undefined } as KubeObject
@@ -115,7 +115,7 @@ type What = {
 function decide(server: Server, user: User, what: What): SubjectAccessReviewStatus {
   const attributes = attributesOf(user, what)
   const allowed = server.authorizer.allows(attributes)
-  const reason = allowed ? reasonToAllow(server, attributes) : reasonToRefuse(server, attributes)
+  const reason = allowed ? reasonToAllow(server, attributes) : denialReason(server, attributes)
   return { allowed, ...(reason === '' ? {} : { reason: reason }) }
 }
 

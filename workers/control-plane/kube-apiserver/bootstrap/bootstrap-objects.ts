@@ -1,7 +1,6 @@
-// What the API server tells of itself as objects: which versions it serves, in which order it would let requests wait, and
-// the range of cluster IPs. They are known to be right, so they go straight to storage; nobody is booked as the owner of
-// their fields. Like kube-apiserver/app/aggregator.go, apiserver/pkg/apis/flowcontrol/bootstrap and the ServiceCIDR
-// controller's default.
+// The objects that describe the API server: its versions, its flow control configuration and the range of cluster IPs.
+// They are known to be valid, so they go straight to storage and have no field manager. Like
+// kube-apiserver/app/aggregator.go, apiserver/pkg/apis/flowcontrol/bootstrap and the ServiceCIDR controller's default.
 
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { APIServiceSpec } from '../../../apis/apiregistration/types.ts'

@@ -1,5 +1,5 @@
-// What the server itself says of objects that tell it what to do: whether a FlowSchema's priority level is there, and
-// that a range of cluster IPs is ready. Like util/flowcontrol/apf_controller.go and pkg/controller/servicecidrs.
+// The conditions that the server sets on its configuration objects: whether a FlowSchema's priority level exists, and
+// that a ServiceCIDR is ready. Like util/flowcontrol/apf_controller.go and pkg/controller/servicecidrs.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { formatTime } from '../../../apimachinery/time.ts'
 import type { Registry } from '../registry/registry.ts'

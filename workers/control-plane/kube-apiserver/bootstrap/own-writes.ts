@@ -1,12 +1,12 @@
-// What this server has written and etcd's watch has not yet told back: who wrote it, and the object that was answered,
-// so that the cache takes in the same one and a server never knows less than it said.
+// The writes of this server that etcd's watch has not delivered yet, each with its field manager and the object in its
+// response. The cache stores that same object, and the server never reads an older state than it has returned.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 
 type OwnWrite = {
   /** What was put, by identity; undefined for a deletion. */
   readonly value: unknown
   readonly manager: string
-  /** At which revision etcd has stored it; undefined: it has not said so yet. */
+  /** The revision at which etcd stored it. Undefined until etcd responds. */
   revision: number | undefined
   object: KubeObject | undefined
 }
@@ -22,7 +22,7 @@ export class OwnWrites {
     return write
   }
 
-  /** etcd has stored it; `object` is what is answered. What the watch has told already, up to `watchedRevision`, is done with. */
+  /** Records a stored write and the `object` of its response. A write at or before `watchedRevision` is no longer pending. */
   finish(
     key: string,
     write: OwnWrite,
@@ -46,14 +46,14 @@ export class OwnWrites {
     this.#writes.clear()
   }
 
-  /** The newest write of a key that etcd has stored and not told yet. */
+  /** The newest write of a key that etcd has stored but the watch has not delivered. */
   latest(key: string): OwnWrite | undefined {
     return this.#writes.get(key)?.findLast((write) => write.revision !== undefined)
   }
 
   /**
-   * The write that a change etcd tells of comes from; it is not pending any more, nor is any that etcd had stored before it:
-   * what a member has read from its disk again is not the value that was put.
+   * Removes and returns the write behind a watch event. Writes that etcd stored earlier are removed too: a value that a
+   * member has reread from its disk is not identical to the one that was put.
    */
   take(key: string, value: unknown, revision: number): OwnWrite | undefined {
     const writes = this.#writes.get(key)

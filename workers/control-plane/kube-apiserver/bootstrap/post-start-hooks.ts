@@ -15,7 +15,7 @@ import { ownWrite } from './own-write.ts'
 const repairMs = 10_000
 /** The Service needs the namespace that the first look makes. */
 const secondLookMs = 250
-/** By then a cluster stands: what the server tells of itself is not waited for. */
+/** The cluster is up by then, so its boot does not wait for the bootstrap objects. */
 const bootstrapMs = 30_000
 const systemNamespaces = ['kube-system', 'kube-public', 'kube-node-lease', 'default']
 

@@ -79,7 +79,7 @@ function failureOf(code: number, review: Review, question: Question): string | u
   if (code === 404) return 'the server could not find the requested resource'
   if (code >= 500) return 'an error on the server ("unknown") has prevented the request from succeeding'
   if (code >= 400) return 'the server rejected our request for an unknown reason'
-  // Reviews of v1beta1 need not say what they are, nor what they answer.
+  // A v1beta1 review may omit its type and the UID of the request.
   const isStrict = question.apiVersion.endsWith('/v1')
   if (isStrict && typeOf(review) !== typeOf(question))
     return `expected webhook response of ${typeOf(question)}, got ${typeOf(review)}`

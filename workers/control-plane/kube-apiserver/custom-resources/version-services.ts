@@ -79,7 +79,7 @@ export class VersionServices {
     const done = () => this.#writing.delete(name)
     const failed = (error: unknown) => {
       done()
-      // Somebody else was quicker: of that the cache will tell.
+      // Another writer came first. The cache will deliver its change.
       if (error instanceof StatusError && ['AlreadyExists', 'Conflict', 'NotFound'].includes(error.reason)) return
       klog(this.#server.host, 'E', 'autoregister_controller.go:195', `${name}: ${String(error)}`)
     }
@@ -89,7 +89,7 @@ export class VersionServices {
   }
 }
 
-/** What the server has told of itself when it started bears another value. */
+/** The APIServices that the server registers at startup have another value in this label. */
 function isManaged({ metadata }: KubeObject): boolean {
   return metadata.labels?.[managedLabel] === 'true'
 }

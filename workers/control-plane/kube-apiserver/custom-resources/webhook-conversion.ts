@@ -1,6 +1,6 @@
-// Serves a kind whose versions a webhook converts. Handlers convert in no time, so a write is laid aside until the webhook
-// has answered, and what is shown waits on its way out.
-// Unlike Kubernetes, which has a cache for each version: the webhook is asked anew for every client.
+// Serves a kind whose versions a webhook converts. Handlers convert synchronously, so writes and outgoing responses are
+// held until the webhook has responded. Unlike Kubernetes, which has a cache for each version, this calls the webhook
+// for every client.
 
 import { notSupported } from '../../../apimachinery/not-supported.ts'
 import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
@@ -12,7 +12,7 @@ import { admissionLookup } from '../admission/admission-lookup.ts'
 import type { Representation } from '../endpoints/plain-representation.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Registry } from '../registry/registry.ts'
-import { refuse, StatusError } from '../status-error.ts'
+import { reject, StatusError } from '../status-error.ts'
 import { type Selection, selectionOf } from '../storage/selection.ts'
 import type { SubresourceHandler } from '../subresources/subresources.ts'
 import { type Convert, type Converted, converterOf, withMetadataOf } from './conversion-review.ts'
@@ -27,7 +27,7 @@ export function withConversion(serve: SubresourceHandler): SubresourceHandler {
     if (!kind.custom?.webhook) return serve(server, registry, context)
     const isConverted = kind.version !== storage.kind.version
     if (isConverted && context.info.subresource === 'scale')
-      refuse(badRequestStatus(notSupported('scale in a version that a webhook converts to')))
+      reject(badRequestStatus(notSupported('scale in a version that a webhook converts to')))
     const selection = isConverted && selectsOwnFields(context) ? selectionOf(kind, context.info) : undefined
     const convert = converterOf(kind.custom.webhook, admissionLookup(server))
     const show: Show = (body, done, failed) => {
@@ -205,7 +205,7 @@ function inOrder(exchange: RequestContext['exchange'], show: Show): RequestConte
     peer: exchange.peer,
     local: exchange.local,
     respond: (response) => exchange.respond(response),
-    onAnswered: (handler) => exchange.onAnswered(handler),
+    onResponded: (handler) => exchange.onResponded(handler),
     onUpload: (handler) => exchange.onUpload(handler),
   }
 }

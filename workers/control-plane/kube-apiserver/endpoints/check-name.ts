@@ -1,7 +1,7 @@
 // Checks that the body and the URL name the same object.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { badRequestStatus } from '../../../apimachinery/status-error.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { RequestContext } from './request-context.ts'
 
 /**
@@ -9,13 +9,13 @@ import type { RequestContext } from './request-context.ts'
  */
 export function checkName({ info }: RequestContext, { metadata }: KubeObject): void {
   if (metadata.namespace && info.namespace && metadata.namespace !== info.namespace && info.resource !== 'namespaces')
-    refuse(badRequestStatus('the namespace of the provided object does not match the namespace sent on the request'))
+    reject(badRequestStatus('the namespace of the provided object does not match the namespace sent on the request'))
   if (!metadata.name) {
     const message = `the name of the object (${info.name} based on URL) was undeterminable: name must be provided`
-    refuse(badRequestStatus(message))
+    reject(badRequestStatus(message))
   }
   if (metadata.name !== info.name) {
     const message = `the name of the object (${metadata.name}) does not match the name on the URL (${info.name})`
-    refuse(badRequestStatus(message))
+    reject(badRequestStatus(message))
   }
 }

@@ -11,7 +11,7 @@ import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
 import { kinds } from '../../../apis/kinds.ts'
 import { PendingEntry } from '../field-manager/pending-entry.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { mediaTypes } from './media-types.ts'
 import type { Findings } from './read-body.ts'
 import { type RequestContext, warnOf } from './request-context.ts'
@@ -57,7 +57,7 @@ export function mediaTypeOfBody(headers: RequestContext['request']['headers'], i
   const types = Object.values(mediaTypes)
   if (types.includes(type) && (type !== mediaTypes.protobuf || !isCustom)) return type
   const message = `the body of the request was in an unknown format - accepted media types include: ${types.join(', ')}`
-  return refuse(unsupportedMediaTypeStatus(message))
+  return reject(unsupportedMediaTypeStatus(message))
 }
 
 /**
@@ -74,12 +74,12 @@ export function decodeObject(
   if (kind.custom) checkCustomKind(kind, value, known !== undefined)
   else checkKind(kind, value)
   const decoded = decodeAs(kind, value, known)
-  if ('error' in decoded) refuse(badRequestStatus(cannotBeHandled(kind, kind.kind, decoded.error)))
+  if ('error' in decoded) reject(badRequestStatus(cannotBeHandled(kind, kind.kind, decoded.error)))
   if (validation !== 'Ignore' && (decoded.unknownFields.length > 0 || findings)) {
     const unknownFields = known ? parentsFirst(decoded.unknownFields) : decoded.unknownFields
     const found = findings ? findings(unknownFields) : unknownFields.map(unknownField)
     if (validation === 'Strict' && found.length > 0)
-      refuse(badRequestStatus(cannotBeHandled(kind, kind.kind, strictDecodingError(found))))
+      reject(badRequestStatus(cannotBeHandled(kind, kind.kind, strictDecodingError(found))))
     warnOf(context, found)
   }
   const object = decoded.value as KubeObject
@@ -174,7 +174,7 @@ function unreadable(mismatch: string): string {
 function unrecognized(kind: Kind, error: string, text: string): never {
   const shown = text.length > 30 ? `${text.slice(0, 30)} ...` : text
   const message = `the object provided is unrecognized (must be of type ${kind.kind}): ${error} (${shown})`
-  return refuse(badRequestStatus(message))
+  return reject(badRequestStatus(message))
 }
 
 type NamedType = Pick<Kind, 'group' | 'version' | 'kind'>
@@ -183,7 +183,7 @@ type NamedType = Pick<Kind, 'group' | 'version' | 'kind'>
 export function decodePart<T>(type: NamedType & Pick<Kind, 'schema'>, body: unknown): Partial<T> {
   if (typeof body === 'object' && body !== null) checkKind(type, body as Readonly<Record<string, unknown>>)
   const decoded = decode(type.schema, body)
-  if ('error' in decoded) refuse(badRequestStatus(cannotBeHandled(type, type.kind, decoded.error)))
+  if ('error' in decoded) reject(badRequestStatus(cannotBeHandled(type, type.kind, decoded.error)))
   return decoded.value as Partial<T>
 }
 
@@ -193,12 +193,12 @@ function checkCustomKind(kind: Kind, fields: Readonly<Record<string, unknown>>, 
   const expected = apiVersionOf(kind)
   const mustBe = (field: string, value: string, wanted: string) => {
     const error = invalid(field, value, `must be ${wanted}`)
-    refuse(invalidStatus({ group: kind.group, kind: sentKind }, metadata?.name ?? '', [error]))
+    reject(invalidStatus({ group: kind.group, kind: sentKind }, metadata?.name ?? '', [error]))
   }
   if (apiVersion !== expected && isPatched) mustBe('apiVersion', apiVersion, expected)
   if (apiVersion !== expected) {
     const message = `the API version in the data (${apiVersion}) does not match the expected API version (${expected})`
-    refuse(badRequestStatus(message))
+    reject(badRequestStatus(message))
   }
   if (sentKind !== kind.kind) mustBe('kind', sentKind, kind.kind)
 }
@@ -220,7 +220,7 @@ export function checkKind(kind: NamedType, { apiVersion, kind: name }: Readonly<
       ? `converting (${kind.version}.${sentKind}) to (${kind.group === '' ? 'core' : kind.group.split('.')[0]}.${kind.kind}): unknown conversion`
       : `no kind "${sentKind}" is registered for version "${sentVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`
   const sentIn = sentVersion.slice(sentVersion.indexOf('/') + 1)
-  refuse(badRequestStatus(cannotBeHandled({ ...kind, version: sentIn }, sentKind, reason)))
+  reject(badRequestStatus(cannotBeHandled({ ...kind, version: sentIn }, sentKind, reason)))
 }
 
 function cannotBeHandled(kind: NamedType, sentKind: string, reason: string): string {

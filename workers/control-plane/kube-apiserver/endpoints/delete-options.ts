@@ -5,7 +5,7 @@ import { jsonFindings } from '../../../apimachinery/json-findings.ts'
 import type { DeleteOptions } from '../../../apimachinery/meta-types.ts'
 import { invalidStatus, plainErrorStatus } from '../../../apimachinery/status-error.ts'
 import { decode } from '../../../apis/decode.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { mediaTypeOfBody, typeMetaError } from './decode-body.ts'
 import { numberOf } from './list-options.ts'
 import { mediaTypes } from './media-types.ts'
@@ -22,7 +22,7 @@ export function deleteOptionsOf({ info, request }: RequestContext): DeleteOption
 
 export function checkDeleteOptions(options: DeleteOptions): DeleteOptions {
   const errors = deleteErrors(options)
-  if (errors.length > 0) refuse(invalidStatus({ group: 'meta.k8s.io', kind: 'DeleteOptions' }, '', errors))
+  if (errors.length > 0) reject(invalidStatus({ group: 'meta.k8s.io', kind: 'DeleteOptions' }, '', errors))
   return options
 }
 
@@ -65,7 +65,7 @@ export function decodeOptions(value: unknown): DeleteOptions {
 }
 
 function fail(message: string): never {
-  return refuse(plainErrorStatus(message))
+  return reject(plainErrorStatus(message))
 }
 
 const policies = ['Foreground', 'Background', 'Orphan']

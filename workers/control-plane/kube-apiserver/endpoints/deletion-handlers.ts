@@ -5,7 +5,7 @@ import { managerOf } from '../field-manager/managed-fields.ts'
 import { deleteObject } from '../registry/deletion.ts'
 import type { Registry, WriteRequest } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { Updated } from '../storage/storage.ts'
 import { deleteOptionsOf } from './delete-options.ts'
 import type { Representation } from './plain-representation.ts'
@@ -68,7 +68,7 @@ function serveDeleteCollection(
   context: RequestContext,
   shown: Representation,
 ): void {
-  if (registry.kind.namespaced && context.info.namespace === '') refuse(methodNotAllowedStatus())
+  if (registry.kind.namespaced && context.info.namespace === '') reject(methodNotAllowedStatus())
   const options = deleteOptionsOf(context)
   for (const text of registry.kind.strategy.deletionWarnings?.(options) ?? []) warn(context, text)
   readList(server, registry, context, (list) => {

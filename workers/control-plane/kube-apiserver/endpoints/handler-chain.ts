@@ -38,10 +38,10 @@ export function handle(server: Server, securePort: number, connection: ServerExc
   let info: RequestInfo | undefined
   const warnings: string[] = []
   const report = stepReporter(server.host, request)
-  let answered = false
+  let hasResponded = false
   const respond = (status: number, body: unknown, headers?: Readonly<Record<string, string>>) => {
-    if (answered) return
-    answered = true
+    if (hasResponded) return
+    hasResponded = true
     server.countResponse(isRead, info, status, clock.nowMs() - startedMs)
     audit?.responded(info, status, body)
     report?.({ type: 'responded', status, body })

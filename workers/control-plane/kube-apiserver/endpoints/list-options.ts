@@ -2,7 +2,7 @@
 // apimachinery/pkg/apis/meta/internalversion/validation.
 import { type FieldError, forbidden, notSupported } from '../../../apimachinery/field-error.ts'
 import { badRequestStatus, invalidStatus, plainErrorStatus } from '../../../apimachinery/status-error.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { isTrue, type RequestInfo } from './request-info.ts'
 
 export type ListOptions = {
@@ -23,9 +23,9 @@ export function listOptionsOf({ query }: RequestInfo, isWatch: boolean): ListOpt
   const errors = isWatch
     ? watchErrors(text('resourceVersionMatch'), text('continue'), sendInitialEvents)
     : listErrors(text('resourceVersion'), text('resourceVersionMatch'), text('continue'), sendInitialEvents)
-  if (errors.length > 0) refuse(invalidStatus({ group: 'meta.k8s.io', kind: 'ListOptions' }, '', errors))
+  if (errors.length > 0) reject(invalidStatus({ group: 'meta.k8s.io', kind: 'ListOptions' }, '', errors))
   if (!isWatch && text('continue') !== '' && !['', '0'].includes(text('resourceVersion')))
-    refuse(badRequestStatus('specifying resource version is not allowed when using continue'))
+    reject(badRequestStatus('specifying resource version is not allowed when using continue'))
   // A list at resourceVersion 0 is served whole from the cache, and ignores the limit. Like computeListLimit.
   const isWhole = text('resourceVersion') === '0' && text('continue') === ''
   const limit = Math.max(0, numberOf(query.get('limit')))
@@ -56,7 +56,7 @@ export function resourceVersionOf(text: string, isPlainError: boolean): number |
   const wrong = versionError(text)
   if (wrong === undefined) return Number(text)
   const message = `resourceVersion: Invalid value: ${JSON.stringify(text)}: ${wrong}`
-  return refuse(isPlainError ? plainErrorStatus(message) : badRequestStatus(`invalid resource version: ${message}`))
+  return reject(isPlainError ? plainErrorStatus(message) : badRequestStatus(`invalid resource version: ${message}`))
 }
 
 const matchField = 'resourceVersionMatch'
@@ -95,5 +95,5 @@ function watchErrors(match: string, token: string, initial: boolean | undefined)
 export function numberOf(text: string | undefined): number {
   if (text === undefined) return 0
   if (/^[-+]?\d{1,18}$/.test(text)) return Number(text)
-  return refuse(badRequestStatus(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`))
+  return reject(badRequestStatus(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`))
 }

@@ -5,7 +5,7 @@
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { badRequestStatus, notAcceptableStatus } from '../../../apimachinery/status-error.ts'
 import { apiVersionOf, type Column, type Kind } from '../../../apis/define-kind.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { type Encoding, mediaTypes } from './media-types.ts'
 import { plain, type Representation } from './plain-representation.ts'
 import type { RequestContext } from './request-context.ts'
@@ -43,12 +43,12 @@ function formOf(accept: string | undefined, verb: string, isCustom: boolean): Me
   if (accept && !isCustom && !isServedType(accept)) {
     const streams = verb === 'list' || verb === 'watch' ? streamTypes : []
     const message = `406: Not Acceptable\n\nAvailable representations: ${[...types, ...streams].join(', ')}`
-    refuse({ ...notAcceptableStatus(message), details: {} })
+    reject({ ...notAcceptableStatus(message), details: {} })
   }
   const form = acceptedType(accept, isCustom)
   if (form && (verb !== 'watch' || form.encoding !== 'yaml')) return form
   const served = form ? streamTypes : types
-  return refuse(notAcceptableStatus(`only the following media types are accepted: ${served.join(', ')}`))
+  return reject(notAcceptableStatus(`only the following media types are accepted: ${served.join(', ')}`))
 }
 
 /**
@@ -62,14 +62,14 @@ function checkIsList(kind: ShownKind, verb: string, wantsList: boolean): void {
   const message = isList
     ? `you requested PartialObjectMetadata, but the requested object is a list (*${type}List)`
     : `you requested PartialObjectMetadataList, but the requested object is not a list (*${type})`
-  refuse(notAcceptableStatus(message))
+  reject(notAcceptableStatus(message))
 }
 
 function includeObjectOf(text: string | undefined): IncludeObject {
   if (text === undefined || text === '') return 'Metadata'
   if (text === 'None' || text === 'Metadata' || text === 'Object') return text
   const wrong = `includeObject: Invalid value: ${JSON.stringify(text)}: must be 'Metadata', 'Object', 'None', or empty`
-  return refuse(badRequestStatus(`Unable to convert to Table as requested: ${wrong}`))
+  return reject(badRequestStatus(`Unable to convert to Table as requested: ${wrong}`))
 }
 
 function metadataOnly(kind: ShownKind, version: string): Representation {

@@ -8,7 +8,7 @@ import { badRequestStatus, invalidStatus } from '../../../apimachinery/status-er
 import { decode, unknownField } from '../../../apis/decode.ts'
 import type { Kind } from '../../../apis/define-kind.ts'
 import { openapi } from '../../../apis/openapi.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 
 const operationFields = ['op', 'path', 'from', 'value']
 
@@ -25,7 +25,7 @@ export function unknownFields(operations: unknown): string[] {
 function checkOperation(operation: unknown): void {
   if (operation === null) return
   const wrong = (type: string, into: string) =>
-    refuse(badRequestStatus(`error decoding patch: json: cannot unmarshal ${type} into Go ${into}`))
+    reject(badRequestStatus(`error decoding patch: json: cannot unmarshal ${type} into Go ${into}`))
   if (typeof operation !== 'object' || Array.isArray(operation))
     wrong(jsonTypeOf(operation), 'value of type handlers.jsonPatchOp')
   const fields = operation as Readonly<Record<string, unknown>>
@@ -35,7 +35,7 @@ function checkOperation(operation: unknown): void {
 }
 
 /** Rejects a patch whose result is not an object. */
-export function refusePatched(patched: unknown): never {
+export function rejectPatched(patched: unknown): never {
   const text = JSON.stringify(patched)
   const type = jsonTypeOf(patched)
   const struct =
@@ -43,11 +43,11 @@ export function refusePatched(patched: unknown): never {
   const mismatch = `json: cannot unmarshal ${type} into Go value of type ${struct}`
   const reason =
     patched === null ? "Object 'Kind' is missing in 'null'" : `couldn't get version/kind; json parse error: ${mismatch}`
-  return refuse(invalidStatus({ group: '', kind: '' }, '', [invalid('patch', text, reason)]))
+  return reject(invalidStatus({ group: '', kind: '' }, '', [invalid('patch', text, reason)]))
 }
 
 /** The error quotes the whole patched object, or for a strategic merge patch, the patch that was `sent`. */
-export function refusePatch(
+export function rejectPatch(
   kind: Pick<Kind, 'schema'>,
   sent: unknown,
   existing: object,
@@ -58,7 +58,7 @@ export function refusePatch(
   // An undefined reason means that the object has no kind.
   const why = reason ?? `Object 'Kind' is missing in '${patchedText}'`
   const cause = invalid('patch', patchedText, sent === undefined ? why : (conversionErrorIn(kind, patched) ?? why))
-  return refuse(invalidStatus({ group: '', kind: '' }, '', [cause]))
+  return reject(invalidStatus({ group: '', kind: '' }, '', [cause]))
 }
 
 function conversionErrorIn(kind: Pick<Kind, 'schema'>, patched: object): string | undefined {

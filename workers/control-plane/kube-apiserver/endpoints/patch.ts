@@ -17,7 +17,7 @@ import { strictDecodingError, unknownField } from '../../../apis/decode.ts'
 import type { Kind } from '../../../apis/define-kind.ts'
 import { openapi } from '../../../apis/openapi.ts'
 import type { Server } from '../server.ts'
-import { refuse, StatusError } from '../status-error.ts'
+import { reject, StatusError } from '../status-error.ts'
 import { decodeObject } from './decode-body.ts'
 import { type RequestContext, warnOf } from './request-context.ts'
 import type { FieldValidation } from './write-options.ts'
@@ -37,7 +37,7 @@ export function patcherOf(server: Server, kind: Kind, context: RequestContext, v
     const patched = applied(apply, existing)
     if (patched === existing && found.length === 0) return existing
     if (typeof patched !== 'object' || patched === null || Array.isArray(patched))
-      server.parts.need(rejections).refusePatched(patched)
+      server.parts.need(rejections).rejectPatched(patched)
     return decodePatched(server, kind, patched as Plain, existing, context, validation, found)
   }
 }
@@ -62,7 +62,7 @@ function mediaTypeOf({ headers }: RequestContext['request']): string {
 
 /** Custom resources have no patch strategies, so they do not support strategic merge patch. */
 export function checkPatchType(kind: Pick<Kind, 'custom'>, { request }: RequestContext): void {
-  if (kind.custom && mediaTypeOf(request) === strategicMerge) refuse(unsupportedMediaTypeStatus(noStrategicMerge))
+  if (kind.custom && mediaTypeOf(request) === strategicMerge) reject(unsupportedMediaTypeStatus(noStrategicMerge))
 }
 
 const jsonPatch = () => import('../../../apimachinery/json-patch.ts')
@@ -83,7 +83,7 @@ export function patchOf(
       return (value) => applyJsonPatch(value, operations)
     }
     case 'application/merge-patch+json':
-      if (body === null) refuse(badRequestStatus('Invalid JSON Patch'))
+      if (body === null) reject(badRequestStatus('Invalid JSON Patch'))
       checkIsObject(body, 'error decoding patch: ')
       return (value) => applyMergePatch(value, body)
     case strategicMerge:
@@ -92,7 +92,7 @@ export function patchOf(
       checkIsObject(body, '')
       return (value) => applyStrategicMergePatch(value as Plain, withoutType(body), openapi, kind.schema)
     default:
-      return refuse({ ...unsupportedMediaTypeStatus('415: Unsupported Media Type'), details: {} })
+      return reject({ ...unsupportedMediaTypeStatus('415: Unsupported Media Type'), details: {} })
   }
 }
 
@@ -107,7 +107,7 @@ function withoutType(patch: Plain): Plain {
 function bodyOf(server: Server, body: unknown = '', prefix = ''): unknown {
   if (typeof body !== 'string') return body
   const { error } = server.parts.need(findings).jsonFindings(body)
-  if (error !== undefined) refuse(badRequestStatus(`${prefix}${error}`))
+  if (error !== undefined) reject(badRequestStatus(`${prefix}${error}`))
   return JSON.parse(body) as unknown
 }
 
@@ -116,7 +116,7 @@ const findings = () => import('../../../apimachinery/json-findings.ts')
 function checkIsObject(body: unknown, prefix: string): asserts body is Plain {
   if (typeof body === 'object' && body !== null && !Array.isArray(body)) return
   const what = jsonTypeOf(body)
-  refuse(badRequestStatus(`${prefix}json: cannot unmarshal ${what} into Go value of type map[string]interface {}`))
+  reject(badRequestStatus(`${prefix}json: cannot unmarshal ${what} into Go value of type map[string]interface {}`))
 }
 
 function applied(apply: (value: unknown) => unknown, existing: KubeObject): unknown {
@@ -128,10 +128,10 @@ function reading<T>(run: () => T): T {
     return run()
   } catch (error) {
     if (!(error instanceof PatchError)) throw error
-    if (error.kind === 'bad-request') refuse(badRequestStatus(error.message))
-    if (error.kind === 'too-large') refuse(tooLargeRequestStatus(error.message))
-    if (error.kind === 'unprocessable') refuse(rejectedRequestStatus())
-    return refuse(plainErrorStatus(error.message))
+    if (error.kind === 'bad-request') reject(badRequestStatus(error.message))
+    if (error.kind === 'too-large') reject(tooLargeRequestStatus(error.message))
+    if (error.kind === 'unprocessable') reject(rejectedRequestStatus())
+    return reject(plainErrorStatus(error.message))
   }
 }
 
@@ -148,20 +148,20 @@ function decodePatched(
   const fieldErrors = (unknown: readonly string[]) => [...found, ...unknown.map(unknownField)]
   if (!kind.custom && !patched['apiVersion'] && mediaTypeOf(context.request) !== strategicMerge) {
     const unknown = validation === 'Ignore' ? [] : fieldErrors(fieldsWithoutVersion(patched))
-    if (validation === 'Strict') refusePatch(server, kind, context, existing, patched, strictDecodingError(unknown))
+    if (validation === 'Strict') rejectPatch(server, kind, context, existing, patched, strictDecodingError(unknown))
     warnOf(context, unknown)
     return { apiVersion: '', kind: kind.kind, metadata: { name: '' } }
   }
-  if (kind.custom && !patched['kind']) return refusePatch(server, kind, context, existing, patched, undefined)
+  if (kind.custom && !patched['kind']) return rejectPatch(server, kind, context, existing, patched, undefined)
   if (kind.custom && !patched['apiVersion'])
-    refuse(internalErrorStatus("Object 'apiVersion' is missing in 'object has no apiVersion field'"))
+    reject(internalErrorStatus("Object 'apiVersion' is missing in 'object has no apiVersion field'"))
   try {
     return decodeObject(kind, patched, context, validation, existing, fieldErrors)
   } catch (error) {
     if (!(error instanceof StatusError) || error.status.reason === 'Invalid') throw error
     // Drop a custom resource's `metadata:` prefix, which upstream reports only for objects that were sent whole.
     const reason = /cannot be handled as a [A-Za-z]+: (?:metadata: .*(?=json: ))?(.*)$/s.exec(error.message)?.[1]
-    return refusePatch(server, kind, context, existing, patched, reason ?? error.message)
+    return rejectPatch(server, kind, context, existing, patched, reason ?? error.message)
   }
 }
 
@@ -171,7 +171,7 @@ function fieldsWithoutVersion(patched: Plain): readonly string[] {
   return fields.sort()
 }
 
-function refusePatch(
+function rejectPatch(
   server: Server,
   kind: Kind,
   { request }: RequestContext,
@@ -180,7 +180,7 @@ function refusePatch(
   reason: string | undefined,
 ): never {
   const sent = mediaTypeOf(request) === strategicMerge ? bodyOf(server, request.body) : undefined
-  return server.parts.need(rejections).refusePatch(kind, sent, existing, patched, reason)
+  return server.parts.need(rejections).rejectPatch(kind, sent, existing, patched, reason)
 }
 
 const rejections = () => import('./patch-rejections.ts')

@@ -4,7 +4,7 @@ import { inOrderOfText, jsonFindings } from '../../../apimachinery/json-findings
 import { badRequestStatus } from '../../../apimachinery/status-error.ts'
 import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
 import { unknownField } from '../../../apis/decode.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 
 /** Returns all strict decoding errors, given the fields that are unknown to the kind. */
 export type Findings = (unknownFields: readonly string[]) => readonly string[]
@@ -17,7 +17,7 @@ export function readJson(text: string, kind: string, isCustom: boolean): ReadBod
   const { error, duplicates } = jsonFindings(text)
   if (error !== undefined) {
     const reason = `couldn't get version/kind; json parse error: ${error}`
-    refuse(badRequestStatus(unrecognized(kind, reason, text)))
+    reject(badRequestStatus(unrecognized(kind, reason, text)))
   }
   const value = JSON.parse(text) as unknown
   return { value, findings: (unknown) => findingsOf(text, duplicates, unknown, isCustom) }
@@ -26,7 +26,7 @@ export function readJson(text: string, kind: string, isCustom: boolean): ReadBod
 /** Parses the first document of a YAML text. */
 export function readYaml(text: string, kind: string): ReadBody {
   const { value, error, duplicates } = readYamlText(text)
-  if (error !== undefined) return refuse(badRequestStatus(unrecognized(kind, error, text)))
+  if (error !== undefined) return reject(badRequestStatus(unrecognized(kind, error, text)))
   const own = duplicates.length === 0 ? [] : [`yaml: unmarshal errors:\n${duplicates.join('\n')}`]
   return { value, findings: (unknown) => [...own, ...unknown.map(unknownField)] }
 }

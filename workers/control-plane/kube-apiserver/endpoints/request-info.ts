@@ -2,7 +2,7 @@
 // apiserver/pkg/endpoints/request/requestinfo.go.
 import { badRequestStatus } from '../../../apimachinery/status-error.ts'
 import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 
 type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection'
 
@@ -119,6 +119,6 @@ function decode(text: string): string {
   try {
     return decodeURIComponent(text)
   } catch {
-    return refuse(badRequestStatus(`invalid URL escape ${JSON.stringify(text)}`))
+    return reject(badRequestStatus(`invalid URL escape ${JSON.stringify(text)}`))
   }
 }

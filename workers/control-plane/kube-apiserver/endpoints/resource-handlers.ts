@@ -6,7 +6,7 @@ import type { CustomType } from '../../../apis/define-kind.ts'
 import { Pause } from '../admission/admission.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { serveBinding } from '../subresources/binding.ts'
 import { type SubresourceHandler, subresourceOf } from '../subresources/subresources.ts'
 import { type RequestContext, warn } from './request-context.ts'
@@ -18,9 +18,9 @@ export function serveResource(server: Server, context: RequestContext): void {
   const registry = server.registry(info.group, info.resource, info.version)
   if (!registry) return server.parts.need(virtualResources).serveVirtual(server, context)
   const { kind } = registry
-  if (!kind.namespaced && info.namespace !== '' && info.resource !== 'namespaces') refuse(pathNotFoundStatus())
-  if (kind.namespaced && info.namespace === '' && info.name !== '') refuse(pathNotFoundStatus())
-  if (info.subresource === '' && !kind.custom && !kind.verbs.includes(info.verb)) refuse(methodNotAllowedStatus())
+  if (!kind.namespaced && info.namespace !== '' && info.resource !== 'namespaces') reject(pathNotFoundStatus())
+  if (kind.namespaced && info.namespace === '' && info.name !== '') reject(pathNotFoundStatus())
+  if (info.subresource === '' && !kind.custom && !kind.verbs.includes(info.verb)) reject(methodNotAllowedStatus())
   const handler = info.subresource === '' ? serveVerb : subresourceOf(kind, info)
   const serve = kind.custom?.webhook ? server.parts.need(webhookConversion).withConversion(handler) : handler
   if (kind.custom) warn(context, kind.custom.deprecation)
@@ -41,7 +41,7 @@ function serveNewCustom(server: Server, registry: Registry, context: RequestCont
   const { establishedAtMs, isTerminating } = registry.kind.custom as CustomType
   if (isTerminating) {
     const detail = 'create not allowed while custom resource definition is terminating'
-    refuse(forbiddenStatus(registry.kind, context.info.name, detail))
+    reject(forbiddenStatus(registry.kind, context.info.name, detail))
   }
   const { clock } = server.host
   if (clock.unixMs() - establishedAtMs >= youngMs) return serve(server, registry, context)
@@ -75,6 +75,6 @@ function isUpdate({ info }: RequestContext): boolean {
 /** `POST …/bindings`: the legacy way to bind a pod, with its name in the body. */
 function serveBindings(server: Server, context: RequestContext): void {
   const pods = server.registry('', 'pods')
-  if (!pods || context.info.name !== '') refuse(pathNotFoundStatus())
+  if (!pods || context.info.name !== '') reject(pathNotFoundStatus())
   serveBinding(server, pods, context)
 }

@@ -8,7 +8,7 @@ import { authorize } from '../authorization/authorization.ts'
 import { applyConfiguration, type Configuration, describe } from '../field-manager/server-side-apply.ts'
 import { checkNamespace, type Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse, StatusError } from '../status-error.ts'
+import { reject, StatusError } from '../status-error.ts'
 import { type AppliedScale, applyToScale } from '../subresources/scale-owners.ts'
 import { checkName } from './check-name.ts'
 import { decodeObject } from './decode-body.ts'
@@ -45,7 +45,7 @@ export function serveApply(
     const { uid } = object.metadata
     if (uid) {
       const detail = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`
-      refuse(conflictStatus(kind, write.name, detail))
+      reject(conflictStatus(kind, write.name, detail))
     }
     // A resourceVersion is meaningless for an object that does not exist.
     const { resourceVersion: _resourceVersion, ...metadata } = object.metadata
@@ -95,7 +95,7 @@ function decodeApplied(kind: Kind, context: RequestContext, object: Configuratio
     const version = apiVersionOf(kind)
     const gvk = `${version.includes('/') ? version : `/${version}`}, Kind=${kind.kind}`
     const message = `failed to convert new object (${describe(config)}) to proper version: unable to convert unstructured object to ${gvk}: ${reason}`
-    return refuse(plainErrorStatus(message))
+    return reject(plainErrorStatus(message))
   }
 }
 
@@ -106,16 +106,16 @@ function readConfiguration(context: RequestContext, validation: FieldValidation)
   const what = jsonTypeOf(value)
   if (value === null || value === undefined) return {}
   const message = `error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${what} into Go value of type map[string]interface {}`
-  return refuse(badRequestStatus(`error decoding YAML: ${message}`))
+  return reject(badRequestStatus(`error decoding YAML: ${message}`))
 }
 
 function readText(text: string, context: RequestContext, validation: FieldValidation): unknown {
   const { value, error, duplicates } = readYamlText(text)
   const prefix = 'error converting YAML to JSON: '
-  if (error !== undefined) refuse(badRequestStatus(`error decoding YAML: ${prefix}${error}`))
+  if (error !== undefined) reject(badRequestStatus(`error decoding YAML: ${prefix}${error}`))
   if (duplicates.length > 0 && validation !== 'Ignore') {
     const twice = `${prefix}yaml: unmarshal errors:\n${duplicates.join('\n')}`
-    if (validation === 'Strict') refuse(badRequestStatus(`error strict decoding YAML: ${twice}`))
+    if (validation === 'Strict') reject(badRequestStatus(`error strict decoding YAML: ${twice}`))
     warnOf(context, [twice])
   }
   return value

@@ -7,7 +7,7 @@ import type { Strategy } from '../../../apis/define-kind.ts'
 import { listsSentEmpty } from '../registry/empty-lists.ts'
 import { checkNamespace, type Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { checkName } from './check-name.ts'
 import { decodeBody } from './decode-body.ts'
 import { patcherOf } from './patch.ts'
@@ -41,14 +41,14 @@ export function serveVerb(server: Server, registry: Registry, context: RequestCo
     case 'watch':
       return serveWatch(server, registry, context, shown)
     case 'create':
-      return name === '' ? serveCreate(server, registry, context, shown) : refuse(methodNotAllowedStatus())
+      return name === '' ? serveCreate(server, registry, context, shown) : reject(methodNotAllowedStatus())
     case 'update':
       return name === ''
-        ? refuse(methodNotAllowedStatus())
+        ? reject(methodNotAllowedStatus())
         : serveUpdate(server, registry, context, shown, registry.kind.strategy)
     case 'patch':
       return name === ''
-        ? refuse(methodNotAllowedStatus())
+        ? reject(methodNotAllowedStatus())
         : servePatch(server, registry, context, shown, registry.kind.strategy)
     case 'delete':
     case 'deletecollection':
@@ -61,7 +61,7 @@ function serveCreate(server: Server, registry: Registry, context: RequestContext
   const object = decodeBody(server, registry.kind, context, options.fieldValidation)
   const { namespace } = context.info
   checkNamespace(registry.kind, namespace, object.metadata)
-  if (registry.kind.namespaced && namespace === '') refuse(methodNotAllowedStatus())
+  if (registry.kind.namespaced && namespace === '') reject(methodNotAllowedStatus())
   const sentEmpty = registry.kind.custom ? undefined : listsSentEmpty(server, registry.kind, context, object)
   const write = writeRequest(context, options, object.metadata.name ?? '', sentEmpty)
   registry.create(write, object, (stored) => context.respond(201, shown.object(stored)), context.fail)

@@ -9,7 +9,7 @@ import {
 } from '../../../apimachinery/field-error.ts'
 import { invalidStatus } from '../../../apimachinery/status-error.ts'
 import { managerOf } from '../field-manager/managed-fields.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { RequestContext } from './request-context.ts'
 
 export type FieldValidation = 'Ignore' | 'Warn' | 'Strict'
@@ -38,7 +38,7 @@ export function writeOptionsOf(
   errors.push(...dryRunErrors(dryRun === undefined ? [] : [dryRun]))
   if (!['', 'Ignore', 'Warn', 'Strict'].includes(fieldValidation))
     errors.push(notSupported('fieldValidation', fieldValidation, ['', 'Ignore', 'Strict', 'Warn']))
-  if (errors.length > 0) refuse(invalidStatus({ group: 'meta.k8s.io', kind }, '', errors))
+  if (errors.length > 0) reject(invalidStatus({ group: 'meta.k8s.io', kind }, '', errors))
   return {
     manager: managerOf(fieldManager, request.headers['user-agent']),
     dryRun: dryRun === 'All',

@@ -17,7 +17,7 @@ import { pathText } from '../../../apimachinery/structured-merge/path-element.ts
 import { prune } from '../../../apimachinery/structured-merge/prune.ts'
 import { typeErrors } from '../../../apimachinery/structured-merge/type-errors.ts'
 import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { type ChangeIn, changesOf, mergeTypeOfKind } from './field-changes.ts'
 import {
   identifier,
@@ -60,7 +60,7 @@ export function applyConfiguration(
     const conflicts = result.conflicts.filter(({ path }) => !allowed.has(path))
     result = conflicts.length === 0 ? attempt(application, true) : { ...result, conflicts }
   }
-  if (result.conflicts.length > 0) refuse(conflictStatusOf(result.conflicts))
+  if (result.conflicts.length > 0) reject(conflictStatusOf(result.conflicts))
   return by.manager === 'kubectl' ? withLastApplied(result, live, config) : result
 }
 
@@ -140,7 +140,7 @@ function entriesOf(kind: Kind, by: ManagedBy, live: KubeObject | undefined): Man
 }
 
 function checkEntry({ operation, apiVersion, fieldsType, fieldsV1 }: ManagedFieldsEntry, i: number): void {
-  const fail = (why: string) => refuse(plainErrorStatus(`failed to decode managed fields: ${why}`))
+  const fail = (why: string) => reject(plainErrorStatus(`failed to decode managed fields: ${why}`))
   if (operation !== 'Apply' && operation !== 'Update') fail('operation must be `Apply` or `Update`')
   if (!apiVersion) fail('apiVersion must not be empty')
   if (!fieldsType) fail(`missing fieldsType in managed fields entry ${i}`)
@@ -153,7 +153,7 @@ function checkEntry({ operation, apiVersion, fieldsType, fieldsV1 }: ManagedFiel
 function checkConfiguration(kind: Kind, config: Configuration): void {
   const { apiVersion, kind: name } = config
   if (apiVersion !== apiVersionOf(kind) || name !== kind.kind)
-    refuse(badRequestStatus(`invalid object type: ${groupVersionKind(config)}`))
+    reject(badRequestStatus(`invalid object type: ${groupVersionKind(config)}`))
   const metadata = config['metadata']
   if (
     typeof metadata === 'object' &&
@@ -161,10 +161,10 @@ function checkConfiguration(kind: Kind, config: Configuration): void {
     'managedFields' in metadata &&
     metadata.managedFields != null
   )
-    refuse(badRequestStatus('metadata.managedFields must be nil'))
+    reject(badRequestStatus('metadata.managedFields must be nil'))
   const errors = typeErrors(mergeTypeOfKind(kind), config)
   if (errors !== undefined)
-    refuse(plainErrorStatus(`failed to create typed patch object (${describe(config)}): ${errors}`))
+    reject(plainErrorStatus(`failed to create typed patch object (${describe(config)}): ${errors}`))
 }
 
 /** `default/web; apps/v1, Kind=Deployment` */

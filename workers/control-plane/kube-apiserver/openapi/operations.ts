@@ -1,5 +1,5 @@
-// The endpoints of kinds as OpenAPI tells them: which verbs there are, and the parameters that kubectl looks for before it
-// relies on the server (dryRun, fieldValidation, force).
+// The OpenAPI operations of each kind: its verbs, and the parameters that kubectl looks for before it relies on the
+// server (dryRun, fieldValidation, force).
 import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
 
 type Operation = Readonly<Record<string, unknown>>
@@ -12,7 +12,7 @@ const parameter = (name: string, type: string) => ({ in: 'query', name, schema: 
 const writing = ['dryRun', 'fieldManager', 'fieldValidation'].map((name) => parameter(name, 'string'))
 const inPath = (name: string) => ({ in: 'path', name, required: true, schema: { type: 'string', uniqueItems: true } })
 const patchTypes = ['application/apply-patch+yaml', 'application/json-patch+json', 'application/merge-patch+json']
-/** Of custom resources nobody knows how their lists merge. kubectl looks here before it sends such a patch. */
+/** Custom resources have no list merge strategies. kubectl checks this before it sends a strategic merge patch. */
 const strategic = 'application/strategic-merge-patch+json'
 const responses = { '200': { description: 'OK' }, '401': { description: 'Unauthorized' } }
 

@@ -4,7 +4,7 @@ import { plainErrorStatus } from '../../../apimachinery/status-error.ts'
 import { hashText } from '../../../simulation/random.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { type GroupVersion, kindsOf, openapiOfPath, openapiV2, openapiV3 } from './documents.ts'
 
 const index = '/openapi/v3'
@@ -56,7 +56,7 @@ function serveDocument(server: Server, context: RequestContext, path: string): b
 function serveV2(server: Server, context: RequestContext): void {
   const accept = context.request.headers['accept'] ?? ''
   if (accept !== '' && !/json|\*\/\*/.test(accept.replace(/application\/com\.github\.[^,]*/g, '')))
-    refuse({ ...plainErrorStatus('only application/json is served here'), code: 406, reason: 'NotAcceptable' })
+    reject({ ...plainErrorStatus('only application/json is served here'), code: 406, reason: 'NotAcceptable' })
   respond(
     context,
     openapiV2(server.version.gitVersion, server.kinds),

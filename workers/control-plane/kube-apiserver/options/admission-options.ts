@@ -13,7 +13,7 @@ import { admissionPlugins } from '../admission/admission-plugins.ts'
 import { defaultTolerationSeconds } from '../admission/default-toleration-seconds.ts'
 import { optionalPlugins } from '../admission/optional/catalog.ts'
 import { configuredPodSecurity } from '../admission/pod-security/configuration.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { readAdmissionConfig } from './admission-config.ts'
 import { defaultPlugins } from './flag-catalog.ts'
 
@@ -93,6 +93,6 @@ const denyPrivileged: AdmissionPlugin = {
           : [],
       ),
     )
-    if (errors.length > 0) refuse(invalidStatus(kind, name, errors))
+    if (errors.length > 0) reject(invalidStatus(kind, name, errors))
   },
 }

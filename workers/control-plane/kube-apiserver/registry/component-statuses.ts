@@ -9,7 +9,7 @@ import type { Host } from '../../../simulation/host.ts'
 import { representationOf } from '../endpoints/representation.ts'
 import { type RequestContext, warn } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { selectionOf } from '../storage/selection.ts'
 
 const ports = { 'controller-manager': 10257, scheduler: 10259 }
@@ -24,7 +24,7 @@ export function serveComponentStatuses(server: Server, kind: Kind, context: Requ
   const shown = representationOf(server, kind, context)
   const { matches } = selectionOf(kind, context.info)
   const known = ['etcd-0', ...Object.keys(ports)]
-  if (name !== '' && !known.includes(name)) refuse(plainErrorStatus(`Component not found: ${name}`))
+  if (name !== '' && !known.includes(name)) reject(plainErrorStatus(`Component not found: ${name}`))
   const respond = async () => {
     const found: KubeObject[] = []
     for (const one of name === '' ? known : [name]) {

@@ -8,7 +8,7 @@ import { conflictStatus, notFoundStatus } from '../../../apimachinery/status-err
 import { formatTime } from '../../../apimachinery/time.ts'
 import type { Kind } from '../../../apis/define-kind.ts'
 import { Pause } from '../admission/admission.ts'
-import { refuse, StatusError } from '../status-error.ts'
+import { reject, StatusError } from '../status-error.ts'
 import type { Change, Failed, Updated } from '../storage/storage.ts'
 import type { Registry, WriteRequest } from './registry.ts'
 
@@ -29,7 +29,7 @@ export function deleteObject(
   let graceless = false
   const change = (existing: KubeObject | undefined): Change => {
     graceless = false
-    if (!existing) refuse(notFoundStatus(kind, write.name))
+    if (!existing) reject(notFoundStatus(kind, write.name))
     checkPreconditions(kind, existing, options)
     registry.validateDelete(write, existing)
     const special = registry.hooks.planDeletion?.(existing, options, nowMs)
@@ -56,7 +56,7 @@ export function deleteObject(
       if (!graceless || write.dryRun) return finish(marked)
       // The grace period is zero, so remove the object now, unless another request already has.
       const remove = (existing: KubeObject | undefined): Change =>
-        existing ? { type: 'remove', object: existing } : refuse(notFoundStatus(kind, write.name))
+        existing ? { type: 'remove', object: existing } : reject(notFoundStatus(kind, write.name))
       storage.update(key, remove, write, finish, (error) => {
         if (error instanceof StatusError && error.status.code === 404) finish({ object: marked.object, removed: true })
         else failed(error)
@@ -156,11 +156,11 @@ function checkPreconditions(kind: Kind, { metadata }: KubeObject, { precondition
   const about = { group: kind.group, plural: kind.kind }
   if (uid !== undefined && uid !== metadata.uid) {
     const detail = `the UID in the precondition (${uid}) does not match the UID in record (${metadata.uid}). The object might have been deleted and then recreated`
-    refuse(conflictStatus(about, metadata.name, detail))
+    reject(conflictStatus(about, metadata.name, detail))
   }
   if (resourceVersion !== undefined && resourceVersion !== metadata.resourceVersion) {
     const detail = `the ResourceVersion in the precondition (${resourceVersion}) does not match the ResourceVersion in record (${metadata.resourceVersion}). The object might have been modified`
-    refuse(conflictStatus(about, metadata.name, detail))
+    reject(conflictStatus(about, metadata.name, detail))
   }
 }
 

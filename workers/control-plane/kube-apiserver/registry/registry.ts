@@ -30,7 +30,7 @@ import {
   sameOwners,
   updatedManagedFields,
 } from '../field-manager/managed-fields.ts'
-import { refuse, StatusError } from '../status-error.ts'
+import { reject, StatusError } from '../status-error.ts'
 import { type Change, type Failed, preconditionConflict, type Storage, type Updated } from '../storage/storage.ts'
 import { chooseSuffix, chooseUid, isCurrentVersion } from './object-choices.ts'
 
@@ -135,7 +135,7 @@ export class Registry {
         done(stored)
       }
       if (Number(sent.metadata.resourceVersion) > 0 && !write.dryRun)
-        refuse(plainErrorStatus('resourceVersion should not be set on objects to be created'))
+        reject(plainErrorStatus('resourceVersion should not be set on objects to be created'))
       const stored = conversionOf(this.kind)?.toStorage(object) ?? object
       this.storage.create(this.keyOf(namespace, name), stored, write, finish, onFailure)
     } catch (error) {
@@ -171,7 +171,7 @@ export class Registry {
     const asked = kind.strategy.withRequester?.(object, write.context.user) ?? object
     const prepared = kind.strategy.prepareForCreate?.(asked) ?? asked
     const errors = firstErrors(() => kind.strategy.validate(prepared))
-    if (errors.length > 0) refuse(invalidStatus(kind.storedAs ?? kind, prepared.metadata.name, errors))
+    if (errors.length > 0) reject(invalidStatus(kind.storedAs ?? kind, prepared.metadata.name, errors))
     for (const text of kind.strategy.warnings?.(prepared, undefined) ?? []) warn(write.context, text)
     this.#admission.validate({ ...attributes, object: prepared })
     return withOwners(
@@ -217,7 +217,7 @@ export class Registry {
     const change = (stored: KubeObject | undefined): Change => {
       begun?.revert()
       begun = undefined
-      if (!stored) refuse(notFoundStatus(this.kind, write.name))
+      if (!stored) reject(notFoundStatus(this.kind, write.name))
       const existing = conversion?.fromStorage(stored) ?? stored
       const asked = next(existing)
       const sent = strategy.intern?.(asked, existing) ?? asked
@@ -273,7 +273,7 @@ export class Registry {
       ...(prepared.metadata === metadata ? [] : this.#metaErrors(prepared.metadata, metadata)),
       ...strategy.validateUpdate(prepared, existing),
     ])
-    if (errors.length > 0) refuse(invalidStatus(this.kind.storedAs ?? this.kind, write.name, errors))
+    if (errors.length > 0) reject(invalidStatus(this.kind.storedAs ?? this.kind, write.name, errors))
     for (const text of strategy.warnings?.(prepared, existing) ?? []) warn(write.context, text)
     this.#admission.validate({ ...attributes, object: prepared })
     return withOwners(prepared, this.#ownersAfter(write, existing, sent))
@@ -308,12 +308,12 @@ export class Registry {
     if (!resourceVersion || resourceVersion === '0') {
       if (strategy.allowUnconditionalUpdate !== false) return
       const error = invalid('metadata.resourceVersion', 0, 'must be specified for an update')
-      refuse(invalidStatus({ group: this.kind.group, kind: this.kind.plural }, write.name, [error]))
+      reject(invalidStatus({ group: this.kind.group, kind: this.kind.plural }, write.name, [error]))
     }
     const wrong = versionError(resourceVersion)
-    if (wrong !== undefined) refuse(plainErrorStatus(wrong))
+    if (wrong !== undefined) reject(plainErrorStatus(wrong))
     if (!isCurrentVersion(this.#host, write.context.user.name, existing, resourceVersion))
-      refuse(conflictStatus(this.kind, write.name, optimisticLockMessage))
+      reject(conflictStatus(this.kind, write.name, optimisticLockMessage))
   }
 
   /** Preserves the metadata that an update cannot change. Like rest.BeforeUpdate. */
@@ -415,7 +415,7 @@ function generatedName(base: string, suffix: string): string {
 /** The namespace of an object must be that of the request. Like EnsureObjectNamespaceMatchesRequestNamespace. */
 export function checkNamespace(kind: Kind, namespace: string, metadata: ObjectMeta): void {
   if (!kind.namespaced || !metadata.namespace || metadata.namespace === namespace) return
-  refuse(badRequestStatus('the namespace of the provided object does not match the namespace sent on the request'))
+  reject(badRequestStatus('the namespace of the provided object does not match the namespace sent on the request'))
 }
 
 /** Whether two objects are equal apart from managedFields and resourceVersion. */

@@ -9,10 +9,10 @@ import { internalErrorStatus } from '../../../apimachinery/status-error.ts'
 import { validateClusterIps } from '../../../apis/core/service/validation.ts'
 import type { Service, ServiceSpec } from '../../../apis/core/types.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { ClusterIpAllocator, NodePortAllocator } from './allocators.ts'
 import type { RegistryHooks } from './registry.ts'
-import { type Ledger, needsIp, needsPorts, nodePortsOf, refuseFields } from './service-needs.ts'
+import { type Ledger, needsIp, needsPorts, nodePortsOf, rejectFields } from './service-needs.ts'
 
 /** Returns lazily loaded code, or pauses the write until it has loaded. */
 type Need = <T>(code: () => Promise<T>) => T
@@ -111,7 +111,7 @@ function allocateIp(
     return spec
   }
   const wrong = validateClusterIps(spec.clusterIPs?.length ? spec : { ...spec, clusterIPs: given(spec.clusterIP) })
-  if (wrong.length > 0) refuseFields(service, wrong)
+  if (wrong.length > 0) rejectFields(service, wrong)
   checkFamilies(service, spec)
   const families = {
     ipFamilies: spec.ipFamilies?.length ? spec.ipFamilies : ['IPv4'],
@@ -134,12 +134,12 @@ function given(address: string | undefined): readonly string[] {
 }
 
 function takeAnyIp(service: Service, ips: ClusterIpAllocator): string {
-  return ips.takeAny(keyOf(service)) ?? refuse(internalErrorStatus('failed to allocate a serviceIP: range is full'))
+  return ips.takeAny(keyOf(service)) ?? reject(internalErrorStatus('failed to allocate a serviceIP: range is full'))
 }
 
 function takeIp(service: Service, ip: string, ips: ClusterIpAllocator): string {
   const wrong = (reason: string) =>
-    refuseFields(service, [invalid('spec.clusterIPs', [ip], `failed to allocate IP ${ip}: ${reason}`)])
+    rejectFields(service, [invalid('spec.clusterIPs', [ip], `failed to allocate IP ${ip}: ${reason}`)])
   if (!/^\d+\.\d+\.\d+\.\d+$/.test(ip)) return ip
   if (!ips.has(ip)) wrong('the provided network does not match the current range')
   if (!ips.take(ip)) wrong('provided IP is already allocated')
@@ -154,7 +154,7 @@ function checkFamilies(service: Service, { ipFamilies, ipFamilyPolicy }: Service
     )
   for (const [index, family] of (ipFamilies ?? []).entries())
     if (family === 'IPv6') errors.push(invalid(`spec.ipFamilies[${index}]`, family, 'not configured on this cluster'))
-  if (errors.length > 0) refuseFields(service, errors)
+  if (errors.length > 0) rejectFields(service, errors)
 }
 
 export function ipsOf(spec: ServiceSpec | undefined): readonly string[] {

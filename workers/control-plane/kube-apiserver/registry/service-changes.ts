@@ -7,9 +7,9 @@ import { invalid } from '../../../apimachinery/field-error.ts'
 import { keyOf } from '../../../apimachinery/object.ts'
 import { internalErrorStatus } from '../../../apimachinery/status-error.ts'
 import type { Service, ServicePort, ServiceSpec } from '../../../apis/core/types.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import type { NodePortAllocator } from './allocators.ts'
-import { type Ledger, needsIp, needsPorts, nodePortsOf, refuseFields } from './service-needs.ts'
+import { type Ledger, needsIp, needsPorts, nodePortsOf, rejectFields } from './service-needs.ts'
 
 /** Fills in allocated values that the update omits, and drops those that only the old type needed. */
 export function carriedOver(spec: ServiceSpec, old: ServiceSpec | undefined): ServiceSpec {
@@ -111,7 +111,7 @@ export function allocatePorts(
   const kept = new Set<number>()
   const take = (port: number | undefined, field: string): number => {
     const number = port || allocator.takeAny(keyOf(service))
-    if (number === undefined) return refuse(internalErrorStatus('failed to allocate a nodePort: range is full'))
+    if (number === undefined) return reject(internalErrorStatus('failed to allocate a nodePort: range is full'))
     const isOwn = before.has(number) || kept.has(number)
     kept.add(number)
     if (isOwn) return number
@@ -136,9 +136,9 @@ export function allocatePorts(
 function takePort(service: Service, port: number, field: string, allocator: NodePortAllocator): void {
   if (!allocator.has(port)) {
     const detail = `provided port is not in the valid range. The range of valid ports is ${allocator.range}`
-    refuseFields(service, [invalid(field, port, detail)])
+    rejectFields(service, [invalid(field, port, detail)])
   }
-  if (!allocator.take(port)) refuseFields(service, [invalid(field, port, 'provided port is already allocated')])
+  if (!allocator.take(port)) rejectFields(service, [invalid(field, port, 'provided port is already allocated')])
 }
 
 function isReachedFromOutside(spec: ServiceSpec): boolean {

@@ -2,13 +2,13 @@
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { invalidStatus } from '../../../apimachinery/status-error.ts'
 import type { Service, ServiceSpec } from '../../../apis/core/types.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 
 /** The pending allocations of a write. `undo` runs if it fails, and `release` if it succeeds. */
 export type Ledger = { readonly undo: (() => void)[]; readonly release: (() => void)[] }
 
-export function refuseFields(service: Service, errors: readonly FieldError[]): never {
-  return refuse(invalidStatus({ group: '', kind: 'Service' }, service.metadata.name, errors))
+export function rejectFields(service: Service, errors: readonly FieldError[]): never {
+  return reject(invalidStatus({ group: '', kind: 'Service' }, service.metadata.name, errors))
 }
 
 export function nodePortsOf(spec: ServiceSpec | undefined): readonly number[] {

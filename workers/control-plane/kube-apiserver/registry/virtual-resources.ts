@@ -6,7 +6,7 @@ import {
 } from '../../../apimachinery/status-error.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 
 /** These are token and access reviews, and component statuses. */
 export function serveVirtual(server: Server, context: RequestContext): void {
@@ -18,9 +18,9 @@ export function serveVirtual(server: Server, context: RequestContext): void {
   if (!kind && !isBuiltIn)
     return context.respond(404, '404 page not found\n', { 'content-type': 'text/plain; charset=utf-8' })
   if (!kind || kind.version !== version || (isCreated && name !== '') || kind.namespaced !== (namespace !== ''))
-    refuse(pathNotFoundStatus())
-  if (verb === 'watch' && !isCreated) refuse(methodNotSupportedStatus(kind, verb))
-  if (!kind.verbs.includes(verb)) refuse(methodNotAllowedStatus())
+    reject(pathNotFoundStatus())
+  if (verb === 'watch' && !isCreated) reject(methodNotSupportedStatus(kind, verb))
+  if (!kind.verbs.includes(verb)) reject(methodNotAllowedStatus())
   if (kind.open) server.parts.need(kind.open)
   if (isCreated) server.parts.need(reviews).serveReview(server, kind, context)
   else server.parts.need(componentStatuses).serveComponentStatuses(server, kind, context)

@@ -52,15 +52,15 @@ export class CacheWatchers {
     return [...this.#ofEverything, ...filed.flatMap((watchers) => [...watchers])]
   }
 
-  tell(event: CacheEvent): void {
+  dispatch(event: CacheEvent): void {
     for (const watcher of this.#ofEverything) watcher.onEvent(event)
     const { namespace, name } = event.object.metadata
-    if (namespace) tellFiled(this.#byNamespace, namespace, event)
-    tellFiled(this.#byName, name, event)
+    if (namespace) dispatchToIndex(this.#byNamespace, namespace, event)
+    dispatchToIndex(this.#byName, name, event)
     const { indexValue, previousIndexValue } = event
-    if (indexValue !== undefined) tellFiled(this.#byIndexValue, indexValue, event)
+    if (indexValue !== undefined) dispatchToIndex(this.#byIndexValue, indexValue, event)
     if (previousIndexValue !== undefined && previousIndexValue !== indexValue)
-      tellFiled(this.#byIndexValue, previousIndexValue, event)
+      dispatchToIndex(this.#byIndexValue, previousIndexValue, event)
   }
 }
 
@@ -74,7 +74,7 @@ function file(filed: Filed, value: string, watcher: CacheWatcher): () => void {
   }
 }
 
-function tellFiled(filed: Filed, value: string, event: CacheEvent): void {
+function dispatchToIndex(filed: Filed, value: string, event: CacheEvent): void {
   if (filed.size === 0) return
   const watchers = filed.get(value)
   if (watchers) for (const watcher of watchers) watcher.onEvent(event)

@@ -2,7 +2,7 @@
 import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
 import { jsonFindings } from '../../../apimachinery/json-findings.ts'
 import { badRequestStatus } from '../../../apimachinery/status-error.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 
 /**
  * `after` is the page's last key, relative to the list's namespace. A revision of -1 continues at the latest revision.
@@ -47,5 +47,5 @@ function fromBase64Url(text: string): string | undefined {
 }
 
 function invalidToken(message: string): never {
-  return refuse(badRequestStatus(`invalid continue token: ${message}`))
+  return reject(badRequestStatus(`invalid continue token: ${message}`))
 }

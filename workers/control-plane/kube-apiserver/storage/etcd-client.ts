@@ -80,12 +80,12 @@ export class EtcdClient {
   #ask(
     address: string,
     request: EtcdRequest,
-    answered: (response: EtcdResponse) => void,
+    onResponse: (response: EtcdResponse) => void,
     failed: (error: NetworkError) => void,
   ): void {
     if (this.#connections.established.has(address))
-      this.#host.network.ask<Etcd>('etcd', address, request, answered, failed)
-    else this.#connections.connect(address, () => this.#ask(address, request, answered, failed), failed)
+      this.#host.network.ask<Etcd>('etcd', address, request, onResponse, failed)
+    else this.#connections.connect(address, () => this.#ask(address, request, onResponse, failed), failed)
   }
 
   /** Whether etcd responded to the last request, and no response is overdue. */

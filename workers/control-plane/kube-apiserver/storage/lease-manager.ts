@@ -58,12 +58,12 @@ export class LeaseManager {
     )
   }
 
-  #notify(tell: (one: Waiting) => void): void {
+  #notify(callback: (one: Waiting) => void): void {
     const all = this.#waiting ?? []
     this.#waiting = undefined
     for (const one of all) {
       this.#host.cause = one.cause
-      tell(one)
+      callback(one)
     }
   }
 }

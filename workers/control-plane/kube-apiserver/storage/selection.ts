@@ -10,7 +10,7 @@ import type { KubeObject } from '../../../apimachinery/object.ts'
 import { badRequestStatus } from '../../../apimachinery/status-error.ts'
 import { conversionOf, type Kind } from '../../../apis/define-kind.ts'
 import type { RequestInfo } from '../endpoints/request-info.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 
 export type Selection = {
   readonly namespace: string
@@ -51,15 +51,15 @@ export function selectionOf(kind: Kind, { namespace, name, query }: RequestInfo)
 function labelSelectorOf(text: string | undefined): Selector {
   if (!text) return everything
   const parsed = parseSelector(text)
-  return 'error' in parsed ? refuse(badRequestStatus(parsed.error)) : parsed.selector
+  return 'error' in parsed ? reject(badRequestStatus(parsed.error)) : parsed.selector
 }
 
 function fieldSelectorOf(kind: Kind, text: string | undefined): FieldSelector {
   if (!text) return noFields
   const parsed = parseFieldSelector(text)
-  if ('error' in parsed) refuse(badRequestStatus(parsed.error))
+  if ('error' in parsed) reject(badRequestStatus(parsed.error))
   for (const { field } of parsed.selector)
-    if (!isSelectable(kind, field)) refuse(badRequestStatus(unknownField(kind, field)))
+    if (!isSelectable(kind, field)) reject(badRequestStatus(unknownField(kind, field)))
   return parsed.selector
 }
 

@@ -97,7 +97,7 @@ export class WatchCache {
 
   /** Sends an applied event to the matching watchers, and advances the resourceVersion. */
   dispatch(event: CacheEvent): void {
-    this.#watchers.tell(event)
+    this.#watchers.dispatch(event)
     this.#advance(event.resourceVersion)
   }
 

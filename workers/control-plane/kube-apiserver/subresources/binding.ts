@@ -20,7 +20,7 @@ import { writeOptionsOf } from '../endpoints/write-options.ts'
 import { writeRequest } from '../endpoints/write-request.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse, StatusError } from '../status-error.ts'
+import { reject, StatusError } from '../status-error.ts'
 import { type Change, preconditionConflict } from '../storage/storage.ts'
 
 const bindingResource = { group: '', plural: 'pods/binding' }
@@ -28,12 +28,12 @@ const podsResource = { group: '', plural: 'pods' }
 
 export function serveBinding(server: Server, pods: Registry, context: RequestContext): void {
   const { info } = context
-  if (info.verb !== 'create') refuse(methodNotAllowedStatus())
+  if (info.verb !== 'create') reject(methodNotAllowedStatus())
   const binding = decodeBinding(context.request.body)
   const name = info.name === '' ? binding.metadata.name : info.name
-  if (binding.metadata.name !== name) refuse(badRequestStatus('name in URL does not match name in Binding object'))
+  if (binding.metadata.name !== name) reject(badRequestStatus('name in URL does not match name in Binding object'))
   const errors = validateBinding(binding)
-  if (errors.length > 0) refuse(plainErrorStatus(errors.map(formatFieldError).join(', ')))
+  if (errors.length > 0) reject(plainErrorStatus(errors.map(formatFieldError).join(', ')))
   const write = { ...writeRequest(context, writeOptionsOf(context, 'CreateOptions')), name, subresource: 'binding' }
   const node = server.registry('', 'nodes')?.storage.peek(binding.target.name ?? '') as Node | undefined
   const time = server.host.clock.timestamp()
@@ -56,7 +56,7 @@ function bind(
   node: Node | undefined,
   time: string,
 ): Change {
-  if (!pod) refuse(notFoundStatus(podsResource, name))
+  if (!pod) reject(notFoundStatus(podsResource, name))
   checkCanBind(pod, name, path, binding)
   const { resourceVersion: _resourceVersion, ...metadata } = pod.metadata
   const labels = { ...binding.metadata.labels, ...topologyLabelsOf(node) }

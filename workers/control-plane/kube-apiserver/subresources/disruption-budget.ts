@@ -8,7 +8,7 @@ import type { Pod } from '../../../apis/core/types.ts'
 import type { PodDisruptionBudget } from '../../../apis/policy/types.ts'
 import type { Registry, WriteRequest } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse, StatusError } from '../status-error.ts'
+import { reject, StatusError } from '../status-error.ts'
 
 const group = 'policy'
 const plural = 'poddisruptionbudgets'
@@ -43,7 +43,7 @@ export function budgetOf(server: Server, pod: Pod): Guard | undefined {
   const [budget, second] = found
   if (budget === undefined) return undefined
   if (second !== undefined)
-    refuse({
+    reject({
       kind: 'Status',
       apiVersion: 'v1',
       metadata: {},
@@ -120,12 +120,12 @@ function checkBudget({ metadata, status = {} }: PodDisruptionBudget): void {
   const { name, generation = 0 } = metadata
   const { observedGeneration = 0, disruptionsAllowed = 0, disruptedPods = {}, conditions = [] } = status
   if (observedGeneration < generation)
-    refuse(tooMany(`The disruption budget ${name} is still being processed by the server.`, 10))
+    reject(tooMany(`The disruption budget ${name} is still being processed by the server.`, 10))
   const resource = { group, plural: 'poddisruptionbudget' }
-  if (disruptionsAllowed < 0) refuse(forbiddenStatus(resource, name, 'pdb disruptions allowed is negative'))
+  if (disruptionsAllowed < 0) reject(forbiddenStatus(resource, name, 'pdb disruptions allowed is negative'))
   if (Object.keys(disruptedPods).length > mostDisrupted) {
     const text = 'DisruptedPods map too big - too many evictions not confirmed by PDB controller'
-    refuse(forbiddenStatus(resource, name, text))
+    reject(forbiddenStatus(resource, name, text))
   }
   if (disruptionsAllowed > 0) return
   const failure = conditions.find(({ reason, status: is }) => reason === 'SyncFailed' && is === 'False')
@@ -133,7 +133,7 @@ function checkBudget({ metadata, status = {} }: PodDisruptionBudget): void {
   const cause = failure
     ? `The disruption budget ${name} does not allow evicting pods currently because it failed sync: ${failure.message}`
     : `The disruption budget ${name} needs ${desiredHealthy} healthy pods and has ${currentHealthy} currently`
-  refuse(tooMany(cause))
+  reject(tooMany(cause))
 }
 
 function tooMany(cause: string, retryAfterSeconds = 0): Status {

@@ -11,7 +11,7 @@ import { writeRequest } from '../endpoints/write-request.ts'
 import { deleteObject } from '../registry/deletion.ts'
 import type { Registry, WriteRequest } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { budgetOf, isGuarded, takeFromBudget } from './disruption-budget.ts'
 
 type Eviction = {
@@ -22,21 +22,21 @@ type Eviction = {
 
 export function serveEviction(server: Server, pods: Registry, context: RequestContext): void {
   const { info, request } = context
-  if (info.verb !== 'create') refuse(methodNotAllowedStatus())
+  if (info.verb !== 'create') reject(methodNotAllowedStatus())
   const { body } = request
   if (typeof body !== 'object' || body === null || Array.isArray(body))
-    refuse(badRequestStatus('not a Eviction object'))
+    reject(badRequestStatus('not a Eviction object'))
   const eviction = body as Eviction
   const sentIn = eviction.apiVersion === 'policy/v1beta1' ? 'v1beta1' : 'v1'
   checkKind({ group: 'policy', version: sentIn, kind: 'Eviction' }, eviction)
   const { name } = info
-  if (eviction.metadata?.name !== name) refuse(badRequestStatus('name in URL does not match name in Eviction object'))
+  if (eviction.metadata?.name !== name) reject(badRequestStatus('name in URL does not match name in Eviction object'))
   const options = checkDeleteOptions(decodeOptions(eviction.deleteOptions ?? {}))
   const { manager, dryRun } = writeOptionsOf(context, 'CreateOptions')
   const write = writeRequest(context, { manager, dryRun: dryRun || options.dryRun?.[0] === 'All' })
   pods.validateConnect(write, 'CREATE', { ...eviction, apiVersion: 'policy/v1', kind: 'Eviction' })
   const pod = pods.storage.cache.get(pods.keyOf(info.namespace, name)) as Pod | undefined
-  if (pod === undefined) refuse(notFoundStatus(pods.kind, name))
+  if (pod === undefined) reject(notFoundStatus(pods.kind, name))
   // Evicting a pending, terminated or terminating pod is no disruption.
   if (!isGuarded(pod)) return remove(server, pods, context, write, options)
   const budget = budgetOf(server, pod)

@@ -9,10 +9,10 @@ import type { RequestContext } from '../endpoints/request-context.ts'
 import { serveUpdate } from '../endpoints/verb-handlers.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 
 export function serveFinalize(server: Server, registry: Registry, context: RequestContext): void {
-  if (context.info.verb !== 'update') refuse(methodNotAllowedStatus())
+  if (context.info.verb !== 'update') reject(methodNotAllowedStatus())
   const shown = representationOf(server, registry.kind, context)
   serveUpdate(server, registry, context, shown, namespaceFinalizeStrategy as unknown as Strategy<KubeObject>)
 }

@@ -7,13 +7,13 @@ import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
 import type { Kubelet } from '../../../protocols/kubelet.ts'
 import type { ClientStream, StreamHandlers } from '../../../simulation/host.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 
 export function endpointOfNode({ flags }: Server, node: Node): KubeletEndpoint {
   const known = (node.status?.addresses ?? []).map(({ type, address }) => `{${type} ${address}}`).join(' ')
   return (
     kubeletEndpoint(node, flags.all('kubelet-preferred-address-types')) ??
-    refuse(plainErrorStatus(`no preferred addresses found; known addresses: [${known}]`))
+    reject(plainErrorStatus(`no preferred addresses found; known addresses: [${known}]`))
   )
 }
 

@@ -19,15 +19,15 @@ import { requestInfo } from '../endpoints/request-info.ts'
 import { writeRequest } from '../endpoints/write-request.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse, StatusError } from '../status-error.ts'
+import { reject, StatusError } from '../status-error.ts'
 import { endpointOfNode, openKubeletStream } from './kubelet-client.ts'
 
 export function serveLog(server: Server, pods: Registry, context: RequestContext): void {
-  if (context.info.verb !== 'get') refuse(methodNotAllowedStatus())
+  if (context.info.verb !== 'get') reject(methodNotAllowedStatus())
   const pod = podOf(pods, context)
   const container = containerOf(pod, context)
   const errors = logOptionErrors(context.info.query)
-  if (errors.length > 0) refuse(invalidStatus({ group: '', kind: 'PodLogOptions' }, pod.metadata.name, errors))
+  if (errors.length > 0) reject(invalidStatus({ group: '', kind: 'PodLogOptions' }, pod.metadata.name, errors))
   if (!pod.spec?.nodeName) {
     // An unscheduled pod has no logs, and the request does not wait for them.
     context.respond(204, '', { 'content-type': 'text/plain' })
@@ -55,7 +55,7 @@ function logOptionErrors(query: RequestContext['info']['query']): FieldError[] {
     const value = query.get(name)
     if (value === undefined || value === '') return []
     if (!/^[-+]?\d+$/.test(value))
-      refuse(badRequestStatus(`strconv.ParseInt: parsing ${JSON.stringify(value)}: invalid syntax`))
+      reject(badRequestStatus(`strconv.ParseInt: parsing ${JSON.stringify(value)}: invalid syntax`))
     if (Number(value) >= minimum) return []
     return [invalid(name, Number(value), minimum === 0 ? mustNotBeNegative : 'must be greater than 0')]
   })
@@ -74,7 +74,7 @@ export function serveAttach(server: Server, pods: Registry, context: RequestCont
 
 function serveStream(server: Server, pods: Registry, context: RequestContext, action: 'exec' | 'attach'): void {
   const { verb } = context.info
-  if (verb !== 'create' && verb !== 'get') refuse(methodNotAllowedStatus())
+  if (verb !== 'create' && verb !== 'get') reject(methodNotAllowedStatus())
   const mark = context.request.path.indexOf('?')
   const asked = mark < 0 ? [] : context.request.path.slice(mark + 1).split('&')
   const commands = asked.filter((pair) => pair.startsWith('command='))
@@ -91,7 +91,7 @@ function serveStream(server: Server, pods: Registry, context: RequestContext, ac
   const pod = podOf(pods, context)
   const container = containerOf(pod, context)
   const { namespace = '', name } = pod.metadata
-  if (!pod.spec?.nodeName) refuse(badRequestStatus(`pod ${name} does not have a host assigned`))
+  if (!pod.spec?.nodeName) reject(badRequestStatus(`pod ${name} does not have a host assigned`))
   const renamed = { stdin: 'input', stdout: 'output', stderr: 'error', tty: 'tty' }
   const flags = Object.entries(renamed).flatMap(([from, to]) => (isSet(context, from) ? [`${to}=1`] : []))
   const query = [...commands, ...flags].join('&')
@@ -102,11 +102,11 @@ function serveStream(server: Server, pods: Registry, context: RequestContext, ac
 /** Forwards one connection to the pod's port in the `ports` parameter. */
 export function servePortForward(server: Server, pods: Registry, context: RequestContext): void {
   const { verb, query } = context.info
-  if (verb !== 'create' && verb !== 'get') refuse(methodNotAllowedStatus())
+  if (verb !== 'create' && verb !== 'get') reject(methodNotAllowedStatus())
   admit(pods, context, 'PodPortForwardOptions', {})
   const pod = podOf(pods, context)
   const { namespace = '', name } = pod.metadata
-  if (!pod.spec?.nodeName) refuse(badRequestStatus(`pod ${name} does not have a host assigned`))
+  if (!pod.spec?.nodeName) reject(badRequestStatus(`pod ${name} does not have a host assigned`))
   const port = query.get('ports')
   const path = `/portForward/${namespace}/${name}${port === undefined ? '' : `?port=${encodeURIComponent(port)}`}`
   proxy(server, context, pod, path, (_, error) => `error dialing backend: ${error.message}`)
@@ -175,7 +175,7 @@ function kubeletRejection(code: number, text: string): Status {
 
 function podOf(pods: Registry, { info }: RequestContext): Pod {
   const pod = pods.storage.peek(pods.keyOf(info.namespace, info.name)) as Pod | undefined
-  return pod ?? refuse(notFoundStatus(pods.kind, info.name))
+  return pod ?? reject(notFoundStatus(pods.kind, info.name))
 }
 
 /** The requested container, or the only one. Like podutil and validateContainer in LogLocation. */
@@ -188,21 +188,21 @@ function containerOf(pod: Pod, { info }: RequestContext): string {
   if (asked !== '') {
     const ephemeral = names(pod.spec?.ephemeralContainers as readonly Container[] | undefined)
     if ([containers, initContainers, ephemeral].some((all) => all.includes(asked))) return asked
-    refuse(badRequestStatus(`container ${asked} is not valid for pod ${name}`))
+    reject(badRequestStatus(`container ${asked} is not valid for pod ${name}`))
   }
   const [only = ''] = containers
   if (containers.length === 1 && initContainers.length === 0) return only
-  if (containers.length === 0) refuse(badRequestStatus(`a container name must be specified for pod ${name}`))
+  if (containers.length === 0) reject(badRequestStatus(`a container name must be specified for pod ${name}`))
   const more = initContainers.length > 0 ? ` or one of the init containers: [${initContainers.join(' ')}]` : ''
   const choice = `choose one of: [${containers.join(' ')}]${more}`
-  return refuse(badRequestStatus(`a container name must be specified for pod ${name}, ${choice}`))
+  return reject(badRequestStatus(`a container name must be specified for pod ${name}, ${choice}`))
 }
 
 /** The pod's Node, whose status has the kubelet's address. */
 function nodeOfPod(server: Server, pod: Pod): Node {
   const name = pod.spec?.nodeName ?? ''
   const node = server.registry('', 'nodes')?.storage.peek(name) as Node | undefined
-  if (!node) refuse(notFoundStatus({ group: '', plural: 'nodes' }, name))
+  if (!node) reject(notFoundStatus({ group: '', plural: 'nodes' }, name))
   return node
 }
 

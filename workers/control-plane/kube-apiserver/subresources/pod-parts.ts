@@ -10,7 +10,7 @@ import { serveGet } from '../endpoints/serve-list.ts'
 import { servePatch, serveUpdate } from '../endpoints/verb-handlers.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 
 export function serveEphemeralContainers(server: Server, registry: Registry, context: RequestContext): void {
   servePart(server, registry, context, ephemeralContainersStrategy as unknown as Strategy<KubeObject>)
@@ -26,5 +26,5 @@ function servePart(server: Server, registry: Registry, context: RequestContext, 
   if (verb === 'get') return serveGet(server, registry, context, shown)
   if (verb === 'update') return serveUpdate(server, registry, context, shown, strategy)
   if (verb === 'patch') return servePatch(server, registry, context, shown, strategy)
-  refuse(methodNotAllowedStatus())
+  reject(methodNotAllowedStatus())
 }

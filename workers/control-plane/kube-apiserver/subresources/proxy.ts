@@ -8,7 +8,7 @@ import type { Http, HttpResponse } from '../../../protocols/http.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse, StatusError } from '../status-error.ts'
+import { reject, StatusError } from '../status-error.ts'
 import { endpointOfNode, openKubeletStream } from './kubelet-client.ts'
 
 /** Parsed from `https:web:http`, in which the scheme and the port are optional. Like utilnet.SplitSchemeNamePort. */
@@ -19,7 +19,7 @@ export function servePodProxy(server: Server, pods: Registry, context: RequestCo
   const pod = found<Pod>(pods, context, name)
   const declared = (pod.spec?.containers ?? []).flatMap(({ ports = [] }) => ports.slice(0, 1))[0]?.containerPort
   const { podIP } = pod.status ?? {}
-  if (!podIP) refuse(badRequestStatus('address not allowed'))
+  if (!podIP) reject(badRequestStatus('address not allowed'))
   pass(server, context, `${podIP}:${port || declared || 80}`)
 }
 
@@ -34,7 +34,7 @@ export function serveServiceProxy(server: Server, services: Registry, context: R
   })
   const address = open[server.host.random.below(open.length || 1)]
   if (address === undefined)
-    refuse(unavailable(`no endpoints available for service ${JSON.stringify(context.info.name)}`))
+    reject(unavailable(`no endpoints available for service ${JSON.stringify(context.info.name)}`))
   pass(server, context, address)
 }
 
@@ -129,18 +129,18 @@ function targetOf({ info }: RequestContext, what: string): Target {
   if (parts.length === 1) return { name: first, port: '' }
   if (parts.length === 2 && first !== '') return { name: first, port: second }
   if (parts.length === 3 && ['', 'http', 'https'].includes(first) && second !== '') return { name: second, port: third }
-  return refuse(badRequestStatus(`invalid ${what} request ${JSON.stringify(info.name)}`))
+  return reject(badRequestStatus(`invalid ${what} request ${JSON.stringify(info.name)}`))
 }
 
 function found<T>(registry: Registry, { info }: RequestContext, name: string): T {
   const key = registry.kind.namespaced ? registry.keyOf(info.namespace, name) : name
-  return (registry.storage.peek(key) as T | undefined) ?? refuse(notFoundStatus(registry.kind, name))
+  return (registry.storage.peek(key) as T | undefined) ?? reject(notFoundStatus(registry.kind, name))
 }
 
 function portNamed({ metadata, spec }: Service, port: number): string {
   const declared = (spec?.ports ?? []).find((one) => one.port === port)
   if (declared) return declared.name ?? ''
-  return refuse(unavailable(`no service port ${port} found for service ${JSON.stringify(metadata.name)}`))
+  return reject(unavailable(`no service port ${port} found for service ${JSON.stringify(metadata.name)}`))
 }
 
 function slicesOf(server: Server, { metadata }: Service): EndpointSlice[] {

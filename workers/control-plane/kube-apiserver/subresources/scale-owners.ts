@@ -8,7 +8,7 @@ import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
 import { type ManagedBy, type ManagedFields, sortedEntries } from '../field-manager/managed-fields.ts'
 import { fieldsOf } from '../field-manager/pending-entry.ts'
 import { applyConfiguration, type Configuration } from '../field-manager/server-side-apply.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 
 export type AppliedScale = { readonly scale: Configuration; readonly managedFields: ManagedFields | undefined }
 
@@ -36,10 +36,10 @@ export function applyToScale(
   const apiVersion = apiVersionOf(scaleKind)
   const ofScale = entries.filter(ownsReplicas).map((entry) => ({ ...entry, apiVersion, fieldsV1: replicas.fieldsV1 }))
   if (kind.custom && ofScale.length === 0)
-    refuseConversion('create manager for existing fields: failed to convert live object', '', '')
+    rejectConversion('create manager for existing fields: failed to convert live object', '', '')
   const live = { ...scale, metadata: { ...scale.metadata, managedFields: ofScale } }
   const applied = applyConfiguration(scaleKind, by, live, config, force)
-  if (kind.custom) refuseConversion('convert new object', scale.metadata.namespace ?? '', scale.metadata.name)
+  if (kind.custom) rejectConversion('convert new object', scale.metadata.namespace ?? '', scale.metadata.name)
   const managedFields = entriesOfObject(kind, entries, applied.managedFields ?? [])
   return { scale: applied.object ?? (scale as unknown as Configuration), managedFields }
 }
@@ -48,11 +48,11 @@ export function applyToScale(
  * Upstream's server for custom resources knows only their own type, so it can report conflicts on a Scale but cannot
  * apply one. Like crdConversionTypeConverter and crConverter.
  */
-function refuseConversion(what: string, namespace: string, name: string): never {
+function rejectConversion(what: string, namespace: string, name: string): never {
   const version = apiVersionOf(scaleKind)
   const of = `${namespace}/${name}; ${version}, Kind=Scale`
   const reason = `request to convert CR to an invalid group/version: ${version}`
-  return refuse(plainErrorStatus(`failed to ${what} (${of}) to proper version: ${reason}`))
+  return reject(plainErrorStatus(`failed to ${what} (${of}) to proper version: ${reason}`))
 }
 
 function ownsReplicas(entry: ManagedFieldsEntry): boolean {

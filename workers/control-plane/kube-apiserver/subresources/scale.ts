@@ -31,7 +31,7 @@ import { bookChange, type ManagedFields, ownEntry, sortedEntries } from '../fiel
 import { fieldsOf } from '../field-manager/pending-entry.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse, StatusError } from '../status-error.ts'
+import { reject, StatusError } from '../status-error.ts'
 
 const loadApply = () => import('../endpoints/serve-apply.ts')
 
@@ -55,7 +55,7 @@ const readKind = { ...shownKind, defaults: (scale: KubeObject) => scale } as Kin
 
 export function serveScale(server: Server, registry: Registry, context: RequestContext): void {
   const { scale } = registry.kind
-  if (!scale) refuse(pathNotFoundStatus())
+  if (!scale) reject(pathNotFoundStatus())
   const { verb } = context.info
   const shown = registry.kind.custom ? plain : acceptedForm(server, shownKind, context)
   if (verb === 'get') return serveGetScale(registry, scale, context, shown)
@@ -65,7 +65,7 @@ export function serveScale(server: Server, registry: Registry, context: RequestC
     checkName(context, sent)
     return setScale(registry, scale, context, shown, 'UpdateOptions', () => ({ scale: sent as unknown as ScaleObject }))
   }
-  if (verb !== 'patch') refuse(methodNotAllowedStatus())
+  if (verb !== 'patch') reject(methodNotAllowedStatus())
   if (isApply(context.request)) return applyScale(server, registry, scale, context, shown)
   checkPatchType(registry.kind, context)
   const patch = patcherOf(server, readKind, context, writeOptionsOf(context, 'PatchOptions').fieldValidation)
@@ -148,7 +148,7 @@ function setScale(
       const replicas = wanted.spec?.replicas ?? 0
       if (replicas < 0) {
         const error = invalid('spec.replicas', replicas, 'must be greater than or equal to 0')
-        refuse(invalidStatus({ group: 'autoscaling', kind: 'Scale' }, context.info.name, [error]))
+        reject(invalidStatus({ group: 'autoscaling', kind: 'Scale' }, context.info.name, [error]))
       }
       if (options === 'UpdateOptions') registry.checkUid(write, existing, wanted as unknown as KubeObject)
       const { resourceVersion, uid } = wanted.metadata

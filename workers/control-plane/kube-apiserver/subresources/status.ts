@@ -8,7 +8,7 @@ import { serveGet } from '../endpoints/serve-list.ts'
 import { servePatch, serveUpdate } from '../endpoints/verb-handlers.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 
 export function serveStatus(server: Server, registry: Registry, context: RequestContext): void {
   servePart(server, registry, context, registry.kind.status)
@@ -19,11 +19,11 @@ export function serveApproval(server: Server, registry: Registry, context: Reque
 }
 
 function servePart(server: Server, registry: Registry, context: RequestContext, part: Kind['status']): void {
-  if (!part) refuse(pathNotFoundStatus())
+  if (!part) reject(pathNotFoundStatus())
   const shown = representationOf(server, registry.kind, context)
   const { verb } = context.info
   if (verb === 'get') return serveGet(server, registry, context, shown)
   if (verb === 'update') return serveUpdate(server, registry, context, shown, part.strategy)
   if (verb === 'patch') return servePatch(server, registry, context, shown, part.strategy)
-  refuse(methodNotAllowedStatus())
+  reject(methodNotAllowedStatus())
 }

@@ -5,7 +5,7 @@ import type { RequestContext } from '../endpoints/request-context.ts'
 import type { RequestInfo } from '../endpoints/request-info.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 import { serveBinding } from './binding.ts'
 import { serveApproval, serveStatus } from './status.ts'
 import { serveToken } from './token.ts'
@@ -121,5 +121,5 @@ function findSubresources(kind: Kind): readonly Subresource[] {
 
 export function subresourceOf(kind: Kind, { subresource, name }: RequestInfo): SubresourceHandler {
   const found = subresourcesOf(kind).find((one) => one.name === subresource)
-  return found ? found.serve : refuse(kind.custom ? notFoundStatus(kind, name) : pathNotFoundStatus())
+  return found ? found.serve : reject(kind.custom ? notFoundStatus(kind, name) : pathNotFoundStatus())
 }

@@ -22,7 +22,7 @@ import { writeOptionsOf } from '../endpoints/write-options.ts'
 import { updatedManagedFields } from '../field-manager/managed-fields.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
-import { refuse } from '../status-error.ts'
+import { reject } from '../status-error.ts'
 
 const defaultSeconds = 3600
 const leastSeconds = 600
@@ -33,20 +33,20 @@ const extendedSeconds = 365 * 24 * 3600
 
 export function serveToken(server: Server, accounts: Registry, context: RequestContext): void {
   const { info, request } = context
-  if (info.verb !== 'create') refuse(methodNotAllowedStatus())
+  if (info.verb !== 'create') reject(methodNotAllowedStatus())
   const wanted = decodePart<TokenRequest>(tokenRequest, request.body)
   if (wanted.metadata?.namespace && wanted.metadata.namespace !== info.namespace)
-    refuse(badRequestStatus('the namespace of the provided object does not match the namespace sent on the request'))
+    reject(badRequestStatus('the namespace of the provided object does not match the namespace sent on the request'))
   const account = accounts.storage.peek(accounts.keyOf(info.namespace, info.name))
-  if (!account) refuse(notFoundStatus(accounts.kind, info.name))
+  if (!account) reject(notFoundStatus(accounts.kind, info.name))
   const spec = wanted.spec ?? {}
   const seconds = spec.expirationSeconds ?? defaultSeconds
   const errors = validate(seconds)
-  if (errors.length > 0) refuse(invalidStatus(tokenRequest, '', errors))
+  if (errors.length > 0) reject(invalidStatus(tokenRequest, '', errors))
   const called = wanted.metadata?.name
   if (called && called !== info.name) {
     const error = invalid('metadata.name', called, 'must match the service account name if specified')
-    refuse(invalidStatus(tokenRequest, info.name, [error]))
+    reject(invalidStatus(tokenRequest, info.name, [error]))
   }
   const boundTo = boundObject(server, info.namespace, spec.boundObjectRef)
   checkNode(server, context, spec.boundObjectRef)
@@ -107,15 +107,15 @@ function boundObject(server: Server, namespace: string, ref: BoundObjectReferenc
   const plural = Object.hasOwn(boundResources, kind) ? (boundResources[kind] ?? '') : ''
   if (plural === '') {
     const { group, version } = parseApiVersion(apiVersion)
-    refuse(badRequestStatus(`cannot bind token to object of type ${group}/${version}, Kind=${kind}`))
+    reject(badRequestStatus(`cannot bind token to object of type ${group}/${version}, Kind=${kind}`))
   }
   const registry = server.registry('', plural)
   const object = registry?.storage.peek(registry.keyOf(namespace, name))
-  if (!object) refuse(notFoundStatus({ group: '', plural }, name))
+  if (!object) reject(notFoundStatus({ group: '', plural }, name))
   const found = object.metadata.uid ?? ''
   if (uid && uid !== found) {
     const detail = `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`
-    refuse(conflictStatus({ group: '', plural: kind }, name, detail))
+    reject(conflictStatus({ group: '', plural: kind }, name, detail))
   }
   return { kind, name, uid: found, ...(kind === 'Pod' ? { node: nodeOfPod(server, object as Pod) } : {}) }
 }
@@ -131,7 +131,7 @@ function checkNode(server: Server, { info, user }: RequestContext, ref: BoundObj
   const node = nodeOf(user)
   if (node === undefined) return
   const refused = (detail: string) =>
-    refuse(forbiddenStatus({ group: '', plural: 'serviceaccounts' }, info.name, detail))
+    reject(forbiddenStatus({ group: '', plural: 'serviceaccounts' }, info.name, detail))
   if (ref?.apiVersion !== 'v1' || ref.kind !== 'Pod' || !ref.name)
     return refused('node requested token not bound to a pod')
   if (!ref.uid) refused('node requested token with a pod binding without a uid')

@@ -63,7 +63,7 @@ class MirroringController {
     const service = this.#services.get(key)
     const isWanted = source !== undefined && mayBeMirrored(source) && service !== undefined && !service.spec.selector
     const wanted = isWanted ? slicesOf(source) : []
-    if (isWanted) this.#tellSkipped(source)
+    if (isWanted) this.#reportSkipped(source)
     const left = this.#slices.byIndex('mirror', key).filter(({ metadata }) => !metadata.deletionTimestamp)
     try {
       for (const slice of wanted) {
@@ -79,7 +79,7 @@ class MirroringController {
     }
   }
 
-  #tellSkipped(source: Endpoints): void {
+  #reportSkipped(source: Endpoints): void {
     const skipped = (source.subsets ?? []).reduce((sum, { addresses = [], notReadyAddresses = [] }) => {
       return sum + Math.max(0, addresses.length + notReadyAddresses.length - maxPerSubset)
     }, 0)

@@ -197,10 +197,10 @@ describe('kube-scheduler with a configuration', () => {
   it('waits between tries as long as it is told to', async () => {
     const cluster = new FakeCluster(1, yaml('podInitialBackoffSeconds: 5\npodMaxBackoffSeconds: 5\n'))
     cluster.addNode('n1', { cpu: '1' })
-    cluster.refuseBindings = 500
+    cluster.rejectBindings = 500
     cluster.addPod('web', '100m')
     await cluster.runTo(3)
-    cluster.refuseBindings = 0
+    cluster.rejectBindings = 0
     await cluster.runTo(4.9)
     expect(cluster.bindings).toHaveLength(0)
     await cluster.runTo(8)

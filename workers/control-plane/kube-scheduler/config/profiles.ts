@@ -82,7 +82,7 @@ function profileOf(profile: ProfileConfiguration, percentageOfNodesToScore: numb
     )
   if (binders === 0)
     throw new Error(`at least one bind plugin is needed for profile with scheduler name "${schedulerName}"`)
-  refuseHalves(at)
+  requirePairedPoints(at)
   return {
     schedulerName,
     plugins: atWork(at, made, wanted),
@@ -182,7 +182,7 @@ function expanded(point: ExtensionPoint, plugins: Plugins): readonly PluginEntry
 }
 
 /** Points that make no sense without each other are one here. */
-function refuseHalves(at: Readonly<Record<ExtensionPoint, readonly PluginEntry[]>>): void {
+function requirePairedPoints(at: Readonly<Record<ExtensionPoint, readonly PluginEntry[]>>): void {
   for (const [first, second] of [
     ['preFilter', 'filter'],
     ['preScore', 'score'],

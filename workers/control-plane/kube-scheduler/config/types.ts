@@ -63,7 +63,7 @@ export type ProfileConfiguration = {
   readonly schedulerName: string
   readonly percentageOfNodesToScore?: number
   readonly plugins?: Plugins
-  /** Those of known plugins, in the order given; a name may come twice, which validation refuses. */
+  /** Those of known plugins, in the order given; a name may come twice, which validation rejects. */
   readonly pluginConfig: readonly PluginConfig[]
 }
 

@@ -23,11 +23,11 @@ export class Devices {
   readonly #host: Host
   readonly #client: RestClient
   readonly #claims: Informer<ResourceClaim>
-  readonly #tell: (event: ClusterEvent) => void
+  readonly #notify: (event: ClusterEvent) => void
   readonly view: DeviceFilter
   /** Devices that were found for claims, by their UIDs, until the claims say so. */
   readonly #pending = new Map<string, AllocationResult>()
-  /** Claims as they were written, until they are heard of. */
+  /** Claims that the scheduler wrote, until the informer delivers them. */
   readonly #written = new Map<string, ResourceClaim>()
   #taken: Taken | undefined
 
@@ -36,13 +36,13 @@ export class Devices {
     informers: InformerFactory,
     client: RestClient,
     queue: SchedulingQueue,
-    tell: (event: ClusterEvent) => void,
+    notify: (event: ClusterEvent) => void,
   ) {
     this.#host = host
     this.#client = client
-    this.#tell = (event) => {
+    this.#notify = (event) => {
       queue.openGates(name, host.clock.nowMs(), host.cause)
-      tell(event)
+      notify(event)
     }
     this.#claims = informers.informer<ResourceClaim>(resourceClaims)
     const classes = informers.informer<DeviceClass>(deviceClasses)
@@ -57,7 +57,7 @@ export class Devices {
       newShareId: () => host.random.uuid(),
     })
     queue.gates.set(name, (pod) => this.view.gate(pod))
-    const anything = () => this.#tell({ type: 'devices-changed', helps: () => true })
+    const anything = () => this.#notify({ type: 'devices-changed', helps: () => true })
     for (const informer of [classes, slices]) informer.addHandler({ onAdd: anything, onUpdate: anything })
     this.#claims.addHandler({
       onAdd: (claim) => this.#claimChanged(undefined, claim),
@@ -68,12 +68,12 @@ export class Devices {
       onUpdate: (old, pod) => {
         if (!pod.spec.resourceClaims || deepEqual(old.status?.resourceClaimStatuses, pod.status?.resourceClaimStatuses))
           return
-        this.#tell({ type: 'devices-changed', helps: ({ uid }) => uid === pod.metadata.uid })
+        this.#notify({ type: 'devices-changed', helps: ({ uid }) => uid === pod.metadata.uid })
       },
     })
   }
 
-  /** The claim as it was last heard of, or written. */
+  /** The newest version of the claim, whether written or observed. */
   claim(key: string): ResourceClaim | undefined {
     return this.#written.get(key) ?? this.#claims.get(key)
   }
@@ -102,7 +102,7 @@ export class Devices {
     })
   }
 
-  /** A claim was written: it counts from now on, not when it is heard of. */
+  /** Assumes a written claim at once, without waiting for the informer. */
   noteWritten(claim: ResourceClaim): void {
     if (isOlder(this.#claims.get(keyOf(claim)), claim)) this.#written.set(keyOf(claim), claim)
     this.release(claim)
@@ -129,7 +129,7 @@ export class Devices {
     const { uid } = claim.metadata
     const isIts = (pod: PodInfo) =>
       !this.view.gate(pod) && this.view.claimsOf(pod).some(({ metadata }) => metadata.uid === uid)
-    this.#tell({ type: 'devices-changed', helps: isFreed ? () => true : isIts })
+    this.#notify({ type: 'devices-changed', helps: isFreed ? () => true : isIts })
   }
 
   #whatIsTaken(): Taken {

@@ -2,7 +2,7 @@
 import { toleratesDeviceTaint } from '../../../apis/resource/device-taints.ts'
 import type { Device, DeviceToleration } from '../../../apis/resource/types.ts'
 
-/** Whether a taint keeps off whoever has no more than these tolerations. */
+/** Whether the device has a taint that these tolerations do not cover. */
 export function isKeptAway({ taints = [] }: Device, tolerations: readonly DeviceToleration[] = []): boolean {
   return taints.some((taint) => taint.effect !== 'None' && !tolerations.some((one) => toleratesDeviceTaint(one, taint)))
 }

@@ -1,6 +1,6 @@
-// What would let a pod fit that fits nowhere: changes to the pod, or to one node, each tried with all filters of the default
-// profile on a copy of the cluster as it is, and told only if it works. A pure function: no scheduler need run. It does not
-// try two changes at a time, nor whom preemption would remove.
+// Finds changes to an unschedulable pod, or to one node, that would let the pod fit. Each is tried with all filters of
+// the default profile on a copy of the cluster, and returned only if it works. The function is pure and needs no
+// running scheduler. It tries neither combinations of changes nor preemption.
 import type { Pod, Taint, Toleration } from '../../../apis/core/types.ts'
 import { isRejection, type NodeFilter, PluginError, runFilters } from '../framework.ts'
 import type { NodeInfo } from '../node-info.ts'
@@ -20,7 +20,7 @@ export type Fix = {
   readonly commands: readonly string[]
 }
 
-/** More than these are not tried: an answer has to come while somebody waits for it. */
+/** Bounds the search, because the user is waiting for the result. */
 const mostTries = 80
 
 export function whatWouldFit(pod: Pod, state: ClusterState): readonly Fix[] {

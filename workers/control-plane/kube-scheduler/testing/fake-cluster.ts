@@ -24,7 +24,7 @@ export class FakeCluster {
   readonly events: Event[] = []
   readonly bindings: { readonly pod: string; readonly node: string; readonly atMs: number }[] = []
   /** While set, bindings are rejected with this status code. */
-  refuseBindings = 0
+  rejectBindings = 0
   readonly #objects = new Map<string, Map<string, KubeObject>>()
   readonly #watches = new Set<{ readonly plural: string; readonly exchange: ServerExchange<KubeApi> }>()
   #version = 1
@@ -106,7 +106,7 @@ export class FakeCluster {
     const known = this.#objects.get(plural) ?? new Map<string, KubeObject>()
     this.#objects.set(plural, known)
     const stored = { ...object, metadata: { ...object.metadata, resourceVersion: String(++this.#version) } }
-    this.#tell(plural, { type: known.has(name) ? 'MODIFIED' : 'ADDED', object: stored })
+    this.#notify(plural, { type: known.has(name) ? 'MODIFIED' : 'ADDED', object: stored })
     known.set(name, stored)
   }
 
@@ -115,10 +115,10 @@ export class FakeCluster {
     if (!object) return
     this.#objects.get(plural)?.delete(name)
     const metadata = { ...object.metadata, resourceVersion: String(++this.#version) }
-    this.#tell(plural, { type: 'DELETED', object: { ...object, metadata } })
+    this.#notify(plural, { type: 'DELETED', object: { ...object, metadata } })
   }
 
-  #tell(plural: string, event: WatchEvent<KubeObject>): void {
+  #notify(plural: string, event: WatchEvent<KubeObject>): void {
     for (const watch of this.#watches) if (watch.plural === plural) watch.exchange.push(event)
   }
 
@@ -153,7 +153,7 @@ export class FakeCluster {
 
   #bind(name: string, node: string): number {
     const pod = this.pod(name)
-    if (!pod || this.refuseBindings > 0) return this.refuseBindings || 404
+    if (!pod || this.rejectBindings > 0) return this.rejectBindings || 404
     if (pod.spec.nodeName) return 409
     this.bindings.push({ pod: name, node, atMs: this.simulation.agenda.nowMs })
     this.put('pods', { ...pod, spec: { ...pod.spec, nodeName: node } } as Pod)

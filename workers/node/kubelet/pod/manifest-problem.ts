@@ -5,7 +5,7 @@ import { decode } from '../../../apis/decode.ts'
 import { klog } from '../../../component-base/klog.ts'
 import type { Host } from '../../../simulation/host.ts'
 
-export function tellProblem(host: Host, path: string, content: unknown): void {
+export function reportProblem(host: Host, path: string, content: unknown): void {
   const text = typeof content === 'string' ? content : JSON.stringify(content)
   const problem = `${path}: couldn't parse as pod(${problemOf(text)}), please check config file`
   klog(host, 'E', 'file.go:187', 'Could not process manifest file', { err: problem, path })

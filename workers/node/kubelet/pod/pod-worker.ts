@@ -225,7 +225,7 @@ export class PodWorker {
     const current = runtime.get(this.uid)
     prober.follow(pod, current)
     this.#tools.starter.adoptStandIns(pod, current)
-    const status = this.#tellStatus(current, false)
+    const status = this.#reportStatus(current, false)
     if (status.phase === 'Succeeded' || status.phase === 'Failed') {
       // Upstream continues only after the next relist has refreshed its runtime state.
       await host.clock.sleep(runtime.nextLookMs)
@@ -367,7 +367,7 @@ export class PodWorker {
       const { sandboxId, ip } = await cri.call<'RunPodSandbox'>({ type: 'RunPodSandbox', config, ...runtimeHandler })
       const known = this.#tools.runtime.get(this.uid).sandboxes.find(({ sandbox }) => sandbox.id === sandboxId)
       if (!known) this.#expected = [...this.#expected, sandboxId]
-      this.#tellSandboxReady()
+      this.#reportSandboxReady()
       return { id: sandboxId, config, ip }
     } catch (error) {
       if (!(error instanceof CriError)) throw error
@@ -388,7 +388,7 @@ export class PodWorker {
   }
 
   /** Sets PodReadyToStartContainers, the one condition that is reported before any container has started. */
-  #tellSandboxReady(): void {
+  #reportSandboxReady(): void {
     const { statuses, host } = this.#tools
     const status = statuses.get(this.uid)
     if (!status || this.#currentStage() !== 'syncing') return
@@ -408,7 +408,7 @@ export class PodWorker {
     prober.follow(this.#pod, runtime.get(this.uid))
     prober.leave(this.uid)
     this.#reasons = noReasons
-    this.#tellStatus(runtime.get(this.uid), false)
+    this.#reportStatus(runtime.get(this.uid), false)
     await (await killer.get()).killPod(this.#pod, runtime.get(this.uid), this.#grace(this.#pod))
     if (!runtime.healthy) return this.#retryAfter(networkRetryMs)
     const { devices } = this.#tools
@@ -429,8 +429,8 @@ export class PodWorker {
     if (current.sandboxes.some(({ sandbox }) => sandbox.state === 'SANDBOX_READY')) return
     if (!this.#cleaned) {
       this.#cleaned = true
-      const status = withoutResources(this.#tellStatus(current, true))
-      statuses.tellAgain(this.uid)
+      const status = withoutResources(this.#reportStatus(current, true))
+      statuses.resend(this.uid)
       if (volumes.unmount(this.uid)) {
         await host.clock.sleep(reconcileVolumesMs)
         statuses.set(this.uid, status)
@@ -456,7 +456,7 @@ export class PodWorker {
     this.#reasons = reasons
   }
 
-  #tellStatus(runtime: PodRuntime, isTerminal: boolean): PodStatus {
+  #reportStatus(runtime: PodRuntime, isTerminal: boolean): PodStatus {
     const { statuses, prober, host, config } = this.#tools
     const old = statuses.get(this.uid) ?? this.#pod.status ?? {}
     const status = podStatus({

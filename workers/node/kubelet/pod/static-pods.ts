@@ -34,7 +34,7 @@ export async function watchStaticPods(
       if (known.get(path)?.content === content) continue
       const pod = await podFrom(host, content, nodeName, defaults)
       known.set(path, { content, pod })
-      if (!pod) (await host.load(() => import('./manifest-problem.ts'))).tellProblem(host, path, content)
+      if (!pod) (await host.load(() => import('./manifest-problem.ts'))).reportProblem(host, path, content)
     }
     // Of two files that define the same pod, the last by name wins.
     const pods = paths.flatMap((path) => known.get(path)?.pod ?? [])

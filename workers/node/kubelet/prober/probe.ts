@@ -28,7 +28,7 @@ function httpProbe(
   const target = targetOf(container, action, podIp)
   if (typeof target === 'string') return () => done(unknown(target))
   const { protocol, request } = getRequest(target, action.httpHeaders ?? [], 'kube-probe/1.36')
-  const answered = ({ status, body }: Get['response']) => {
+  const onResponse = ({ status, body }: Get['response']) => {
     if (status >= 200 && status < 400) return done(success)
     // Status 0 stands for a failed handshake.
     return done(
@@ -36,8 +36,8 @@ function httpProbe(
     )
   }
   const failed = ({ code, message }: NetworkError) => {
-    const late = code === 'timeout' ? ' (Client.Timeout exceeded while awaiting headers)' : ''
-    done(failure(`Get "${target.url}": ${message}${late}`))
+    const timeoutNote = code === 'timeout' ? ' (Client.Timeout exceeded while awaiting headers)' : ''
+    done(failure(`Get "${target.url}": ${message}${timeoutNote}`))
   }
-  return () => host.network.ask<Get>(protocol, target.address, request, answered, failed, { timeoutMs })
+  return () => host.network.ask<Get>(protocol, target.address, request, onResponse, failed, { timeoutMs })
 }

@@ -54,8 +54,8 @@ export class StatusManager {
     this.#enqueue(uid)
   }
 
-  /** What was held back may be told now. */
-  tellAgain(uid: string): void {
+  /** Queues a status that was held back. */
+  resend(uid: string): void {
     this.#enqueue(uid)
   }
 

@@ -39,7 +39,7 @@ export class FakeApi {
       },
     }
     this.objects.set(path, stored)
-    this.#tell(path, before ? 'MODIFIED' : 'ADDED', stored)
+    this.#notify(path, before ? 'MODIFIED' : 'ADDED', stored)
     return stored
   }
 
@@ -136,7 +136,10 @@ export class FakeApi {
       return
     }
     this.objects.delete(path)
-    this.#tell(path, 'DELETED', { ...object, metadata: { ...object.metadata, resourceVersion: `${++this.#version}` } })
+    this.#notify(path, 'DELETED', {
+      ...object,
+      metadata: { ...object.metadata, resourceVersion: `${++this.#version}` },
+    })
   }
 
   #list(path: string, fits: (object: KubeObject) => boolean): unknown {
@@ -144,7 +147,7 @@ export class FakeApi {
     return { apiVersion: 'v1', kind: 'List', metadata: { resourceVersion: `${this.#version}` }, items }
   }
 
-  #tell(path: string, type: 'ADDED' | 'MODIFIED' | 'DELETED', object: KubeObject): void {
+  #notify(path: string, type: 'ADDED' | 'MODIFIED' | 'DELETED', object: KubeObject): void {
     for (const { exchange, collection, fits } of this.#watches)
       if (isIn(path, collection) && fits(object)) exchange.push({ type, object })
   }

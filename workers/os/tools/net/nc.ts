@@ -9,7 +9,7 @@ import { connectionErrorText, responseHead } from './http-client.ts'
 
 async function listen(io: Context, port: number, address: string | undefined): Promise<void> {
   const { host } = io
-  const heard = host.signal()
+  const activity = host.signal()
   try {
     host.network.listen<Tcp | Udp>(
       io.options.has('u') ? 'udp' : 'tcp',
@@ -17,7 +17,7 @@ async function listen(io: Context, port: number, address: string | undefined): P
       (exchange) => {
         if (exchange.request.line !== '') host.stdio.stdout(`${exchange.request.line}\n`)
         exchange.respond({ line: '' })
-        if (!io.options.has('k', 'u')) heard.notify()
+        if (!io.options.has('k', 'u')) activity.notify()
       },
       address,
     )
@@ -29,7 +29,7 @@ async function listen(io: Context, port: number, address: string | undefined): P
     }
     throw io.failure(`bind: ${reasons[error.code] ?? 'Address already in use'}`)
   }
-  await heard.wait()
+  await activity.wait()
 }
 
 /** Sends the input to a server that may speak HTTP, and prints its response. */

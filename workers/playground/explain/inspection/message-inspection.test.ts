@@ -40,7 +40,7 @@ async function afterwards(...lines: readonly string[]) {
 describe('a message opened', () => {
   it('says of a creation who asked, which rule allows it, and what the server added and which part of it', async () => {
     const open = await afterwards('kubectl run web --image=nginx')
-    const { api, from, to, answeredAfterMs } = open(/^POST \S+\/pods\?/)
+    const { api, from, to, respondedAfterMs } = open(/^POST \S+\/pods\?/)
     expect([from, to]).toEqual(['laptop/kubectl', 'control-plane/kube-apiserver'])
     expect(api).toMatchObject({ method: 'POST', status: 201, user: { name: 'kubernetes-admin' } })
     expect(api?.allowedBy).toMatchObject({
@@ -49,7 +49,7 @@ describe('a message opened', () => {
       role: 'ClusterRole cluster-admin',
     })
     expect(api?.revision).toBeGreaterThan(0)
-    expect(answeredAfterMs).toBeGreaterThan(0)
+    expect(respondedAfterMs).toBeGreaterThan(0)
     const by = Object.fromEntries(api?.added.map((field) => [field.path, field.by]) ?? [])
     expect(by).toMatchObject({
       'spec.serviceAccountName': 'ServiceAccount',

@@ -54,7 +54,7 @@ export function inspectMessage(
     to: projector.names.of(record.to),
     addresses: `${record.from.address} → ${record.to.address}`,
     latencyMs: record.arrivesAtMs - record.sentAtMs,
-    ...(request && response?.part === 'response' ? { answeredAfterMs: response.arrivesAtMs - request.sentAtMs } : {}),
+    ...(request && response?.part === 'response' ? { respondedAfterMs: response.arrivesAtMs - request.sentAtMs } : {}),
     ...(isApi ? { api: apiPart(request, response, all, projector) } : {}),
   }
 }

@@ -9,7 +9,7 @@ import { isApplyRequest } from './apply-request.ts'
 export type ApplyExchange = {
   readonly id: number
   readonly sentAtMs: number
-  readonly answeredAtMs: number
+  readonly respondedAtMs: number
   readonly request: KubeApiRequest
   readonly response: KubeApiResponse
   /** Set for a GET: the ID of the user's apply that caused it. If nothing differs, kubectl sends no more than that. */
@@ -53,7 +53,7 @@ class ApplyLog {
     }
     this.#entries = this.#entries.filter(({ exchange }) => exchange.sentAtMs >= history.fromMs)
     return this.#entries.flatMap((entry) =>
-      entry.key === key && entry.exchange.answeredAtMs <= untilMs ? entry.exchange : [],
+      entry.key === key && entry.exchange.respondedAtMs <= untilMs ? entry.exchange : [],
     )
   }
 
@@ -76,7 +76,7 @@ class ApplyLog {
       exchange: {
         id: sent.id,
         sentAtMs: sent.atMs,
-        answeredAtMs: message.atMs,
+        respondedAtMs: message.atMs,
         request,
         response: message.payload as KubeApiResponse,
         ...(inputId !== undefined && { inputId }),

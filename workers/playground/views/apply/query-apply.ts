@@ -58,7 +58,7 @@ function isAbout({ response }: ApplyExchange, { metadata }: KubeObject): boolean
 }
 
 function mergeOf(context: ViewContext, exchange: ApplyExchange, object: KubeObject): ApplyModel['latest'] {
-  const { request, response, sentAtMs, answeredAtMs } = exchange
+  const { request, response, sentAtMs, respondedAtMs } = exchange
   const { apiVersion = '', kind = '', metadata } = object
   const failure = response.status >= 400 ? (response.body as Status) : undefined
   const before = context.projector.history.at(sentAtMs).objects.get(metadata.uid ?? '')?.object
@@ -73,7 +73,7 @@ function mergeOf(context: ViewContext, exchange: ApplyExchange, object: KubeObje
     result: failure ? undefined : (response.body as object),
     conflicts: failure?.reason === 'Conflict' ? (failure.details?.causes ?? []).map(({ field = '' }) => field) : [],
   })
-  return { ...merge, atMs: answeredAtMs, error: failure?.message ?? '' }
+  return { ...merge, atMs: respondedAtMs, error: failure?.message ?? '' }
 }
 
 function hasDrifted(latest: MergeView, next: MergeView): boolean {

@@ -19,7 +19,7 @@ export function execSync(
   container: RunningContainer,
   { command, timeoutSeconds }: ExecSyncRequest,
 ): void {
-  if (!container.alive) return refuse(exchange, notRunning(container))
+  if (!container.alive) return reject(exchange, notRunning(container))
   const { standIn, config } = container.shim ?? {}
   // With described ports, a probe that calls one is run, so that a wrong port or path fails.
   const isTestable = standIn?.isReady && !standIn.listen && /(^|[\s/])(curl|wget|nc) /.test(command.join(' '))
@@ -36,12 +36,12 @@ export function execSync(
     })
   const output = { stdout: '', stderr: '' }
   let limit: { cancel(): void } | undefined
-  let isAnswered = false
+  let hasResponded = false
   let unsupported: string | undefined
   const firstSeenMs = new Map<string, number>()
   const finish = (response: Parameters<typeof exchange.respond>[0]): void => {
-    if (isAnswered) return
-    isAnswered = true
+    if (hasResponded) return
+    hasResponded = true
     limit?.cancel()
     const hasPassed = response.type === 'ExecSync' && response.exitCode === 0
     if (hasPassed || unsupported === undefined || !container.alive) return exchange.respond(response)
@@ -62,7 +62,7 @@ export function execSync(
   const child = container.exec(command, { isTerminal: false, onUnsupported }, (stream, text) => {
     if (output[stream].length < maxOutput) output[stream] += text
   })
-  if (typeof child === 'string') return refuse(exchange, criFailure(host.random.hex(64), child))
+  if (typeof child === 'string') return reject(exchange, criFailure(host.random.hex(64), child))
   child.stdin(undefined)
   if (timeoutSeconds > 0) limit = host.clock.after(timeoutSeconds * 1000, expire)
   child.onExit(({ code }) => finish({ type: 'ExecSync', ...output, exitCode: code }))
@@ -88,7 +88,7 @@ export function execStream(
   container: RunningContainer,
   { command, tty, stdin, overrides }: ExecRequest,
 ): void {
-  if (!container.alive) return refuse(exchange, notRunning(container))
+  if (!container.alive) return reject(exchange, notRunning(container))
   let unsupported: string | undefined
   const onUnsupported = (message: string): void => {
     unsupported = message
@@ -101,7 +101,7 @@ export function execStream(
   )
   if (typeof child === 'string') {
     const isCri = !('namespace' in exchange.request)
-    return refuse(exchange, isCri ? criFailure(new Random(0, container.value.id).hex(64), child) : ociFailure(child))
+    return reject(exchange, isCri ? criFailure(new Random(0, container.value.id).hex(64), child) : ociFailure(child))
   }
   exchange.respond({ type: 'OK' })
   exchange.onUpload(({ text }) => typeInto((typed) => child.stdin(typed), text, tty))
@@ -120,7 +120,7 @@ export function attachStream(
   stdin: boolean,
   reportsExitCode: boolean,
 ): void {
-  if (!container.alive) return refuse(exchange, notRunning(container))
+  if (!container.alive) return reject(exchange, notRunning(container))
   const { config } = container.value
   const takesInput = stdin && config.stdin
   exchange.respond({ type: 'OK' })
@@ -165,6 +165,6 @@ function notRunning(container: RunningContainer): string {
   return `container is in ${container.value.state} state`
 }
 
-function refuse(exchange: ServerExchange<Cri>, message: string): void {
+function reject(exchange: ServerExchange<Cri>, message: string): void {
   exchange.respond({ type: 'error', code: 'Unknown', message })
 }

@@ -54,7 +54,7 @@ export class CriService {
   readonly #stats: Lazy<typeof import('./container-stats.ts')>
   #pulling = 0
   #reported = { containers: -1, pulling: -1 }
-  #telling = false
+  #isReportScheduled = false
   #syncing = false
 
   constructor(host: Host, namespace: Namespace, config: ContainerdConfig) {
@@ -105,7 +105,7 @@ export class CriService {
       else running?.reattach(processes.find(pid) ? pid : 0)
     }
     this.#resume(resumed.sort((a, b) => a.value.startedAtMs - b.value.startedAtMs))
-    this.#tell()
+    this.#report()
   }
 
   /** A checkpoint has no processes, so its sandboxes get new ones. */
@@ -290,34 +290,34 @@ export class CriService {
         return this.#namespace.pull(sandboxImage).then(
           () => this.#runPodSandbox(exchange, config, runtimeHandler),
           ({ message }: Error) =>
-            refuse(exchange, 'Unknown', `failed to get sandbox image "${sandboxImage}": ${message}`),
+            reject(exchange, 'Unknown', `failed to get sandbox image "${sandboxImage}": ${message}`),
         )
     }
     const id = this.#newId(config, '')
     const { name, namespace, uid, attempt: count } = config.metadata
     if (!Object.hasOwn(runtimes, runtimeHandler)) {
       const detail = `no runtime for ${JSON.stringify(runtimeHandler)} is configured`
-      return refuse(exchange, 'Unknown', `unable to get OCI runtime for sandbox "${id}": ${detail}`)
+      return reject(exchange, 'Unknown', `unable to get OCI runtime for sandbox "${id}": ${detail}`)
     }
     const type = runtimes[runtimeHandler]
     if (type !== runcType)
-      return refuse(
+      return reject(
         exchange,
         'Unknown',
         `failed to start sandbox "${id}": failed to create containerd task: failed to start shim: failed to resolve runtime path: runtime "${type}" binary not installed: file does not exist`,
       )
     if ((config.memoryLimitBytes ?? minPodMemoryBytes) < minPodMemoryBytes)
-      return refuse(
+      return reject(
         exchange,
         'Unknown',
         `failed to start sandbox "${id}": failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: container init was OOM-killed (memory limit too low?)`,
       )
     if (!config.hostNetwork && !this.#network.ready)
-      return refuse(exchange, 'Unknown', `failed to setup network for sandbox "${id}": ${notReadyNetwork}`)
+      return reject(exchange, 'Unknown', `failed to setup network for sandbox "${id}": ${notReadyNetwork}`)
     for (const { value } of this.#sandboxes.values()) {
       const one = value.config.metadata
       if (one.uid === uid && one.attempt === count)
-        return refuse(
+        return reject(
           exchange,
           'Unknown',
           `failed to reserve sandbox name "${name}_${namespace}_${uid}_${count}": name is reserved for "${value.id}"`,
@@ -325,7 +325,7 @@ export class CriService {
     }
     const ip = config.hostNetwork ? '' : this.#network.add(`${namespace}/${name}`)
     if (ip === undefined)
-      return refuse(exchange, 'Unknown', `failed to setup network for sandbox "${id}": ${this.#network.error}`)
+      return reject(exchange, 'Unknown', `failed to setup network for sandbox "${id}": ${this.#network.error}`)
     const createdAtMs = this.#host.clock.unixMs()
     const sandbox: Sandbox = {
       value: { id, state: 'SANDBOX_NOTREADY', config, createdAtMs, ip },
@@ -334,7 +334,7 @@ export class CriService {
     this.#sandboxes.set(id, sandbox)
     const takesMs = config.hostNetwork ? this.#host.random.between(60, 140) : this.#host.random.between(150, 300)
     this.#host.clock.after(takesMs, () => {
-      if (!this.#sandboxes.has(id)) return refuse(exchange, 'NotFound', `sandbox "${id}": not found`)
+      if (!this.#sandboxes.has(id)) return reject(exchange, 'NotFound', `sandbox "${id}": not found`)
       this.#startProcesses(sandbox)
       if (ip !== '') this.#network.mapPorts(ip, config.portMappings)
       this.#host.trace.runtime(config.metadata, '', 'sandbox-ready', {
@@ -391,23 +391,23 @@ export class CriService {
     if (config.cdiDevices?.length || config.profiles)
       return this.#namespace.imagePrograms.use(({ withMachineParts }) => {
         const given = withMachineParts(this.#host, config)
-        if (typeof given === 'string') refuse(exchange, 'Unknown', given)
+        if (typeof given === 'string') reject(exchange, 'Unknown', given)
         else this.#createContainer(exchange, sandboxId, given)
       })
     const sandbox = this.#sandboxes.get(sandboxId)
-    if (!sandbox) return refuse(exchange, 'NotFound', `failed to find sandbox id "${sandboxId}": not found`)
+    if (!sandbox) return reject(exchange, 'NotFound', `failed to find sandbox id "${sandboxId}": not found`)
     const image = this.#images.find(config.image)
-    if (!image) return refuse(exchange, 'NotFound', `failed to resolve image "${config.image}": not found`)
+    if (!image) return reject(exchange, 'NotFound', `failed to resolve image "${config.image}": not found`)
     const id = this.#newId(sandbox.value.config, config.metadata.name)
     if (argvOf(config, image).length === 0)
-      return refuse(
+      return reject(
         exchange,
         'Unknown',
         `failed to generate container "${id}" spec: failed to generate spec: no command specified`,
       )
     this.#host.clock.after(this.#host.random.between(30, 60), () => {
       if (this.#sandboxes.get(sandboxId) !== sandbox)
-        return refuse(exchange, 'NotFound', `sandbox "${sandboxId}": not found`)
+        return reject(exchange, 'NotFound', `sandbox "${sandboxId}": not found`)
       const container: Container = {
         id,
         sandboxId,
@@ -447,9 +447,9 @@ export class CriService {
     const { id, sandboxId, state } = container.value
     const sandbox = this.#sandboxes.get(sandboxId)
     if (!sandbox || state !== 'CONTAINER_CREATED')
-      return refuse(exchange, 'Unknown', `container "${id}" is not in created state`)
+      return reject(exchange, 'Unknown', `container "${id}" is not in created state`)
     const error = this.#launch(container, contents)
-    if (error) return refuse(exchange, error.code, error.message)
+    if (error) return reject(exchange, error.code, error.message)
     this.#publish(sandbox, id, 'started')
     exchange.respond({ type: 'OK' })
   }
@@ -475,26 +475,26 @@ export class CriService {
   async #pullImage(exchange: Exchange, request: Extract<CriRequest, { type: 'PullImage' }>): Promise<void> {
     const { image, sandbox, container = '', credentials } = request
     const startedAtMs = this.#host.clock.nowMs()
-    const tell = (change: string, detail: unknown) => {
+    const report = (change: string, detail: unknown) => {
       if (sandbox) this.#host.trace.runtime(sandbox.metadata, container, change, detail)
     }
     this.#pulling += 1
-    this.#tell()
+    this.#report()
     try {
       const onPlan = (durationMs: number) =>
-        tell('pulling', { image, startedAtMs, endsAtMs: this.#host.clock.nowMs() + durationMs })
+        report('pulling', { image, startedAtMs, endsAtMs: this.#host.clock.nowMs() + durationMs })
       const stored = await this.#namespace.pull(image, onPlan, { credentials })
       logLine(this.#host, 'info', `PullImage "${image}" returns image reference "${stored.id}"`)
-      tell('pulled', { image, sizeBytes: stored.sizeBytes })
+      report('pulled', { image, sizeBytes: stored.sizeBytes })
       exchange.respond({ type: 'PullImage', imageRef: stored.repoDigests[0] ?? stored.id })
     } catch (error) {
       if (!(error instanceof PullError)) throw error
       logLine(this.#host, 'error', `PullImage "${image}" failed: ${error.message}`)
-      tell('pull-failed', { image, message: error.message })
-      refuse(exchange, error.code, error.message)
+      report('pull-failed', { image, message: error.message })
+      reject(exchange, error.code, error.message)
     }
     this.#pulling -= 1
-    this.#tell()
+    this.#report()
   }
 
   #listContainers(sandboxId: string | undefined): Container[] {
@@ -515,7 +515,7 @@ export class CriService {
     )
     sandbox.containers = sandbox.containers.concat(running)
     this.#containers.set(container.id, running)
-    this.#tell()
+    this.#report()
     return running
   }
 
@@ -535,7 +535,7 @@ export class CriService {
     this.#containers.delete(id)
     container.remove()
     this.#host.trace.runtime(sandbox.value.config.metadata, config.metadata.name, 'removed')
-    this.#tell()
+    this.#report()
   }
 
   #updateSandbox(sandbox: Sandbox, value: PodSandbox): void {
@@ -580,11 +580,11 @@ export class CriService {
   }
 
   /** Tells the card what changed, not more often than is seen. */
-  #tell(): void {
-    if (this.#telling) return
-    this.#telling = true
+  #report(): void {
+    if (this.#isReportScheduled) return
+    this.#isReportScheduled = true
     this.#host.clock.after(cardMs, () => {
-      this.#telling = false
+      this.#isReportScheduled = false
       const state = { containers: this.#containers.size, pulling: this.#pulling }
       if (state.containers === this.#reported.containers && state.pulling === this.#reported.pulling) return
       this.#reported = state
@@ -600,7 +600,7 @@ function createdDetail(name: string, { standIn, config: { Labels } }: StoredImag
   return { image: name, isStandIn: true, ...(hasCalls && { labels: Labels }) }
 }
 
-function refuse(exchange: Exchange, code: string, message: string): void {
+function reject(exchange: Exchange, code: string, message: string): void {
   exchange.respond({ type: 'error', code, message })
 }
 

@@ -37,7 +37,7 @@ export class Inflights {
     while (this.#start < indexes.length && (indexes[this.#start] ?? 0) <= index)
       this.#bytes -= this.#sizes[this.#start++] ?? 0
     if (this.#start === indexes.length) this.reset()
-    else if (this.#start > 64 && this.#start * 2 > indexes.length) this.#forgetAnswered()
+    else if (this.#start > 64 && this.#start * 2 > indexes.length) this.#dropAcknowledged()
   }
 
   reset(): void {
@@ -47,7 +47,7 @@ export class Inflights {
     this.#bytes = 0
   }
 
-  #forgetAnswered(): void {
+  #dropAcknowledged(): void {
     this.#indexes = this.#indexes.slice(this.#start)
     this.#sizes = this.#sizes.slice(this.#start)
     this.#start = 0

@@ -3,7 +3,7 @@ import { at, listAt, stringAt } from '../../../../apimachinery/json-value.ts'
 import { plainErrorStatus } from '../../../../apimachinery/status-error.ts'
 import { failConfig } from '../../../../component-base/run.ts'
 import { checkType } from '../../options/config-file.ts'
-import { refuse } from '../../status-error.ts'
+import { reject } from '../../status-error.ts'
 import type { Attributes } from '../admission.ts'
 import { type OptionalPlugin, writes } from './optional-plugin.ts'
 
@@ -50,7 +50,7 @@ export const eventRateLimit: OptionalPlugin = (config, { clock }) => {
         return tokens < 1 ? [`limit reached on type ${type} for key ${key}`] : []
       })
       if (exceeded.length > 0)
-        refuse({ ...plainErrorStatus(exceeded.join(', ')), reason: 'TooManyRequests', code: 429 })
+        reject({ ...plainErrorStatus(exceeded.join(', ')), reason: 'TooManyRequests', code: 429 })
     },
   }
 }

@@ -34,7 +34,7 @@ export const imagePolicyWebhook: OptionalPlugin = (config, host) => {
     const cached = cache.get(key)
     if (cached && cached.untilMs > host.clock.nowMs()) return cached.verdict
     const request = { kind: 'ImageReview', apiVersion: 'imagepolicy.k8s.io/v1alpha1', spec }
-    const response = lookup.answer<WebhookResponse>(attributes, `ImagePolicyWebhook ${key}`, (answered) =>
+    const response = lookup.callOnce<WebhookResponse>(attributes, `ImagePolicyWebhook ${key}`, (onResponse) =>
       host.spawn(async () => {
         const found = await lookUp(host, /^https:\/\/([^:/]*)/.exec(backend.url ?? '')?.[1] ?? '')
         callWebhook(
@@ -42,7 +42,7 @@ export const imagePolicyWebhook: OptionalPlugin = (config, host) => {
           timeoutSeconds,
           request,
           lookup,
-          answered,
+          onResponse,
         )
       }),
     )

@@ -2,7 +2,7 @@
 import type { JsonObject } from '../../../../apimachinery/json-value.ts'
 import { forbiddenStatus } from '../../../../apimachinery/status-error.ts'
 import type { Host } from '../../../../simulation/host.ts'
-import { refuse } from '../../status-error.ts'
+import { reject } from '../../status-error.ts'
 import type { AdmissionPlugin, Attributes } from '../admission.ts'
 
 /** `config` is the plugin's entry in the admission configuration. An invalid one throws a ConfigError. */
@@ -14,5 +14,5 @@ export function writes({ kind, subresource, object }: Attributes, plural: string
 }
 
 export function forbid({ kind, name }: Attributes, reason: string): never {
-  return refuse(forbiddenStatus(kind, name, reason))
+  return reject(forbiddenStatus(kind, name, reason))
 }

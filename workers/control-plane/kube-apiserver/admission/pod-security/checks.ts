@@ -1,5 +1,5 @@
-// The checks of the Pod Security Standards, in the order in which upstream tells what they found: those of `baseline` by
-// id, then those of `restricted`. Like pod-security-admission/policy.
+// The checks of the Pod Security Standards, in the order in which upstream reports violations: `baseline` by ID, then
+// `restricted`. Like pod-security-admission/policy.
 import type { Container, Pod } from '../../../../apis/core/types.ts'
 
 export type Level = 'privileged' | 'baseline' | 'restricted'
@@ -18,7 +18,7 @@ type Check = {
   find(subject: Subject, minor: number): Violation | undefined
 }
 
-/** A pod with its containers in the order in which they are told. */
+/** A pod with its containers in reporting order. */
 type Subject = {
   readonly annotations: Readonly<Record<string, string>>
   readonly spec: NonNullable<Pod['spec']>
@@ -391,7 +391,7 @@ const checks: readonly Check[] = [
   seccompRestricted,
 ]
 
-/** Who has set one field of the pod or of containers to what it may not be, and to what. */
+/** Where a field of the pod or its containers has a forbidden value, and those values. */
 function badSettings(
   ofPod: string | undefined,
   ofContainers: readonly (readonly [name: string, value: string | undefined])[],
@@ -411,7 +411,7 @@ function isWindows({ spec }: Subject, minor: number): boolean {
   return minor >= 25 && spec.os?.name === 'windows'
 }
 
-/** Root in a user namespace is nobody outside of it. */
+/** Root in a user namespace is unprivileged on the host. */
 function hasOwnUsers({ spec }: Subject): boolean {
   return spec.hostUsers === false
 }

@@ -94,7 +94,7 @@ export class CronJobSync {
       } else if (isActive && isFinished(job)) {
         const type = conditionOf(job, 'Complete')?.status === 'True' ? 'Complete' : 'Failed'
         this.#forget(job.metadata.uid)
-        this.#tell('SawCompletedJob', `Saw completed job: ${job.metadata.name}, condition: ${type}`)
+        this.#recordEvent('SawCompletedJob', `Saw completed job: ${job.metadata.name}, condition: ${type}`)
       }
       const { completionTime } = job.status ?? {}
       const isNewer = parseTime(completionTime) > parseTime(this.status.lastSuccessfulTime)
@@ -109,7 +109,7 @@ export class CronJobSync {
     for (const { uid, name = '', namespace = '' } of this.status.active ?? []) {
       if (known.has(uid)) continue
       if ((await this.#jobNamed(namespace, name)) !== undefined) continue
-      this.#tell('MissingJob', `Active job went missing: ${name}`)
+      this.#recordEvent('MissingJob', `Active job went missing: ${name}`)
       this.#forget(uid)
     }
   }
@@ -125,7 +125,7 @@ export class CronJobSync {
     if (active.some((reference) => reference.name === name) || parseTime(lastScheduleTime) === atMs) return false
     if (concurrencyPolicy !== 'Forbid' || active.length === 0) return true
     const text = 'Not starting job because prior execution is running and concurrency policy is Forbid'
-    this.#tell('JobAlreadyActive', text)
+    this.#recordEvent('JobAlreadyActive', text)
     return false
   }
 
@@ -218,7 +218,7 @@ export class CronJobSync {
       if (!isApiError(error, 'NotFound')) throw error
     }
     this.#forget(uid)
-    this.#tell('SuccessfulDelete', `Deleted job ${name}`)
+    this.#recordEvent('SuccessfulDelete', `Deleted job ${name}`)
   }
 
   #isActive(uid: string | undefined): boolean {
@@ -231,7 +231,7 @@ export class CronJobSync {
     this.status = left.length > 0 ? { ...rest, active: left } : rest
   }
 
-  #tell(reason: string, message: string): void {
+  #recordEvent(reason: string, message: string): void {
     this.#tools.recorder.event(this.#cronJob, 'Normal', reason, message)
   }
 

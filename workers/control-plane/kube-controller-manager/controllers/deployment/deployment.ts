@@ -85,7 +85,7 @@ class DeploymentController {
   async reconcileDeployment(key: string): Promise<void> {
     const deployment = this.#deployments.get(key)
     if (!deployment || this.#isBehind(key, deployment)) return
-    if (selectsEverything(deployment)) return this.#refuseSelector(deployment)
+    if (selectsEverything(deployment)) return this.#rejectSelector(deployment)
     const owned = await this.#claimReplicaSets(deployment)
     const sync = new DeploymentSync(
       {
@@ -119,7 +119,7 @@ class DeploymentController {
     return owned.some((replicaSet) => this.#written.isStale(replicaSet))
   }
 
-  async #refuseSelector(deployment: Deployment): Promise<void> {
+  async #rejectSelector(deployment: Deployment): Promise<void> {
     const message = 'This deployment is selecting all pods. A non-empty selector is required.'
     this.#recorder.event(deployment, 'Warning', 'SelectingAll', message)
     const { generation = 0 } = deployment.metadata

@@ -125,13 +125,13 @@ class EndpointSliceController {
     } catch (error) {
       this.#synced.delete(key)
       if (isNamespaceTerminating(error)) return
-      if (isRejection(error) && !isApiError(error, 'Conflict', 'NotFound')) this.#tellFailure(service, error.message)
+      if (isRejection(error) && !isApiError(error, 'Conflict', 'NotFound')) this.#reportFailure(service, error.message)
       throw error
     }
     for (const { type, reason, message } of events) this.#recorder.event(service, type, reason, message)
     if (plan.skipped.length === 0) return
     const why = plan.skipped.length > 1 ? `[${plan.skipped.join(', ')}]` : (plan.skipped[0] ?? '')
-    this.#tellFailure(service, why)
+    this.#reportFailure(service, why)
     throw new RetryLater(why)
   }
 
@@ -150,7 +150,7 @@ class EndpointSliceController {
     return { ...plan, ...this.#hints.add(key, plan, unchanged) }
   }
 
-  #tellFailure(service: Service, why: string): void {
+  #reportFailure(service: Service, why: string): void {
     const text = `Error updating Endpoint Slices for Service ${keyOf(service)}: ${why}`
     this.#recorder.event(service, 'Warning', 'FailedToUpdateEndpointSlices', text)
   }

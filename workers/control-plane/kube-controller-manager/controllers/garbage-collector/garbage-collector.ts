@@ -54,7 +54,7 @@ class GarbageCollector {
     this.#graph = new OwnerGraph({
       attemptToDelete: ({ uid }) => this.#enqueue(uid),
       attemptToOrphan: ({ uid }) => this.#orphanings.add(uid),
-      foreignOwner: (node, owner) => this.#refuse(node, owner),
+      foreignOwner: (node, owner) => this.#reject(node, owner),
     })
     this.collection = new Lazy(this.#host, async () => {
       const { Collection } = await import('./collection.ts')
@@ -126,7 +126,7 @@ class GarbageCollector {
     else this.#early.add(uid)
   }
 
-  #refuse({ apiVersion, kind, namespace, name, uid }: GraphNode, owner: OwnerReference): void {
+  #reject({ apiVersion, kind, namespace, name, uid }: GraphNode, owner: OwnerReference): void {
     const named = `[${owner.apiVersion}/${owner.kind}, namespace: ${namespace}, name: ${owner.name}, uid: ${owner.uid}]`
     const text = `ownerRef ${named} does not exist in namespace ${JSON.stringify(namespace)}`
     this.#recorder.event(

@@ -236,7 +236,7 @@ export class JobSync {
     this.#status = countReleased(this.#status, new Set(held.map(({ metadata }) => metadata.uid ?? '')))
     const finished = end && this.#finish(end, timestamp)
     await this.#writeStatus()
-    if (finished) this.#tellEnd(finished)
+    if (finished) this.#reportEnd(finished)
   }
 
   /** The final condition, once all pods have ended and are counted. */
@@ -249,7 +249,7 @@ export class JobSync {
     return condition
   }
 
-  #tellEnd({ type, reason = '', message = '' }: JobCondition): void {
+  #reportEnd({ type, reason = '', message = '' }: JobCondition): void {
     if (type === 'Complete') this.#tools.recorder.event(this.#job, 'Normal', 'Completed', 'Job completed')
     else this.#tools.recorder.event(this.#job, 'Warning', reason, message)
   }

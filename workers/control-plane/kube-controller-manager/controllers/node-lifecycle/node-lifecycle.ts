@@ -205,8 +205,8 @@ class NodeLifecycleController {
   }
 
   async #taint(node: Node, add: readonly Taint[], remove: readonly Taint[]): Promise<void> {
-    const tell = (taints: readonly Taint[]) => taints.map(({ key, effect }) => `${key}:${effect}`)
-    this.#host.cause = this.#host.trace.decision('taint', traceRef(node), { add: tell(add), remove: tell(remove) })
+    const format = (taints: readonly Taint[]) => taints.map(({ key, effect }) => `${key}:${effect}`)
+    this.#host.cause = this.#host.trace.decision('taint', traceRef(node), { add: format(add), remove: format(remove) })
     await swapTaints(this.#host, this.#client, node.metadata.name, add, remove)
   }
 

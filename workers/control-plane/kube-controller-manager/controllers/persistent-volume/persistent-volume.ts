@@ -113,7 +113,7 @@ class PersistentVolumeController {
     const isDelayed = this.#isDelayed(claim)
     const volume = bestVolume(claim, this.#volumes.list())
     if (volume !== undefined && (!isDelayed || isMeantFor(volume, claim))) return this.#bind(volume, claim)
-    if (isDelayed) this.#tellDelay(claim)
+    if (isDelayed) this.#reportDelay(claim)
     else if (classOf(claim) !== '') return this.#provision(claim)
     else {
       const text = 'no persistent volumes available for this claim and no storage class is set'
@@ -153,7 +153,7 @@ class PersistentVolumeController {
     return this.#classes.get(classOf(claim))?.volumeBindingMode === 'WaitForFirstConsumer'
   }
 
-  #tellDelay(claim: PersistentVolumeClaim): void {
+  #reportDelay(claim: PersistentVolumeClaim): void {
     const { namespace = '', name } = claim.metadata
     const waiting = this.#pods
       .byIndex('namespace', namespace)

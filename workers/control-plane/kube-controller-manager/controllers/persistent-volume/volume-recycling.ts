@@ -23,9 +23,9 @@ export async function recycleVolume(
   if (recycler === undefined) return 'No recycler plugin found for the volume!'
   const pod = recyclerPod(volume, recycler)
   const { name } = pod.metadata
-  const tell = ({ type, message }: Event) =>
+  const recordEvent = ({ type, message }: Event) =>
     recorder.event(volume, type === 'Warning' ? 'Warning' : 'Normal', 'RecyclerPod', `Recycler pod: ${message}`)
-  const watched = watchPod(host, client, name, tell)
+  const watched = watchPod(host, client, name, recordEvent)
   try {
     await client.create(pods, namespace, pod)
   } catch (error) {
@@ -77,7 +77,7 @@ function watchPod(
   host: Host,
   client: RestClient,
   name: string,
-  tell: (event: Event) => void,
+  recordEvent: (event: Event) => void,
 ): { readonly outcome: Promise<string | undefined>; close(): void } {
   const ended = host.signal()
   let fault: string | undefined
@@ -106,7 +106,7 @@ function watchPod(
     { fieldSelector: `involvedObject.name=${name}` },
     {
       onEvent: ({ type, object }) => {
-        if (type === 'ADDED') tell(object)
+        if (type === 'ADDED') recordEvent(object)
       },
       onEnd: () => {},
     },

@@ -147,10 +147,10 @@ export class StatefulSync {
       if (right === pod && areClaimsRight) return
       if (right !== pod) await this.#tools.client.update<Pod>(pods, right)
     } catch (error) {
-      this.#tell('Update', pod, error)
+      this.#recordEvent('Update', pod, error)
       throw error
     }
-    this.#tell('Update', pod)
+    this.#recordEvent('Update', pod)
   }
 
   async #processCondemned(pod: Pod, firstUnavailable: Pod | undefined): Promise<boolean> {
@@ -209,16 +209,16 @@ export class StatefulSync {
       await claims.createMissing(this.#set, ordinal)
       pod = await client.create<Pod>(pods, this.#set.metadata.namespace ?? '', draft)
     } catch (error) {
-      if (!isApiError(error, 'AlreadyExists')) this.#tell('Create', draft, error)
+      if (!isApiError(error, 'AlreadyExists')) this.#recordEvent('Create', draft, error)
       throw error
     }
     try {
       await claims.applyRetention(this.#set, pod, false)
     } catch (error) {
-      this.#tell('Update', draft, error)
+      this.#recordEvent('Update', draft, error)
       throw error
     }
-    this.#tell('Create', draft)
+    this.#recordEvent('Create', draft)
   }
 
   async #delete(pod: Pod): Promise<void> {
@@ -227,13 +227,13 @@ export class StatefulSync {
     try {
       await client.delete(pods, pod.metadata.namespace ?? '', pod.metadata.name)
     } catch (error) {
-      this.#tell('Delete', pod, error)
+      this.#recordEvent('Delete', pod, error)
       throw error
     }
-    this.#tell('Delete', pod)
+    this.#recordEvent('Delete', pod)
   }
 
-  #tell(verb: 'Create' | 'Update' | 'Delete', { metadata }: Pod, error?: unknown): void {
+  #recordEvent(verb: 'Create' | 'Update' | 'Delete', { metadata }: Pod, error?: unknown): void {
     const about = `${verb} Pod ${metadata.name} in StatefulSet ${this.#set.metadata.name}`
     const { recorder } = this.#tools
     if (error === undefined) recorder.event(this.#set, 'Normal', `Successful${verb}`, `${about} successful`)
