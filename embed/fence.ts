@@ -1,8 +1,10 @@
 // The text of a `wheelhouse` code block, as the attributes and blocks of <wheelhouse-cluster>, and back. Everything that is
 // not a manifest or a command is a comment, so the block stays valid where it is shown as code.
+
+import { commandEnd } from '../lesson/shell-lines.ts'
 import { parseViewName, viewSyntax } from '../lesson/view-name.ts'
 import { viewable } from './options.ts'
-import { commandEnd, parseTime, parseTrafficTarget, prompt, withoutContinuationPrompts } from './script-syntax.ts'
+import { parseTime, parseTrafficTarget, prompt, withoutContinuationPrompts } from './script-syntax.ts'
 
 export type Block = {
   readonly type: 'yaml' | 'commands'

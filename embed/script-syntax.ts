@@ -2,24 +2,10 @@
 
 /** `$ `, `% `, `❯ `, `~/app ❯ `, `[root@master ~]# `, `user@laptop:~$ ` or `me@mac app % `. A lone `#` starts a comment. */
 export const prompt = /^\s*(?:[$%]|[^\s#]* ?❯|\[[\w.-]+@[^\]]+\] ?[$#]|[\w.-]+@[\w.-]+(?:[: ]\S+)? ?[$#%]) +/
-export const noCommand = /^\s*(#|$)/
 
 /** Removes the `> ` that a shell prints before the further lines of a command. */
 export function withoutContinuationPrompts(lines: readonly string[]): string[] {
   return lines.map((line) => line.replace(/^>( |$)/, ''))
-}
-
-/** The index after the command that starts at `start`. A trailing backslash, pipe or `&&`, or a here-document, continues it. */
-export function commandEnd(lines: readonly string[], start: number): number {
-  if (noCommand.test(lines[start] ?? '')) return start + 1
-  let delimiter: string | undefined
-  for (let index = start; index < lines.length; index++) {
-    const line = lines[index] ?? ''
-    if (delimiter === undefined) delimiter = /(?<!<)<<-?\s*['"]?([A-Za-z_]\w*)/.exec(line)?.[1]
-    else if (line.trim() === delimiter) delimiter = undefined
-    if (delimiter === undefined && !/(\\|\||&&)$/.test(line)) return index + 1
-  }
-  return lines.length
 }
 
 /** `90`, `90.5s` or `1:30` in ms; undefined for anything else. */

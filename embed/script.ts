@@ -1,5 +1,7 @@
 // Parses what an author writes: manifests and commands.
-import { commandEnd, noCommand, prompt, withoutContinuationPrompts } from './script-syntax.ts'
+
+import { commandEnd, noCommand } from '../lesson/shell-lines.ts'
+import { prompt, withoutContinuationPrompts } from './script-syntax.ts'
 
 export type ScriptStep = {
   readonly type: 'yaml' | 'command'

@@ -2,6 +2,7 @@
 import type { RecordedInput, Recording } from '../workers/contract/recording.ts'
 import type { CheckSample, QuietPeriod, ReviewEntry } from '../workers/contract/review.ts'
 import { isChange } from './engine/learner-inputs.ts'
+import { hasOpenHereDocument } from './shell-lines.ts'
 
 /** Each period costs a replay. */
 const maxPeriods = 12
@@ -35,9 +36,7 @@ function entryOf(input: RecordedInput): ReviewEntry | undefined {
 }
 
 function isIncomplete(command: string): boolean {
-  const [, delimiter] = /(?<!<)<<-?\s*['"]?(\w+)/.exec(command) ?? []
-  const isInDocument = delimiter !== undefined && !command.split('\n').some((line) => line.trim() === delimiter)
-  return isInDocument || command.endsWith('\\')
+  return hasOpenHereDocument(command) || command.endsWith('\\')
 }
 
 /**

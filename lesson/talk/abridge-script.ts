@@ -1,17 +1,24 @@
+import { hereDocumentEnd } from '../shell-lines.ts'
+
 /** Four slides. */
 const maxLines = 24
 const keptLines = 3
-const hereDocument = /((?<!<)<<-?[ \t]*['"\\]?([\w-]+).*\n)([\s\S]*?)(?=^\t*\2$)/gm
 
 /** Replaces a long here-document with the names of its objects, or else with its first lines. For display only. */
 export function abridgeScript(script: string): string {
-  return script.replace(hereDocument, (whole, opening: string, _, body: string) => {
-    const lines = body.trimEnd().split('\n')
-    if (lines.length <= maxLines) return whole
-    const objects = body.split(/^---.*$/m).flatMap(objectName)
-    const kept = objects.length > 0 ? objects.map((name) => `${name} …`) : [...lines.slice(0, keptLines), '…']
-    return `${opening}${kept.join('\n')}\n`
-  })
+  const lines = script.split('\n')
+  for (let start = 0; start < lines.length; start = hereDocumentEnd(lines, start) + 1) {
+    const end = hereDocumentEnd(lines, start)
+    const body = lines.slice(start + 1, end)
+    if (end === lines.length || body.length <= maxLines) continue
+    const objects = body
+      .join('\n')
+      .split(/^---.*$/m)
+      .flatMap(objectName)
+    const kept = objects.length > 0 ? objects.map((name) => `${name} …`) : [...body.slice(0, keptLines), '…']
+    lines.splice(start + 1, body.length, ...kept)
+  }
+  return lines.join('\n')
 }
 
 /** A here-document need not be valid YAML before the shell has expanded it. */

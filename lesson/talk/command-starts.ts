@@ -1,13 +1,11 @@
+import { commandEnd, noCommand } from '../shell-lines.ts'
+
 /** For each line of a script, whether a command starts on it. Here-documents, comments and continuation lines start none. */
 export function commandStarts(lines: readonly string[]): boolean[] {
-  let delimiter: string | undefined
+  let end = 0
   return lines.map((line, index) => {
-    if (delimiter !== undefined) {
-      if (line.trim() === delimiter) delimiter = undefined
-      return false
-    }
-    if (/^\s*(#|$)/.test(line)) return false
-    delimiter = /(?<!<)<<-?\s*['"\\]?([\w-]+)/.exec(line)?.[1]
-    return !/^([\s})\]]|(do|done|then|elif|else|fi|esac)\b)/.test(line) && !/(\\|\||&&)$/.test(lines[index - 1] ?? '')
+    if (index < end) return false
+    end = commandEnd(lines, index)
+    return !noCommand.test(line) && !/^([\s})\]]|(do|done|then|elif|else|fi|esac)\b)/.test(line)
   })
 }

@@ -1,15 +1,16 @@
 // Whether what was typed is a whole command or goes on in the next line, as bash decides it: a backslash at the end, an
 // open quote, a here-document without its last word.
+import { hasOpenHereDocument, hereDocumentDelimiter } from '../../../lesson/shell-lines.ts'
 
 /** Whether the shell would show `> ` and wait for more. */
 export function goesOn(text: string): boolean {
   const { openQuote, backslash } = scan(text)
-  return openQuote || backslash || openHereDocument(text)
+  return openQuote || backslash || hasOpenHereDocument(text)
 }
 
 /** A backslash at the end of a line joins it to the next; here-documents keep theirs. */
 export function joinLines(text: string): string {
-  return hereDocumentWord(text) === undefined ? text.replaceAll('\\\n', '') : text
+  return hereDocumentDelimiter(text) === undefined ? text.replaceAll('\\\n', '') : text
 }
 
 /** The whole commands at the beginning of pasted lines, and what is left. */
@@ -30,7 +31,7 @@ export function takeCommands(lines: readonly string[]): { commands: string[]; re
 }
 
 function scan(text: string): { openQuote: boolean; backslash: boolean } {
-  const line = hereDocumentWord(text) === undefined ? text : text.slice(0, text.indexOf('\n') >>> 0)
+  const line = hereDocumentDelimiter(text) === undefined ? text : text.slice(0, text.indexOf('\n') >>> 0)
   let quote = ''
   for (let i = 0; i < line.length; i++) {
     const c = line[i]
@@ -50,20 +51,6 @@ function scan(text: string): { openQuote: boolean; backslash: boolean } {
     }
   }
   return { openQuote: quote !== '', backslash: false }
-}
-
-function hereDocumentWord(text: string): string | undefined {
-  const found = /<<-?\s*(?:'([^'\n]+)'|"([^"\n]+)"|([\w.-]+))/.exec(text)
-  return found === null ? undefined : (found[1] ?? found[2] ?? found[3])
-}
-
-function openHereDocument(text: string): boolean {
-  const word = hereDocumentWord(text)
-  if (word === undefined) return false
-  return !text
-    .split('\n')
-    .slice(1)
-    .some((line) => line.trim() === word)
 }
 
 /** Whether the line starts with vi, nano or `kubectl edit`, so that no other program reads the next keys first. */
