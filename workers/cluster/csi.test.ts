@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it, onTestFinished } from 'vitest'
 import { createCluster } from '../../cli/node-sdk.ts'
+import { csiDriverManifest } from '../addons/internet/sites/csi-example-driver.ts'
 
 it('detaches the volume of a failed node after six minutes, or at once if it is out of service', async () => {
   const cluster = await createCluster({ nodes: 2 })
@@ -25,4 +26,8 @@ it('detaches the volume of a failed node after six minutes, or at once if it is 
   await cluster.chaos({ type: 'power', machine: 'worker-2', on: false })
   await sh('sleep 60; kubectl taint node worker-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute; sleep 50')
   expect(await attachedTo()).toBe('worker-1')
+})
+
+it('serves lessons the same driver that the example shows', () => {
+  expect(readFileSync('public/manifests/csi-driver.yaml', 'utf8')).toContain(csiDriverManifest)
 })

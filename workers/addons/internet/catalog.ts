@@ -2,6 +2,7 @@
 
 import type { Download } from './download.ts'
 import { argoCdSites } from './sites/argo-cd.ts'
+import { csiDriverSites } from './sites/csi-example-driver.ts'
 import { etcdSites } from './sites/etcd.ts'
 import { everydaySites } from './sites/everyday.ts'
 import { helmSites } from './sites/helm.ts'
@@ -20,6 +21,7 @@ import { verticalPodAutoscalerSites } from './sites/vertical-pod-autoscaler.ts'
 export const catalog: readonly Download[] = [
   // One line per file.
   ...argoCdSites,
+  ...csiDriverSites,
   ...etcdSites,
   ...everydaySites,
   ...helmSites,
