@@ -1,11 +1,8 @@
-import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
 import { type FieldError, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { fillIn, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
-import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
-import { withGeneration } from '../../strategy.ts'
+import { configurationStrategy } from '../configuration-strategy.ts'
 import { defaultMatchResources } from '../match-validation.ts'
 import { paramKindCell, validatePolicyScope } from '../policy-validation.ts'
 import type { MutatingAdmissionPolicy, MutatingAdmissionPolicySpec, Mutation } from '../types.ts'
@@ -18,19 +15,7 @@ export const implementation = defineImplementation<MutatingAdmissionPolicy>({
     const match = spec.matchConstraints && defaultMatchResources(spec.matchConstraints)
     return withFields(policy, { spec: withFields(spec, { ...(match && { matchConstraints: match }) }) })
   },
-  strategy: {
-    prepareForCreate: (policy) => ({ ...policy, metadata: { ...policy.metadata, generation: 1 } }),
-    prepareForUpdate: (policy, old) => withGeneration(policy, old, !deepEqualSpecs(policy.spec, old.spec)),
-    validate: ({ metadata, spec }) => [
-      ...validateObjectMeta(metadata, false, nameIsDnsSubdomain),
-      ...validateSpec(spec),
-    ],
-    validateUpdate: ({ metadata, spec }, old) => [
-      ...validateObjectMetaUpdate(metadata, old.metadata),
-      ...validateSpec(spec),
-    ],
-    allowUnconditionalUpdate: false,
-  },
+  strategy: configurationStrategy('spec', ({ spec }) => validateSpec(spec)),
   columns: [
     nameColumn,
     { name: 'Mutations', type: 'integer', cell: ({ spec }) => spec.mutations?.length ?? 0 },

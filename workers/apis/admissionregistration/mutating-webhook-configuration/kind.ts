@@ -1,10 +1,7 @@
-import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { fillIn, mapShared, withFields } from '../../../apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
-import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
-import { withGeneration } from '../../strategy.ts'
+import { configurationStrategy } from '../configuration-strategy.ts'
 import type { MutatingWebhookConfiguration } from '../types.ts'
 import { defaultWebhook, validateWebhooks } from '../webhook-validation.ts'
 import { admissionregistrationMutatingWebhookConfigurationTypes } from './types-table.ts'
@@ -19,23 +16,7 @@ export const implementation = defineImplementation<MutatingWebhookConfiguration>
           ),
         })
       : configuration,
-  strategy: {
-    prepareForCreate: (configuration) => ({
-      ...configuration,
-      metadata: { ...configuration.metadata, generation: 1 },
-    }),
-    prepareForUpdate: (configuration, old) =>
-      withGeneration(configuration, old, !deepEqualSpecs(configuration.webhooks, old.webhooks)),
-    validate: ({ metadata, webhooks = [] }) => [
-      ...validateObjectMeta(metadata, false, nameIsDnsSubdomain),
-      ...validateWebhooks(webhooks),
-    ],
-    validateUpdate: ({ metadata, webhooks = [] }, old) => [
-      ...validateObjectMetaUpdate(metadata, old.metadata),
-      ...validateWebhooks(webhooks),
-    ],
-    allowUnconditionalUpdate: false,
-  },
+  strategy: configurationStrategy('webhooks', ({ webhooks = [] }) => validateWebhooks(webhooks)),
   columns: [
     nameColumn,
     { name: 'Webhooks', type: 'integer', cell: ({ webhooks }) => webhooks?.length ?? 0 },

@@ -2,14 +2,13 @@
 // constructHistory.
 
 import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
-import { sortKeys } from '../../../../apimachinery/sort-keys.ts'
 import type { ControllerRevision, DaemonSet } from '../../../../apis/apps/types.ts'
 import type { Pod } from '../../../../apis/core/types.ts'
 import { podTemplateHash } from '../../../../apis/pod-template-hash.ts'
 import { controllerRevisions, daemonSets } from '../../../../apis/resources.ts'
 import { RetryLater } from '../../../../client-go/controller.ts'
 import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
-import { controllerReference } from '../../pod-control.ts'
+import { byRevision, deleteRevision, newRevision, revisionData } from '../../controller-history.ts'
 import { hashLabel } from './daemon-nodes.ts'
 
 export type History = { readonly current: ControllerRevision; readonly old: readonly ControllerRevision[] }
@@ -45,10 +44,6 @@ export async function cleanUpHistory(
   for (const revision of unused.slice(0, surplus)) await deleteRevision(client, revision)
 }
 
-function revisionData({ spec }: DaemonSet): Readonly<Record<string, unknown>> {
-  return { spec: { template: { ...spec.template, $patch: 'replace' } } }
-}
-
 async function createRevision(
   client: RestClient,
   daemonSet: DaemonSet,
@@ -58,19 +53,7 @@ async function createRevision(
   const { metadata, spec, status } = daemonSet
   const hash = podTemplateHash(spec.template, status?.collisionCount)
   const name = `${metadata.name}-${hash}`
-  const draft: ControllerRevision = {
-    kind: 'ControllerRevision',
-    apiVersion: 'apps/v1',
-    metadata: {
-      name,
-      namespace: metadata.namespace,
-      labels: { ...spec.template.metadata?.labels, [hashLabel]: hash },
-      ...(metadata.annotations ? { annotations: metadata.annotations } : {}),
-      ownerReferences: [controllerReference(daemonSet)],
-    },
-    data: sortKeys(data) as typeof data,
-    revision,
-  }
+  const draft = newRevision(daemonSet, name, { [hashLabel]: hash }, revision)
   try {
     return await client.create<ControllerRevision>(controllerRevisions, metadata.namespace ?? '', draft)
   } catch (error) {
@@ -86,15 +69,3 @@ async function createRevision(
 }
 
 const noPods = { currentNumberScheduled: 0, numberMisscheduled: 0, desiredNumberScheduled: 0, numberReady: 0 }
-
-async function deleteRevision(client: RestClient, { metadata }: ControllerRevision): Promise<void> {
-  try {
-    await client.delete(controllerRevisions, metadata.namespace ?? '', metadata.name)
-  } catch (error) {
-    if (!isApiError(error, 'NotFound')) throw error
-  }
-}
-
-function byRevision(a: ControllerRevision, b: ControllerRevision): number {
-  return a.revision - b.revision || (a.metadata.name < b.metadata.name ? -1 : 1)
-}

@@ -4,13 +4,12 @@
 import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
 import { fnv32 } from '../../../../apimachinery/fnv.ts'
 import { goJson } from '../../../../apimachinery/go-json.ts'
-import { sortKeys } from '../../../../apimachinery/sort-keys.ts'
 import type { ControllerRevision, StatefulSet } from '../../../../apis/apps/types.ts'
 import type { Pod } from '../../../../apis/core/types.ts'
 import { safeEncode } from '../../../../apis/pod-template-hash.ts'
 import { controllerRevisions } from '../../../../apis/resources.ts'
 import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
-import { controllerReference } from '../../pod-control.ts'
+import { byRevision, deleteRevision, newRevision, revisionData } from '../../controller-history.ts'
 import { revisionLabel } from './stateful-pods.ts'
 
 const hashLabel = 'controller.kubernetes.io/hash'
@@ -53,10 +52,6 @@ export function atRevision(set: StatefulSet, revision: ControllerRevision): Stat
 type Template = StatefulSet['spec']['template']
 type RevisionData = { readonly spec: { readonly template: Template & { readonly $patch?: string } } }
 
-function revisionData({ spec }: StatefulSet): Readonly<Record<string, unknown>> {
-  return { spec: { template: { ...spec.template, $patch: 'replace' } } }
-}
-
 async function create(
   client: RestClient,
   set: StatefulSet,
@@ -64,24 +59,12 @@ async function create(
   revision: number,
   collisionCount: number,
 ): Promise<{ readonly revision: ControllerRevision; readonly collisions: number }> {
-  const { metadata, spec } = set
+  const { metadata } = set
   const namespace = metadata.namespace ?? ''
   for (let collisions = collisionCount; ; collisions++) {
     const hash = safeEncode(String(fnv32(goJson(data) + String(collisions))))
     const name = `${metadata.name.slice(0, 223)}-${hash}`
-    const draft: ControllerRevision = {
-      kind: 'ControllerRevision',
-      apiVersion: 'apps/v1',
-      metadata: {
-        name,
-        namespace,
-        labels: { ...spec.template.metadata?.labels, [hashLabel]: hash },
-        ...(metadata.annotations ? { annotations: metadata.annotations } : {}),
-        ownerReferences: [controllerReference(set)],
-      },
-      data: sortKeys(data) as typeof data,
-      revision,
-    }
+    const draft = newRevision(set, name, { [hashLabel]: hash }, revision)
     try {
       return { revision: await client.create<ControllerRevision>(controllerRevisions, namespace, draft), collisions }
     } catch (error) {
@@ -105,14 +88,5 @@ export async function truncateHistory(
   const unused = known.filter(({ metadata }) => !live.has(metadata.name)).sort(byRevision)
   const surplus = unused.length - (set.spec.revisionHistoryLimit ?? 10)
   if (surplus <= 0) return
-  for (const { metadata } of unused.slice(0, surplus))
-    try {
-      await client.delete(controllerRevisions, metadata.namespace ?? '', metadata.name)
-    } catch (error) {
-      if (!isApiError(error, 'NotFound')) throw error
-    }
-}
-
-function byRevision(a: ControllerRevision, b: ControllerRevision): number {
-  return a.revision - b.revision || (a.metadata.name < b.metadata.name ? -1 : 1)
+  for (const revision of unused.slice(0, surplus)) await deleteRevision(client, revision)
 }
