@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { kinds } from '../workers/apis/kinds.ts'
-import { imageSettings } from '../workers/lib/image-description.ts'
+import { imageSettings } from '../workers/well-known/image-description.ts'
 import { imageDescriptionSchema } from './image-description-schema.mjs'
 
 type Schema = {

@@ -1,4 +1,4 @@
-// The editor's JSON Schema of an ImageDescription. workers/lib/image-description.ts does the validation on Apply.
+// The editor's JSON Schema of an ImageDescription. workers/well-known/image-description.ts does the validation on Apply.
 const duration = '([0-9]+(\\.[0-9]+)?(ms|s|m|h))+'
 const durationOf = (description) => ({ description, type: 'string', pattern: `^${duration}$` })
 const textsOf = (description) => ({ description, type: 'array', items: { type: 'string' } })

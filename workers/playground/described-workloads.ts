@@ -1,10 +1,10 @@
 // Finds the workloads whose running pods a new image description does not affect until they restart.
 import { parseImageReference } from '../apimachinery/image-reference.ts'
 import type { ObjectKey } from '../contract/problems.ts'
-import { readImageDescription } from '../lib/image-description.ts'
 import { findDescriptions } from '../os/net/image-descriptions.ts'
 import { registeredImagePath, registeredPathOf } from '../protocols/registry.ts'
 import type { Simulation } from '../simulation/simulation.ts'
+import { readImageDescription } from '../well-known/image-description.ts'
 import { Application } from './rehearsal/application.ts'
 
 export function describedWorkloads(text: string, simulation: Simulation): readonly ObjectKey[] {

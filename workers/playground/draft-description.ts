@@ -4,9 +4,9 @@ import { parseImageReference } from '../apimachinery/image-reference.ts'
 import type { JsonObject } from '../apimachinery/json-value.ts'
 import type { KubeObject } from '../apimachinery/object.ts'
 import type { Container, Pod } from '../apis/core/types.ts'
-import { settingsOf } from '../lib/image-description.ts'
 import { registeredPathOf } from '../protocols/registry.ts'
 import type { Simulation } from '../simulation/simulation.ts'
+import { settingsOf } from '../well-known/image-description.ts'
 
 /** Settings that no pod reveals. Each line is valid once it is uncommented. */
 const suggestions = `    #   /orders:

@@ -1,6 +1,6 @@
 // Turns the argument of `registerImage` into the labels that define a stand-in.
 import { parseImageReference } from '../apimachinery/image-reference.ts'
-import { imageSettings, settingLabel } from '../lib/image-description.ts'
+import { imageSettings, settingLabel } from '../well-known/image-description.ts'
 import type { ImageDefinition } from './api.ts'
 import { durationMs } from './arguments.ts'
 import { checkKeys, invalid } from './invalid-argument.ts'

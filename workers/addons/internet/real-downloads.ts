@@ -11,10 +11,10 @@ import {
   sourceUrlOf,
 } from '../../../download/url-policy.ts'
 import { utf8Bytes } from '../../apimachinery/utf8.ts'
-import { downloadPath } from '../../lib/download-path.ts'
 import type { Http, HttpRequest } from '../../protocols/http.ts'
 import { clientHeader } from '../../protocols/internet.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
+import { downloadPath } from '../../well-known/download-path.ts'
 
 export type RealFile = {
   readonly body?: string | undefined

@@ -3,10 +3,10 @@
 
 import type { KnownImage } from '../../images/known-image.ts'
 import { knownImages } from '../../images/known-images.ts'
-import { readBehavior } from '../../lib/stand-in-behavior.ts'
 import { registeredLabel } from '../../protocols/registry.ts'
 import { Random } from '../../simulation/random.ts'
 import { networkImages } from '../../well-known/network-images.ts'
+import { readBehavior } from '../../well-known/stand-in-behavior.ts'
 import { addOnImages } from './add-on-images.ts'
 import { clusterImages } from './cluster-images.ts'
 import { otherOfficialNames } from './official-names.ts'

@@ -1,8 +1,8 @@
 // The program behind the comparing helpers of checks. It reads the output of `kubectl get -o json` from standard input.
 
-import { conditionMarker } from '../../lib/condition-marker.ts'
 import { type Context, tool } from '../../os/tools/context.ts'
 import type { Program } from '../../simulation/host.ts'
+import { conditionMarker } from '../../well-known/condition-marker.ts'
 import { connectionsOf } from './connections.ts'
 import { isSameSchedule, normalizeValue } from './equivalence.ts'
 import { excess, formatPermission, parsePermissions, permissionsOf } from './permissions.ts'

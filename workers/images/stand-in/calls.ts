@@ -1,10 +1,11 @@
 // The requests that a described image makes while it serves one. They cross the simulated network like any other, so DNS,
 // kube-proxy and network policies decide whether they arrive.
-import { type CallTarget, parseCallTarget } from '../../lib/call-target.ts'
+
 import { lookUp } from '../../os/net/name-lookup.ts'
 import type { Http, Tcp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
+import { type CallTarget, parseCallTarget } from '../../well-known/call-target.ts'
 
 /** Counts the calls that led to a request. Services that call each other in a circle would otherwise never respond. */
 export const hopsHeader = 'x-hops'

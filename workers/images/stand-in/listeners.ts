@@ -1,9 +1,10 @@
 // The ports of a stand-in. Unless they are described, it opens those that its pod expects, and warns about each one that the
 // container does not declare: there the real image might refuse the connection.
-import type { StandInBehavior } from '../../lib/stand-in-behavior.ts'
+
 import type { Http } from '../../protocols/http.ts'
 import type { Host, Listener, ServerExchange } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
+import type { StandInBehavior } from '../../well-known/stand-in-behavior.ts'
 import type { ContainerContext } from '../behavior.ts'
 import { listenUdp, textResponse } from '../serve.ts'
 import { hopsHeader, makeCalls } from './calls.ts'

@@ -1,7 +1,8 @@
 // What a stand-in responds to an HTTP request.
-import type { StandInBehavior } from '../../lib/stand-in-behavior.ts'
+
 import type { HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
+import type { StandInBehavior } from '../../well-known/stand-in-behavior.ts'
 import { healthResponse, textResponse } from '../serve.ts'
 
 export type PlannedResponse = {

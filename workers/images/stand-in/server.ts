@@ -1,10 +1,10 @@
 // The program of an image that has no model. It does what its description says, and otherwise what its pod expects: it serves,
 // passes probes or completes. A guess that could hide a mistake is reported through `context.warn`.
 import { notSupported } from '../../apimachinery/not-supported.ts'
-import { readBehavior, type StandInBehavior } from '../../lib/stand-in-behavior.ts'
 import { basename } from '../../os/fs/path.ts'
 import { buildStepLabel, registeredLabel } from '../../protocols/registry.ts'
 import type { Host } from '../../simulation/host.ts'
+import { readBehavior, type StandInBehavior } from '../../well-known/stand-in-behavior.ts'
 import type { Behavior, ContainerContext } from '../behavior.ts'
 import { assumeOutput } from './assumed-files.ts'
 import { Listeners } from './listeners.ts'

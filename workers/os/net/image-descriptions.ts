@@ -3,13 +3,13 @@
 import { isObject, type JsonObject } from '../../apimachinery/json-value.ts'
 import { readYamlDocuments, type YamlDocument } from '../../apimachinery/yaml-reader.ts'
 import type { DocumentResult } from '../../contract/documents.ts'
-import { type FieldProblem, readImageDescription } from '../../lib/image-description.ts'
-import { isImageDescription } from '../../lib/is-image-description.ts'
 import type { Http } from '../../protocols/http.ts'
 import { registryAddress } from '../../protocols/internet.ts'
 import { descriptionsPath } from '../../protocols/registry.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
+import { type FieldProblem, readImageDescription } from '../../well-known/image-description.ts'
+import { isImageDescription } from '../../well-known/is-image-description.ts'
 
 type Document = Omit<YamlDocument, 'value'> & { readonly value: JsonObject }
 type Files = readonly (readonly [path: string, text: string])[]

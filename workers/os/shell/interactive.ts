@@ -1,5 +1,5 @@
 // A shell that reads commands from standard input: `curl … | bash`, or a prompt behind ssh, sudo -i or kubectl exec -it.
-import { type PromptReport, promptTopic } from '../../lib/prompt-report.ts'
+import { type PromptReport, promptTopic } from '../../well-known/prompt-report.ts'
 import { reportFinishedJobs } from './execution/jobs.ts'
 import { readLine, receiveSignal, runToEnd } from './execution/signals.ts'
 import { decodePrompt } from './expansion/prompt.ts'

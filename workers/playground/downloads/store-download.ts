@@ -2,7 +2,7 @@
 import { decodeBase64 } from '../../apimachinery/base64.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import type { RecordedInput } from '../../contract/recording.ts'
-import { downloadPath } from '../../lib/download-path.ts'
+import { downloadPath } from '../../well-known/download-path.ts'
 
 export type DownloadInput = Omit<Extract<RecordedInput, { type: 'download' }>, 'atMs' | 'result'>
 

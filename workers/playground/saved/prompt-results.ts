@@ -1,6 +1,7 @@
 // A command typed behind ssh is standard input to the terminal's own command. This gives that input the command's exit code.
-import { type PromptReport, promptTopic } from '../../lib/prompt-report.ts'
+
 import type { Trace } from '../../simulation/trace.ts'
+import { type PromptReport, promptTopic } from '../../well-known/prompt-report.ts'
 
 /** Input that a program other than a shell reads never gets a result, and is forgotten after this many more. */
 const maxPending = 200

@@ -13,7 +13,7 @@ import {
 import { parseApiVersion } from '../../../apimachinery/object.ts'
 import { namespaces } from '../../../apis/resources.ts'
 import { isApiError } from '../../../client-go/rest-client.ts'
-import { isImageDescription } from '../../../lib/is-image-description.ts'
+import { isImageDescription } from '../../../well-known/is-image-description.ts'
 import type { Client } from '../client.ts'
 import type { Context } from '../command.ts'
 import { CommandError, ConnectionError, fail, failUsage } from '../errors.ts'

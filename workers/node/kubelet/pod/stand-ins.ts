@@ -2,9 +2,9 @@
 // expect, and reports the stand-in's guesses as Events.
 import type { Container, Pod, Service } from '../../../apis/core/types.ts'
 import type { Informer } from '../../../client-go/informer.ts'
-import { behaviorPrefix, readBehavior } from '../../../lib/stand-in-behavior.ts'
 import { type ContainerConfig, type StandInWarning, standInWarningsDirectory } from '../../../protocols/cri.ts'
 import type { Host } from '../../../simulation/host.ts'
+import { behaviorPrefix, readBehavior } from '../../../well-known/stand-in-behavior.ts'
 import type { CriClient } from '../cri-client.ts'
 import { portNumber } from '../prober/http-get.ts'
 import { ConfigError } from './container-environment.ts'

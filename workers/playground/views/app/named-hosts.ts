@@ -2,8 +2,8 @@
 // names such as `user` and `cart` that also occur as database names and in prose.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Container, PodSpec } from '../../../apis/core/types.ts'
-import { parseCallTarget } from '../../../lib/call-target.ts'
-import { readBehavior } from '../../../lib/stand-in-behavior.ts'
+import { parseCallTarget } from '../../../well-known/call-target.ts'
+import { readBehavior } from '../../../well-known/stand-in-behavior.ts'
 
 export type ConfigMap = KubeObject & { readonly data?: Readonly<Record<string, string>> }
 

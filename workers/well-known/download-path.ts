@@ -1,5 +1,5 @@
 import { utf8Bytes } from '../apimachinery/utf8.ts'
-import { sha256 } from './hash.ts'
+import { sha256 } from '../lib/hash.ts'
 
 /** Where the machine `registry` keeps a real download. The reason for a failure is in the same path with `.failure`. */
 export function downloadPath(url: string): string {

@@ -1,8 +1,8 @@
 // The behavior that a user defines for a stand-in, in a pod's annotations or in the labels of a registered image.
 import { parseJson } from '../apimachinery/json-value.ts'
 import { integerValue, milliValue, parseQuantity } from '../apimachinery/quantity.ts'
+import { parseDuration } from '../lib/flags/pflag.ts'
 import { parseCallTarget } from './call-target.ts'
-import { parseDuration } from './flags/pflag.ts'
 
 export const behaviorPrefix = 'stand-in.wheelhouse/'
 
