@@ -1,9 +1,10 @@
 // Enforces the rules of docs/architecture.md: the import layers, no import cycles, and no wall clock or unseeded
 // randomness in the simulation.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { dirname, join, normalize } from 'node:path'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
+import { parseImports } from '../scripts/parse-imports.mjs'
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
 const tops = ['workers', 'src', 'embed', 'cli', 'lesson', 'recording', 'download', 'offline']
@@ -274,19 +275,12 @@ function findCycle(): string[] {
 
 function read(path: string): Source {
   const text = readFileSync(join(root, path), 'utf8')
-  const statements = text.matchAll(/^\s*(?:import|export)\s+(type\s+)?(?:[^;'"]*?\sfrom\s*)?['"]([^'"]+)['"]/gm)
-  const lazy = text.matchAll(/\bimport\(\s*['"]([^'"]+)['"]\s*\)/g)
-  const imports = [
-    ...[...statements].map((match) => ({ to: resolve(path, match[2] ?? ''), typeOnly: match[1] !== undefined })),
-    // A lazy import is treated like a type-only one.
-    ...[...lazy].map((match) => ({ to: resolve(path, match[1] ?? ''), typeOnly: true })),
-  ]
+  // A lazy import is treated like a type-only one.
+  const imports = parseImports(path, text).flatMap(({ to, kind }) =>
+    kind === 'url' ? [] : { to, typeOnly: kind !== 'value' },
+  )
   const code = text.replace(/\/\*[\s\S]*?\*\//g, '').replace(/\/\/.*$/gm, '')
   return { path, code, imports }
-}
-
-function resolve(from: string, to: string): string {
-  return to.startsWith('.') ? normalize(join(dirname(from), to)) : to
 }
 
 function filesUnder(folder: string): string[] {

@@ -1,6 +1,7 @@
 // Selects the tests for `npm run test:quick`. Nearly every test imports the whole engine indirectly, so "all dependents"
 // (`vitest --changed`) would be the full suite. This takes the tests beside a file and those that import it almost directly.
 import { posix } from 'node:path'
+import { parseImports } from './parse-imports.mjs'
 
 const maxTestsPerFile = 6
 /** A test that is further away reaches the file through a catalog, and rarely runs it. */
@@ -16,8 +17,8 @@ const isCode = (path) => /\.(tsx?|mjs)$/.test(path)
 export function nearestTests(changed, sources) {
   const importers = new Map()
   for (const [path, text] of sources)
-    for (const [, target] of text.matchAll(/(?:from |import |import\(|new URL\()'(\.[^'?]+)/g)) {
-      const imported = posix.join(posix.dirname(path), target)
+    for (const { to } of parseImports(path, text)) {
+      const [imported] = to.split('?')
       importers.set(imported, [...(importers.get(imported) ?? []), path])
     }
   const allTests = [...sources.keys()].filter(isQuickTest)
