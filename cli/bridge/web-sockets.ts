@@ -4,12 +4,13 @@ import { type IncomingMessage, type Server, STATUS_CODES } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type RawData, type WebSocket, WebSocketServer } from 'ws'
 import type { OutsideRequest } from '../../workers/contract/recording.ts'
-import type { StreamChunk, WatchEvent } from '../../workers/protocols/kube-api.ts'
+import type { StreamChunk } from '../../workers/protocols/kube-api.ts'
 import type { AccessPolicy } from './access-policy.ts'
 import { bytesOfText } from './bytes-as-text.ts'
 import type { Gateway } from './gateway.ts'
 import { portForwardProtocol, servePortForward } from './port-forward.ts'
 import { rejection } from './rejection.ts'
+import { relayStream, type SocketUpgrade } from './relay-stream.ts'
 import { RemoteCommand } from './remote-command.ts'
 import { openSpdy, spdyVersion } from './spdy-upgrade.ts'
 import { maxUnreadBytes, type PlainResponse, type Upgrade } from './upgrade.ts'
@@ -80,45 +81,25 @@ function rejectUpgrade({ world, incoming, headers, reject }: Upgrade): void {
   })
 }
 
-type SocketUpgrade = Upgrade & { readonly sockets: WebSocketServer }
-
-/** Asks the API server first: a refusal is told in plain HTTP, before there is a WebSocket. */
-function openSession({ world, sockets, incoming, socket, head, headers, reject }: SocketUpgrade): void {
-  let client: WebSocket | undefined
-  const waiting: (WatchEvent | StreamChunk)[] = []
-  let over = false
-  let command: RemoteCommand | undefined
-  const send = (event: WatchEvent | StreamChunk) => {
-    if (!client) waiting.push(event)
-    else if ('channel' in event) command?.print(event)
-  }
-  const request = { method: incoming.method ?? 'GET', path: incoming.url ?? '/', headers }
-  const id = world.send(request, {
-    onResponse(response) {
-      if (response.status >= 300) return reject(response)
-      sockets.handleUpgrade(incoming, socket, head, (opened) => {
-        client = opened
-        opened.on('close', () => world.hangUp(id))
-        opened.on('error', () => opened.terminate())
-        if (chosen.get(incoming) === portForwardProtocol) return tunnel(world, opened, request)
-        const session = new RemoteCommand(world, id, request.path, {
-          send: (chunk) => (chosen.get(incoming) === firstProtocol ? sendPlain : sendChunk)(opened, chunk),
-          close: () => opened.close(1000),
-        })
-        command = session
-        opened.on('message', (data) => receive(session, opened, bytesOf(data)))
-        for (const event of waiting.splice(0)) send(event)
-        if (over) opened.close(1000)
+function openSession(upgrade: SocketUpgrade): void {
+  const { world, incoming, headers } = upgrade
+  const path = incoming.url ?? '/'
+  relayStream(upgrade, {
+    onOpen(client, id) {
+      if (chosen.get(incoming) === portForwardProtocol) {
+        tunnel(world, client, { path, headers })
+        return undefined
+      }
+      const session = new RemoteCommand(world, id, path, {
+        send: (chunk) => (chosen.get(incoming) === firstProtocol ? sendPlain : sendChunk)(client, chunk),
+        close: () => client.close(1000),
       })
-    },
-    onEvent: send,
-    onEnd(error) {
-      over = true
-      if (client) client.close(error ? 1011 : 1000)
-      else if (error) reject({ status: 503, body: rejection(503, 'ServiceUnavailable', error.message) })
+      client.on('message', (data) => receive(session, client, bytesOf(data)))
+      return (event) => {
+        if ('channel' in event) session.print(event)
+      }
     },
   })
-  socket.on('close', () => world.hangUp(id))
 }
 
 function tunnel(world: Gateway, client: WebSocket, { path, headers }: Pick<OutsideRequest, 'path' | 'headers'>): void {
