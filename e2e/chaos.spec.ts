@@ -1,4 +1,8 @@
+import type { Page } from '@playwright/test'
 import { apply, diagram, expect, openExample, openPanel, pods, setSpeed, test, visit } from './visit.ts'
+
+/** The panel's own confirmation. The live log repeats the same words a moment later. */
+const confirmation = (page: Page) => page.locator('.chaos-said')
 
 test('a worker loses its power: its pods are replaced elsewhere, and it comes back empty', async ({
   page,
@@ -13,7 +17,7 @@ test('a worker loses its power: its pods are replaced elsewhere, and it comes ba
   const question = page.getByRole('dialog', { name: 'Power off worker-2' })
   await expect(question).toContainText('stop immediately')
   await question.getByRole('button', { name: 'Power off worker-2' }).click()
-  await expect(page.getByText('worker-2 is powered off')).toBeVisible()
+  await expect(confirmation(page)).toContainText('worker-2 is powered off')
   await expect(page.getByText('1 active fault')).toBeVisible()
   await setSpeed(page, 100)
   await expect(
@@ -22,13 +26,13 @@ test('a worker loses its power: its pods are replaced elsewhere, and it comes ba
       .first(),
   ).toBeVisible()
   // Lease 40 s, then 300 s of toleration: five minutes and a half of the cluster's time.
-  await expect(pods(page, 'hello-web-').filter({ hasNot: page.locator('.is-gone') })).toHaveCount(3, {
-    timeout: 45_000,
-  })
+  await expect(pods(page, 'hello-web-', 'Terminating')).toHaveCount(1, { timeout: 45_000 })
+  await expect(pods(page, 'hello-web-')).toHaveCount(3)
 
   await page.getByRole('button', { name: 'Restore all' }).click()
   await expect(page.getByText('No active faults.')).toBeVisible()
   await expect(diagram(page).locator('[aria-label*="worker-2. Ready"]')).toBeVisible({ timeout: 30_000 })
+  await expect(pods(page, 'hello-web-', 'Terminating')).toHaveCount(0)
 })
 
 test('a crashed kubelet is started again, a cordoned node takes no new pods', async ({ page, troubles: _ }) => {
@@ -40,10 +44,10 @@ test('a crashed kubelet is started again, a cordoned node takes no new pods', as
       .getByRole('group', { name: `Scheduling: ${worker}` })
       .getByRole('radio', { name: 'Cordoned' })
       .click()
-    await expect(page.getByText(`${worker} is cordoned`)).toBeVisible()
+    await expect(confirmation(page)).toContainText(`${worker} is cordoned`)
   }
   await page.getByRole('list', { name: 'Components: worker-1' }).getByRole('button', { name: 'Crash kubelet' }).click()
-  await expect(page.getByText('kubelet on worker-1 has crashed')).toBeVisible()
+  await expect(confirmation(page)).toContainText('kubelet on worker-1 has crashed')
   await setSpeed(page, 100)
   await expect(page.getByRole('list', { name: 'Components: worker-1' })).toContainText('restarted once', {
     timeout: 30_000,
