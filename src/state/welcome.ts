@@ -3,11 +3,10 @@ import { create } from 'zustand'
 import type { RecordedInput, Recording } from '../../workers/contract/recording.ts'
 
 export const shopFile = 'small-shop.yaml'
-/**
- * In virtual ms. Auto speed hurries for two minutes after the effects of Apply, so the traffic starts later than that,
- * and the page opens in real time.
- */
-export const shopTimes = { applyMs: 25_000, trafficMs: 145_000 }
+/** In virtual ms. The traffic starts after the last effect of Apply, so that Auto speed opens in real time. */
+export const shopTimes = { applyMs: 25_000, trafficMs: 40_000 }
+/** The time between the two inputs. Runs that 0.3.0 saved have the second value. */
+const presetGapsMs = [shopTimes.trafficMs - shopTimes.applyMs, 120_000]
 
 /** `invitation` until the user does something, `deleting` from the accepted invitation to the end of its walkthrough. */
 export const useWelcome = create<{ readonly stage: 'none' | 'invitation' | 'deleting' | 'replaced' }>(() => ({
@@ -19,6 +18,6 @@ export function ownInputs({ inputs }: Pick<Recording, 'inputs'>): readonly Recor
   const [first, second] = inputs
   if (first?.type !== 'apply' || first.file !== shopFile || second?.type !== 'chaos') return inputs
   // A cluster that boots slowly delays both inputs by the same time.
-  const isPreset = Math.abs(second.atMs - first.atMs - (shopTimes.trafficMs - shopTimes.applyMs)) < 0.001
+  const isPreset = presetGapsMs.some((gapMs) => Math.abs(second.atMs - first.atMs - gapMs) < 0.001)
   return isPreset ? inputs.slice(2) : inputs
 }

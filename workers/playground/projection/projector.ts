@@ -3,6 +3,7 @@
 // The page sees either the live state or a past one. Switching between them sends their difference, so applying every
 // frame always leaves the page with the state that is shown.
 
+import type { Fault } from '../../contract/fault.ts'
 import type { Frame } from '../../contract/frame.ts'
 import type { NoEffect } from '../../contract/no-effect.ts'
 import type { Topology } from '../../contract/topology.ts'
@@ -259,7 +260,10 @@ export class Projector {
       case 'decision':
       case 'lost':
       case 'link':
+        return this.#addLine(record)
       case 'input':
+        // New traffic is watched in real time, unless an earlier action has further effects.
+        if (record.input === 'chaos' && (record.detail as Fault).type === 'traffic') this.#tale = noTale
         return this.#addLine(record)
     }
   }

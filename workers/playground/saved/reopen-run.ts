@@ -24,6 +24,11 @@ export async function reopenRun(saved: Recording, driver: RunDriver, prepared?: 
   return saved.hash !== undefined && saved.hash !== recording.hash ? { ...opened, replayed: 'different' } : opened
 }
 
+/** Replays a recording without checkpoints on the run that was booted for it. */
+export function replayInputs(run: Run, recording: Recording, driver: RunDriver): Promise<OpenedRun> {
+  return finish(new Replay(run, recording, driver), recording, 'unknown')
+}
+
 /** Continues `prepared` if it leads to the recording, and else brings up a cluster at the start of its history. */
 export async function beginReplay(recording: Recording, driver: RunDriver, prepared?: Replay): Promise<Replay> {
   if (prepared?.switchTo(recording)) return prepared
@@ -42,10 +47,15 @@ async function open(recording: Recording, driver: RunDriver, prepared?: Replay):
     const divergence = findDivergence(latest.state.machines, machines, recording.inputs[0]?.atMs ?? run.nowMs)
     if (replay.hasFailed || divergence !== undefined) return restore(recording, latest, driver)
   }
+  return finish(replay, recording, latest ? 'equivalent' : 'unknown')
+}
+
+/** `otherwise` is the result if no input fails, but the trace is not the recorded one. */
+async function finish(replay: Replay, { hash }: Recording, otherwise: Replayed): Promise<OpenedRun> {
+  const { run } = replay
   await replay.finish()
   if (replay.hasFailed) return { run, replayed: 'different' }
-  if (run.cluster.simulation.trace.hash === recording.hash) return { run, replayed: 'same' }
-  return { run, replayed: latest ? 'equivalent' : 'unknown' }
+  return { run, replayed: run.cluster.simulation.trace.hash === hash ? 'same' : otherwise }
 }
 
 async function restore(recording: Recording, from: DecodedCheckpoint, driver: RunDriver): Promise<OpenedRun> {
