@@ -14,8 +14,13 @@ test('Next and Back follow one pod from Apply to Ready, with a spotlight on each
   troubles: _,
 }) => {
   await visit(page, { theme: 'light' })
-  await page.getByRole('button', { name: 'Pause', exact: true }).click()
-  await apply(page)
+  // In one task, so that Apply comes before the worker has confirmed the pause, as it can while a run opens.
+  const pause = await page.getByRole('button', { name: 'Pause', exact: true }).elementHandle()
+  const applyButton = page.getByRole('button', { name: 'Apply', exact: true })
+  await expect(applyButton).toBeEnabled()
+  await applyButton.evaluate((second, first) => {
+    for (const button of [first, second]) (button as HTMLElement).click()
+  }, pause)
   const steps = [
     ['kubectl sends the request', 'kubectl'],
     ['The API server checks it', 'kube-apiserver'],

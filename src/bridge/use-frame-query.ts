@@ -1,11 +1,15 @@
 import { useEffect, useState } from 'react'
-import { onFrame } from '../state/cluster/cluster-store.ts'
+import { onFrame, type onRefresh } from '../state/cluster/cluster-store.ts'
 import { useConnection } from '../state/cluster/connection.ts'
 import { delayPicture, usePictureMode } from '../state/views/picture-mode.ts'
 import { WorkerStoppedError } from './guarded-link.ts'
 
 /** The latest result of a query about the time shown. It is asked again after frames, with at least `minGapMs` in between. */
-export function useFrameQuery<T>(query: () => Promise<T>, minGapMs: number): T | undefined {
+export function useFrameQuery<T>(
+  query: () => Promise<T>,
+  minGapMs: number,
+  subscribe: typeof onRefresh = onFrame,
+): T | undefined {
   const [result, setResult] = useState<T>()
   useEffect(() => {
     let isMounted = true
@@ -24,12 +28,12 @@ export function useFrameQuery<T>(query: () => Promise<T>, minGapMs: number): T |
       })
     }
     ask()
-    const unsubscribe = onFrame(ask)
+    const unsubscribe = subscribe(ask)
     return () => {
       isMounted = false
       unsubscribe()
     }
-  }, [query, minGapMs])
+  }, [query, minGapMs, subscribe])
   return result
 }
 

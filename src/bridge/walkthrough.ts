@@ -1,6 +1,6 @@
 // Mirrors the worker's step lists and node outages into the stores, and moves between steps.
 import type { WalkthroughMove, WalkthroughView } from '../../workers/contract/walkthrough.ts'
-import { currentCluster, onFrame } from '../state/cluster/cluster-store.ts'
+import { currentCluster, onRefresh } from '../state/cluster/cluster-store.ts'
 import { useNodeOutages } from '../state/cluster/node-outages.ts'
 import { setSpotlight } from '../state/narration/spotlight.ts'
 import { noWalkthrough, useWalkthrough } from '../state/narration/walkthrough.ts'
@@ -17,7 +17,7 @@ let isScheduled = false
 
 /** Keeps the stores current until the returned function is called. */
 export function followWalkthrough(): () => void {
-  if (subscribers++ === 0) unsubscribe = onFrame(scheduleRefresh)
+  if (subscribers++ === 0) unsubscribe = onRefresh(scheduleRefresh)
   scheduleRefresh()
   return () => {
     if (--subscribers === 0) unsubscribe?.()
@@ -82,13 +82,13 @@ export async function resumeCluster(): Promise<void> {
 
 /** Opens the Steps panel if `action` starts a list. At a fixed speed the steps pass too quickly, so the editor stays. */
 export async function revealSteps<T>(action: Promise<T>): Promise<T> {
-  const { speed, playing } = usePlayback.getState()
-  if (playing && speed !== 'story') return action
   const known = new Set(useWalkthrough.getState().view.lists.map(({ id }) => id))
   const stop = useWalkthrough.subscribe(({ view }) => {
     if (view.lists.every(({ id }) => known.has(id))) return
     stop()
-    showPanel('right', 'steps', true)
+    // Read only now: a pause just before the action takes a frame to be reported.
+    const { speed, playing } = usePlayback.getState()
+    if (!playing || speed === 'story') showPanel('right', 'steps', true)
   })
   try {
     const result = await action

@@ -24,6 +24,8 @@ export type Frame = {
   readonly rate: number
   /** Generated traffic is being sent. */
   readonly hasTraffic?: boolean
+  /** Time passes in real time, and for a while no pod has changed and nothing has followed from the user's actions. */
+  readonly isRoutine?: boolean
   readonly playing: boolean
   readonly speed: Speed
   readonly seed: number

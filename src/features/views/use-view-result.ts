@@ -2,11 +2,13 @@ import { useCallback } from 'react'
 import type { ViewName, ViewResult } from '../../../workers/contract/view-models/view-result.ts'
 import { queryView } from '../../bridge/commands.ts'
 import { useFrameQuery } from '../../bridge/use-frame-query.ts'
+import { onFrame, onRefresh } from '../../state/cluster/cluster-store.ts'
 
 const minGapMs = 100
 
 /** A view's model at the time shown, asked for again after frames, at most ten times a second. */
 export function useViewResult({ type, subject }: ViewName, totalsSinceMs?: number): ViewResult | undefined {
   const query = useCallback(() => queryView({ type, subject }, totalsSinceMs), [type, subject, totalsSinceMs])
-  return useFrameQuery(query, minGapMs)
+  // The diagram's model has only the traffic's counts. The other views move their requests from theirs.
+  return useFrameQuery(query, minGapMs, type === 'diagram' ? onRefresh : onFrame)
 }

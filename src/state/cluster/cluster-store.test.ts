@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { emptyFrame } from '../testing/empty-frame.ts'
-import { currentCluster, followCluster, resetCluster, shownCluster } from './cluster-store.ts'
+import { currentCluster, followCluster, onRefresh, resetCluster, shownCluster } from './cluster-store.ts'
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] }))
 afterEach(() => {
@@ -22,4 +22,18 @@ test('when time is stopped, cards show that very moment, and no timer is left', 
   follow(3, 0)
   expect(shownCluster().frame).toBe(3)
   expect(vi.getTimerCount()).toBe(0)
+})
+
+test.each([
+  ['once a second', false, [4, 8]],
+  ['never in a hidden tab', true, []],
+])('routine frames refresh text %s, and any other frame does at once', (_, hidden, expected) => {
+  vi.stubGlobal('document', { hidden })
+  follow(1, 0)
+  const refreshed: number[] = []
+  const stop = onRefresh(() => refreshed.push(shownCluster().frame))
+  for (let number = 2; number <= 10; number++)
+    followCluster({ ...emptyFrame(), number, nowMs: number * 250, rate: 1, isRoutine: number < 10 })
+  stop()
+  expect(refreshed).toEqual([...expected, 10])
 })

@@ -23,6 +23,8 @@ let mirror: Mirror = createMirror()
 
 const useStore = create<ReadonlyMirror>(() => ({ ...mirror }))
 const listeners = new Set<(cluster: ReadonlyMirror) => void>()
+/** Whether the latest frame is one that text is refreshed for. */
+let isRefreshDue = true
 /** Ends the showing of what is new together with the clock, which goes on while time passes. */
 let stopShowing: (() => void) | undefined
 
@@ -35,7 +37,7 @@ export function currentCluster(): ReadonlyMirror {
   return mirror
 }
 
-/** What the cards show: the cluster as it was up to a fifth of a second ago. */
+/** What the cards show: the cluster as it was up to a fifth of a second ago, or at the last refresh. */
 export function shownCluster(): ReadonlyMirror {
   return useStore.getState()
 }
@@ -51,16 +53,26 @@ export function onFrame(listener: (cluster: ReadonlyMirror) => void): () => void
   return () => listeners.delete(listener)
 }
 
+/**
+ * Calls `listener` after the frames that text is refreshed for. Of routine frames, which change little but counters,
+ * that is one a second, and none in a hidden tab.
+ */
+export function onRefresh(listener: () => void): () => void {
+  return onFrame(() => isRefreshDue && listener())
+}
+
 export function followCluster(frame: Frame, wallMs: number = performance.now()): void {
   if (frame.number === 1) resetCluster()
   if (frame.number === 1 || frame.noEffect)
     useNoEffect.setState(({ settings }) => ({
       settings: (frame.number === 1 ? [] : settings).concat(frame.noEffect ?? []),
     }))
+  const isNewSecond = Math.floor(frame.nowMs / 1000) !== Math.floor(mirror.nowMs / 1000)
+  isRefreshDue = !frame.isRoutine || mirror.flights.length > 0 || (isNewSecond && !document.hidden)
   followPlayback(frame, wallMs)
   foldFrame(mirror, withoutMutedMessages(frame))
-  if (frame.rate === 0 || frame.isJump) showAtOnce()
-  else stopShowing ??= onShownTime(showInTurn)
+  if (frame.rate === 0 || frame.isJump || (frame.isRoutine && (isRefreshDue || stopShowing))) showAtOnce()
+  else if (isRefreshDue) stopShowing ??= onShownTime(showInTurn)
   for (const listener of listeners) listener(mirror)
 }
 
@@ -74,6 +86,7 @@ function withoutMutedMessages(frame: Frame): Frame {
 /** Forgets everything, as when another cluster takes the place of this one. */
 export function resetCluster(): void {
   mirror = createMirror()
+  isRefreshDue = true
   resetPlayback()
   showAtOnce()
   for (const listener of listeners) listener(mirror)

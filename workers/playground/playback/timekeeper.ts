@@ -374,8 +374,9 @@ export class Timekeeper {
     this.#gapMs = this.#quietFrames > graceFrames ? Math.min(longestMs, this.#gapMs * gapGrowth) : frameMs
     if (this.#gapMs === frameMs) this.#wake?.()
     this.#isJump = false
+    const isRoutine = frame.rate === 1 && !frame.isJump && this.#quietFrames > graceFrames
     // The page acknowledges each frame once it has applied it.
-    Promise.resolve(this.#onFrame(frame)).then(
+    Promise.resolve(this.#onFrame(isRoutine ? { ...frame, isRoutine } : frame)).then(
       () => {
         this.#unseen -= 1
       },
