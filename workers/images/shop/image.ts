@@ -34,8 +34,10 @@ async function run(host: Host, context: ContainerContext, version: string, relea
     host.stdio.stderr(`${invalid} must be a whole number from 0 to 99999, got "${host.env[invalid]}"\n`)
     return 2
   }
-  const setting = (name: keyof typeof defaults): number => Number(host.env[name] ?? defaults[name])
-  const { UPSTREAM_URL: url, DATA_FILE: file } = host.env
+  // Reading `host.env` builds the environment, which is too costly for each request.
+  const { env } = host
+  const setting = (name: keyof typeof defaults): number => Number(env[name] ?? defaults[name])
+  const { UPSTREAM_URL: url, DATA_FILE: file } = env
   const upstream = url ? parseUpstream(url) : undefined
   if (url && !upstream) {
     host.stdio.stderr(`UPSTREAM_URL must have the form http://HOST[:PORT][/PATH], got "${url}"\n`)

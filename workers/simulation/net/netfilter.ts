@@ -72,10 +72,18 @@ export class Chain {
     this.#index.clear()
   }
 
-  traverse(packet: Packet, context: RuleContext, depth = 0): Verdict | undefined {
+  #rulesFor({ ip, port }: Packet): readonly Rule[] {
     const index = this.#index
-    const [general = none, byIp, byPort] = [index.get(''), index.get(packet.ip), index.get(packet.port)]
-    for (const rule of byIp || byPort ? general.concat(byIp ?? none, byPort ?? none).sort(byOrder) : general) {
+    const general = index.get('') ?? none
+    // Most chains have no rule for a particular address or port.
+    if (index.size === (general === none ? 0 : 1)) return general
+    const byIp = index.get(ip)
+    const byPort = index.get(port)
+    return byIp || byPort ? general.concat(byIp ?? none, byPort ?? none).sort(byOrder) : general
+  }
+
+  traverse(packet: Packet, context: RuleContext, depth = 0): Verdict | undefined {
+    for (const rule of this.#rulesFor(packet)) {
       const target = rule.run(packet, context)
       if (target === undefined) continue
       rule.packets++

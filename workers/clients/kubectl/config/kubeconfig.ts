@@ -2,6 +2,7 @@
 // count as one, and each keeps what is its own. Like clientcmd's PathOptions and ModifyConfig.
 
 import { at, isObject, type JsonObject, jsonEqual, listAt, stringAt } from '../../../apimachinery/json-value.ts'
+import { memoizeText } from '../../../apimachinery/memoize.ts'
 import { printYaml } from '../../../apimachinery/yaml-printer.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { fail } from '../errors.ts'
@@ -149,10 +150,13 @@ export function absolutePath(host: Host, path: string): string {
 const versionAndKind =
   'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }'
 
+/** Every command reads the kubeconfig, and a check runs dozens of commands. */
+const parse = memoizeText((text) => readManifests(text), 8)
+
 function readFile(host: Host, path: string): Kubeconfig | undefined {
   const text = readUserFile(host, path)
   if (text === undefined) return undefined
-  const { documents, errors } = readManifests(text)
+  const { documents, errors } = parse(text)
   const [error] = errors
   if (error) {
     const message = error.message

@@ -99,7 +99,7 @@ function take(step: PathStep, values: readonly unknown[], strict: boolean): read
     case 'wildcard':
       return values.flatMap(children)
     case 'recursive':
-      return values.flatMap(descendants)
+      return values.flatMap((value) => descendants(value))
     case 'slice':
       return values.flatMap((value) => slice(value, step))
     case 'union':
@@ -121,10 +121,11 @@ function children(value: unknown): readonly unknown[] {
     : []
 }
 
-function descendants(value: unknown): unknown[] {
-  if (typeof value === 'string') return value === '' ? [] : [value]
+function descendants(value: unknown, found: unknown[] = []): unknown[] {
   const inner = children(value)
-  return inner.length === 0 ? [] : [value, ...inner.flatMap(descendants)]
+  if (typeof value === 'string' ? value !== '' : inner.length > 0) found.push(value)
+  for (const child of inner) descendants(child, found)
+  return found
 }
 
 function slice(value: unknown, { from, to, step }: PathStep & { type: 'slice' }): readonly unknown[] {

@@ -1,6 +1,7 @@
 // Builds the CRI configuration of containers and sandboxes from a pod's spec. Like generateContainerConfig in
 // kuberuntime.
 import { interned } from '../../../apimachinery/interned.ts'
+import { memoizeText } from '../../../apimachinery/memoize.ts'
 import { integerValue, milliValue } from '../../../apimachinery/quantity.ts'
 import { podQosClass } from '../../../apis/core/pod/qos-class.ts'
 import type { Container, Pod } from '../../../apis/core/types.ts'
@@ -157,7 +158,7 @@ function dnsOf(host: Host, { metadata, spec }: Pod, config: KubeletConfig): PodS
   const { clusterDns } = config
   const { dnsPolicy = 'ClusterFirst', hostNetwork = false, dnsConfig = {} } = spec
   const usesCluster = dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork)
-  const node = dnsPolicy === 'None' ? noDns : nodeDns(host)
+  const node = dnsPolicy === 'None' ? noDns : nodeDns(host.fs.tryRead('/etc/resolv.conf') ?? '')
   let own = usesCluster && clusterDns.length > 0 ? clusterDnsOf(metadata.namespace ?? '', config) : node
   if (node.searches.length > 0) own = { ...own, searches: unique([...own.searches, ...node.searches]) }
   if (spec.dnsConfig === undefined) return own
@@ -172,11 +173,11 @@ function dnsOf(host: Host, { metadata, spec }: Pod, config: KubeletConfig): PodS
   }
 }
 
-function nodeDns({ fs }: Host): PodSandboxConfig['dns'] {
-  const lines = configLines(fs.tryRead('/etc/resolv.conf')).map((line) => line.split(/\s+/))
+const nodeDns = memoizeText((resolvConf): PodSandboxConfig['dns'] => {
+  const lines = configLines(resolvConf).map((line) => line.split(/\s+/))
   const values = (key: string) => lines.flatMap(([first, ...rest]) => (first === key ? rest : []))
   return { servers: values('nameserver'), searches: values('search'), options: values('options') }
-}
+}, 16)
 
 function unique(texts: readonly string[]): readonly string[] {
   return texts.length < 2 ? texts : [...new Set(texts)]
