@@ -13,7 +13,7 @@ import { baseImages } from './operating-systems/image.ts'
 import { pauseImage } from './pause/image.ts'
 import { perlImage } from './perl/image.ts'
 import { postgresImage } from './postgres/image.ts'
-import { memcachedImage, redisImage } from './redis/image.ts'
+import { guestbookRedisImage, memcachedImage, redisImage } from './redis/image.ts'
 import { registryImage } from './registry/image.ts'
 import { runtimeImages } from './runtimes/image.ts'
 import { shopImage } from './shop/image.ts'
@@ -43,6 +43,7 @@ export const imageModels: readonly ImageBehavior[] = [
   perlImage,
   postgresImage,
   redisImage,
+  guestbookRedisImage,
   registryImage,
   ...runtimeImages,
   shopImage,

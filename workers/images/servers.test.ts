@@ -53,6 +53,11 @@ const cases: Readonly<Record<string, Case>> = {
     args: ['--protected-mode', 'yes'],
     checks: { 'redis-cli ping': /PONG/, 'redis-cli -h $IP ping': /^DENIED/ },
   },
+  'guestbook-leader': {
+    image: 'registry.k8s.io/redis:e2e',
+    checks: { 'redis-cli -h $IP set a 1': /^OK/, 'redis-server --version': /v=2\.8\.19/ },
+  },
+  'guestbook-follower': { image: 'gcr.io/google-samples/gb-redis-follower:v2', checks: { 'redis-cli ping': /PONG/ } },
   'redis-bad-value': { image: 'redis', args: ['--appendonly', 'maybe'], log: /argument must be 'yes' or 'no'/ },
   'postgres-port': {
     image: 'postgres',

@@ -5,6 +5,7 @@ import type { Http, HttpResponse, Tcp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import type { Behavior, ImageBehavior } from '../behavior.ts'
+import { lazyProgram } from '../entrypoint.ts'
 import { decodeReply, showReply } from '../redis/commands.ts'
 import { stopOnTerminate } from '../serve.ts'
 
@@ -94,7 +95,7 @@ export const guestbookImages: readonly ImageBehavior[] = [
   ),
   image(
     ['gcr.io/google-samples/gb-redis-follower', 'us-docker.pkg.dev/google-samples/containers/gke/gb-redis-follower'],
-    { 'run.sh': follower },
+    { 'run.sh': follower, 'redis-cli': lazyProgram(async () => (await import('../redis/cli.ts')).redisCli) },
     9,
   ),
   image(['registry.k8s.io/guestbook'], { guestbook: oldGuestbook }, 6),

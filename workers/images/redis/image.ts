@@ -3,7 +3,7 @@ import type { ImageBehavior } from '../behavior.ts'
 import { lazyProgram, serverAccount, serverEntrypoint } from '../entrypoint.ts'
 
 export const redisImage: ImageBehavior = {
-  repositories: ['docker.io/library/redis', 'registry.k8s.io/redis'],
+  repositories: ['docker.io/library/redis'],
   userland: 'debian',
   commands: {
     'redis-server': lazyProgram(async () => (await import('./server.ts')).redisServer),
@@ -12,6 +12,13 @@ export const redisImage: ImageBehavior = {
   },
   files: { ...serverAccount('redis', '/data'), '/data': { uid: 999, gid: 999 } },
   memoryBytes: 9 << 20,
+}
+
+/** The leader of the guestbook tutorial. Unlike the official image, its command names a configuration file. */
+export const guestbookRedisImage: ImageBehavior = {
+  ...redisImage,
+  repositories: ['registry.k8s.io/redis'],
+  files: { ...redisImage.files, '/etc/redis/redis.conf': 'port 6379\ndir /data\n' },
 }
 
 export const memcachedImage: ImageBehavior = {

@@ -29,6 +29,8 @@ export const metadata: readonly KnownImage[] = [
   },
   {
     repository: 'registry.k8s.io/redis',
+    releases: ['2.8.19'],
+    aliases: { v1: '2.8.19' },
     megabytes: 155.1,
     layers: 9,
     cmd: ['/usr/bin/redis-server', '/etc/redis/redis.conf'],
