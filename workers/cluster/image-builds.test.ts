@@ -171,6 +171,11 @@ describe('a pull', () => {
     expect(await run.sh(`${pod(name, image)}; ${failureOf(name)}`)).toContain(message)
   })
 
+  it('fails for a short name that only Podman has', async () => {
+    await builder('podman tag plain:1 ann/plain:1')
+    expect(await run.sh(`${pod('short', 'ann/plain:1')}; ${failureOf('short')}`)).toContain('pull access denied')
+  })
+
   it('warns of a missing pull Secret, and goes on', async () => {
     const output = await run.sh(
       `${pod('site', 'nginx', { imagePullSecrets: [{ name: 'forgotten' }] })}; kubectl describe pod site`,

@@ -157,8 +157,8 @@ function conditionTrue({ status }: Pod, type: string): boolean {
 function pullAdvice(message: string): Finding['advice'] {
   if (/repository does not exist/.test(message))
     return sentence(
-      'The registry has no such repository, or it is private. Check the spelling.',
-      '레지스트리에 그런 리포지터리가 없거나 비공개입니다. 철자를 확인하세요.',
+      'The registry has no such repository, or it is private. Check the spelling, or push the image if you built it.',
+      '레지스트리에 그런 리포지터리가 없거나 비공개입니다. 철자를 확인하고, 직접 빌드한 이미지라면 푸시하세요.',
     )
   if (/: not found|manifest unknown/.test(message))
     return sentence('The registry has no such tag.', '레지스트리에 그런 태그가 없습니다.')

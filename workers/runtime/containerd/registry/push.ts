@@ -95,7 +95,9 @@ function describeFailure({ hasCredentials }: Registry, { status, headers, body }
  * only on this machine.
  */
 export async function reportBuiltImage(host: Host, { repoTags }: StoredImage): Promise<void> {
-  for (const reference of repoTags.flatMap((name) => parseImageReference(name) ?? [])) {
+  // Podman stores `ann/app` as `localhost/ann/app`, but a pod that names `ann/app` pulls from Docker Hub.
+  const names = repoTags.map((name) => name.replace(/^localhost\//, ''))
+  for (const reference of names.flatMap((name) => parseImageReference(name) ?? [])) {
     const { domain, repository, tag } = reference
     if (
       isClusterRegistry(domain, host.address, host.fs.tryRead('/etc/hosts')) ||
