@@ -313,6 +313,53 @@ it('checks the addresses that a stand-in never calls', async () => {
   ])
 })
 
+it('finds the missing TLS Secret of an Ingress, and adds a certificate for its hosts', async () => {
+  const text = file(
+    deployment('web', 'image: nginx'),
+    service('web'),
+    'apiVersion: v1\nkind: Secret\nmetadata: {name: web}',
+    `apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: web}
+spec:
+  tls:
+    - hosts: [default.example.com]
+    - hosts: [shop.example.com]
+      secretName: web-tls
+  defaultBackend: {service: {name: web, port: {number: 80}}}`,
+  )
+  const run = await applied(text, 20)
+  const problems = await run.api.problems()
+  expect(problems.slice(1).map((one) => [one.title.en, one.advice, lineOf(text, one)])).toEqual([
+    ['There is no Secret `web-tls`.', undefined, 'secretName: web-tls'],
+  ])
+  for (const { standIn } of problems) await run.sh(`${standIn}; sleep 5`)
+  expect(await run.api.problems()).toEqual([])
+  expect(
+    await run.sh(
+      `kubectl get secret web-tls -o json | jq -r '.data["tls.crt"]' | base64 -d | openssl x509 -noout -text`,
+    ),
+  ).toContain('DNS:shop.example.com')
+})
+
+it('blames the missing certificate of a Gateway, and not its controller', async () => {
+  const run = await TestRun.restore(empty)
+  const listeners = [{ name: 'https', port: 443, protocol: 'HTTPS', tls: { certificateRefs: [{ name: 'edge-tls' }] } }]
+  const spec = { gatewayClassName: 'nginx', listeners }
+  const gateway = { apiVersion: 'gateway.networking.k8s.io/v1', kind: 'Gateway', metadata: { name: 'edge' }, spec }
+  await run.sh(
+    'kubectl create -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.4.1/standard-install.yaml',
+  )
+  await run.sh(
+    'helm install ngf oci://ghcr.io/nginx/charts/nginx-gateway-fabric --set nginx.service.type=NodePort --wait',
+  )
+  await run.sh(`echo '${JSON.stringify(gateway)}' | kubectl apply -f -; sleep 70`)
+  const problems = await run.api.problems()
+  expect(titles(problems)).toEqual(['There is no Secret `edge-tls`.'])
+  await run.sh(`${problems[0]?.standIn}; sleep 30`)
+  expect(await run.api.problems()).toEqual([])
+})
+
 it('finds a missing separator and a wrong memory unit', async () => {
   const text = file(
     deployment('small', 'image: nginx\n          resources: {limits: {memory: 128m}}'),

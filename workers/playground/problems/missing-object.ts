@@ -1,4 +1,5 @@
 // The wording for a reference that does not resolve, with the nearest thing that does exist.
+import type { KubeObject } from '../../apimachinery/object.ts'
 import { distance } from '../../clients/kubectl/suggestions.ts'
 import type { ObjectKey, Sentence } from '../../contract/problems.ts'
 import { code, type Finding, kubectl, sentence } from './finding.ts'
@@ -32,28 +33,40 @@ export function nearest(wanted: string, candidates: readonly string[]): string |
     .sort((a, b) => a.edits - b.edits)[0]?.candidate
 }
 
+/** `isSuitable` limits the objects that are suggested in its place. */
 export function missingObject(
   survey: Survey,
   missing: ObjectKey,
+  isSuitable: (object: KubeObject) => boolean = () => true,
 ): Pick<Finding, 'cause' | 'missing' | 'title' | 'advice' | 'command'> {
   const { kind, namespace, name } = missing
   return {
     cause: 'missing-object',
     missing,
     title: sentence(`There is no ${kind} ${code(name)}.`, `${koreanKind(kind)} ${code(name)}이(가) 없습니다.`),
-    advice: nearMatch(survey, missing),
+    advice: nearMatch(survey, missing, isSuitable),
     command: kubectl(`get ${kind === 'PersistentVolumeClaim' ? 'pvc' : kind.toLowerCase()}`, namespace),
   }
 }
 
-function nearMatch({ context }: Survey, { kind, namespace, name }: ObjectKey): Sentence | undefined {
-  const elsewhere = context.list(kind).find(({ metadata }) => metadata.name === name)?.metadata.namespace
+function nearMatch(
+  { context }: Survey,
+  { kind, namespace, name }: ObjectKey,
+  isSuitable: (object: KubeObject) => boolean,
+): Sentence | undefined {
+  const elsewhere = context
+    .list(kind)
+    .filter(isSuitable)
+    .find(({ metadata }) => metadata.name === name)?.metadata.namespace
   if (elsewhere)
     return sentence(
       `One of that name is in the namespace ${code(elsewhere)}, but it is looked for in ${code(namespace)}.`,
       `같은 이름이 ${code(elsewhere)} 네임스페이스에 있지만, ${code(namespace)}에서 찾고 있습니다.`,
     )
-  const local = context.list(kind, namespace || undefined).map(({ metadata }) => metadata.name)
+  const local = context
+    .list(kind, namespace || undefined)
+    .filter(isSuitable)
+    .map(({ metadata }) => metadata.name)
   const similar = nearest(name, local)
   return similar
     ? sentence(`Did you mean ${code(similar)}?`, `비슷한 이름으로 ${code(similar)}이(가) 있습니다.`)

@@ -49,6 +49,19 @@ export function objectStandIn(key: ObjectKey, keys: readonly string[] = []): str
   }
 }
 
+/** A TLS Secret with a self-signed certificate for `hosts`. */
+export function certificateStandIn({ namespace, name }: ObjectKey, hosts: readonly string[]): string {
+  const [key, certificate] = ['/tmp/stand-in.key', '/tmp/stand-in.crt']
+  const names = hosts.map((host) => `DNS:${host}`).join(',')
+  const extension = names && ` -addext ${quote(`subjectAltName=${names}`)}`
+  const secret = `${quote(name)} -n ${quote(namespace)}`
+  return [
+    `openssl req -x509 -newkey rsa:2048 -nodes -days 365 -subj /CN=stand-in${extension} -keyout ${key} -out ${certificate}`,
+    `kubectl create secret tls ${secret} --key ${key} --cert ${certificate} --dry-run=client -o yaml | kubectl apply -f -`,
+    `kubectl label secret ${secret} ${standInLabel}=true`,
+  ].join(' && ')
+}
+
 /** The provisioner of a class cannot be changed, so one that exists is replaced. */
 export function storageClassStandIn(name: string, isReplaced: boolean): string {
   const body = { provisioner: 'rancher.io/local-path', volumeBindingMode: 'WaitForFirstConsumer' }

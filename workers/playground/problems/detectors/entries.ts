@@ -1,4 +1,4 @@
-// Ingresses, Gateways and routes that nothing serves, or that name a backend that does not exist.
+// Ingresses, Gateways and routes that nothing serves, or that name a backend or a certificate that does not exist.
 import { listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Service } from '../../../apis/core/types.ts'
@@ -9,6 +9,7 @@ import { backendsOf } from '../ingress-backends.ts'
 import { missingObject } from '../missing-object.ts'
 import { ingressStandIn } from '../stand-ins.ts'
 import { conditionOf, type Survey } from '../survey.ts'
+import { certificateProblems, missingCertificates } from './certificates.ts'
 
 const graceMs = 5000
 const controllerMs = 60_000
@@ -54,7 +55,9 @@ export function* entryProblems(survey: Survey): Iterable<Finding> {
       }
     }
   }
-  for (const gateway of survey.context.list('Gateway').filter(isSettled)) yield* gatewayProblems(survey, gateway)
+  const gateways = survey.context.list('Gateway').filter(isSettled)
+  for (const gateway of gateways) yield* gatewayProblems(survey, gateway)
+  yield* certificateProblems(survey, [...ingresses, ...gateways])
   for (const route of survey.context.list('HTTPRoute').filter(isSettled)) yield* routeProblems(survey, route)
 }
 
@@ -125,7 +128,7 @@ function* gatewayProblems(survey: Survey, object: KubeObject): Iterable<Finding>
   const name = code(object.metadata.name)
   if (!survey.get('GatewayClass', '', gateway.className))
     yield { ...base, ...missingObject(survey, { kind: 'GatewayClass', namespace: '', name: gateway.className }) }
-  else if (survey.ageMs(object) > controllerMs)
+  else if (survey.ageMs(object) > controllerMs && missingCertificates(survey, object).length === 0)
     yield {
       ...base,
       cause: 'gateway-not-programmed',

@@ -1,5 +1,6 @@
 // What a pod template needs and the cluster lacks. It is read from the template, so it is found before any pod gets that far.
 import { stringAt } from '../../../apimachinery/json-value.ts'
+import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { ConfigMap, Pod, PodSpec } from '../../../apis/core/types.ts'
 import type { ObjectKey } from '../../../contract/problems.ts'
 import { type App, containersOf } from '../apps.ts'
@@ -69,18 +70,22 @@ function missingKey(
 
 /** Whether something is about to create the object, or its document was rejected, which is then the cause. */
 function isExpected(survey: Survey, { app, target }: Use): boolean {
-  const { context } = survey
   if (survey.rejected.has(keyText(target))) {
     for (const pod of app.pods) if (isBlockedBy(target.kind, pod)) survey.explained.add(pod)
     return true
   }
-  if (target.kind !== 'Secret' || survey.ageMs(app.object) > generatorMs) return false
+  return target.kind === 'Secret' && isSecretExpected(survey, app.object, target)
+}
+
+/** Whether a Job or cert-manager may still create the Secret that `user` refers to. */
+export function isSecretExpected(survey: Survey, user: KubeObject, { namespace, name }: ObjectKey): boolean {
+  if (survey.ageMs(user) > generatorMs) return false
   const isJobRunning = survey.apps.some(
-    (one) => one !== app && one.object.kind === 'Job' && one.isWanted && one.namespace === app.namespace,
+    (one) => one.object !== user && one.object.kind === 'Job' && one.isWanted && one.namespace === namespace,
   )
   return (
     isJobRunning ||
-    context.list('Certificate', app.namespace).some((one) => stringAt(one, 'spec', 'secretName') === target.name)
+    survey.context.list('Certificate', namespace).some((one) => stringAt(one, 'spec', 'secretName') === name)
   )
 }
 
