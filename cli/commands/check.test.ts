@@ -91,6 +91,11 @@ it('says how to build a kustomization', async () => {
   expect([code, stderr]).toEqual([2, expect.stringContaining('kubectl kustomize')])
 })
 
+it('says how to render a chart', async () => {
+  const { code, stderr } = await invoke('check', [temporaryDirectory({ 'Chart.yaml': 'name: shop' })])
+  expect([code, stderr]).toEqual([2, expect.stringContaining('helm template')])
+})
+
 it('reads subdirectories into a namespace, and adds stand-ins for all but a typo', async () => {
   const directory = temporaryDirectory({
     'settings.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n',

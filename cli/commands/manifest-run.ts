@@ -109,6 +109,11 @@ function manifestsIn(directory: string, isRecursive: boolean, io: Io): string[] 
     throw new Error(
       `it has a kustomization. Build it with "kubectl kustomize ${dirname(kustomization)}", and pipe that in with - as the file`,
     )
+  const chart = files.find((file) => basename(file) === 'Chart.yaml')
+  if (chart)
+    throw new Error(
+      `it has a Helm chart. Render it with "helm template ${dirname(chart)}", and pipe that in with - as the file`,
+    )
   if (files.length === 0)
     throw new Error(`it has no .yaml, .yml or .json file${isRecursive ? '' : '. Add -R to read subdirectories'}`)
   if (!isRecursive && subdirectoriesOf(directory).length > 0)
