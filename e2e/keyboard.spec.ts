@@ -34,7 +34,7 @@ test('the editor and the terminal can be left by the keyboard', async ({ page, t
 
   await page.getByRole('tab', { name: 'Terminal' }).click()
   await expect(page.locator('.xterm-rows')).toContainText('user@laptop:~$')
-  await page.locator('.terminal-host').click()
+  await expect(page.locator('.terminal-host :focus')).toHaveCount(1)
   await page.keyboard.press('Tab')
   await expect(page.locator('.terminal-host :focus')).toHaveCount(0)
   await page.locator('.terminal-host').click()

@@ -18,7 +18,7 @@ import { select, selectRecord } from '../state/views/selection.ts'
 import { closeView, openView } from '../state/views/shown-view.ts'
 import { requestView } from '../state/views/view-request.ts'
 import { speak } from '../state/wording.ts'
-import { changeWorkspace, groupings, openOverlay, showPanel, useWorkspace } from '../state/workspace.ts'
+import { changeWorkspace, enterPanel, groupings, openOverlay, useWorkspace } from '../state/workspace.ts'
 import { panels } from './layout/panels.tsx'
 import { setStage } from './layout/stage.ts'
 import { openEmptyCluster } from './runs/new-cluster.ts'
@@ -218,7 +218,7 @@ const panelActions: readonly Action[] = panels.map((panel) => ({
   group: 'panels',
   perform: () => {
     setStage(false)
-    showPanel(panel.dock, panel.name)
+    enterPanel(panel.dock, panel.name)
   },
 }))
 

@@ -74,6 +74,15 @@ export function showPanel(dock: Dock, name: string, staysBehind = false): void {
   })
 }
 
+/** Set until the terminal, which loads lazily, has taken the focus. */
+export const useTerminalFocusRequest = create<boolean>(() => false)
+
+/** Shows a panel that the user chose. The terminal takes the focus, or else a typed command would fire shortcuts. */
+export function enterPanel(dock: Dock, name: string): void {
+  showPanel(dock, name)
+  useTerminalFocusRequest.setState(name === 'terminal')
+}
+
 export function changeWorkspace(changes: Partial<Workspace>): void {
   change(changes)
 }

@@ -15,6 +15,8 @@ export function Tabs(props: {
   readonly tabs: readonly Tab[]
   readonly selected: string
   readonly onSelect: (name: string) => void
+  /** Replaces `onSelect` for a click, Enter or Space, but not for the arrow keys. */
+  readonly onActivate?: (name: string) => void
   /** Right after the tabs. */
   readonly after?: ReactNode
   /** Beside the tabs, at the end of the row. */
@@ -34,7 +36,7 @@ export function Tabs(props: {
             className="ui-tab"
             {...((tab.name !== props.selected || !props.children) && { 'aria-controls': undefined })}
             // Radix reports only changes, but a click on the selected tab opens a collapsed panel.
-            onClick={() => props.onSelect(tab.name)}
+            onClick={() => (props.onActivate ?? props.onSelect)(tab.name)}
             // Select on release: opening a panel on press would move the tab away from under the pointer.
             onMouseDown={(event) => event.preventDefault()}
             onMouseUp={(event) => event.currentTarget.focus()}

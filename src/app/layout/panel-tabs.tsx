@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { currentText, useText } from '../../i18n/text.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
-import { type Dock, showPanel, useWorkspace } from '../../state/workspace.ts'
+import { type Dock, enterPanel, showPanel, useWorkspace } from '../../state/workspace.ts'
 import { Tabs } from '../../ui/tabs.tsx'
 import { ToolbarSlot } from '../../ui/toolbar-slot.ts'
 import { PanelBoundary } from './panel-boundary.tsx'
@@ -35,6 +35,7 @@ export function PanelTabs({ dock, aside, isClosed = false }: Props): ReactNode {
         }))}
         selected={selected.name}
         onSelect={(name) => showPanel(dock, name)}
+        onActivate={(name) => enterPanel(dock, name)}
         after={
           dock === 'bottom' && (
             <div className="dock-toolbar" ref={setToolbar}>

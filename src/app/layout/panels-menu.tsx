@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { currentText, useText } from '../../i18n/text.ts'
-import { showPanel } from '../../state/workspace.ts'
+import { enterPanel } from '../../state/workspace.ts'
 import { Menu } from '../../ui/menu.tsx'
 import type { MenuItem } from '../../ui/popups.tsx'
 import { usePanels } from './panels.tsx'
@@ -19,7 +19,7 @@ export function PanelsMenu({ extra, icon }: Props): ReactNode {
         name,
         label: label(currentText()),
         icon,
-        onSelect: () => showPanel(dock, name),
+        onSelect: () => enterPanel(dock, name),
       })),
   }))
   return (

@@ -2,7 +2,7 @@ import { FileCode2, Server, SquareTerminal, StepForward, Zap } from 'lucide-reac
 import { inspectorText } from '../../i18n/bundled/inspector.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster/cluster-store.ts'
-import { openOverlay, showPanel } from '../../state/workspace.ts'
+import { enterPanel, openOverlay, showPanel } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
 import { Facts } from './sections.tsx'
 
@@ -34,7 +34,7 @@ export function Overview() {
         <Button icon={<FileCode2 />} onClick={() => showPanel('right', 'editor')}>
           {text.openEditor}
         </Button>
-        <Button icon={<SquareTerminal />} onClick={() => showPanel('bottom', 'terminal')}>
+        <Button icon={<SquareTerminal />} onClick={() => enterPanel('bottom', 'terminal')}>
           {text.openTerminal}
         </Button>
         <Button icon={<StepForward />} onClick={() => showPanel('right', 'steps')}>

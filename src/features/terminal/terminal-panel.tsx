@@ -15,7 +15,7 @@ import { takeCommands, useCommandRequests } from '../../state/input/command-requ
 import { useLesson } from '../../state/lessons/lesson.ts'
 import { usePreferences } from '../../state/preferences.ts'
 import { usePlayback } from '../../state/time/playback.ts'
-import { useWorkspace } from '../../state/workspace.ts'
+import { useTerminalFocusRequest, useWorkspace } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
 import { classNames } from '../../ui/class-names.ts'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
@@ -60,6 +60,12 @@ function Panel({ tab, screen }: Props): ReactNode {
   useEffect(() => {
     if (waiting.length > 0) for (const request of takeCommands()) runRequest(request)
   }, [waiting])
+  const isFocusRequested = useTerminalFocusRequest()
+  useEffect(() => {
+    if (!isFocusRequested) return
+    useTerminalFocusRequest.setState(false)
+    focusTab(tab.id)
+  }, [isFocusRequested, tab.id])
   const login = useLesson((lesson) => lesson.login)
   useEffect(() => {
     if (login) logIn(tab.id)
