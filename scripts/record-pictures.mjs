@@ -1,5 +1,5 @@
 // Records the pictures of the manual and the README's animation from the production build.
-//   npm run build && node scripts/record-pictures.mjs [app] [problems] [traffic] [views] [page] [talk] [homework] [exam] [incident] [demo]
+//   npm run build && node scripts/record-pictures.mjs [app] [problems] [traffic] [views] [etcd] [page] [talk] [homework] [exam] [incident] [demo]
 import { spawn } from 'node:child_process'
 import { mkdirSync, readFileSync } from 'node:fs'
 import { chromium, expect } from '@playwright/test'
@@ -46,7 +46,6 @@ const scenes = [
   ['pod:site', `${applying(uploads)}\nkubectl wait pod/site --for=condition=Ready; sleep 20`],
   ['storage:uploads', ''],
   ['node:worker-1', ''],
-  ['etcd', ''],
   ['scheduler:report', `${applying(report)}\nsleep 5`],
   ['apiserver', 'kubectl create configmap settings --from-literal=theme=dark; sleep 1'],
   ['workload:shop', 'kubectl set image deployment/shop shop=example/shop:2; sleep 18'],
@@ -58,6 +57,7 @@ const recorders = {
   problems: recordProblems,
   traffic: recordTraffic,
   views: recordViews,
+  etcd: recordEtcd,
   page: recordPage,
   exam: recordExam,
   incident: recordIncident,
@@ -73,7 +73,10 @@ const browser = await chromium.launch({
 const server = spawn(process.execPath, ['scripts/serve.mjs', 'dist', '/', new URL(address).port], { stdio: 'ignore' })
 try {
   mkdirSync(directory, { recursive: true })
-  for (const name of requested) await recorders[name]()
+  for (const name of requested) {
+    await recorders[name]()
+    for (const context of browser.contexts()) await context.close()
+  }
 } finally {
   server.kill()
   await browser.close()
@@ -129,17 +132,26 @@ async function recordViews() {
   }
 }
 
+async function recordEtcd() {
+  const { page, run } = await open('?seed=1&topology=stacked&view=etcd')
+  await run('kubectl create configmap settings --from-literal=theme=dark; sleep 1')
+  await page.locator('.view-stage').waitFor()
+  await page.waitForTimeout(1200)
+  await page.locator('.view-pane').screenshot({ path: `${directory}/etcd.png` })
+}
+
 async function recordPage() {
   const first = await open('')
   await first.page.locator('.traffic').waitFor()
   await first.page.waitForTimeout(3000)
   await first.page.screenshot({ path: `${directory}/first-screen.png` })
+  await first.page.close()
   const lesson = await open('?lesson=rolling-update&seed=1')
   await lesson.page
     .getByText(/^\d of \d ready$/)
     .first()
     .waitFor()
-  await lesson.run('kubectl apply -f shop.yaml; sleep 7')
+  await lesson.page.locator('.lesson[data-ready="true"]').waitFor()
   await lesson.page.waitForTimeout(1500)
   await lesson.page.screenshot({ path: `${directory}/lesson.png` })
 }
