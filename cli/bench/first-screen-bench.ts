@@ -12,6 +12,7 @@ const demoMs = 30_000
 
 const measurements = [
   { name: 'first-screen: renderer CPU', unit: '% core', goal: 0.5, rounds: 3, query: '', measure: idlePercent },
+  { name: 'hidden-tab: renderer CPU', unit: '% core', goal: null, rounds: 1, query: '', measure: hiddenPercent },
   { name: 'auto-speed: 12 services', unit: 's', goal: 0.1, rounds: 1, query: '?seed=1', measure: secondsToShowDemo },
 ] as const
 
@@ -69,6 +70,24 @@ async function idlePercent(page: Page, browser: Browser): Promise<number> {
   const beforeMs = await cpuMs()
   await page.waitForTimeout(idleMs)
   return (100 * ((await cpuMs()) - beforeMs)) / idleMs
+}
+
+/** Playwright keeps its own pages visible, so two tabs are opened outside its contexts. */
+async function hiddenPercent(page: Page, browser: Browser): Promise<number> {
+  const session = await browser.newBrowserCDPSession()
+  const url = page.url()
+  await page.goto('about:blank')
+  const tab = await session.send('Target.createTarget', { url })
+  await page.waitForTimeout(idleMs)
+  const cover = await session.send('Target.createTarget', { url: 'about:blank' })
+  const percent = await idlePercent(page, browser)
+  const reply = new Promise<{ message: string }>((resolve) => session.once('Target.receivedMessageFromTarget', resolve))
+  const params = { expression: 'document.hidden && wheelhouse.now() > 0' }
+  const message = JSON.stringify({ id: 1, method: 'Runtime.evaluate', params })
+  await session.send('Target.sendMessageToTarget', { ...(await session.send('Target.attachToTarget', tab)), message })
+  if (!(await reply).message.includes('"value":true')) throw new Error('this browser did not hide the tab')
+  for (const target of [tab, cover]) await session.send('Target.closeTarget', target)
+  return percent
 }
 
 async function secondsToShowDemo(page: Page): Promise<number> {
