@@ -19,8 +19,13 @@ it.each([1, 2])('the shop opens in real time without a failed request, under see
   const frames: Frame[] = []
   await playground.setSpeed('story')
   await playground.play()
-  const run = { version: 2, seed, topology: defaultTopology(), inputs, untilMs: shopTimes.trafficMs + 100_000 } as const
+  const run = { version: 2, seed, topology: defaultTopology(), inputs, untilMs: shopTimes.trafficMs + 12_000 } as const
   await playground.start(run, (frame) => frames.push(frame))
+  // A checkpoint would delay the first command, so a later autosave takes it.
+  const autosave = async () => (await playground.recording(undefined, 'recent')).checkpoint
+  expect(await autosave()).toBeUndefined()
+  expect(await autosave()).toBeDefined()
+  await playground.seek(shopTimes.trafficMs + 100_000)
   expect(frames.at(-1)).toMatchObject({ rate: 1, hasTraffic: true })
   const { traffic } = await playground.view({ type: 'diagram', subject: '' })
   expect(traffic).toMatchObject({ failed: 0 })

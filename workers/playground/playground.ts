@@ -52,7 +52,7 @@ export class Playground implements ClusterApi {
   #projector: Projector | undefined
   #run: Run | undefined
   #saver: RunSaver | undefined
-  #hasSavedInput = false
+  #savedInputCount = 0
   #time: Timekeeper | undefined
   #player: WalkthroughPlayer | undefined
   /** The latest command, until it exits. */
@@ -310,8 +310,8 @@ export class Playground implements ClusterApi {
       const run = this.#opened()
       if (untilMs !== undefined && untilMs < time.headMs) return { result: Promise.resolve(run.recording(untilMs)) }
       // The first command does not wait for an autosave's checkpoint: the next autosave takes it.
-      const canWait = checkpoint === 'recent' && !this.#hasSavedInput && run.isOnFirstInput
-      this.#hasSavedInput = run.recorder.inputs.length > 0
+      const canWait = checkpoint === 'recent' && this.inputs.length > this.#savedInputCount && run.hasJustOpened
+      this.#savedInputCount = this.inputs.length
       if (!run.needsCheckpoint || canWait) return { result: Promise.resolve(run.recording()) }
       const { RunSaver } = await import('./saved/run-saver.ts')
       this.#saver ??= new RunSaver(

@@ -25,6 +25,7 @@ export class Run {
   #needed: NeededChoices
   readonly #earlierChoices: readonly RecordedChoice[]
   readonly #bootRecords: number
+  readonly #opened: { readonly inputs: number; readonly checkpoint: boolean }
   readonly #promptResults: PromptResults
 
   /** `base` is the checkpoint that the cluster was restored from, and `baseFaults` are its link faults. */
@@ -39,6 +40,7 @@ export class Run {
     this.cluster = cluster
     this.laptop = laptop
     this.recorder = new Recorder(cluster.machines, inputs.slice(0, base?.inputCount ?? 0))
+    this.#opened = { inputs: inputs.length, checkpoint: saved.checkpoint !== undefined }
     this.#base = base
     this.#baseFaults = baseFaults
     this.#needed = new NeededChoices(choices)
@@ -112,9 +114,12 @@ export class Run {
     return this.recorder.inputs.length > 0 || this.#base !== undefined || this.replayCost >= trivialReplayCost
   }
 
-  /** Whether a new cluster has had one input, which a short replay reproduces. */
-  get isOnFirstInput(): boolean {
-    return this.recorder.inputs.length === 1 && !this.#base && this.replayCost < trivialReplayCost
+  /** Whether the run has had at most one input since it opened without a checkpoint, and a short replay reproduces it. */
+  get hasJustOpened(): boolean {
+    const { inputs, checkpoint } = this.#opened
+    return (
+      this.recorder.inputs.length <= inputs + 1 && !checkpoint && !this.#base && this.replayCost < trivialReplayCost
+    )
   }
 
   /** The indexes of the inputs that have no result yet. */
