@@ -2,6 +2,7 @@
 
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { printYaml } from '../../apimachinery/yaml-printer.ts'
+import { mistypedCommand } from '../../lib/cobra/find-command.ts'
 import type { ParsedLine } from '../../lib/flags/pflag.ts'
 import { binaryVersion } from '../../os/packages/binary-version.ts'
 import { type FlagLists, flagHelp, parseArguments } from '../../runtime-client/command-line.ts'
@@ -117,7 +118,11 @@ async function run(host: Host): Promise<number> {
       `USAGE:\n   crictl [global options] command [command options]\n\nCOMMANDS:\n   ${names}\n\nGLOBAL OPTIONS:\n${flagHelp(globalFlags)}`,
     )
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined
-  if (!command) throw new ClientError(notSupported(`"${name}"`, `Supported commands: ${names}.`))
+  if (!command)
+    throw new ClientError(
+      mistypedCommand('crictl', Object.keys(commands), name) ??
+        notSupported(`"${name}"`, `Supported commands: ${names}.`),
+    )
   const line = parseArguments(words, command, { interspersed: name !== 'exec', singleDash: true })
   if (line.flags.bool('help'))
     return print(host, `USAGE:\n   crictl ${name} [command options]\n\nOPTIONS:\n${flagHelp(command)}`)

@@ -5,6 +5,7 @@ import { type Command, nameOf } from '../../lib/cobra/command.ts'
 import type { Entry } from '../../lib/cobra/command-table.ts'
 import { type ExecuteOptions, execute } from '../../lib/cobra/execute.ts'
 import { Exit } from '../../lib/cobra/exit.ts'
+import { mistypedCommand } from '../../lib/cobra/find-command.ts'
 import { binaryVersion } from '../../os/packages/binary-version.ts'
 import { type FlagLists, flagHelpLine, parseArguments } from '../../runtime-client/command-line.ts'
 import { ClientError } from '../../runtime-client/connection.ts'
@@ -43,7 +44,7 @@ function program(name: Client['name'], globalFlags: FlagLists, entry: Entry<Clie
         )
       }
       const client = connect(host, name, flags.string('host') || flags.string('address'), flags.string('namespace'))
-      return await execute(root, args, optionsFor(client))
+      return await execute(root, args[0] === 'help' ? [...args.slice(1), '--help'] : args, optionsFor(client))
     } catch (error) {
       if (!(error instanceof ClientError)) throw error
       report({ host, name }, error)
@@ -83,7 +84,10 @@ function optionsFor(client: Client): ExecuteOptions<Client> {
     },
     onUnknownCommand(path, word = 'help') {
       if (word !== 'help')
-        throw new ClientError(notSupported(`'${typedPath(path)} ${word}'`, `${supportedCommands(path)}.`))
+        throw new ClientError(
+          mistypedCommand(typedPath(path), subcommands(path), word) ??
+            notSupported(`'${typedPath(path)} ${word}'`, `${supportedCommands(path)}.`),
+        )
       out(help(path))
       throw new Exit(0)
     },
@@ -97,7 +101,8 @@ function optionsFor(client: Client): ExecuteOptions<Client> {
 type Path = readonly Command[]
 
 const typedPath = (path: Path): string => path.map((one) => one.calledAs ?? one.use).join(' ')
-const supportedCommands = (path: Path): string => `Supported commands: ${path.at(-1)?.commands?.map(nameOf).join(', ')}`
+const subcommands = (path: Path): string[] => path.at(-1)?.commands?.map(nameOf) ?? []
+const supportedCommands = (path: Path): string => `Supported commands: ${subcommands(path).join(', ')}`
 const usageLine = (path: Path): string => `Usage:  ${typedPath(path)} [OPTIONS]${path.at(-1)?.use.replace(/^\S+/, '')}`
 
 function help(path: Path): string {

@@ -1,8 +1,10 @@
 // podman: Docker's commands with Podman's names, messages and registry settings.
 // Unlike Podman: it has no engine of its own. It calls containerd, which keeps each user's images and containers in a namespace.
+
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { commandPath, nameOf } from '../../lib/cobra/command.ts'
 import { execute } from '../../lib/cobra/execute.ts'
+import { mistypedCommand } from '../../lib/cobra/find-command.ts'
 import { binaryVersion } from '../../os/packages/binary-version.ts'
 import { ClientError } from '../../runtime-client/connection.ts'
 import type { Program } from '../../simulation/host.ts'
@@ -58,7 +60,10 @@ export const podman: Program = async (host) => {
       err: host.stdio.error,
       context: () => client,
       onUnknownCommand(path, word) {
-        const list = `Supported commands: ${path.at(-1)?.commands?.map(nameOf).join(', ')}.`
+        const names = path.at(-1)?.commands?.map(nameOf) ?? []
+        const typo = mistypedCommand(commandPath(path), names, word ?? '')
+        if (typo) throw new ClientError(typo)
+        const list = `Supported commands: ${names.join(', ')}.`
         const hint = path.length === 1 ? "See 'podman --help'." : list
         throw new ClientError(word ? notSupported(`'${commandPath(path)} ${word}'`, hint) : `missing command. ${list}`)
       },

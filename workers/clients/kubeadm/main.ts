@@ -1,8 +1,10 @@
 // kubeadm: the tree of commands, its help and its errors.
+
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { type Command, commandPath, nameOf } from '../../lib/cobra/command.ts'
 import { fromTable } from '../../lib/cobra/command-table.ts'
 import { execute } from '../../lib/cobra/execute.ts'
+import { mistypedCommand } from '../../lib/cobra/find-command.ts'
 import { briefFlagLines } from '../../lib/cobra/usage.ts'
 import { flagTable } from '../../lib/flags/flag-table.ts'
 import type { Program } from '../../simulation/host.ts'
@@ -52,7 +54,10 @@ export const kubeadm: Program = async (host) => {
       onUnknownCommand(path, word) {
         if (word === undefined)
           fail(`missing subcommand; "${commandPath(path.slice(1))}" is not meant to be run on its own`)
-        fail(notSupported(`"${commandPath(path)} ${word}"`, `Supported commands: ${subcommands(path).join(', ')}`))
+        fail(
+          mistypedCommand(commandPath(path), subcommands(path), word) ??
+            notSupported(`"${commandPath(path)} ${word}"`, `Supported commands: ${subcommands(path).join(', ')}`),
+        )
       },
       argCountError: ({ path, args }, { count }) =>
         new KubeadmError(`unknown command "${args[count]}" for "${commandPath(path)}"`),

@@ -52,6 +52,18 @@ export function unknownCommand(root: Command, word: string): string {
   return `unknown command "${word}" for "${nameOf(root)}"${hint}`
 }
 
+/**
+ * The message for a word that is one slip away from a command, for tools that would otherwise call it unsupported.
+ * Short words and longer names, such as `buildx`, may be real commands.
+ */
+export function mistypedCommand(parent: string, names: readonly string[], word: string): string | undefined {
+  const letters = (text: string): string => text.split('').sort().join('')
+  const meant = names.find(
+    (name) => !word.startsWith(name) && editDistance(word, name) === (letters(word) === letters(name) ? 2 : 1),
+  )
+  return meant && word.length > 3 ? `unknown command "${word}" for "${parent}". Did you mean "${meant}"?` : undefined
+}
+
 function isLike(typed: string, name: string): boolean {
   return name.startsWith(typed) || editDistance(typed, name) <= 2
 }
