@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import type { ScenarioKind } from '../../workers/contract/walkthrough.ts'
 import * as commands from '../bridge/commands.ts'
 import { resumeCluster } from '../bridge/walkthrough.ts'
-import { currentCluster } from '../state/cluster/cluster-store.ts'
+import { currentCluster, onFrame } from '../state/cluster/cluster-store.ts'
 import { changeWorkspace, showPanel } from '../state/workspace.ts'
 import { scenarioOf } from './scenario-actions.ts'
 
@@ -15,6 +15,9 @@ export const useScenario = create<{ readonly command: string; readonly hasFailed
   command: '',
   hasFailed: false,
 }))
+
+// Another run has no such command.
+onFrame(({ frame }) => frame === 0 && useScenario.setState({ command: '', hasFailed: false }))
 
 /** Plays a walkthrough at Auto speed, from the present. `command` replaces the scenario's own. */
 export async function startScenario(kind: ScenarioKind, command?: string): Promise<void> {

@@ -1,4 +1,3 @@
-import { ChevronDown } from 'lucide-react'
 import { useDeferredValue, useMemo, useState } from 'react'
 import type { ObjectView } from '../../../workers/contract/views.ts'
 import { kindEntry } from '../../explain/subject.ts'
@@ -111,7 +110,6 @@ function NamespaceMenu(props: { readonly chosen: string; readonly choose: (names
       }))}
     >
       <span className="objects-namespace">{props.chosen || text.allNamespaces}</span>
-      <ChevronDown />
     </Menu>
   )
 }

@@ -24,7 +24,7 @@ type Text = LazyMessages['sessions']
 export function SessionsDialog(props: { readonly onClose: () => void; readonly onFresh: (query: string) => void }) {
   const text = useLazyText('sessions')
   const { onClose } = props
-  const [sessions, setSessions] = useState<readonly SessionHead[]>([])
+  const [sessions, setSessions] = useState<readonly SessionHead[]>()
   const [trouble, setTrouble] = useState('')
   const { id, name } = useSession()
   const refresh = useCallback(async () => setSessions(await listSessions()), [])
@@ -79,11 +79,11 @@ export function SessionsDialog(props: { readonly onClose: () => void; readonly o
           </p>
         )}
         <h3>{text.list}</h3>
-        {sessions.length === 0 ? (
+        {sessions?.length === 0 ? (
           <p className="sessions-empty">{text.empty}</p>
         ) : (
-          <ul className="sessions-list">
-            {sessions.map((head) => (
+          <ul className="sessions-list" aria-busy={!sessions}>
+            {sessions?.map((head) => (
               <SessionRow
                 key={head.id}
                 head={head}
