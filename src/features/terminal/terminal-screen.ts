@@ -8,6 +8,7 @@ import '@xterm/xterm/css/xterm.css'
 import type { TerminalId } from '../../../workers/contract/terminal.ts'
 import { complete, exec, input, interrupt } from '../../bridge/commands.ts'
 import { setTypedAhead } from '../../bridge/typed-ahead.ts'
+import { useConnection } from '../../state/cluster/connection.ts'
 import { isMotionReduced } from '../../state/preferences.ts'
 import { followTheme } from '../../ui/token-colours.ts'
 import { completeRemotely } from './remote-completion.ts'
@@ -59,6 +60,7 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
     },
     {
       exec: (line) => exec(line, id, true),
+      isRestarting: () => useConnection.getState().connection.phase === 'starting',
       interrupt: () => interrupt(id),
       input: (text) => input(text, id),
       complete: (line, cursor, prompt) =>

@@ -32,6 +32,7 @@ function setup(history: readonly string[] = [], candidates: Record<string, strin
   const ran: Running[] = []
   const inputs: string[] = []
   let interrupts = 0
+  const worker = { isRestarting: false }
   const session: TerminalSession = new TerminalSession(
     {
       write: (bytes) => {
@@ -51,6 +52,7 @@ function setup(history: readonly string[] = [], candidates: Record<string, strin
           session.follow({ type: 'exec', line })
           ran.push({ line, fail, end: async (code = 0) => session.follow({ type: 'exit', code }) })
         }),
+      isRestarting: () => worker.isRestarting,
       interrupt: async () => {
         interrupts++
       },
@@ -68,6 +70,7 @@ function setup(history: readonly string[] = [], candidates: Record<string, strin
   session.draw()
   return {
     session,
+    worker,
     ran,
     inputs,
     shown: () => screenOf(written),
@@ -287,6 +290,18 @@ it('a rejected command shows the reason and returns to the prompt', async () => 
   t.ran[0]?.fail(new Error('too long'))
   await settle()
   expect(t.shown()).toBe(`${prompt} cat\ntoo long\n${prompt}`)
+})
+
+it('ssh stays open, without an error, while a new branch replaces the worker', async () => {
+  const t = setup()
+  t.session.type('ssh a\r')
+  t.session.output('root@a:~# ')
+  t.worker.isRestarting = true
+  t.ran[0]?.fail(new Error('stopped'))
+  await settle()
+  t.session.type('ls\r')
+  expect(t.shown()).not.toContain('stopped')
+  expect(t.inputs).toEqual(['ls\n'])
 })
 
 it('a replay ends inside ssh, where the line can be edited and recalled', () => {

@@ -11,6 +11,8 @@ import { type EditRequest, parseShellOutput } from './shell-messages.ts'
 
 export type Shell = {
   exec(line: string): Promise<unknown>
+  /** Whether a new worker is replaying the run, as for a branch. A `reset` follows. */
+  isRestarting(): boolean
   interrupt(): Promise<void>
   input(text: string): Promise<void>
   /** `remotePrompt` is set when another shell than the laptop's reads the line. */
@@ -307,7 +309,8 @@ export class TerminalSession {
     this.#commands.push(command)
     this.#events.onRunning?.(command.line)
     this.#shell.exec(command.line).catch((error: Error) => {
-      if (!this.#commands.includes(command)) return
+      // The old worker's calls are rejected, but a command such as ssh continues in the new one.
+      if (!this.#commands.includes(command) || this.#shell.isRestarting()) return
       this.#display.print(`${error.message}\n`)
       this.#finish(command, 1)
     })

@@ -1,12 +1,15 @@
 // An experiment in the terminal. The engine is disconnected meanwhile, so it neither checks nor repairs what the teacher does.
 import { isChange } from '../../../../lesson/engine/learner-inputs.ts'
 import { keepRun, onInput, pause, play, startOver } from '../../../bridge/commands.ts'
+import { continueFromHere } from '../../../bridge/fork.ts'
 import { onNewTerminalOutput } from '../../../bridge/terminal-output.ts'
+import { currentCluster } from '../../../state/cluster/cluster-store.ts'
 import { type LoggedCommand, logOutput } from '../../../state/input/command-log.ts'
 import { restoreBranches, useBranches } from '../../../state/time/branches.ts'
 import { usePlayback } from '../../../state/time/playback.ts'
 import { dispatch, whenSetUp } from '../player/driver.ts'
 import { usePlayer } from '../player/player-store.ts'
+import { reportFailure } from '../player/run-control.ts'
 
 /** Returns the function that ends it. That restores the run if the detour changed it, or left a command running. */
 export async function beginDetour(): Promise<() => Promise<void>> {
@@ -14,6 +17,12 @@ export async function beginDetour(): Promise<() => Promise<void>> {
   const [run, branches] = [await keepRun(), useBranches.getState()]
   usePlayer.setState({ isDetached: true })
   await dispatch({ type: 'disconnected' })
+  // The terminal shows the present. After later commands, its prompt may belong to another machine than on this slide.
+  const { nowMs } = currentCluster()
+  const later = run.inputs.find(({ type, atMs }) => (type === 'exec' || type === 'stdin') && atMs >= nowMs)
+  // If time stood still on this slide, the next command has the slide's own time, and a branch from there would run it.
+  if (usePlayback.getState().isPast && later)
+    await continueFromHere(Math.min(nowMs, later.atMs - 1)).catch(reportFailure)
   let log: readonly LoggedCommand[] = []
   const stops = [
     onNewTerminalOutput((output) => {
