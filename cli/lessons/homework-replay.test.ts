@@ -150,6 +150,13 @@ it('hands in an attempt of an earlier release, which lacks the newer fields', as
   expect(work && (await verdicts(work))).toEqual(Array(3).fill('verified'))
 })
 
+it('does not report an introduction as a solved step', async () => {
+  const index = { title: 'A', details: { intro: { text: 'a.md' }, steps: [{ text: 'a.md', verify: 'a.sh' }] } }
+  const texts = { 'index.json': JSON.stringify(index), 'a.md': 'Run `true`{{exec}}.', 'a.sh': 'true' }
+  const copy = readLesson('a', new Map(Object.entries(texts).map(([name, text]) => [name, Buffer.from(text)])), 1)
+  expect((await simulateWork(copy)).steps).toMatchObject([{ page: 1, score: 1 }])
+})
+
 it('leaves the model answer out, and does not blame a run that was not stored to its end', async () => {
   const learner = await simulateStudent(lesson, { givesUpAt: 2 })
   const own = await learner.recording()

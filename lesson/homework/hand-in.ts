@@ -13,7 +13,7 @@ export type Part = {
   readonly task?: number | undefined
 }
 
-/** What a student reports about a page that they opened. */
+/** What a student reports about a graded page that they opened. */
 export type StepReport = {
   /** Counts from 0 and includes the introduction. */
   readonly page: number

@@ -3,6 +3,7 @@ import type { AttemptRun, SetUpRange } from '../../workers/contract/homework.ts'
 import type { Lesson } from '../../workers/contract/lesson.ts'
 import type { Recording } from '../../workers/contract/recording.ts'
 import { type Attempt, isSolved } from '../engine/attempt.ts'
+import { gradedPages } from './class-table.ts'
 import type { LessonWork, Part, StepReport } from './hand-in.ts'
 import { packRuns } from './packed-runs.ts'
 
@@ -20,7 +21,10 @@ export type WorkSource = Omit<Part, 'seed'> & {
 export function lessonWork({ source, task, lesson, attempt, branches, taskScore = 0 }: WorkSource): LessonWork {
   const runs = attemptRuns(attempt, branches)
   const isSameRevision = (attempt.revision ?? 1) === lesson.revision
-  const steps = openedPages(attempt).map((page): StepReport => {
+  // A teacher without a copy of the lesson cannot distinguish a page that was only read from a solved step.
+  const graded = gradedPages(lesson, task !== undefined)
+  const pages = openedPages(attempt).filter((page) => !isSameRevision || graded.includes(page))
+  const steps = pages.map((page): StepReport => {
     const content = lesson.pages[page]
     // Only the checks of an earlier revision are known, and not its questions.
     const isDone = isSameRevision ? isSolved(lesson, attempt, page) : attempt.passed.includes(page)
