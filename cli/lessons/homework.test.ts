@@ -123,6 +123,17 @@ describe('a hand-in', () => {
     expect(omittedItems(readAssignment(file.assignment), works)).toEqual({ lessons, isExamOmitted })
   })
 
+  it.each([
+    ['', '빈 파일입니다'],
+    ['[]', '제출 파일이 아닙니다'],
+    ['{', '파일을 읽을 수 없습니다.*not valid JSON'],
+    [JSON.stringify({ ...file, student: '' }), '파일을 읽을 수 없습니다.*student is empty'],
+    [JSON.stringify({ ...file, version: 2 }), '더 새로운 Wheelhouse 릴리스'],
+  ])('is rejected in Korean too %#', (content, cause) => {
+    const text = { en: expect.any(String), ko: expect.stringMatching(`^a.json: ${cause}`) }
+    expect(() => readHandIn('a.json', Buffer.from(content))).toThrow(expect.objectContaining({ text }))
+  })
+
   it('cannot unpack to more than the limit', () => {
     const bomb = gzipSync(Buffer.alloc(homeworkLimits.runBytes + 1, ' '), { level: 1 }).toString('base64')
     expect(() => unpackRuns(bomb)).toThrow('exceed the limit of 100 MB')

@@ -1,12 +1,12 @@
 // Validates a hand-in, which is untrusted. Its recordings stay packed until they are replayed.
 import { JsonField } from '../json-field.ts'
-import { decodeText, LessonError, lessonLimits, parseJson } from '../lesson-files.ts'
+import { decodeText, lessonLimits, parseJson } from '../lesson-files.ts'
 import { type Assignment, assignmentQuery, examOf, readAssignment, seedOfItem } from './assignment.ts'
 import { cleanName } from './clean-name.ts'
 import { type HandIn, handInFormat, type LessonWork, type StepReport } from './hand-in.ts'
+import { HandInError } from './hand-in-error.ts'
 import { homeworkLimits } from './limits.ts'
 
-const notAHandIn = 'it is not a hand-in. Students save one with Hand in'
 const maxCount = 1_000_000
 const maxTasks = 100
 /** With the introduction and the closing page. */
@@ -14,19 +14,24 @@ const maxPages = lessonLimits.steps + 2
 
 /** Call before a file is read into memory. */
 export function checkHandInSize(name: string, bytes: number): void {
-  if (bytes > homeworkLimits.fileBytes)
-    throw new LessonError(name, `the file exceeds the limit of ${homeworkLimits.fileBytes / 1e6} MB`)
+  if (bytes > homeworkLimits.fileBytes) throw new HandInError(name, 'too-large')
 }
 
-/** Throws a {@link LessonError} that names the file and the cause. */
+/** Throws a {@link HandInError} that names the file and the cause. */
 export function readHandIn(name: string, bytes: Uint8Array): HandIn {
   checkHandInSize(name, bytes.length)
-  if (bytes.length === 0) throw new LessonError(name, 'the file is empty')
-  const file = new JsonField(name, readJson(name, bytes))
+  if (bytes.length === 0) throw new HandInError(name, 'empty')
+  try {
+    return readFields(name, new JsonField(name, readJson(name, bytes)))
+  } catch (error) {
+    throw error instanceof HandInError ? error : new HandInError(name, 'invalid', error)
+  }
+}
+
+function readFields(name: string, file: JsonField): HandIn {
   if (Array.isArray(file.value) || typeof file.value !== 'object' || file.get('format').value !== handInFormat)
-    throw new LessonError(name, notAHandIn)
-  if (file.get('version').integer(1, maxCount) > 1)
-    throw new LessonError(name, 'a newer release of Wheelhouse wrote it. Open it with that release')
+    throw new HandInError(name, 'wrong-format')
+  if (file.get('version').integer(1, maxCount) > 1) throw new HandInError(name, 'newer-version')
   file.only('format', 'version', 'release', 'student', 'savedAt', 'assignment', 'lessons')
   const student = cleanName(text(file.get('student'), homeworkLimits.nameLength))
   if (student === '') file.get('student').fail('is empty')
@@ -57,9 +62,8 @@ function readJson(name: string, bytes: Uint8Array): unknown {
   } catch (error) {
     // Without its zero bytes, the format's name is the same in UTF-16.
     const start = String.fromCharCode(...bytes.subarray(0, 1000).filter(Boolean))
-    if (!/\.json$/i.test(name) && !start.includes(handInFormat)) throw new LessonError(name, notAHandIn)
-    const cause = (error as Error).message.replace(`${name}: `, '')
-    throw new LessonError(name, `${cause}. If it is damaged, ask the student to hand in again`)
+    if (!/\.json$/i.test(name) && !start.includes(handInFormat)) throw new HandInError(name, 'wrong-format')
+    throw error
   }
 }
 

@@ -1,5 +1,6 @@
 // The files in what a teacher drops or chooses. A learning management system gives a zip, or a directory for each student.
 import { checkCourseSize } from '../../../../lesson/archive.ts'
+import { HandInError } from '../../../../lesson/homework/hand-in-error.ts'
 import { unzipFiles } from '../../../../lesson/unzip.ts'
 import { listDirectory } from '../sources/local-tree.ts'
 
@@ -20,8 +21,10 @@ export function droppedItems({ items }: DataTransfer): Dropped[] {
 export async function filesIn(source: Dropped): Promise<NamedFile[]> {
   if (source instanceof File && !/\.zip$/i.test(source.name))
     return [{ name: source.name.normalize(), content: source }]
-  const listing = source instanceof File ? await listZip(source) : await listDirectory(source)
-  if (listing.length === 0) throw new Error(`${source.name}: it has no files`)
+  const listing = await (source instanceof File ? listZip(source) : listDirectory(source)).catch((error: unknown) => {
+    throw new HandInError(source.name, 'archive', error)
+  })
+  if (listing.length === 0) throw new HandInError(source.name, 'no-files')
   return listing
     .filter(([path]) => !ignored.test(path))
     .map(([path, content]) => ({ name: path.normalize(), content }))

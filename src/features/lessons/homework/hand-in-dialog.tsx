@@ -4,6 +4,7 @@ import { type Assignment, assignmentQuery } from '../../../../lesson/homework/as
 import { gradedPages } from '../../../../lesson/homework/class-table.ts'
 import { cleanName } from '../../../../lesson/homework/clean-name.ts'
 import { type HandIn, handInFileName, handInFormat, handInText } from '../../../../lesson/homework/hand-in.ts'
+import type { HandInError } from '../../../../lesson/homework/hand-in-error.ts'
 import { homeworkLimits } from '../../../../lesson/homework/limits.ts'
 import { type OmittedItems, omittedItems } from '../../../../lesson/homework/omitted-items.ts'
 import { readHandIn } from '../../../../lesson/homework/read-hand-in.ts'
@@ -54,7 +55,7 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
       // A student must not learn from the teacher that the file cannot be read.
       readHandIn(fileName, new TextEncoder().encode(content))
     } catch (failure) {
-      return setError((failure as Error).message)
+      return setError(localize((failure as HandInError).text))
     }
     writeLocal(nameKey, handIn.student)
     // Any site may embed a lesson, and a sandboxed frame cannot tell which one does.

@@ -5,6 +5,7 @@ import { partsOf, readAssignment } from '../../../../lesson/homework/assignment.
 import { type ClassTable, classTable, groupOf, type Submission } from '../../../../lesson/homework/class-table.ts'
 import { Duplicates } from '../../../../lesson/homework/duplicates.ts'
 import type { LessonWork, Part } from '../../../../lesson/homework/hand-in.ts'
+import { HandInError } from '../../../../lesson/homework/hand-in-error.ts'
 import { homeworkLimits } from '../../../../lesson/homework/limits.ts'
 import { checkHandInSize, readHandIn } from '../../../../lesson/homework/read-hand-in.ts'
 import type { Verification } from '../../../../lesson/homework/verdict.ts'
@@ -16,6 +17,7 @@ import { openReplayWorker } from '../../../bridge/replay-worker.ts'
 import { homeworkText } from '../../../i18n/bundled/homework.ts'
 import { textOf } from '../../../i18n/text.ts'
 import { loadFiles, loadSiteCatalog, useLibrary } from '../sources/library.ts'
+import { localize } from '../text/localize.ts'
 import { type Dropped, filesIn, type NamedFile } from './dropped-files.ts'
 import { keysOfSource } from './lesson-source.ts'
 import { type Job, runQueue } from './verify-queue.ts'
@@ -144,7 +146,7 @@ async function readFiles(files: readonly NamedFile[], messages: string[], signal
 
 /** A message may quote the file. */
 function messageOf(name: string, error: unknown): string {
-  const { message } = error as Error
+  const message = error instanceof HandInError ? localize(error.text) : (error as Error).message
   return (error instanceof LessonError ? message : `${name}: ${message}`).slice(0, 500)
 }
 
