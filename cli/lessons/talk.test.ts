@@ -29,6 +29,11 @@ describe.each(['en', 'ko'] as const)('in %s, the talk of every built-in teaching
     expect(faults).toEqual([])
   })
 
+  it('names no button that the stage lacks', () => {
+    const texts = talks.flatMap(({ slides }) => slides.map(({ text }) => text))
+    expect(texts.filter((text) => /\*\*(Apply|Skip the wait|적용|빨리 감기)\*\*/.test(text))).toEqual([])
+  })
+
   it('loses no word of its texts and explanations', () => {
     for (const { lesson, slides } of talks)
       for (const [index, { text, explanation }] of lesson.pages.entries()) {

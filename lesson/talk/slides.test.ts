@@ -90,6 +90,25 @@ it.each<[string, Parameters<typeof slidesOf>, string[]]>([
     ['problem: Apply. | probe:⏎  port: 80', 'run: Step'],
   ],
   [
+    'marks at different depths keep their parents',
+    ['Apply.', { editor: { file: 'a.yaml', mark: ['image:', 'port:'] } }, { 'a.yaml': manifest }],
+    ['problem: Apply. | image: a⏎probe:⏎  port: 80', 'run: Step'],
+  ],
+  [
+    'applying the manifest does not repeat the commands',
+    [
+      `Do.${exec('ls')}`,
+      { editor: { file: 'a.yaml' }, solution: 'kubectl apply -f a.yaml\nls' },
+      { 'a.yaml': manifest },
+    ],
+    ['problem: Do. | ls', 'run: Step'],
+  ],
+  [
+    'the sentence after the last command stays for the run',
+    [`Do.${exec('ls')}Watch.`, {}],
+    ['problem: Do. | ls', 'run: Watch.'],
+  ],
+  [
     'an edit shows the new lines',
     [
       'Edit.',

@@ -1,7 +1,7 @@
 // Derives a talk from a lesson. Each slide has one short text; what is longer takes more slides.
 import type { Lesson, LessonFile, LessonPage, Localized, Quiz } from '../../workers/contract/lesson.ts'
 import { isExecutable } from '../code-blocks.ts'
-import { markedLines } from '../editor-file.ts'
+import { applyCommand, markedLines } from '../editor-file.ts'
 import { splitAtPrediction } from '../quiz.ts'
 import { abridgeScript } from './abridge-script.ts'
 import { commandStarts } from './command-starts.ts'
@@ -90,6 +90,7 @@ function stepSlides(page: LessonPage, solution: string | undefined, localize: Lo
   const commands = solution === undefined ? [] : abridgeScript(solution).trimEnd().split('\n')
   const needsSlide = (line: string): boolean =>
     !/^sleep \d+$/.test(line) &&
+    line !== (file && applyCommand(file.name)) &&
     !shownCommands.includes(line) &&
     !opening.some(({ text }) => text.includes(`\`${line}\``))
   const isApplyOnly = file !== undefined && page.commands === undefined && commands.length === 1
@@ -97,16 +98,26 @@ function stepSlides(page: LessonPage, solution: string | undefined, localize: Lo
     ...(file?.solution === undefined ? marked.filter((code) => !shown.includes(code)) : editedLines(file)),
     ...(isApplyOnly || !commands.some(needsSlide) ? [] : codeParts('command', commands)),
   ]
+  // A sentence after the last command says what to watch, so it belongs above the run.
+  const last = opening.at(-1)
+  const followsCommand = opening.at(-2)?.code?.type === 'command' && last !== undefined && isCaption(last, opening)
+  const caption = followsCommand && solution !== undefined && unseen.length === 0 ? opening.pop() : undefined
   return [
     ...opening,
     ...unseen.map((code): Draft => ({ type: 'change', text: '', code })),
-    ...(solution === undefined ? [] : [{ type: 'run', text: '' } as const]),
+    ...(solution === undefined ? [] : [{ type: 'run', text: caption?.text ?? '' } as const]),
     ...(solution !== undefined && page.moment ? [{ type: 'event', text: '' } as const] : []),
     ...outputSlides(commands),
     ...(prediction ? answerSlides(prediction, localize) : []),
     ...page.quizzes.flatMap((quiz) => [...questionSlides(quiz, localize), ...answerSlides(quiz, localize)]),
     ...textSlides('explanation', page.explanation ? localize(page.explanation) : ''),
   ]
+}
+
+/** Plain text, at most with a manifest that another slide shows too. */
+function isCaption(draft: Draft, drafts: readonly Draft[]): boolean {
+  const hasOwnCode = draft.code && !drafts.some((other) => other !== draft && other.code === draft.code)
+  return !draft.quiz && !hasOwnCode && !/!\[|<img\b|^(-|\d+\.) /m.test(draft.text)
 }
 
 function outputSlides(lines: readonly string[]): Draft[] {
@@ -160,7 +171,6 @@ function textsOf(markdown: string): string[] {
 function editedLines({ text, solution = text }: LessonFile): SlideCode[] {
   const original = text.split('\n')
   const lines = solution.split('\n')
-  const indentOf = (line: string): number => line.search(/\S|$/)
   const numbers: number[] = []
   let addedIndent = Number.POSITIVE_INFINITY
   for (const [index, line] of lines.entries()) {
@@ -170,19 +180,30 @@ function editedLines({ text, solution = text }: LessonFile): SlideCode[] {
     else if (line.trim() !== '') numbers.push(index + 1)
     if (!isNested) addedIndent = known < 0 ? indentOf(line) : Number.POSITIVE_INFINITY
   }
-  // Without its own parent, a line would seem to belong to the edited line above it.
-  const outermost = Math.min(...numbers.map((number) => indentOf(lines[number - 1] ?? '')))
-  const withParents = (number: number): number[] => {
-    const indent = indentOf(lines[number - 1] ?? '')
-    const parent = lines.slice(0, number).findLastIndex((line) => /^\s*[^\s#]/.test(line) && indentOf(line) < indent)
-    return indent > outermost && parent >= 0 ? [...withParents(parent + 1), number] : [number]
-  }
-  return excerpts(solution, numbers.flatMap(withParents))
+  return excerpts(solution, numbers)
 }
 
-/** The numbered lines, without the indentation that all of them have. */
+function indentOf(line: string): number {
+  return line.search(/\S|$/)
+}
+
+/** Without its own parent, a line would seem to belong to the line that is shown above it. */
+function withParents(lines: readonly string[], numbers: readonly number[]): number[] {
+  const filled = numbers.filter((number) => lines[number - 1]?.trim())
+  const outermost = Math.min(...filled.map((number) => indentOf(lines[number - 1] ?? '')))
+  const pathTo = (number: number): number[] => {
+    const indent = indentOf(lines[number - 1] ?? '')
+    const parent = lines.slice(0, number).findLastIndex((line) => /^\s*[^\s#]/.test(line) && indentOf(line) < indent)
+    return indent > outermost && parent >= 0 ? [...pathTo(parent + 1), number] : [number]
+  }
+  return filled.flatMap(pathTo)
+}
+
+/** The numbered lines and their parents, without the indentation that all of them have. */
 function excerpts(text: string, numbers: readonly number[]): SlideCode[] {
-  const lines = text.split('\n').filter((line, index) => numbers.includes(index + 1) && line.trim() !== '')
+  const all = text.split('\n')
+  const shown = withParents(all, numbers)
+  const lines = all.filter((_, index) => shown.includes(index + 1))
   const indent = Math.min(...lines.map((line) => line.search(/\S/)))
   return codeParts(
     'manifest',

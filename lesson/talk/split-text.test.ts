@@ -33,6 +33,10 @@ it.each<[string, string, number, string[]]>([
   ['joins the lines around another <br>', 'One.<br><br>Use `<br>`.', 40, ['One. Use `<br>`.']],
   ['gives an image a text of its own', 'See:\n![a](b.png)\nSo.', 40, ['See:', '![a](b.png)', 'So.']],
   ['leaves out a line for the learner alone', 'One.\n\nPress Tab. <!-- no-talk -->\n', 40, ['One.']],
+  ['names no Apply button', 'Press **Apply**, and wait.', 40, ['Apply the manifest, and wait.']],
+  ['names none within a sentence', 'Then press **Apply**.', 40, ['Then apply the manifest.']],
+  ['names none in Korean', '**적용**을 누르세요.', 40, ['매니페스트를 적용하세요.']],
+  ['keeps the form of the Korean verb', '**적용**을 누른 다음', 40, ['매니페스트를 적용한 다음']],
   ['makes nothing of nothing', ' \n<!-- predict -->\n', 40, []],
 ])('%s', (_, markdown, width, expected) => {
   expect(splitText(markdown, width).map(({ text }) => text)).toEqual(expected)

@@ -1,5 +1,6 @@
 // Divides Markdown into texts that a back row can read. No word is dropped, and no split falls inside inline markup.
 import { type CodeBlock, replaceCodeBlocks } from '../code-blocks.ts'
+import { rewordApply } from './reword-apply.ts'
 
 /** A short text, and the code block that follows it. Either may be missing. */
 export type Passage = { readonly text: string; readonly block?: CodeBlock }
@@ -30,12 +31,16 @@ export function splitText(markdown: string, maxWidth: number): Passage[] {
     blocks.push(block)
     return '\0'
   })
-  return prose.split('\0').flatMap((part, index): Passage[] => {
-    const texts = part.split(divider).flatMap((section) => (section ? pack(unitsOf(section, maxWidth), maxWidth) : []))
-    const block = blocks[index]
-    if (!block) return texts.map((text) => ({ text }))
-    return [...texts.slice(0, -1).map((text) => ({ text })), { text: texts.at(-1) ?? '', block }]
-  })
+  return rewordApply(prose)
+    .split('\0')
+    .flatMap((part, index): Passage[] => {
+      const texts = part
+        .split(divider)
+        .flatMap((section) => (section ? pack(unitsOf(section, maxWidth), maxWidth) : []))
+      const block = blocks[index]
+      if (!block) return texts.map((text) => ({ text }))
+      return [...texts.slice(0, -1).map((text) => ({ text })), { text: texts.at(-1) ?? '', block }]
+    })
 }
 
 function unitsOf(markdown: string, maxWidth: number): Unit[] {

@@ -26,7 +26,7 @@ it('takes the prompt of a shell behind ssh for the end of a command', () => {
 it.each([
   [9, '$a 1 2 3 4 5 $b x'],
   [7, '$a 1 … 4 5 $b x'],
-  [4, '$a 5 $b x'],
+  [4, '$a … 5 $b x'],
   [1, '$b'],
 ])('shares %i rows between commands', (maxRows, expected) => {
   const log = logOf({ type: 'exec', line: 'a' }, '1\n2\n3\n4\n5\n', exit, { type: 'exec', line: 'b' }, 'x\n', exit)
@@ -40,6 +40,13 @@ const fiveCommands = logOf(
 
 it('drops the oldest commands to leave room for output', () => {
   expect(logRows(fiveCommands, 4).map(({ text }) => text)).toEqual(['d', 'x', 'e', 'x'])
+})
+
+it('drops commands that only prepare before it shortens output', () => {
+  const outputs = { apply: 'service/shop created\n', sleep: '', get: '1\n2\n3\n4\n' }
+  const log = logOf(...Object.entries(outputs).flatMap(([line, text]) => [{ type: 'exec', line } as const, text, exit]))
+  expect(logRows(log, 5).map(({ text }) => text)).toEqual(['get', '1', '2', '3', '4'])
+  expect(logRows(log, 8)).toHaveLength(8)
 })
 
 it('keeps an error rather than the exit code after it', () => {
@@ -57,6 +64,6 @@ it.each([
   [10, 5],
   [5, 3],
 ])('fits output that wraps at %i columns into five lines with %i rows', (columns, rows) => {
-  const log = logOf({ type: 'exec', line: 'a' }, '0123456789\n'.repeat(4), exit)
+  const log = logOf({ type: 'exec', line: 'a' }, '01234567\n'.repeat(4), exit)
   expect(fittedRows(log, 5, 5, columns)).toHaveLength(rows)
 })

@@ -18,6 +18,7 @@ const remotePrompt = /(\S+@\S+|^\S* ?)[$#] $(?![\s\S])/m
 
 /** kubectl exec prints it after the error that says why. */
 const exitNotice = /^command terminated with exit code \d+$/
+const applyNotice = /^\S+\/\S+ (created|configured)$/
 
 export function logOutput(
   log: readonly LoggedCommand[],
@@ -51,6 +52,9 @@ export function logRows(log: readonly LoggedCommand[], maxRows: number): LogRow[
   const isCrowded = (): boolean => commands.reduce((sum, { lines }) => sum + 1 + lines.length, 0) > maxRows
   if (isCrowded())
     for (const { lines } of commands) if (lines.length > 1 && exitNotice.test(lines.at(-1) ?? '')) lines.pop()
+  // The first commands often only prepare what a later one prints.
+  while (isCrowded() && commands.length > 1 && commands[0]?.lines.every((text) => applyNotice.test(text)))
+    commands.shift()
   while (isCrowded() && commands.length > Math.ceil(maxRows / 2)) commands.shift()
   for (let free = maxRows - commands.length; free > 0; free--) {
     const waiting = commands.filter(({ lines, rows }) => rows < lines.length)
@@ -60,7 +64,10 @@ export function logRows(log: readonly LoggedCommand[], maxRows: number): LogRow[
   const output = (text: string): LogRow => ({ type: 'output', text })
   return commands.flatMap(({ line, lines, rows }): LogRow[] => {
     const start: LogRow[] = rows < lines.length && rows >= 3 ? [output(lines[0] ?? ''), { type: 'gap', text: '…' }] : []
-    return [{ type: 'command', text: line }, ...start, ...lines.slice(lines.length - rows + start.length).map(output)]
+    const end = lines.slice(lines.length - rows + start.length)
+    // Without a row for the gap, the end would look like the whole output.
+    if (rows > 0 && rows < lines.length && start.length === 0) end[0] = `… ${end[0]}`
+    return [{ type: 'command', text: line }, ...start, ...end.map(output)]
   })
 }
 

@@ -14,6 +14,8 @@ import { type TalkRun, useTalk } from './talk-store.ts'
 const pollMs = 80
 /** In virtual time, as in `lesson test`. */
 const limitMs = { command: 330_000, watch: 15_000, check: 120_000, unchecked: 15_000 }
+/** In virtual time. Views show a failed request for a while, so a task that was just solved would still look broken. */
+const settleMs = 4000
 const watches = /^\s*watch |\s(-w|--watch|--follow|port-forward|proxy)\b|\b(logs|tail|journalctl)\s(.*\s)?-f/
 
 /** A line is on its way to the shell. The terminal sends the next one as soon as it sees a prompt. */
@@ -78,8 +80,11 @@ export async function finishRun(page: number, hasCheck: boolean): Promise<void> 
   for (const patience of ['wait', limitMs.check, 'wait'] as const)
     if (hasCheck && !hasPassed(page)) await check(patience)
   await pause()
+  const content = usePlayer.getState().lesson?.pages[page]
+  // The answer to a prediction may be a state that does not last.
+  if (hasCheck && !content?.prediction) await seek((await recording()).untilMs + settleMs)
   const { untilMs: toMs } = await recording()
-  const momentMs = usePlayer.getState().lesson?.pages[page]?.moment && (await momentOf(page))
+  const momentMs = content?.moment && (await momentOf(page))
   const run = runOf(page)
   if (run) changeRun(page, { ...run, momentMs, toMs })
 }

@@ -3,6 +3,7 @@
 import { Check } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { type Slide, type SlideCode, slideLimits } from '../../../../lesson/talk/slides.ts'
+import { textWidth } from '../../../../lesson/talk/split-text.ts'
 import type { LessonPage, Quiz } from '../../../../workers/contract/lesson.ts'
 import { Caption } from '../../../explain/caption.tsx'
 import { CommandRows } from '../../../explain/command-rows.tsx'
@@ -16,8 +17,8 @@ import { classNames } from '../../../ui/class-names.ts'
 import { Markdown } from '../text/markdown.tsx'
 import { useTalk } from './talk-store.ts'
 
-/** The run's slide has little text, and room for more output. */
-const outputRoom = { run: { rows: 8, height: 8 }, later: { rows: 5, height: 6 } }
+/** A run's slide with one line of text has room for more output. */
+const outputRows = { run: 8, other: 6 }
 
 type Props = { readonly slide: Slide; readonly lessonPage: LessonPage | undefined }
 
@@ -33,7 +34,8 @@ export function SlideBody({ slide, lessonPage }: Props): ReactNode {
   const isAuto = usePlayback(({ speed }) => speed === 'story')
   const isNarrated = useWalkthrough(({ view }) => view.current?.isActive) && isAuto && isRunning && type === 'run'
   const showsOutput = !code && log && log.length > 0 && ['run', 'event', 'explanation'].includes(type)
-  const room = type === 'run' || output ? outputRoom.run : outputRoom.later
+  const isOneLine = textWidth(slide.text) <= slideLimits.text / 2
+  const rows = (type === 'run' || output) && isOneLine ? outputRows.run : outputRows.other
   // Type scales with --stage-px, so only a stage wider than 1536 × 1080 has more columns.
   const columns = slideLimits.codeColumns * Math.max(1, innerWidth / 1536 / (innerHeight / 1080))
   const words = <Markdown text={{ en: event || slide.text, directory }} />
@@ -44,7 +46,7 @@ export function SlideBody({ slide, lessonPage }: Props): ReactNode {
       </div>
       {quiz && <Choices quiz={quiz} isAnswered={type === 'answer'} />}
       {code && <Code code={code} />}
-      {showsOutput && <CommandRows rows={fittedRows(log, room.rows, room.height, columns)} />}
+      {showsOutput && <CommandRows rows={fittedRows(log, rows, rows, columns)} />}
     </>
   )
 }
