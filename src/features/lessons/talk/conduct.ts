@@ -23,6 +23,8 @@ import { noTalk, perform, saveTalk, type TalkRun, type TalkStatus, useTalk } fro
 const maxIdleMs = 90_000
 /** In virtual time: the replay of a moment starts this long before it, and jumps over the last part. */
 const [leadInMs, arrivalMs] = [2000, 40]
+/** In virtual time. At the instant of its deletion, a pod still looks ready: the kubelet has yet to react. */
+const afterDeletionMs = 50
 
 /** Scripts that wait for the detour to begin. */
 const detourScripts: string[] = []
@@ -94,7 +96,8 @@ class Conductor {
     if (run && slide.type === 'run') return this.#showRun(index, slide.page, run, hadStarted, isCurrent)
     if (run?.momentMs !== undefined && slide.type === 'event') {
       const { momentMs } = run
-      return this.#replay(index, slide.page, { ...run, fromMs: momentMs - leadInMs, toMs: momentMs }, isCurrent)
+      const toMs = momentMs + (page.moment?.type === 'deleted' ? afterDeletionMs : 0)
+      return this.#replay(index, slide.page, { ...run, fromMs: momentMs - leadInMs, toMs }, isCurrent)
     }
     const isLatest = slide.page === this.#openPage()
     const startMs = usePlayer.getState().attempt?.entries[slide.page]?.result?.readyAtMs ?? 0
