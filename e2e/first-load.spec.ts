@@ -59,6 +59,25 @@ test('a first visit and its first command load the worker in a few files', async
   expect(chunks.sort(), [...names].join(' ')).toEqual(['first', 'laptop', 'part', 'workload'])
 })
 
+test('the untouched first screen pauses while its tab is hidden', async ({ page, troubles: _ }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  const setHidden = (isHidden: boolean) =>
+    page.evaluate((value) => {
+      Object.defineProperty(document, 'hidden', { value, configurable: true })
+      document.dispatchEvent(new Event('visibilitychange'))
+    }, isHidden)
+  await page.goto('./')
+  await expect(button('Delete a pod')).toBeEnabled({ timeout: 60_000 })
+  await setHidden(true)
+  await expect(button('Play')).toBeVisible()
+  await setHidden(false)
+  await expect(button('Pause')).toBeVisible()
+  await setHidden(true)
+  await expect(button('Play')).toBeVisible()
+  // An action ends the first screen, and its run goes on in the background.
+  expect(await page.evaluate(() => window.wheelhouse.exec('kubectl get nodes'))).toBe(0)
+})
+
 const staticImport = /(?:from|import)\s*["'`]\.\/([\w.-]+\.js)/g
 
 /** A script of the build with all loaded ones that it, or one of these, refers to. */

@@ -18,6 +18,7 @@ import { focusIfLost } from '../../ui/focus-if-lost.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import '../../explain/caption.css'
 import './welcome.css'
+import { pauseWhileHidden } from './pause-while-hidden.ts'
 
 type Props = {
   readonly onEmptyCluster: () => void
@@ -32,6 +33,7 @@ export function Welcome({ onEmptyCluster, onFirstLesson, children }: Props): Rea
   const isLive = useConnection(({ connection }) => connection.phase === 'live')
   const canDelete = useCluster((cluster) => stage === 'invitation' && scenarioOf('deletion', cluster) !== undefined)
   useWalkthroughEnd()
+  useEffect(() => (stage === 'invitation' && isLive ? pauseWhileHidden() : undefined), [stage, isLive])
   if (stage === 'deleting') return children
   if (!text) return null
   const deletePod = (): void => {

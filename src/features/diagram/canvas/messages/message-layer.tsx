@@ -15,8 +15,8 @@ import { Sprites } from './sprites.ts'
 
 /** Below this many virtual ms a real ms, there is time to read what a message says. */
 const readableRate = 0.12
-/** The pause between pictures of routine traffic. With the wait for the next frame, it gives 20 pictures a second. */
-const routinePauseMs = 40
+/** The pause between pictures of routine traffic. With the wait for the next frame, it gives about 17 pictures a second. */
+const routinePauseMs = 50
 
 /**
  * The canvas over the cards on which messages move and pods fly. It draws only while something is in flight and time passes.
