@@ -34,7 +34,7 @@ const en = {
   causes: {
     'no-address': 'No address',
     'name-not-found': 'Name not found',
-    'dns-unavailable': 'DNS is down',
+    'dns-unavailable': 'No DNS reply',
     'no-route': 'No rule matches',
     'no-endpoints': 'No ready pod',
     policy: 'Denied by policy',
@@ -106,7 +106,7 @@ export const trafficText: BundledTexts<typeof en> = {
     causes: {
       'no-address': '주소 없음',
       'name-not-found': '이름 조회 실패',
-      'dns-unavailable': 'DNS 장애',
+      'dns-unavailable': 'DNS 응답 없음',
       'no-route': '맞는 규칙 없음',
       'no-endpoints': '준비된 파드 없음',
       policy: '정책으로 차단',
