@@ -1,5 +1,4 @@
 // Lexical operations on paths. They do not follow symlinks.
-import { memoizeText } from '../../apimachinery/memoize.ts'
 
 /** `a/../b` from `/x` is `/x/b`. */
 export function absolutePath(cwd: string, path: string): string {
@@ -24,8 +23,8 @@ export function dirname(path: string): string {
  * The same text, as the engine's one copy for property keys. A substring would keep its whole path in memory, and every pod
  * has files with the same names.
  */
-export const internedName = memoizeText((name): string => {
+export function internedName(name: string): string {
   const keys: Record<string, boolean> = Object.create(null)
   keys[name] = true
   return Object.keys(keys)[0] as string
-}, 2000)
+}
