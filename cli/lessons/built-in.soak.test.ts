@@ -4,18 +4,21 @@ import { bundleCli, lessonsTimeoutMs, testWithBundle } from '../testing/bundled-
 import { lessonsIn } from './lesson-directory.ts'
 
 const lessons = lessonsIn('public/lessons')
-const directories = lessons.map(({ directory }) => directory)
 const seeds = Array.from({ length: 10 }, (_, index) => 10 + index)
+/** All lessons together take too long for one process's timeout. */
+const parts = [1, 2, 3, 4]
 
 vi.setConfig({ maxConcurrency: availableParallelism() })
 beforeAll(bundleCli, lessonsTimeoutMs)
 
-it.concurrent.for(seeds)(
-  'every lesson passes under seed %i',
+it.concurrent.for(seeds.flatMap((seed) => parts.map((part) => ({ seed, part }))))(
+  'part $part of the lessons passes under seed $seed',
   { timeout: lessonsTimeoutMs },
-  async (seed, { expect }) => {
+  async ({ seed, part }, { expect }) => {
+    const own = lessons.filter((_, index) => parts[index % parts.length] === part)
+    const directories = own.map(({ directory }) => directory)
     const reports = await testWithBundle(directories, seed, seed === seeds[0] ? [] : ['--skip-derived'])
-    for (const { id } of lessons)
+    for (const { id } of own)
       expect.soft(reports.get(id)).toEqual({ id, problems: [], setupOk: true, failsBefore: true, passesAfter: true })
   },
 )

@@ -5,7 +5,7 @@ import { packagePath } from '../package-path.ts'
 
 type Report = { readonly id: string; readonly problems: readonly string[] }
 
-/** For one seed, on a busy machine. */
+/** For one process, on a busy machine. */
 export const lessonsTimeoutMs = 30 * 60_000
 
 export async function bundleCli(): Promise<void> {
