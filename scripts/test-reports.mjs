@@ -21,7 +21,12 @@ export function vitestResults({ testResults }) {
 
 /** @returns {Results} */
 export function playwrightResults({ suites }) {
-  const specsOf = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specsOf)]
+  const specsOf = (suite) => [
+    ...(suite.specs ?? []),
+    ...(suite.suites ?? []).flatMap((group) =>
+      specsOf(group).map((spec) => ({ ...spec, title: `${group.title} › ${spec.title}` })),
+    ),
+  ]
   const results = { passed: 0, flaky: [], failed: [] }
   for (const spec of suites.flatMap(specsOf))
     for (const test of spec.tests) {

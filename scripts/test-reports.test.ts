@@ -21,9 +21,9 @@ it('counts the flaky tests of Playwright apart from the passed ones', () => {
     title: status,
     tests: [{ status, results: [] }],
   }))
-  expect(playwrightResults({ suites: [{ suites: [{ specs }] }] })).toEqual({
+  expect(playwrightResults({ suites: [{ suites: [{ title: 'WebKit', specs }] }] })).toEqual({
     passed: 1,
-    flaky: ['a › flaky'],
-    failed: ['a › unexpected'],
+    flaky: ['a › WebKit › flaky'],
+    failed: ['a › WebKit › unexpected'],
   })
 })
