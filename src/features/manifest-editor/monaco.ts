@@ -1,5 +1,6 @@
 // Monaco with what a manifest needs and no more, its workers, and the YAML language with the cluster's schema. This file
 // and all it imports load when the editor is first shown.
+import './monaco-clipboard.ts'
 import * as monaco from 'monaco-editor/editor'
 import 'monaco-editor/features/bracketMatching/register'
 import 'monaco-editor/features/clipboard/register'
