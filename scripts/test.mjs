@@ -46,9 +46,11 @@ const slowUnitTests = [
   'e2e/article.test.ts',
   'e2e/components.test.ts',
   'e2e/kubeadm.test.ts',
+  'e2e/released/format-2-runs.test.ts',
   'e2e/released/released.test.ts',
   'e2e/released/surface-0.3.0.test.ts',
   'workers/clients/kubectl/examples/examples.test.ts',
+  'workers/control-plane/kube-apiserver/hostile-text.test.ts',
 ]
 
 /** Playwright matches this against file names, titles and tags. */
