@@ -77,7 +77,7 @@ function AppBody(props: ViewProps<'app'>): ReactNode {
     <div className={classNames('map', isList && 'is-list')} style={isList ? undefined : { ...pane, scale: 1 / scale }}>
       <div className="map-main">
         {cards.length === 0 ? (
-          <div className="view-empty">
+          <div className="view-empty" style={isList ? undefined : { zoom: scale }}>
             <strong>{text.empty}</strong>
             <span>{text.emptyHint}</span>
           </div>
