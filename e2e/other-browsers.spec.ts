@@ -22,7 +22,7 @@ for (const browser of [firefox, webKit])
 
     test('applies manifests, runs kubectl and keeps the run over a reload', async () => {
       expect(await runJourney(browser, '?seed=1', applyAndReload)).toEqual(
-        report(['boot', 'supported', 'apply', 'guestbook', 'request', 'autosave', 'reload', 'same pods']),
+        report(['boot', 'supported', 'apply', 'guestbook', 'map', 'request', 'autosave', 'reload', 'same pods']),
       )
     })
 

@@ -3,9 +3,10 @@ import type { Driver } from './page-driver.ts'
 
 export async function applyAndReload({ all, check, click, sh, isReloaded, reload }: Driver): Promise<void> {
   const running = (name: string) => all(`#diagram [aria-label^="Pod ${name}"][aria-label*=": Running"]`).length
+  const readyMap = () => all('[data-view="app"]', '4 workloads · 4 ready')[0]
   const uids = 'kubectl get pods -o jsonpath={.items[*].metadata.uid}'
   if (isReloaded) {
-    await check('reload', () => window.wheelhouse && running('hello-web') === 3)
+    await check('reload', () => window.wheelhouse && /hello-web\s*3\/3/.test(readyMap()?.innerText ?? ''))
     await window.wheelhouse.setSpeed(10)
     return sh('same pods', `[ -s uids ] && [ "$(${uids})" = "$(cat uids)" ]`)
   }
@@ -16,6 +17,8 @@ export async function applyAndReload({ all, check, click, sh, isReloaded, reload
   await check('apply', () => running('hello-web') === 3)
   const guestbook = await (await fetch('manifests/guestbook.yaml')).text()
   await sh('guestbook', `kubectl apply -f - <<'EOF' && kubectl rollout status deployment/frontend\n${guestbook}\nEOF`)
+  // Several workloads open the map, which a reload restores.
+  await check('map', readyMap)
   // kube-proxy needs a moment to add the new endpoints.
   await sh('request', `sleep 5; kubectl exec deployment/hello-web -- curl -sf frontend && ${uids} > uids`)
   await check('autosave', () => JSON.parse(localStorage.getItem('wheelhouse.last-session') ?? '{}').actions >= 3)
