@@ -10,7 +10,7 @@ spec:
   selector: {matchLabels: {app: shop}}
   template:
     metadata: {labels: {app: shop}}
-    spec: {containers: [{name: shop, image: "example/shop:1", resources: {requests: {cpu: 50m}, limits: {cpu: 50m}}}]}
+    spec: {containers: [{name: shop, image: "example/shop:1", resources: {requests: {cpu: 50m}, limits: {cpu: 50m}}, readinessProbe: {tcpSocket: {port: 8080}, initialDelaySeconds: 4, periodSeconds: 1}}]}
 EOF
 kubectl expose deployment shop --port=80 --target-port=8080
 kubectl rollout status deployment shop

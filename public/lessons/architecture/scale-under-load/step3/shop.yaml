@@ -20,3 +20,8 @@ spec:
               cpu: 50m
             limits:
               cpu: 50m
+          readinessProbe:
+            tcpSocket:
+              port: 8080
+            initialDelaySeconds: 4
+            periodSeconds: 1
