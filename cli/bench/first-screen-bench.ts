@@ -80,6 +80,8 @@ async function hiddenPercent(page: Page, browser: Browser): Promise<number> {
   const tab = await session.send('Target.createTarget', { url })
   await page.waitForTimeout(idleMs)
   const cover = await session.send('Target.createTarget', { url: 'about:blank' })
+  // The renderer has a burst of work in the first half minute after it is hidden.
+  await page.waitForTimeout(2 * idleMs)
   const percent = await idlePercent(page, browser)
   const reply = new Promise<{ message: string }>((resolve) => session.once('Target.receivedMessageFromTarget', resolve))
   const params = { expression: 'document.hidden && wheelhouse.now() > 0' }
