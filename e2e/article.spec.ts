@@ -88,6 +88,7 @@ test('on a phone, a figure works by keyboard, and so does its markup in a blank 
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
     await expect(widget.locator('html')).toHaveAttribute('data-theme', colorScheme)
+    await expect(button).toHaveCSS('transition-duration', /^0s(, 0s)*$/)
     expect(await violationsOf(page)).toEqual([])
   }
 
