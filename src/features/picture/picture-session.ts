@@ -1,12 +1,13 @@
 // Borrows the main pane for pictures. Whatever a session changes (moment, playback, view, theme, size) it puts back, also
 // after an error or a cancellation, and it never advances the cluster.
+
+import { showPaused, showTime } from '../../bridge/await-playback.ts'
 import * as commands from '../../bridge/commands.ts'
 import { refreshWalkthrough } from '../../bridge/walkthrough.ts'
 import { currentText } from '../../i18n/text.ts'
-import { currentCluster } from '../../state/cluster/cluster-store.ts'
 import { useConnection } from '../../state/cluster/connection.ts'
 import { usePreferences } from '../../state/preferences.ts'
-import { shownMs, usePlayback } from '../../state/time/playback.ts'
+import { usePlayback } from '../../state/time/playback.ts'
 import { isPictureDelayed, usePictureMode } from '../../state/views/picture-mode.ts'
 import { useShownView } from '../../state/views/shown-view.ts'
 import { useWorkspace } from '../../state/workspace.ts'
@@ -52,7 +53,7 @@ async function runSession<T>(options: SessionOptions, task: (session: PictureSes
     await until(() => pane.querySelector('.view-stage, .view-empty, .diagram-canvas, [role=alert]') !== null, signal)
     const pictureAt = async (atMs?: number, run = ''): Promise<string> => {
       signal?.throwIfAborted()
-      if (atMs !== undefined) await seek(atMs, signal)
+      if (atMs !== undefined) await showTime(atMs, signal)
       if (isLive) await refreshWalkthrough()
       await settle(pane, signal)
       return drawPicture(pane, run)
@@ -96,9 +97,7 @@ function resize(pane: HTMLElement, size: PictureSize | undefined): void {
 /** Pauses, and returns the function that goes back to this moment and resumes. */
 async function holdPlayback(isClip: boolean): Promise<() => Promise<void>> {
   const { playing, speed } = usePlayback.getState()
-  await commands.pause()
-  await until(() => !usePlayback.getState().playing && shownMs() === currentCluster().nowMs)
-  const { nowMs } = currentCluster()
+  const nowMs = await showPaused()
   const { current } = await refreshWalkthrough()
   // At Auto speed, each step of the past would dim the rest of the picture for a frame or two.
   if (isClip) await commands.setSpeed(1)
@@ -113,12 +112,6 @@ async function holdPlayback(isClip: boolean): Promise<() => Promise<void>> {
     }
     if (playing) await commands.play()
   }
-}
-
-async function seek(atMs: number, signal: AbortSignal | undefined): Promise<void> {
-  const reachedMs = await commands.seek(atMs)
-  // Frames and replies travel on separate ports, in either order.
-  await until(() => currentCluster().nowMs === reachedMs && shownMs() === reachedMs, signal)
 }
 
 /** Waits until a whole animation frame passes in which nothing is outstanding and nothing changes. */

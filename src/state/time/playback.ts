@@ -53,6 +53,11 @@ export function shownMs(wallMs: number = performance.now()): number {
   return virtualNow(clock, wallMs)
 }
 
+/** Real ms until the picture has reached the time of the latest frame. */
+export function glideLeftMs(): number {
+  return Math.max(0, clock.atWallMs + clock.overMs - performance.now())
+}
+
 export function resetPlayback(): void {
   clock = startClock
 }
