@@ -1,5 +1,6 @@
 // Autoscalers that cannot work: no target, no metrics, or no requests to take a percentage of.
 import { stringAt } from '../../../apimachinery/json-value.ts'
+import { because } from '../causes/table.ts'
 import { code, describeCommand, type Finding, keyFor, keyText, sentence } from '../finding.ts'
 import { missingObject } from '../missing-object.ts'
 import { metricsStandIn } from '../stand-ins.ts'
@@ -32,25 +33,23 @@ export function* autoscalerProblems(survey: Survey): Iterable<Finding> {
     } else if (active?.reason === 'FailedGetResourceMetric' && !survey.get('APIService', '', 'v1beta1.metrics.k8s.io'))
       yield {
         ...base,
-        cause: 'no-metrics',
+        ...because('no-metrics', {}),
         subject: 'cluster',
         field: 'spec.metrics',
-        title: sentence('This cluster has no metrics-server.', '이 클러스터에는 metrics-server가 없습니다.'),
         standIn: metricsStandIn(),
       }
-    else if (
-      resource &&
-      app?.spec.containers.some(({ resources }) => !resources?.requests?.[resource] && !resources?.limits?.[resource])
-    )
-      yield {
-        ...base,
-        cause: 'no-request',
-        object: keyFor(target),
-        field: `${app.specField}.containers[0].resources`,
-        title: sentence(
-          `${code(name)} has no ${code(resource)} request, so its utilization cannot be computed.`,
-          `${code(name)}에 ${code(resource)} 요청량이 없어 사용률을 계산할 수 없습니다.`,
-        ),
-      }
+    else if (resource && app) {
+      const { containers } = app.spec
+      const container = containers.find(
+        ({ resources }) => !resources?.requests?.[resource] && !resources?.limits?.[resource],
+      )
+      if (container)
+        yield {
+          ...base,
+          ...because('no-request', { workload: name, container: container.name, resource }),
+          object: keyFor(target),
+          field: `${app.specField}.containers[${containers.indexOf(container)}].resources`,
+        }
+    }
   }
 }
