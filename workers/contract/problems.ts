@@ -12,15 +12,48 @@ export type ProblemEffect = {
   readonly text: Sentence
 }
 
+/**
+ * What a finding rests on.
+ * - `manifest`: the input is wrong on any cluster. That includes a missing object if another was evidently meant.
+ * - `cluster`: this cluster lacks something that another may have. `missing` or `needs` says what, where that is known.
+ * - `simulation`: a real cluster would run something that is only a stand-in here, or is not simulated.
+ */
+export type Basis = 'manifest' | 'cluster' | 'simulation'
+
+/** The nodes on which a workload's pods would fit. */
+export type NodeNeeds = {
+  /** From `nodeSelector` and required node affinity. */
+  readonly labels: Readonly<Record<string, string>>
+  /** One pod's requests as quantities, such as `{ memory: '16Gi', 'nvidia.com/gpu': '1' }`. */
+  readonly requests: Readonly<Record<string, string>>
+  /** The workload's number of pods. That many nodes are always enough. */
+  readonly count: number
+  /** The labels whose values the pods spread over, such as `topology.kubernetes.io/zone`. */
+  readonly topologyKeys: readonly string[]
+}
+
+/** What a cluster would need, besides `Problem.missing`, for a finding to go away. */
+export type ClusterNeeds = {
+  readonly nodes?: NodeNeeds
+  /** A name outside the cluster, with the port if the manifest gives one. */
+  readonly host?: { readonly name: string; readonly port?: number }
+  /** The keys that are read from the missing Secret or ConfigMap. */
+  readonly keys?: readonly string[]
+  /** A class that provisions volumes with these access modes. */
+  readonly storage?: { readonly className: string; readonly accessModes: readonly string[] }
+}
+
 export type Problem = {
   /** The same for as long as the cause lasts. */
   readonly id: string
   /** The kind of cause, such as `missing-key`. */
   readonly cause: string
+  readonly basis: Basis
   /** The object whose manifest or state is at fault. */
   readonly object: ObjectKey
   /** What `object` refers to, but does not exist. */
   readonly missing?: ObjectKey
+  readonly needs?: ClusterNeeds
   /** The cause in one sentence. */
   readonly title: Sentence
   /** What would fix it, or the nearest match. */

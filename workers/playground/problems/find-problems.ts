@@ -66,13 +66,15 @@ export function findProblems(context: ViewContext): readonly Problem[] {
 }
 
 function toProblem(survey: Survey, id: string, findings: readonly [Finding, ...Finding[]]): Problem {
-  const { cause, object, missing, title, advice, evidence, command, standIn, field = '' } = findings[0]
+  const { cause, object, missing, needs, title, advice, evidence, command, standIn, field = '' } = findings[0]
   const source = findings[0].source ?? sourceOf(survey.context, object, field)
   return {
     id,
     cause,
+    basis: (missing || needs || standIn) && !(cause === 'missing-object' && advice) ? 'cluster' : 'manifest',
     object,
     ...(missing && { missing }),
+    ...(needs && { needs }),
     title,
     ...(advice && { advice }),
     effects: effectsOf(survey, findings),

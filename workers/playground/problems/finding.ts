@@ -6,6 +6,7 @@ import type { App } from './apps.ts'
 
 export type Finding = Pick<Problem, 'cause' | 'object' | 'title' | 'evidence' | 'command'> & {
   readonly missing?: ObjectKey | undefined
+  readonly needs?: Problem['needs']
   readonly advice?: Sentence | undefined
   readonly standIn?: string | undefined
   /** Findings with the same cause and subject are one problem. Default: `missing`, or else `object`. */

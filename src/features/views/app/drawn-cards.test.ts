@@ -35,6 +35,7 @@ function problem(object: string, missing = '', effects: readonly string[] = []):
     ...(missing && { missing: key(missing) }),
     title: text,
     effects: effects.map((one) => ({ object: key(one), text })),
+    basis: 'manifest',
     evidence: '',
     command: '',
   }

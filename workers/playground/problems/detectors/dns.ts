@@ -152,6 +152,7 @@ function causeOf(survey: Survey, app: App, { question, server }: Lookup, dns: Se
     ...base,
     cause: 'unknown-host',
     subject: question,
+    needs: { host: { name: question } },
     title: sentence(
       `The name ${code(question)} does not resolve here.`,
       `여기서는 ${code(question)} 이름을 찾을 수 없습니다.`,

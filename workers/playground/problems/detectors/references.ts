@@ -46,7 +46,12 @@ export function* referenceProblems(survey: Survey): Iterable<Finding> {
     const wanted = uses.flatMap(
       (one) => (one.name === target.name && keyText(one.target) === keyText(target) && one.key) || [],
     )
-    yield { ...base, ...missingObject(survey, target), standIn: objectStandIn(target, wanted) }
+    yield {
+      ...base,
+      ...missingObject(survey, target),
+      needs: { keys: [...new Set(wanted)] },
+      standIn: objectStandIn(target, wanted),
+    }
   }
 }
 
