@@ -176,6 +176,17 @@ describe('the architecture', () => {
     expect(breaches).toEqual([])
   })
 
+  it('changes a store only in the module that creates it', () => {
+    const breaches = sources.flatMap(({ path, code }) =>
+      [...code.matchAll(/(\w*)\s*\.setState\b|\bsetState\b[\w\s,:]*\} = (\w+)/g)]
+        .map(([, receiver, destructured]) => receiver ?? destructured)
+        // `this` is a React class component.
+        .filter((store) => store !== 'this' && !new RegExp(`\\b${store}(: .+)? = create(Store)?[<(]`).test(code))
+        .map((store) => `${path}: ${store}.setState`),
+    )
+    expect(breaches).toEqual([])
+  })
+
   it('has comlink in two places only', () => {
     const users = sources.filter(({ imports }) => imports.some(({ to }) => to === 'comlink')).map(({ path }) => path)
     expect(users.sort()).toEqual(['src/bridge/connect.ts', 'workers/cluster.worker.ts'])

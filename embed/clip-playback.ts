@@ -2,7 +2,7 @@
 import * as commands from '../src/bridge/commands.ts'
 import { currentCluster, onFrame } from '../src/state/cluster/cluster-store.ts'
 import { usePlayback } from '../src/state/time/playback.ts'
-import { useClip } from './clip.ts'
+import { hidePoster, loopClip, releaseClip, useClip } from './clip.ts'
 import { onReceivedFrame } from './frames.ts'
 import { until } from './until.ts'
 
@@ -31,18 +31,13 @@ export async function replay(): Promise<void> {
 
 /** Replaces the poster with the player. */
 export async function leavePoster(isPaused: boolean): Promise<void> {
-  useClip.setState({ isPoster: false })
+  hidePoster()
   await rewind()
   if (!isPaused) await commands.play()
 }
 
 export function setLooping(isLooping: boolean): void {
-  useClip.setState(({ range, isBounded }) => ({
-    isLooping,
-    isBounded: isLooping || isBounded,
-    // An unbounded clip has grown with the run.
-    range: range && !isBounded ? { ...range, toMs: Math.max(range.toMs, currentCluster().headMs) } : range,
-  }))
+  loopClip(isLooping, currentCluster().headMs)
 }
 
 /** Stops or loops at the end point. Acting on the cluster ends playback and continues from the end of the run. */
@@ -68,7 +63,7 @@ export function followClip(): void {
     else if (playing || nowMs > range.toMs) move(commands.pause().then(() => commands.seek(range.toMs)))
   })
   commands.onActing(async () => {
-    useClip.setState({ isBounded: false, isLooping: false })
+    releaseClip()
     // Paused, the present stays where it is until the seek arrives.
     await commands.pause()
     await seekAndWait(currentCluster().headMs)

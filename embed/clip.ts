@@ -34,3 +34,57 @@ export const useClip = create<Clip>(() => ({
   problems: [],
   actions: [],
 }))
+
+export function hidePoster(): void {
+  useClip.setState({ isPoster: false })
+}
+
+export function loopClip(isLooping: boolean, headMs: number): void {
+  useClip.setState(({ range, isBounded }) => ({
+    isLooping,
+    isBounded: isLooping || isBounded,
+    // An unbounded clip has grown with the run.
+    range: range && !isBounded ? { ...range, toMs: Math.max(range.toMs, headMs) } : range,
+  }))
+}
+
+/** Lets the cluster run on past the end point. */
+export function releaseClip(): void {
+  useClip.setState({ isBounded: false, isLooping: false })
+}
+
+export function beginPreparing(actions: readonly ReaderAction[]): void {
+  useClip.setState({ isPreparing: true, actions })
+}
+
+export function defineClip(range: Range | undefined, ending: Pick<Clip, 'isBounded' | 'isLooping'>): void {
+  useClip.setState({ range, ...ending })
+}
+
+export function offerActions(actions: readonly ReaderAction[], beforeActions: Recording): void {
+  useClip.setState({ actions, beforeActions })
+}
+
+export function finishPreparing(problems: readonly string[], isPoster: boolean): void {
+  useClip.setState({ problems, isPoster, isPreparing: false })
+}
+
+export function discardClip(): void {
+  useClip.setState({ range: undefined, isBounded: false, problems: [], actions: [] })
+}
+
+export function dismissClipProblems(): void {
+  useClip.setState({ problems: [] })
+}
+
+export function showCaptions(hasCaptions: boolean): void {
+  useClip.setState({ hasCaptions })
+}
+
+export function boundClip(isBounded: boolean): void {
+  useClip.setState({ isBounded })
+}
+
+export function markPreparing(isPreparing: boolean): void {
+  useClip.setState({ isPreparing })
+}

@@ -5,7 +5,7 @@ import { type PlayerText, playerText } from '../src/i18n/bundled/player.ts'
 import { timeText } from '../src/state/time/time-text.ts'
 import { ownInputs } from '../src/state/welcome.ts'
 import { address } from './address.ts'
-import { type Range, useClip } from './clip.ts'
+import { beginPreparing, defineClip, finishPreparing, offerActions, type Range } from './clip.ts'
 import { followClip, rewind, seekAndWait } from './clip-playback.ts'
 import type { Mistake } from './fence.ts'
 import { releaseFrames } from './frames.ts'
@@ -67,7 +67,7 @@ async function openClip(
   const isAtStart = options.from === '' && (first === setup || !address.hash.startsWith('#w'))
   const resumeViews = isAtStart && played.length > 0 && isRequested() && (await holdPicture(connected, options.view))
   if (resumeViews) {
-    useClip.setState({ isPreparing: true, actions })
+    beginPreparing(actions)
     show()
   }
   problems.push(...(await runScript(played, text, setup.filter(({ type }) => type === 'yaml').length)))
@@ -83,16 +83,16 @@ async function openClip(
     if (range.toMs >= workerTimes().headMs) await seekAndWait(range.toMs + 1)
     // Loads the step lists, which set the pace at Auto speed.
     await commands.walkthrough()
-    useClip.setState({ range, isBounded: options.isLooping || options.to !== '', isLooping: options.isLooping })
+    defineClip(range, { isBounded: options.isLooping || options.to !== '', isLooping: options.isLooping })
     if (!isRequested()) await seekAndWait(range.toMs)
   }
-  if (actions.length > 0) useClip.setState({ actions, beforeActions: await commands.recording() })
+  if (actions.length > 0) offerActions(actions, await commands.recording())
   await parts
   if (isRequested()) await rewind()
   if (resumeViews) resumeViews()
   releaseFrames()
   followClip()
-  useClip.setState({ problems, isPoster: !isRequested(), isPreparing: false })
+  finishPreparing(problems, !isRequested())
   for (const message of problems) emit({ event: 'error', detail: { message } })
 }
 

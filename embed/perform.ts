@@ -2,7 +2,7 @@ import * as commands from '../src/bridge/commands.ts'
 import { readRecording } from '../src/bridge/read-recording.ts'
 import { packRun, unpackRun } from '../src/features/share/run-link.ts'
 import { currentPageView, showPageView } from '../src/state/storage/page-view.ts'
-import { useClip } from './clip.ts'
+import { discardClip } from './clip.ts'
 import { playerState } from './happenings.ts'
 import type { Verb } from './protocol.ts'
 
@@ -14,7 +14,7 @@ type Action = (...args: readonly unknown[]) => Promise<unknown>
 const actions: Readonly<Record<ClusterVerb, Action>> = {
   load: async (run) => {
     const shared = typeof run === 'string' ? await unpackRun(hashOf(run)) : { recording: readRecording(run), view: {} }
-    useClip.setState({ range: undefined, isBounded: false, problems: [], actions: [] })
+    discardClip()
     const replayed = await commands.startOver(shared.recording)
     showPageView(shared.view)
     return replayed

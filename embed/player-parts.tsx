@@ -11,7 +11,7 @@ import { useCluster } from '../src/state/cluster/cluster-store.ts'
 import { onShownTime } from '../src/state/time/shown-time.ts'
 import { timeText } from '../src/state/time/time-text.ts'
 import { IconButton } from '../src/ui/icon-button.tsx'
-import { type Range, useClip } from './clip.ts'
+import { dismissClipProblems, type Range, useClip } from './clip.ts'
 import { leavePoster } from './clip-playback.ts'
 
 export function Scrubber({ range: { fromMs, toMs } }: { readonly range: Range }): ReactNode {
@@ -58,7 +58,7 @@ export function Problems(): ReactNode {
         <strong>{text.problems}</strong>
         <pre>{problems.join('\n')}</pre>
       </div>
-      <IconButton label={text.close} icon={<X />} onClick={() => useClip.setState({ problems: [] })} />
+      <IconButton label={text.close} icon={<X />} onClick={() => dismissClipProblems()} />
     </div>
   )
 }

@@ -5,7 +5,7 @@ import { onTerminalOutput } from '../src/bridge/terminal-output.ts'
 import { playerText } from '../src/i18n/bundled/player.ts'
 import { usePreferences } from '../src/state/preferences.ts'
 import { homeView, openView } from '../src/state/views/shown-view.ts'
-import { useClip } from './clip.ts'
+import { releaseClip, useClip } from './clip.ts'
 import { replay } from './clip-playback.ts'
 import { messageOf } from './run-script.ts'
 import type { ScriptStep } from './script.ts'
@@ -45,7 +45,7 @@ export async function runNextAction(): Promise<void> {
 async function runStep(step: ScriptStep): Promise<void> {
   if (step.isUnclosed) return print(`${playerText[usePreferences.getState().language].unclosed(step.text)}\n`)
   print(promptOf(step))
-  useClip.setState({ isBounded: false, isLooping: false })
+  releaseClip()
   await commands.play()
   if (step.type === 'yaml') {
     for (const { message } of await commands.apply(step.text, file, false)) print(`${message}\n`)

@@ -7,14 +7,14 @@ import type { SharedRun } from '../src/features/share/run-link.ts'
 import { embedText } from '../src/i18n/bundled/embed.ts'
 import { currentText, loadLanguage } from '../src/i18n/text.ts'
 import { currentCluster, followCluster, resetCluster } from '../src/state/cluster/cluster-store.ts'
-import { usePreferences } from '../src/state/preferences.ts'
+import { overrideAppearance } from '../src/state/preferences.ts'
 import { showPageView } from '../src/state/storage/page-view.ts'
-import { usePlayback } from '../src/state/time/playback.ts'
+import { markBooting, usePlayback } from '../src/state/time/playback.ts'
 import { homeView, openView } from '../src/state/views/shown-view.ts'
 import type { Speed } from '../workers/contract/playback.ts'
 import type { Recording } from '../workers/contract/recording.ts'
 import { address, isInline } from './address.ts'
-import { useClip } from './clip.ts'
+import { boundClip, markPreparing, showCaptions, useClip } from './clip.ts'
 import { rest } from './dormancy.ts'
 import { heldFrames, holdFrames, receiveFrame, releaseFrames } from './frames.ts'
 import { playerState, reportHappenings } from './happenings.ts'
@@ -44,8 +44,8 @@ export async function run(
 ): Promise<void> {
   const { isPlayer } = options
   isPausedAtStart = options.isPaused
-  useClip.setState({ hasCaptions: options.hasCaptions })
-  usePreferences.setState({ theme: options.theme, language: options.language })
+  showCaptions(options.hasCaptions)
+  overrideAppearance({ theme: options.theme, language: options.language })
   const { recording, view } = await askedFor(scene).catch(() => {
     throw new Error(embedText[options.language].notARun)
   })
@@ -87,13 +87,13 @@ export async function run(
     },
     wake: async (recording, wasPlaying) => {
       const { speed } = usePlayback.getState()
-      usePlayback.setState({ booted: false })
+      markBooting()
       // The run reopens past the end point, which must not count as reaching it.
       const { isBounded } = useClip.getState()
-      useClip.setState({ isBounded: false })
+      boundClip(false)
       await bringUp(recording, speed, !isPlayer)
       if (isPlayer) await (await import('./clip-playback.ts')).seekAndWait(positionMs)
-      useClip.setState({ isBounded })
+      boundClip(isBounded)
       if (wasPlaying) await commands.play()
       show(root, options)
     },
@@ -110,7 +110,7 @@ export function perform(verb: ClusterVerb, args: readonly unknown[]): Promise<un
 }
 
 export function setTheme(theme: Options['theme']): void {
-  usePreferences.setState({ theme })
+  overrideAppearance({ theme })
 }
 
 /** The run of the link in the address, or a fresh cluster. */
@@ -139,7 +139,7 @@ async function openWithScene(root: HTMLElement, options: Options, scene: Scene):
   commands.setConnected(connected)
   const booted = until(() => heldFrames().at(-1)?.booted === true).then(() => isPlayer || releaseFrames())
   for (const frame of scene.frames) followCluster({ ...frame, ...pace, isJump: true })
-  useClip.setState({ isPreparing: isPlayer })
+  markPreparing(isPlayer)
   await loadLanguage(options.language)
   show(root, options)
   if (!(await connected.begun)) throw new Error(currentText().recovery.workerStopped)

@@ -7,7 +7,7 @@ import { playerText } from '../src/i18n/bundled/player.ts'
 import { useLanguage } from '../src/i18n/text.ts'
 import { type MenuEntry, MenuPopup, type MenuPopupProps } from '../src/ui/popups.tsx'
 import { hasApplication } from './address.ts'
-import { useClip } from './clip.ts'
+import { showCaptions, useClip } from './clip.ts'
 import { replay, setLooping } from './clip-playback.ts'
 import { openInApplication } from './open-in-application.ts'
 
@@ -28,7 +28,7 @@ export function WidgetMenu(props: MenuPopupProps): ReactNode {
         label: text.captions,
         isToggle: true,
         checked: hasCaptions,
-        onSelect: () => useClip.setState({ hasCaptions: !hasCaptions }),
+        onSelect: () => showCaptions(!hasCaptions),
       },
       ...(hasApplication
         ? [{ name: 'open', label: embedText[language].open, icon: <ExternalLink />, onSelect: openInApplication }]

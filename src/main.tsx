@@ -16,7 +16,7 @@ import { didCrashWhileOpening, markWhileOpening } from './features/sessions/cras
 import { PageFailure } from './features/sessions/problem-notices.tsx'
 import { guardClusterSize } from './features/sessions/size-guard.ts'
 import { followCluster } from './state/cluster/cluster-store.ts'
-import { isLoadFailure, usePageProblems } from './state/storage/page-problems.ts'
+import { isLoadFailure, reportMissingChunk } from './state/storage/page-problems.ts'
 import { openView } from './state/views/shown-view.ts'
 import { useWelcome } from './state/welcome.ts'
 import { speak } from './state/wording.ts'
@@ -28,7 +28,7 @@ import './ui/base.css'
 const root = document.getElementById('root')
 if (!root) throw new Error('no #root')
 addEventListener('vite:preloadError', ({ payload }) => {
-  if (isLoadFailure(String(payload))) usePageProblems.setState({ isChunkMissing: true })
+  if (isLoadFailure(String(payload))) reportMissingChunk()
 })
 open(root).catch((error: unknown) => {
   reportError(error)

@@ -1,6 +1,6 @@
 // Notices when a lesson is needed. All other code for lessons loads only then.
-import { attemptKey, isEmbedded, useLesson } from '../state/lessons/lesson.ts'
-import { usePreferences } from '../state/preferences.ts'
+import { attemptKey, concealCluster, isEmbedded, useLesson } from '../state/lessons/lesson.ts'
+import { overrideAppearance } from '../state/preferences.ts'
 import { readLocal } from '../state/storage/local-json.ts'
 import { useSession } from '../state/storage/session.ts'
 
@@ -14,7 +14,7 @@ export function listenToLessons(): void {
     if (id === before.id) return
     const attempt = readLocal(attemptKey(id)) as { isConcealed?: boolean } | undefined
     // At once: the cluster's first frames may come before the player's code.
-    if (attempt?.isConcealed) useLesson.setState({ isConcealed: true })
+    if (attempt?.isConcealed) concealCluster()
     if (attempt || useLesson.getState().mode !== 'none')
       void import('./lessons.ts').then(({ followSession }) => followSession())
   })
@@ -41,6 +41,6 @@ function onDrop(event: DragEvent): void {
 function applyEmbedOptions(): void {
   const query = new URLSearchParams(location.search)
   const [language, theme] = [query.get('lang'), query.get('theme')]
-  if (language === 'en' || language === 'ko') usePreferences.setState({ language })
-  if (theme === 'light' || theme === 'dark') usePreferences.setState({ theme })
+  if (language === 'en' || language === 'ko') overrideAppearance({ language })
+  if (theme === 'light' || theme === 'dark') overrideAppearance({ theme })
 }

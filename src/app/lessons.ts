@@ -2,7 +2,7 @@
 import { lessonRecording } from '../../lesson/lesson-topology.ts'
 import { readLesson } from '../../lesson/read-lesson.ts'
 import type { Recording } from '../../workers/contract/recording.ts'
-import { useCatalog } from '../features/lessons/catalog/catalog-store.ts'
+import { selectCatalogTab } from '../features/lessons/catalog/catalog-store.ts'
 import { importDropped, lessonOfLink, showProblem } from '../features/lessons/catalog/open-source.ts'
 import { followSession as follow, prepareLesson, startLesson } from '../features/lessons/player/player.ts'
 import { setRunHost } from '../features/lessons/player/run-host.ts'
@@ -39,7 +39,7 @@ export async function startFirstLesson(): Promise<void> {
 }
 
 export function openIncidents(): void {
-  useCatalog.setState({ tab: 'incidents' })
+  selectCatalogTab('incidents')
   openOverlay('lessons')
 }
 

@@ -1,6 +1,6 @@
 // Has the browser keep the page for when there is no network, and says when there is a newer one.
 import { isBusy, onFrame } from '../state/cluster/cluster-store.ts'
-import { useUpdate } from '../state/update.ts'
+import { offerUpdate, useUpdate } from '../state/update.ts'
 
 const askAgainMs = 3_600_000
 const reportBusyEveryMs = 1000
@@ -21,7 +21,7 @@ async function register(): Promise<ServiceWorkerRegistration> {
     // Without a page of an older build there is nothing to update.
     const { waiting } = registration
     if (!waiting || !navigator.serviceWorker.controller) return
-    useUpdate.setState({ update: () => waiting.postMessage('take over') })
+    offerUpdate(() => waiting.postMessage('take over'))
   }
   report()
   registration.addEventListener('updatefound', () => registration.installing?.addEventListener('statechange', report))
@@ -30,7 +30,7 @@ async function register(): Promise<ServiceWorkerRegistration> {
     if (!isControlled) reportUsedFiles()
     else if (useUpdate.getState().isWanted) location.reload()
     // Another tab has asked for it: this one goes on with what it has until its reader agrees.
-    else useUpdate.setState({ update: () => location.reload() })
+    else offerUpdate(() => location.reload())
     isControlled = true
   }
   registration.active?.postMessage({ type: 'complete' })

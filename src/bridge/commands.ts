@@ -17,7 +17,7 @@ import type { RunOutcome, TimelineView } from '../../workers/contract/timeline.t
 import type { MachineChange } from '../../workers/contract/topology.ts'
 import type { WalkthroughMove, WalkthroughView } from '../../workers/contract/walkthrough.ts'
 import { type StopReason, useConnection } from '../state/cluster/connection.ts'
-import { usePageProblems } from '../state/storage/page-problems.ts'
+import { showRejection, showWarning } from '../state/storage/page-problems.ts'
 import { usePlayback } from '../state/time/playback.ts'
 import type { Connected, Input } from './connect.ts'
 import { WorkerStoppedError } from './guarded-link.ts'
@@ -89,8 +89,7 @@ function opened(): Promise<void> {
 
 /** For inputs whose callers have no place to show an error. */
 function reportRejection(error: unknown): never {
-  if (error instanceof Error && !(error instanceof WorkerStoppedError))
-    usePageProblems.setState({ rejection: error.message })
+  if (error instanceof Error && !(error instanceof WorkerStoppedError)) showRejection(error.message)
   throw error
 }
 
@@ -120,7 +119,7 @@ export const draftImageDescription = (images: readonly string[]): Promise<string
 export const planImport = (text: string): ReturnType<ClusterApi['planImport']> => api().planImport(text)
 export const putFile = (name: string, base64: string): Promise<void> =>
   act({ type: 'file', name, base64 }, (cluster) => cluster.putFile(name, base64)).then((warning) => {
-    if (warning) usePageProblems.setState({ warning })
+    if (warning) showWarning(warning)
   }, reportRejection)
 /** Only a typed line gets history expansion. */
 export const exec = (line: string, terminal?: TerminalId, isTyped = false): Promise<number> =>

@@ -8,7 +8,7 @@ import type { Speed } from '../../workers/contract/playback.ts'
 import type { RecordedInput, Recording, Replayed } from '../../workers/contract/recording.ts'
 import { isLargeCluster } from '../state/cluster/cluster-size.ts'
 import { currentCluster } from '../state/cluster/cluster-store.ts'
-import { type StopReason, setConnection, useConnection } from '../state/cluster/connection.ts'
+import { reportOpeningProgress, type StopReason, setConnection } from '../state/cluster/connection.ts'
 import { pageDownloader } from './downloads.ts'
 import { type GuardedLink, guardLink, WorkerStoppedError } from './guarded-link.ts'
 import { moduleWorker } from './module-worker.ts'
@@ -139,7 +139,7 @@ export function connect(
       feedWatchdog(isLive ? 'live' : frame.booted ? 'replaying' : 'booting')
       headMs = frame.headMs
       if (isLive) pace = { playing: frame.playing, speed: frame.speed }
-      else if (recording.untilMs > 0) useConnection.setState({ progress: progressOf(frame, recording) })
+      else if (recording.untilMs > 0) reportOpeningProgress(progressOf(frame, recording))
       if (withheld) withheld.push(frame)
       else follow(frame)
     }
@@ -153,7 +153,7 @@ export function connect(
       () => own.api.ping(),
       () => onFailure('hung'),
     )
-    useConnection.setState({ progress: recording.untilMs > 0 ? 0 : undefined })
+    reportOpeningProgress(recording.untilMs > 0 ? 0 : undefined)
     try {
       // The pace goes first, so that one chosen during boot is kept. Awaiting it would delay the boot until the page has rendered.
       const [, , replayed] = await Promise.all([

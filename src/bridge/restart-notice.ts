@@ -2,7 +2,7 @@
 import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import type { DocumentResult } from '../../workers/contract/documents.ts'
 import { currentText } from '../i18n/text.ts'
-import { usePageProblems } from '../state/storage/page-problems.ts'
+import { dismissWarning, showWarning, usePageProblems } from '../state/storage/page-problems.ts'
 
 /** The commands that this needs. They are passed in, because their module loads this one. */
 type Commands = Pick<ClusterApi, 'describedWorkloads'> & { readonly onInput: (listener: () => void) => () => void }
@@ -26,9 +26,9 @@ export async function noticeRestart(
     return `kubectl rollout restart ${names.join(' ')}${namespace === 'default' ? '' : ` -n ${namespace}`}`
   })
   const warning = currentText().recovery.needsRestart(commands.join('; '))
-  usePageProblems.setState({ warning })
+  showWarning(warning)
   const unsubscribe = onInput(() => {
     unsubscribe()
-    if (usePageProblems.getState().warning === warning) usePageProblems.setState({ warning: '' })
+    if (usePageProblems.getState().warning === warning) dismissWarning()
   })
 }

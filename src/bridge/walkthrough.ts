@@ -1,9 +1,9 @@
 // Mirrors the worker's step lists and node outages into the stores, and moves between steps.
 import type { WalkthroughMove, WalkthroughView } from '../../workers/contract/walkthrough.ts'
 import { currentCluster, onRefresh } from '../state/cluster/cluster-store.ts'
-import { useNodeOutages } from '../state/cluster/node-outages.ts'
+import { reportOutages } from '../state/cluster/node-outages.ts'
 import { setSpotlight } from '../state/narration/spotlight.ts'
-import { noWalkthrough, useWalkthrough } from '../state/narration/walkthrough.ts'
+import { noWalkthrough, reportFailedMove, showWalkthrough, useWalkthrough } from '../state/narration/walkthrough.ts'
 import { usePlayback } from '../state/time/playback.ts'
 import { stepGoal, useStepKind } from '../state/time/step-goal.ts'
 import { showPanel } from '../state/workspace.ts'
@@ -44,9 +44,8 @@ export async function refreshWalkthrough(): Promise<WalkthroughView> {
 function show(view: WalkthroughView): void {
   const before = useWalkthrough.getState().view
   if (JSON.stringify(view) === JSON.stringify(before)) return
-  useWalkthrough.setState({ view, notice: undefined })
-  if (JSON.stringify(view.outages) !== JSON.stringify(before.outages))
-    useNodeOutages.setState({ outages: new Map(view.outages.map((outage) => [outage.node, outage])) })
+  showWalkthrough(view)
+  if (JSON.stringify(view.outages) !== JSON.stringify(before.outages)) reportOutages(view.outages)
   const { current } = view
   setSpotlight('step', (current?.isSpotlit && current.steps[current.index]?.spotlight) || [])
 }
@@ -57,7 +56,7 @@ export async function moveWalkthrough(move: WalkthroughMove): Promise<boolean> {
   if (hasMoved || !current) return hasMoved
   const isStalled = move.type === 'next' && !current.isDone
   const isExpired = move.type === 'go' || (move.type === 'back' && current.index > 0)
-  if (isStalled || isExpired) useWalkthrough.setState({ notice: isStalled ? 'stalled' : 'expired' })
+  if (isStalled || isExpired) reportFailedMove(isStalled ? 'stalled' : 'expired')
   return false
 }
 

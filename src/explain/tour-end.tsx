@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useLazyText } from '../i18n/lazy-text.ts'
-import { useTour } from '../state/narration/tour.ts'
+import { dismissTourEnd } from '../state/narration/tour.ts'
 import { Button } from '../ui/button.tsx'
 import { focusIfLost } from '../ui/focus-if-lost.ts'
 import { IconButton } from '../ui/icon-button.tsx'
@@ -16,12 +16,7 @@ export function TourEnd({ onFirstLesson }: { readonly onFirstLesson: () => void 
       <Button variant="primary" ref={focusIfLost} onClick={onFirstLesson}>
         {text.welcome.lesson}
       </Button>
-      <IconButton
-        size="small"
-        label={text.leave}
-        icon={<X />}
-        onClick={() => useTour.setState({ lastListId: undefined })}
-      />
+      <IconButton size="small" label={text.leave} icon={<X />} onClick={() => dismissTourEnd()} />
     </section>
   )
 }

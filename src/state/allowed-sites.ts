@@ -8,3 +8,7 @@ export function setSiteAllowed(site: string, isAllowed: boolean): void {
     sites: [...sites.filter((one) => one !== site), ...(isAllowed ? [site] : [])],
   }))
 }
+
+export function revokeAllSites(): void {
+  useAllowedSites.setState({ sites: [] })
+}

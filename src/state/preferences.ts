@@ -110,3 +110,8 @@ function sane(read: Preferences, defaults: Preferences): Preferences {
 function isTextSize(size: number): boolean {
   return Number.isInteger(size) && size >= textSizes.min && size <= textSizes.max
 }
+
+/** Applies to this page only, and is not stored. */
+export function overrideAppearance(appearance: Partial<Pick<Preferences, 'theme' | 'language'>>): void {
+  usePreferences.setState(appearance)
+}

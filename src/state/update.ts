@@ -18,3 +18,7 @@ export function takeUpdate(): void {
 export function dismissUpdate(): void {
   useUpdate.setState({ update: undefined })
 }
+
+export function offerUpdate(update: () => void): void {
+  useUpdate.setState({ update })
+}

@@ -21,3 +21,19 @@ export function ownInputs({ inputs }: Pick<Recording, 'inputs'>): readonly Recor
   const isPreset = presetGapsMs.some((gapMs) => Math.abs(second.atMs - first.atMs - gapMs) < 0.001)
   return isPreset ? inputs.slice(2) : inputs
 }
+
+export function showInvitation(): void {
+  useWelcome.setState({ stage: 'invitation' })
+}
+
+export function acceptInvitation(): void {
+  useWelcome.setState({ stage: 'deleting' })
+}
+
+export function completeInvitation(): void {
+  useWelcome.setState({ stage: 'replaced' })
+}
+
+export function dismissWelcome(): void {
+  useWelcome.setState({ stage: 'none' })
+}

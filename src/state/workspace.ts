@@ -122,3 +122,16 @@ function read(): Partial<Workspace> {
 export function isGrouping(value: unknown): value is Grouping {
   return groupings.some((grouping) => grouping === value)
 }
+
+export function clearTerminalFocusRequest(): void {
+  useTerminalFocusRequest.setState(false)
+}
+
+export function showStageOnly(isStage: boolean): void {
+  useWorkspace.setState({ isStage })
+}
+
+/** Unlike `changeWorkspace`, this is not stored. */
+export function overridePhoneTab(phone: string): void {
+  useWorkspace.setState({ phone })
+}

@@ -1,9 +1,9 @@
 // Stage mode: the diagram and its caption alone, in full screen where the browser allows it.
-import { useWorkspace } from '../../state/workspace.ts'
+import { showStageOnly, useWorkspace } from '../../state/workspace.ts'
 
 export function setStage(isStage: boolean): void {
   if (isStage === useWorkspace.getState().isStage) return
-  useWorkspace.setState({ isStage })
+  showStageOnly(isStage)
   if (!isStage) return
   // The control that has the focus may be hidden.
   document.getElementById('diagram')?.focus()

@@ -2,7 +2,7 @@ import { Info, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useText } from '../../i18n/text.ts'
-import { useNoEffect } from '../../state/cluster/no-effect.ts'
+import { dismissNoEffect, useNoEffect } from '../../state/cluster/no-effect.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import './no-effect-notice.css'
 
@@ -28,7 +28,7 @@ export function NoEffectNotice(): ReactNode {
           ))}
         </ul>
       </section>
-      <IconButton size="small" label={app.close} icon={<X />} onClick={() => useNoEffect.setState({ settings: [] })} />
+      <IconButton size="small" label={app.close} icon={<X />} onClick={() => dismissNoEffect()} />
     </div>
   )
 }

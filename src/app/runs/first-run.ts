@@ -15,7 +15,7 @@ import {
   setRunNotice,
   useSession,
 } from '../../state/storage/session.ts'
-import { ownInputs, useWelcome } from '../../state/welcome.ts'
+import { dismissWelcome, ownInputs, useWelcome } from '../../state/welcome.ts'
 import { isLessonLink } from '../lesson-entry.ts'
 import { defaultRecording } from './default-recording.ts'
 import type { FirstRun } from './restore-run.ts'
@@ -56,8 +56,7 @@ let openedId: string | undefined
 /** Autosaves the current run. */
 export function keepRun(recording: Recording): void {
   openedId = useSession.getState().id
-  if (useWelcome.getState().stage === 'invitation' && ownInputs(recording).length > 0)
-    useWelcome.setState({ stage: 'none' })
+  if (useWelcome.getState().stage === 'invitation' && ownInputs(recording).length > 0) dismissWelcome()
   void keepSession(recording)
 }
 

@@ -1,7 +1,7 @@
 import type { Recording } from '../../../workers/contract/recording.ts'
 import { fetchExample } from '../../features/manifest-editor/examples.ts'
 import { manifestFiles } from '../../features/manifest-editor/manifest-files.ts'
-import { shopFile, shopTimes, useWelcome } from '../../state/welcome.ts'
+import { shopFile, shopTimes, showInvitation } from '../../state/welcome.ts'
 import { changeWorkspace } from '../../state/workspace.ts'
 
 /** So that the traffic strip has some history in the first frame. */
@@ -12,7 +12,7 @@ export async function shopRun(empty: Recording): Promise<Recording> {
   const text = await fetchExample(shopFile)
   if (!manifestFiles.store.getState().files.some(({ kept }) => kept)) manifestFiles.openExample(shopFile, text)
   changeWorkspace({ right: 'editor' })
-  useWelcome.setState({ stage: 'invitation' })
+  showInvitation()
   // Loaded while the cluster boots, so that the strip appears with the shop.
   import('../../features/views/traffic/diagram-traffic.tsx').catch(() => undefined)
   return {

@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import { fetchFile } from '../../../download/fetch-file.ts'
 import { cloneOf } from '../../../download/url-policy.ts'
 import type { Consent, Downloader, DownloadRequest, DownloadResult } from '../../../workers/contract/download.ts'
-import { setSiteAllowed, useAllowedSites } from '../../state/allowed-sites.ts'
+import { revokeAllSites, setSiteAllowed, useAllowedSites } from '../../state/allowed-sites.ts'
 import { useConnection } from '../../state/cluster/connection.ts'
 
 export type DownloadState = { readonly cancel: () => void } & (
@@ -29,7 +29,7 @@ useConnection.subscribe(({ connection }, before) => {
   if (connection.phase === before.connection.phase || connection.phase === 'live') return
   useDownload.getState().current?.cancel()
   batch?.controller.abort()
-  useAllowedSites.setState({ sites: [] })
+  revokeAllSites()
 })
 
 export const downloader: Required<Downloader> = {

@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import type { DocumentResult } from '../../../workers/contract/documents.ts'
 import { apply, onInput } from '../../bridge/commands.ts'
 import { revealSteps } from '../../bridge/walkthrough.ts'
-import { useApplyOutcome } from '../../state/input/apply-outcome.ts'
+import { clearApplyOutcome, reportApplyOutcome } from '../../state/input/apply-outcome.ts'
 import { changeWorkspace, showPanel } from '../../state/workspace.ts'
 import { manifestFiles } from './manifest-files.ts'
 
@@ -26,7 +26,7 @@ export type ApplyState = {
 export const useApplied = create<ApplyState>(() => ({ applying: '', applied: new Map() }))
 
 onInput((input) => {
-  if (input.type !== 'apply' || !input.dryRun) useApplyOutcome.setState({ counts: undefined })
+  if (input.type !== 'apply' || !input.dryRun) clearApplyOutcome()
   // A stand-in applies the file again, which outdates its results.
   for (const { id, name } of input.type === 'exec' ? manifestFiles.store.getState().files : [])
     if (input.type === 'exec' && `${input.line};`.includes(`&& kubectl apply -f ${name};`)) clearApplied(id)
@@ -59,7 +59,7 @@ export async function applyActiveFile(dryRun: boolean): Promise<void> {
       unchanged: count('unchanged'),
       rejected: results.filter(isRejected).length,
     }
-    if (!dryRun) useApplyOutcome.setState({ counts })
+    if (!dryRun) reportApplyOutcome(counts)
   } catch (error) {
     failure = error instanceof Error ? error.message : String(error)
     showPanel('right', 'editor')

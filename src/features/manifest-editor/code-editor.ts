@@ -11,7 +11,7 @@ import { followEditorTheme } from './editor-theme.ts'
 import { isNullField } from './is-null-field.ts'
 import { manifestFiles } from './manifest-files.ts'
 import { configureYaml, monaco } from './monaco.ts'
-import { type Problem, useEditorStatus } from './problems.ts'
+import { listProblems, type Problem, reportCursor } from './problems.ts'
 import { clearFixedMarks, markProblems, resultDecorations } from './result-marks.ts'
 
 export type CodeEditor = {
@@ -59,9 +59,7 @@ export function createCodeEditor(host: HTMLElement): CodeEditor {
     const model = editor.getModel()
     if (model !== null && text !== undefined) reword(model, text.checks)
     const markers = model === null ? [] : monaco.editor.getModelMarkers({ resource: model.uri })
-    useEditorStatus.setState({
-      problems: markers.map(problemOf).sort((a, b) => a.line - b.line || a.column - b.column),
-    })
+    listProblems(markers.map(problemOf))
   }
 
   const onKeyDown = (event: KeyboardEvent) => {
@@ -80,7 +78,7 @@ export function createCodeEditor(host: HTMLElement): CodeEditor {
 
   const disposables = [
     editor.onDidChangeCursorPosition(({ position }) => {
-      useEditorStatus.setState({ line: position.lineNumber, column: position.column })
+      reportCursor(position.lineNumber, position.column)
       if (shown !== '' && activeFile()?.id === shown) {
         manifestFiles.moveCursor(shown, position.lineNumber, position.column)
         saveSoon()
@@ -127,7 +125,7 @@ export function createCodeEditor(host: HTMLElement): CodeEditor {
       for (const disposable of disposables) disposable.dispose()
       editor.setModel(null)
       editor.dispose()
-      useEditorStatus.setState({ problems: [] })
+      listProblems([])
     },
   }
 }

@@ -1,7 +1,7 @@
 import { type DragEvent, lazy, type RefObject, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { useText } from '../../i18n/text.ts'
-import { useViewRequest } from '../../state/views/view-request.ts'
+import { clearViewRequest, useViewRequest } from '../../state/views/view-request.ts'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
 import { ApplyBar } from './apply-bar.tsx'
 import { openDroppedFiles } from './choose-files.ts'
@@ -88,7 +88,7 @@ function useSourceRequests(editor: RefObject<CodeEditor | undefined>): void {
   useEffect(() => {
     if (request?.type !== 'source') return
     // Otherwise the panel would return to that line whenever it is shown again.
-    useViewRequest.setState({ request: undefined })
+    clearViewRequest()
     const file = manifestFiles.store.getState().files.find(({ name }) => name === request.file)
     if (!file) return
     manifestFiles.moveCursor(file.id, request.line, 1)

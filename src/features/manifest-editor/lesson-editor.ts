@@ -1,5 +1,5 @@
 // Monaco around the manifest of a lesson's step, with the lines that matter marked.
-import { useLessonFile } from '../../state/lessons/lesson-file.ts'
+import { editLessonFile, useLessonFile } from '../../state/lessons/lesson-file.ts'
 import { editorOptions } from './editor-options.ts'
 import { followEditorTheme } from './editor-theme.ts'
 import { configureYaml, monaco } from './monaco.ts'
@@ -31,7 +31,7 @@ export function createLessonEditor(host: HTMLElement, ariaLabel: string, fontSiz
     editor.setPosition({ lineNumber: first, column: model.getLineMaxColumn(Math.min(first, model.getLineCount())) })
     editor.setScrollTop(editor.getTopForLineNumber(first - Math.floor(spare / 2)), monaco.editor.ScrollType.Immediate)
   }
-  editor.onDidChangeModelContent(() => useLessonFile.setState({ text: model.getValue() }))
+  editor.onDidChangeModelContent(() => editLessonFile(model.getValue()))
   editor.onDidBlurEditorText(() => void useLessonFile.getState().save())
   editor.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.Enter, () => void useLessonFile.getState().apply())
   const stops = [

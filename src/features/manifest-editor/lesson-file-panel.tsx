@@ -3,7 +3,7 @@ import { type ReactNode, useContext, useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { useText } from '../../i18n/text.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
-import { useLessonFile } from '../../state/lessons/lesson-file.ts'
+import { editLessonFile, useLessonFile } from '../../state/lessons/lesson-file.ts'
 import { usePreferences } from '../../state/preferences.ts'
 import { Button } from '../../ui/button.tsx'
 import { ToolbarSlot } from '../../ui/toolbar-slot.ts'
@@ -69,7 +69,7 @@ function PlainLessonEditor(props: {
     <PlainEditor
       {...props}
       text={text}
-      onChange={(changed) => useLessonFile.setState({ text: changed })}
+      onChange={(changed) => editLessonFile(changed)}
       onBlur={() => void save()}
       onApply={(isDryRun) => void (isDryRun || apply())}
     />

@@ -3,7 +3,7 @@
 import { limits } from '../../../recording/limits.ts'
 import { putFile } from '../../bridge/commands.ts'
 import type { Messages } from '../../i18n/text.ts'
-import { useFileBatch } from './file-batch.ts'
+import { rememberBatch } from './file-batch.ts'
 import { manifestFiles } from './manifest-files.ts'
 import { longestText } from './saved-files.ts'
 
@@ -31,7 +31,7 @@ export async function openFiles(files: readonly File[], text: Messages['editor']
     uploads.push({ name: file.name, bytes })
     notice ??= content === undefined ? text.onLaptop(file.name) : text.tooLargeToEdit(file.name)
   }
-  if (ids.length > 1) useFileBatch.setState({ ids })
+  if (ids.length > 1) rememberBatch(ids)
   // Last, because the editor must not wait for a worker that is busy or has stopped.
   for (const { name, bytes } of uploads) await putFile(name, base64Of(bytes))
   return notice

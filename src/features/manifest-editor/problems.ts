@@ -17,3 +17,11 @@ export type EditorStatus = {
 }
 
 export const useEditorStatus = create<EditorStatus>(() => ({ problems: [], line: 1, column: 1 }))
+
+export function listProblems(problems: readonly Problem[]): void {
+  useEditorStatus.setState({ problems: [...problems].sort((a, b) => a.line - b.line || a.column - b.column) })
+}
+
+export function reportCursor(line: number, column: number): void {
+  useEditorStatus.setState({ line, column })
+}

@@ -1,5 +1,5 @@
-import { useOpenFiles } from '../../state/input/open-files.ts'
-import { usePageProblems } from '../../state/storage/page-problems.ts'
+import { publishOpenFiles } from '../../state/input/open-files.ts'
+import { markFilesUnsaved } from '../../state/storage/page-problems.ts'
 import { requestPersistentStorage } from '../../state/storage/persistent-storage.ts'
 import { manifestFiles } from './manifest-files.ts'
 import { isWorthKeeping } from './merge-files.ts'
@@ -16,10 +16,10 @@ export function syncFiles(): void {
     publishNames(files)
     const hasWork = files.some(isWorthKeeping)
     if (hasWork) requestPersistentStorage()
-    usePageProblems.setState({ areFilesUnsaved: hasWork && !saved })
+    markFilesUnsaved(hasWork && !saved)
   })
 }
 
 function publishNames(files: readonly { readonly name: string }[]): void {
-  useOpenFiles.setState({ hasWorkspace: true, names: files.map(({ name }) => name) })
+  publishOpenFiles(files.map(({ name }) => name))
 }

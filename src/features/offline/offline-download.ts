@@ -4,7 +4,7 @@ import { create } from 'zustand'
 import { offlineText } from '../../i18n/bundled/offline.ts'
 import { currentText } from '../../i18n/text.ts'
 import { usePreferences } from '../../state/preferences.ts'
-import { usePageProblems } from '../../state/storage/page-problems.ts'
+import { showWarning } from '../../state/storage/page-problems.ts'
 import { useWorkspace } from '../../state/workspace.ts'
 
 export type Failure = 'unsupported' | 'network' | 'storage' | 'updated' | 'server'
@@ -148,5 +148,5 @@ function fail(error: unknown): void {
   show({ phase: 'failed', failure })
   if (useWorkspace.getState().overlay === 'offline') return
   const message = offlineText[usePreferences.getState().language].failures[failure]
-  usePageProblems.setState({ warning: `${currentText().app.actionOffline}: ${message}` })
+  showWarning(`${currentText().app.actionOffline}: ${message}`)
 }

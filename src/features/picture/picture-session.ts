@@ -6,11 +6,11 @@ import * as commands from '../../bridge/commands.ts'
 import { refreshWalkthrough } from '../../bridge/walkthrough.ts'
 import { currentText } from '../../i18n/text.ts'
 import { useConnection } from '../../state/cluster/connection.ts'
-import { usePreferences } from '../../state/preferences.ts'
+import { overrideAppearance, usePreferences } from '../../state/preferences.ts'
 import { usePlayback } from '../../state/time/playback.ts'
-import { isPictureDelayed, usePictureMode } from '../../state/views/picture-mode.ts'
-import { useShownView } from '../../state/views/shown-view.ts'
-import { useWorkspace } from '../../state/workspace.ts'
+import { enterPictureMode, isPictureDelayed, leavePictureMode } from '../../state/views/picture-mode.ts'
+import { holdView, replaceView, useShownView } from '../../state/views/shown-view.ts'
+import { overridePhoneTab, useWorkspace } from '../../state/workspace.ts'
 import { drawPicture, mainPane } from './draw-picture.ts'
 import type { PictureOptions, PictureSize } from './picture-options.ts'
 import './picture-session.css'
@@ -72,18 +72,18 @@ function arrangePage({ view, theme, clipRate = 0 }: SessionOptions): () => void 
   const shown = useShownView.getState()
   const { phone } = useWorkspace.getState()
   const preferred = usePreferences.getState().theme
-  useShownView.setState({ name: view ?? shown.name, isPinned: true })
-  useWorkspace.setState({ phone: 'diagram' })
-  usePreferences.setState({ theme: theme ?? preferred })
-  usePictureMode.setState({ isOn: true, clipRate })
+  holdView(view ?? shown.name)
+  overridePhoneTab('diagram')
+  overrideAppearance({ theme: theme ?? preferred })
+  enterPictureMode(clipRate)
   return () => {
     const pane = mainPane()
     pane?.removeAttribute('data-picture')
     for (const name of ['width', 'height']) pane?.style.removeProperty(name)
-    usePictureMode.setState({ isOn: false, clipRate: 0 })
-    usePreferences.setState({ theme: preferred })
-    useWorkspace.setState({ phone })
-    useShownView.setState(shown)
+    leavePictureMode()
+    overrideAppearance({ theme: preferred })
+    overridePhoneTab(phone)
+    replaceView(shown)
   }
 }
 

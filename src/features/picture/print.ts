@@ -1,7 +1,7 @@
 // The diagram on paper: as a drawing that takes the width of the sheet, in the light theme when there is time to change it.
 import { currentText } from '../../i18n/text.ts'
 import { currentCluster } from '../../state/cluster/cluster-store.ts'
-import { currentTheme, usePreferences } from '../../state/preferences.ts'
+import { currentTheme, overrideAppearance, usePreferences } from '../../state/preferences.ts'
 import { usePlayback } from '../../state/time/playback.ts'
 import { timeText } from '../../state/time/time-text.ts'
 import { drawPicture, mainPane } from './draw-picture.ts'
@@ -29,12 +29,12 @@ export async function printDiagram(): Promise<void> {
   offerPrinting()
   const { theme } = usePreferences.getState()
   if (currentTheme() === 'dark') {
-    usePreferences.setState({ theme: 'light' })
+    overrideAppearance({ theme: 'light' })
     // The page is drawn in it by then, its canvases one frame later.
     for (let i = 0; i < 4; i++) await new Promise(requestAnimationFrame)
   }
   print()
-  usePreferences.setState({ theme })
+  overrideAppearance({ theme })
 }
 
 /** Undefined where the diagram is not in sight, as on a phone that shows something else. */

@@ -3,12 +3,21 @@ import type { Recording } from '../../../workers/contract/recording.ts'
 import { attemptKey } from '../../state/lessons/lesson.ts'
 import { copyDraft } from '../../state/lessons/lesson-drafts.ts'
 import { readLocal, writeLocal } from '../../state/storage/local-json.ts'
-import { usePageProblems } from '../../state/storage/page-problems.ts'
+import { markRunUnsaved } from '../../state/storage/page-problems.ts'
 import { currentPageView } from '../../state/storage/page-view.ts'
 import { requestPersistentStorage } from '../../state/storage/persistent-storage.ts'
-import { newSessionId, rememberLast, rememberTab, type SessionHead, useSession } from '../../state/storage/session.ts'
+import {
+  continueAsCopy,
+  enterSession,
+  newSessionId,
+  rememberLast,
+  rememberTab,
+  reportSessionSaved,
+  type SessionHead,
+  useSession,
+} from '../../state/storage/session.ts'
 import { useBranches } from '../../state/time/branches.ts'
-import { ownInputs, useWelcome } from '../../state/welcome.ts'
+import { dismissWelcome, ownInputs } from '../../state/welcome.ts'
 import { describeInput } from './describe-input.ts'
 import { saveSession, tidySessions } from './session-store.ts'
 
@@ -72,11 +81,11 @@ async function keep(recording: Recording): Promise<SessionHead | undefined> {
     // Another tab has written this session: continue in a copy.
     const copyId = newSessionId()
     copyDraft(id, copyId)
-    useSession.setState({ id: copyId })
+    continueAsCopy(copyId)
     return keep(recording)
   }
-  useSession.setState({ kept: result === 'saved' ? 'kept' : 'no-storage' })
-  usePageProblems.setState({ isRunUnsaved: result === 'failed' })
+  reportSessionSaved(result === 'saved')
+  markRunUnsaved(result === 'failed')
   rememberTab(id)
   if (result === 'failed') return undefined
   own.head = head
@@ -106,7 +115,7 @@ export function newCopyOf(id: string): string {
 /** Switches to another session. `head` is that of its stored version, if it has one. */
 export function takeSession(id: string, name: string, head?: SessionHead): void {
   base = { head }
-  useWelcome.setState({ stage: 'none' })
-  useSession.setState({ id, name, kept: 'not-yet' })
-  usePageProblems.setState({ isRunUnsaved: false })
+  dismissWelcome()
+  enterSession(id, name)
+  markRunUnsaved(false)
 }

@@ -2,7 +2,12 @@ import { TriangleAlert, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { useText } from '../../i18n/text.ts'
 import { useUnsavedKeys } from '../../state/storage/local-json.ts'
-import { usePageProblems } from '../../state/storage/page-problems.ts'
+import {
+  dismissMissingChunk,
+  dismissRejection,
+  dismissWarning,
+  usePageProblems,
+} from '../../state/storage/page-problems.ts'
 import { openOverlay } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
@@ -28,12 +33,10 @@ export function ProblemNotices(): ReactNode {
       )}
       {isProgressUnsaved && !isRunUnsaved && <Warning message={text.progressUnsaved} />}
       {areFilesUnsaved && <Warning message={text.filesUnsaved} />}
-      {rejection !== '' && (
-        <Warning message={text.rejected(rejection)} onClose={() => usePageProblems.setState({ rejection: '' })} />
-      )}
-      {warning !== '' && <Warning message={warning} onClose={() => usePageProblems.setState({ warning: '' })} />}
+      {rejection !== '' && <Warning message={text.rejected(rejection)} onClose={() => dismissRejection()} />}
+      {warning !== '' && <Warning message={warning} onClose={() => dismissWarning()} />}
       {isChunkMissing && (
-        <Warning message={text.chunkMissing} onClose={() => usePageProblems.setState({ isChunkMissing: false })}>
+        <Warning message={text.chunkMissing} onClose={() => dismissMissingChunk()}>
           <ReloadButton />
           <SaveButton />
         </Warning>

@@ -4,7 +4,7 @@ import { topologyKinds } from '../../../recording/topologies.ts'
 import { recording } from '../../bridge/commands.ts'
 import { NotARecording } from '../../bridge/read-recording.ts'
 import { type LazyMessages, useLazyText } from '../../i18n/lazy-text.ts'
-import { type SessionHead, useSession } from '../../state/storage/session.ts'
+import { nameSession, type SessionHead, useSession } from '../../state/storage/session.ts'
 import { timeText } from '../../state/time/time-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
@@ -94,7 +94,7 @@ export function SessionsDialog(props: { readonly onClose: () => void; readonly o
                 onSave={() => void save(head)}
                 onRename={async (to) => {
                   await renameSession(head.id, to)
-                  if (head.id === id) useSession.setState({ name: to })
+                  if (head.id === id) nameSession(to)
                   await refresh()
                 }}
                 onRemove={async () => {
@@ -120,7 +120,7 @@ function CurrentRun(props: {
   const { text } = props
   const kept = useSession((session) => session.kept)
   const name = async (to: string) => {
-    useSession.setState({ name: to.trim().slice(0, 120) })
+    nameSession(to.trim().slice(0, 120))
     await keepSession(await recording())
     props.onNamed()
   }

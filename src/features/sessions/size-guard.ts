@@ -25,3 +25,7 @@ export function guardClusterSize(): void {
         .catch(() => undefined)
   })
 }
+
+export function dismissSizeWarning(): void {
+  useSizeWarning.setState({ excess: undefined })
+}

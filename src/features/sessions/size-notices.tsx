@@ -8,7 +8,7 @@ import { Button } from '../../ui/button.tsx'
 import { describeInput } from './describe-input.ts'
 import { dropLastInput, lastInputOf } from './drop-last-input.ts'
 import { SaveButton } from './problem-notices.tsx'
-import { useSizeWarning } from './size-guard.ts'
+import { dismissSizeWarning, useSizeWarning } from './size-guard.ts'
 
 /** Typical virtual times, which hardly depend on the number of nodes. */
 const controlPlaneUpMs = 7500
@@ -43,7 +43,7 @@ export function SizeWarning(): ReactNode {
   if (!excess) return null
   const last = lastInputOf(snapshot())
   const proceed = (): void => {
-    useSizeWarning.setState({ excess: undefined })
+    dismissSizeWarning()
     void play()
   }
   return (

@@ -6,7 +6,7 @@ import { runInTerminal } from '../../state/input/command-request.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
-import { focusTab, hostOf, type TerminalTab, useTerminal } from './terminal-store.ts'
+import { focusTab, hostOf, openSearch, type TerminalTab, useTerminal } from './terminal-store.ts'
 import { closeTab, openTab, screenOf } from './terminal-tabs.ts'
 
 const suggestions = [
@@ -86,7 +86,7 @@ export function TerminalBar({ active, isMaximized, onToggleSize }: Props): React
             label={text.search}
             keys="Ctrl Shift F"
             icon={<Search />}
-            onClick={() => useTerminal.setState({ isSearching: true })}
+            onClick={() => openSearch()}
           />
           <IconButton size="small" label={text.clear} keys="Ctrl L" icon={<Eraser />} onClick={() => type('\x0c')} />
         </>

@@ -15,7 +15,7 @@ import { takeCommands, useCommandRequests } from '../../state/input/command-requ
 import { useLesson } from '../../state/lessons/lesson.ts'
 import { usePreferences } from '../../state/preferences.ts'
 import { usePlayback } from '../../state/time/playback.ts'
-import { useTerminalFocusRequest, useWorkspace } from '../../state/workspace.ts'
+import { clearTerminalFocusRequest, useTerminalFocusRequest, useWorkspace } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
 import { classNames } from '../../ui/class-names.ts'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
@@ -23,7 +23,7 @@ import { ToolbarSlot } from '../../ui/toolbar-slot.ts'
 import { TerminalBar } from './terminal-bar.tsx'
 import type { TerminalScreen } from './terminal-screen.ts'
 import { TerminalSearch } from './terminal-search.tsx'
-import { activeTab, focusTab, hostOf, type TerminalTab, useTerminal } from './terminal-store.ts'
+import { activeTab, focusTab, hostOf, selectTab, type TerminalTab, useTerminal } from './terminal-store.ts'
 import { closeTab, logIn, openTab, runRequest, screenOf, selectNeighbor, startTerminals } from './terminal-tabs.ts'
 import { useMaximized } from './use-maximized.ts'
 import './terminal-panel.css'
@@ -63,7 +63,7 @@ function Panel({ tab, screen }: Props): ReactNode {
   const isFocusRequested = useTerminalFocusRequest()
   useEffect(() => {
     if (!isFocusRequested) return
-    useTerminalFocusRequest.setState(false)
+    clearTerminalFocusRequest()
     focusTab(tab.id)
   }, [isFocusRequested, tab.id])
   const login = useLesson((lesson) => lesson.login)
@@ -104,7 +104,7 @@ function Panel({ tab, screen }: Props): ReactNode {
       className={classNames('terminal-panel', isMaximized && 'is-maximized')}
       data-running={tab.running}
       value={String(tab.id)}
-      onValueChange={(id) => useTerminal.setState({ selectedId: Number(id) })}
+      onValueChange={(id) => selectTab(Number(id))}
       onKeyDownCapture={onShortcut}
     >
       {toolbar && !isMaximized ? createPortal(bar, toolbar) : bar}

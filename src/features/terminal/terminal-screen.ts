@@ -14,7 +14,7 @@ import { followTheme } from '../../ui/token-colours.ts'
 import { completeRemotely } from './remote-completion.ts'
 import { appendHistory, loadHistory } from './saved-history.ts'
 import { TerminalSession } from './terminal-session.ts'
-import { focusTab, updateTab, useTerminal } from './terminal-store.ts'
+import { focusTab, openSearch, ringBell, updateTab } from './terminal-store.ts'
 
 export type TerminalScreen = {
   readonly session: TerminalSession
@@ -56,7 +56,7 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
       write: (bytes) => terminal.write(bytes),
       columns: () => terminal.cols,
       clear: () => terminal.write('\x1b[H\x1b[2J\x1b[3J'),
-      bell: () => useTerminal.setState(({ bells }) => ({ bells: bells + 1 })),
+      bell: () => ringBell(),
     },
     {
       exec: (line) => exec(line, id, true),
@@ -159,7 +159,7 @@ function handlesKey(event: KeyboardEvent, terminal: Terminal, session: TerminalS
   if (key === 'v') return false
   if (key === 'c' && (event.shiftKey || terminal.hasSelection())) return false
   if (key === 'f' && event.shiftKey) {
-    if (event.type === 'keydown') useTerminal.setState({ isSearching: true })
+    if (event.type === 'keydown') openSearch()
     event.preventDefault()
     return false
   }

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import { useText } from '../../i18n/text.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import type { TerminalScreen } from './terminal-screen.ts'
-import { useTerminal } from './terminal-store.ts'
+import { closeSearch } from './terminal-store.ts'
 
 /** Looks for text in all that the terminal still remembers. */
 export function TerminalSearch({
@@ -23,7 +23,7 @@ export function TerminalSearch({
   }
   const close = () => {
     screen.endFind()
-    useTerminal.setState({ isSearching: false })
+    closeSearch()
     screen.focus()
   }
   return (

@@ -49,3 +49,27 @@ export function hostOf({ running }: Pick<TerminalTab, 'running'>): string {
   const host = rest?.split(/\s+/).find((word, i, words) => /^\w/.test(word) && !takesValue.test(words[i - 1] ?? ''))
   return host?.replace(/^.*[@/]/, '') ?? 'laptop'
 }
+
+export function openSearch(): void {
+  useTerminal.setState({ isSearching: true })
+}
+
+export function closeSearch(): void {
+  useTerminal.setState({ isSearching: false })
+}
+
+export function selectTab(selectedId: TerminalId): void {
+  useTerminal.setState({ selectedId })
+}
+
+export function ringBell(): void {
+  useTerminal.setState(({ bells }) => ({ bells: bells + 1 }))
+}
+
+export function appendTab(id: TerminalId): void {
+  useTerminal.setState(({ tabs }) => ({ tabs: [...tabs, { id, running: '', file: undefined, hasShell: false }] }))
+}
+
+export function dropTab(id: TerminalId): void {
+  useTerminal.setState(({ tabs }) => ({ tabs: tabs.filter((tab) => tab.id !== id) }))
+}

@@ -6,10 +6,10 @@ import { currentText } from '../../i18n/text.ts'
 import { useConnection } from '../../state/cluster/connection.ts'
 import type { CommandRequest } from '../../state/input/command-request.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
-import { usePageProblems } from '../../state/storage/page-problems.ts'
+import { showRejection } from '../../state/storage/page-problems.ts'
 import { takeCommands } from './shell-input.ts'
 import { createScreen, type TerminalScreen } from './terminal-screen.ts'
-import { activeTab, focusTab, hostOf, type TerminalTab, useTerminal } from './terminal-store.ts'
+import { activeTab, appendTab, dropTab, focusTab, hostOf, type TerminalTab, useTerminal } from './terminal-store.ts'
 
 /** Terminals with higher ids run scripts, such as the walkthroughs', and get no tab. */
 const maxVisibleId = 89
@@ -39,7 +39,7 @@ export function screenOf(id: TerminalId): TerminalScreen | undefined {
 
 export function openTab(): TerminalId | undefined {
   if (screens.size >= maxTabs) {
-    usePageProblems.setState({ rejection: currentText().terminal.tooManyTabs(maxTabs) })
+    showRejection(currentText().terminal.tooManyTabs(maxTabs))
     return undefined
   }
   const id = freeId()
@@ -129,7 +129,7 @@ function addTab(id: TerminalId): TerminalScreen {
     return true
   })
   screens.set(id, screen)
-  useTerminal.setState(({ tabs }) => ({ tabs: [...tabs, { id, running: '', file: undefined, hasShell: false }] }))
+  appendTab(id)
   return screen
 }
 
@@ -138,7 +138,7 @@ function removeTab(id: TerminalId): void {
   if (screens.size === 1) addTab(freeId())
   screens.get(id)?.dispose()
   screens.delete(id)
-  useTerminal.setState(({ tabs }) => ({ tabs: tabs.filter((tab) => tab.id !== id) }))
+  dropTab(id)
 }
 
 function freeId(): TerminalId {

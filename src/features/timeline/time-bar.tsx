@@ -13,7 +13,7 @@ import { IconButton } from '../../ui/icon-button.tsx'
 import { BranchNotice } from './branch-notice.tsx'
 import { BranchesMenu } from './branches-menu.tsx'
 import { Lanes } from './lanes.tsx'
-import { spansMs, useTimeRange } from './time-range.ts'
+import { showLanes, spansMs, useTimeRange } from './time-range.ts'
 import { TimeTrack } from './time-track.tsx'
 import './time-bar.css'
 
@@ -72,12 +72,7 @@ export function TimeDetails(): ReactNode {
       {hasLanes && text && (
         <section aria-label={text.eventLanes}>
           <Lanes spanMs={spansMs[span]} />
-          <IconButton
-            size="small"
-            label={text.hideLanes}
-            icon={<X />}
-            onClick={() => useTimeRange.setState({ hasLanes: false })}
-          />
+          <IconButton size="small" label={text.hideLanes} icon={<X />} onClick={() => showLanes(false)} />
         </section>
       )}
     </div>

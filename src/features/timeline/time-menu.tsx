@@ -5,7 +5,7 @@ import { currentCluster } from '../../state/cluster/cluster-store.ts'
 import { usePlayback } from '../../state/time/playback.ts'
 import { setStepKind, stepKinds, useStepKind } from '../../state/time/step-goal.ts'
 import { type MenuEntry, MenuPopup, type MenuPopupProps } from '../../ui/popups.tsx'
-import { spansMs, useTimeRange } from './time-range.ts'
+import { selectSpan, showLanes, spansMs, useTimeRange } from './time-range.ts'
 import { usePlaybackItems } from './use-playback-items.ts'
 
 const aheadMs = { s10: 10_000, m1: 60_000, m10: 600_000, h1: 3_600_000 } as const
@@ -56,12 +56,12 @@ export function TimeMenu(props: MenuPopupProps): ReactNode {
           name: each,
           label: text.ranges[each],
           checked: each === span,
-          onSelect: () => useTimeRange.setState({ span: each }),
+          onSelect: () => selectSpan(each),
         })),
         {
           name: 'lanes',
           label: hasLanes ? text.hideLanes : text.showLanes,
-          onSelect: () => useTimeRange.setState({ hasLanes: !hasLanes }),
+          onSelect: () => showLanes(!hasLanes),
         },
       ],
     },

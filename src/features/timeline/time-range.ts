@@ -7,3 +7,11 @@ export const useTimeRange = create<{ readonly span: keyof typeof spansMs; readon
   span: 'all',
   hasLanes: false,
 }))
+
+export function showLanes(hasLanes: boolean): void {
+  useTimeRange.setState({ hasLanes })
+}
+
+export function selectSpan(span: keyof typeof spansMs): void {
+  useTimeRange.setState({ span })
+}

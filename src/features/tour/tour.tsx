@@ -8,7 +8,7 @@ import { startScenario } from '../../explain/scenarios.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
 import { currentCluster, useCluster } from '../../state/cluster/cluster-store.ts'
 import { setSpotlight } from '../../state/narration/spotlight.ts'
-import { endTour, useTour } from '../../state/narration/tour.ts'
+import { endTour, expectTourEnd, goToTourStop, useTour } from '../../state/narration/tour.ts'
 import { useWalkthrough } from '../../state/narration/walkthrough.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
@@ -39,10 +39,10 @@ export function Tour({ onDeploy, onFirstLesson }: Props): ReactNode {
   )
   if (!text) return null
   const { name, text: sentence } = stop === 'finish' && shop ? text.finishWithShop : text.stops[stop]
-  const move = (by: number): void => useTour.setState({ stop: Math.max(0, Math.min(stops.length - 1, index + by)) })
+  const move = (by: number): void => goToTourStop(Math.max(0, Math.min(stops.length - 1, index + by)))
   const deploy = (): void => {
     endTour()
-    useTour.setState({ lastListId: useWalkthrough.getState().view.lists.at(-1)?.id ?? 0 })
+    expectTourEnd(useWalkthrough.getState().view.lists.at(-1)?.id ?? 0)
     if (shop)
       void startScenario(
         'pod',

@@ -11,7 +11,7 @@ import { useConnection } from '../../state/cluster/connection.ts'
 import { startTour } from '../../state/narration/tour.ts'
 import { useWalkthrough } from '../../state/narration/walkthrough.ts'
 import { usePlayback } from '../../state/time/playback.ts'
-import { useWelcome } from '../../state/welcome.ts'
+import { acceptInvitation, completeInvitation, dismissWelcome, useWelcome } from '../../state/welcome.ts'
 import { changeWorkspace, useWorkspace } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
 import { focusIfLost } from '../../ui/focus-if-lost.ts'
@@ -37,7 +37,7 @@ export function Welcome({ onEmptyCluster, onFirstLesson, children }: Props): Rea
   if (stage === 'deleting') return children
   if (!text) return null
   const deletePod = (): void => {
-    useWelcome.setState({ stage: 'deleting' })
+    acceptInvitation()
     waitForNext()
     void startScenario('deletion')
   }
@@ -54,7 +54,7 @@ export function Welcome({ onEmptyCluster, onFirstLesson, children }: Props): Rea
       </section>
     )
   const leave = (then?: () => void) => (): void => {
-    useWelcome.setState({ stage: 'none' })
+    dismissWelcome()
     then?.()
   }
   return (
@@ -80,9 +80,9 @@ function useWalkthroughEnd(): void {
   const isSuperseded = deletion !== undefined && deletion !== lists.at(-1)
   const isOver = current?.id === deletion?.id && current?.isDone === true && !current.isActive && isRunning
   useEffect(() => {
-    if (isSuperseded) useWelcome.setState({ stage: 'none' })
+    if (isSuperseded) dismissWelcome()
     else if (stage === 'deleting' && isOver) {
-      useWelcome.setState({ stage: 'replaced' })
+      completeInvitation()
       if (useWorkspace.getState().right === 'steps') changeWorkspace({ right: 'editor' })
     }
   }, [stage, isSuperseded, isOver])

@@ -11,7 +11,7 @@ import { useWorkspace } from '../workspace.ts'
 import { isBackgroundTraffic } from './background-traffic.ts'
 import { foldFrame } from './follow-cluster.ts'
 import { createMirror, type Mirror } from './mirror.ts'
-import { useNoEffect } from './no-effect.ts'
+import { reportNoEffect } from './no-effect.ts'
 
 export type ReadonlyMirror = {
   readonly [K in keyof Mirror]: Mirror[K] extends Map<infer Key, infer Value> ? ReadonlyMap<Key, Value> : Mirror[K]
@@ -63,10 +63,7 @@ export function onRefresh(listener: () => void): () => void {
 
 export function followCluster(frame: Frame, wallMs: number = performance.now()): void {
   if (frame.number === 1) resetCluster()
-  if (frame.number === 1 || frame.noEffect)
-    useNoEffect.setState(({ settings }) => ({
-      settings: (frame.number === 1 ? [] : settings).concat(frame.noEffect ?? []),
-    }))
+  if (frame.number === 1 || frame.noEffect) reportNoEffect(frame.noEffect ?? [], frame.number === 1)
   const isNewSecond = Math.floor(frame.nowMs / 1000) !== Math.floor(mirror.nowMs / 1000)
   isRefreshDue = !frame.isRoutine || mirror.flights.length > 0 || (isNewSecond && !document.hidden)
   followPlayback(frame, wallMs)

@@ -29,3 +29,7 @@ export function setConnection(connection: Connection): void {
 export function useIsOpening(): boolean {
   return useConnection(({ connection }) => connection.phase === 'starting' && !connection.keepsPicture)
 }
+
+export function reportOpeningProgress(progress: number | undefined): void {
+  useConnection.setState({ progress })
+}

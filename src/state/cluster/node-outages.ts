@@ -10,3 +10,7 @@ export const useNodeOutages = create<{ readonly outages: ReadonlyMap<string, Nod
 export function useNodeOutage(node: string): NodeOutage | undefined {
   return useNodeOutages(({ outages }) => outages.get(node))
 }
+
+export function reportOutages(outages: readonly NodeOutage[]): void {
+  useNodeOutages.setState({ outages: new Map(outages.map((outage) => [outage.node, outage])) })
+}

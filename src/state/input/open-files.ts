@@ -5,3 +5,7 @@ export const useOpenFiles = create<{ readonly hasWorkspace: boolean; readonly na
   hasWorkspace: false,
   names: [],
 }))
+
+export function publishOpenFiles(names: readonly string[]): void {
+  useOpenFiles.setState({ hasWorkspace: true, names })
+}

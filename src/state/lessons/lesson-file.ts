@@ -21,3 +21,15 @@ export const useLessonFile = create<LessonFileState>(() => ({
   save: nothing,
   apply: nothing,
 }))
+
+export function connectLessonFile(handlers: Pick<LessonFileState, 'reload' | 'save' | 'apply'>): void {
+  useLessonFile.setState(handlers)
+}
+
+export function loadLessonFile(text: string, lines: readonly number[]): void {
+  useLessonFile.setState({ text, lines })
+}
+
+export function editLessonFile(text: string): void {
+  useLessonFile.setState({ text })
+}

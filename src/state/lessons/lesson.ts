@@ -60,3 +60,31 @@ export const examKey = 'wheelhouse.exam'
 export function attemptKey(sessionId: string): string {
   return `wheelhouse.attempt.${sessionId}`
 }
+
+export function concealCluster(): void {
+  useLesson.setState({ isConcealed: true })
+}
+
+export function logInTo(login: string | undefined): void {
+  useLesson.setState({ login })
+}
+
+export function logOut(): void {
+  useLesson.setState({ login: undefined })
+}
+
+export function clearLesson(): void {
+  useLesson.setState(noLesson)
+}
+
+export function publishStep(step: Omit<LessonFrame, 'login' | 'fileName'>): void {
+  useLesson.setState(step)
+}
+
+export function showStepFile(fileName: string): void {
+  useLesson.setState({ fileName })
+}
+
+export function hideStepFile(): void {
+  useLesson.setState({ fileName: '' })
+}

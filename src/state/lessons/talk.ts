@@ -76,3 +76,11 @@ export function listenToTalkKeys(perform: (command: TalkCommand) => void): () =>
   addEventListener('keydown', onKeyDown, { capture: true })
   return () => removeEventListener('keydown', onKeyDown, { capture: true })
 }
+
+export function publishRemote(remote: TalkRemote): void {
+  useTalkRemote.setState({ remote })
+}
+
+export function withdrawRemote(): void {
+  useTalkRemote.setState({ remote: undefined })
+}

@@ -39,3 +39,15 @@ export function rememberTour(): void {
     // No storage: then there was no invitation either.
   }
 }
+
+export function dismissTourEnd(): void {
+  useTour.setState({ lastListId: undefined })
+}
+
+export function goToTourStop(stop: number): void {
+  useTour.setState({ stop })
+}
+
+export function expectTourEnd(lastListId: number): void {
+  useTour.setState({ lastListId })
+}

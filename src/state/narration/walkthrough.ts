@@ -11,3 +11,11 @@ type Walkthrough = {
 export const noWalkthrough: WalkthroughView = { lists: [], isStarting: false, outages: [] }
 
 export const useWalkthrough = create<Walkthrough>(() => ({ view: noWalkthrough, notice: undefined }))
+
+export function showWalkthrough(view: WalkthroughView): void {
+  useWalkthrough.setState({ view, notice: undefined })
+}
+
+export function reportFailedMove(notice: 'stalled' | 'expired'): void {
+  useWalkthrough.setState({ notice })
+}

@@ -25,3 +25,35 @@ export const usePageProblems = create<PageProblems>(() => ({
 export function isLoadFailure(message: string): boolean {
   return /failed to fetch|dynamically imported module|importing a module script|unable to preload/i.test(message)
 }
+
+export function showRejection(rejection: string): void {
+  usePageProblems.setState({ rejection })
+}
+
+export function dismissRejection(): void {
+  usePageProblems.setState({ rejection: '' })
+}
+
+export function showWarning(warning: string): void {
+  usePageProblems.setState({ warning })
+}
+
+export function dismissWarning(): void {
+  usePageProblems.setState({ warning: '' })
+}
+
+export function markFilesUnsaved(areFilesUnsaved: boolean): void {
+  usePageProblems.setState({ areFilesUnsaved })
+}
+
+export function markRunUnsaved(isRunUnsaved: boolean): void {
+  usePageProblems.setState({ isRunUnsaved })
+}
+
+export function reportMissingChunk(): void {
+  usePageProblems.setState({ isChunkMissing: true })
+}
+
+export function dismissMissingChunk(): void {
+  usePageProblems.setState({ isChunkMissing: false })
+}

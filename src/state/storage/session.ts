@@ -139,3 +139,19 @@ export function sessionOfTab(): { readonly id: string; readonly name: string; re
     return undefined
   }
 }
+
+export function nameSession(name: string): void {
+  useSession.setState({ name })
+}
+
+export function continueAsCopy(copyId: string): void {
+  useSession.setState({ id: copyId })
+}
+
+export function reportSessionSaved(isSaved: boolean): void {
+  useSession.setState({ kept: isSaved ? 'kept' : 'no-storage' })
+}
+
+export function enterSession(id: string, name: string): void {
+  useSession.setState({ id, name, kept: 'not-yet' })
+}

@@ -61,3 +61,7 @@ export function glideLeftMs(): number {
 export function resetPlayback(): void {
   clock = startClock
 }
+
+export function markBooting(): void {
+  usePlayback.setState({ booted: false })
+}

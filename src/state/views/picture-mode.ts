@@ -25,3 +25,11 @@ export async function delayPicture<T>(work: Promise<T>): Promise<T> {
 export function isPictureDelayed(): boolean {
   return pendingCount > 0
 }
+
+export function enterPictureMode(clipRate: number): void {
+  usePictureMode.setState({ isOn: true, clipRate })
+}
+
+export function leavePictureMode(): void {
+  usePictureMode.setState({ isOn: false, clipRate: 0 })
+}

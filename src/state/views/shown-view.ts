@@ -64,3 +64,25 @@ export function pinView(isPinned: boolean): void {
 export function compareBranch(comparedBranch: string, branchLabels?: readonly string[]): void {
   useShownView.setState({ comparedBranch, branchLabels })
 }
+
+/** Pins the current view, and leaves Escape no view to return to but the diagram. */
+export function pinAsTopView(): void {
+  useShownView.setState({ trail: [], isPinned: true })
+}
+
+export function endComparison(): void {
+  useShownView.setState({ branchAtMs: undefined, comparedBranch: '' })
+}
+
+export function showCurrentBranch(): void {
+  useShownView.setState({ branchAtMs: undefined })
+}
+
+export function replaceView(view: ShownView): void {
+  useShownView.setState(view)
+}
+
+/** Shows and pins a view without changing the trail. */
+export function holdView(name: string): void {
+  useShownView.setState({ name, isPinned: true })
+}

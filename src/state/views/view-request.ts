@@ -21,3 +21,7 @@ export const useViewRequest = create<{ readonly request: ViewRequest | undefined
 export function requestView(request: ViewRequest): void {
   useViewRequest.setState((state) => ({ request, count: state.count + 1 }))
 }
+
+export function clearViewRequest(): void {
+  useViewRequest.setState({ request: undefined })
+}

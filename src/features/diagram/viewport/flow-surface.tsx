@@ -15,7 +15,7 @@ import { useText } from '../../../i18n/text.ts'
 import { inspectTarget, useSelection } from '../../../state/views/selection.ts'
 import { isLarge } from './detail.ts'
 import { type Card, type SurfaceProps, zoomRange } from './surface.ts'
-import { useViewport, type Viewport } from './viewport.ts'
+import { moveViewport, useViewport, type Viewport } from './viewport.ts'
 import 'reactflow/dist/base.css'
 import './flow-surface.css'
 
@@ -92,7 +92,7 @@ function Flow({ layout, cards, wires, handle, onUserMove, onPaneClick, children 
   }
   const onMove = (event: Event | null, view: Viewport): void => {
     if (event) onUserMove()
-    useViewport.setState(view)
+    moveViewport(view)
   }
   const { min, max } = zoomRange(layout)
   return (

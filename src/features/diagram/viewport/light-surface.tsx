@@ -3,7 +3,7 @@ import { isMotionReduced } from '../../../state/preferences.ts'
 import type { Point } from '../layout/geometry.ts'
 import type { Layout } from '../layout/model.ts'
 import { type SurfaceProps, zoomRange } from './surface.ts'
-import { useViewport, type Viewport, viewport } from './viewport.ts'
+import { moveViewport, type Viewport, viewport } from './viewport.ts'
 import './light-surface.css'
 
 const wheelStep = 0.0018
@@ -23,7 +23,7 @@ export function LightSurface({ layout, cards, wires, handle, onUserMove, onPaneC
   const put = (view: Viewport) => {
     const { x, y, zoom } = view
     if (plane.current) plane.current.style.transform = `translate(${x}px, ${y}px) scale(${zoom})`
-    useViewport.setState(view)
+    moveViewport(view)
   }
   useImperativeHandle(handle, () => ({
     moveTo: (to, durationMs) => {

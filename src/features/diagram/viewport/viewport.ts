@@ -20,3 +20,7 @@ export function toDiagram(point: Point): Point {
   const { x, y, zoom } = viewport()
   return { x: (point.x - x) / zoom, y: (point.y - y) / zoom }
 }
+
+export function moveViewport(view: Viewport): void {
+  useViewport.setState(view)
+}

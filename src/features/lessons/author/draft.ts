@@ -10,7 +10,7 @@ import { textOf } from '../../../i18n/text.ts'
 import { readDraft, updateStoredDraft, watchDrafts } from '../../../state/lessons/lesson-drafts.ts'
 import { forgetStoredNotes, storedNotes } from '../../../state/lessons/stored-notes.ts'
 import { useUnsavedKeys } from '../../../state/storage/local-json.ts'
-import { useSession } from '../../../state/storage/session.ts'
+import { nameSession, useSession } from '../../../state/storage/session.ts'
 import { ownInputs } from '../../../state/welcome.ts'
 
 export const useDraft = create<{ readonly draft: LessonDraft | undefined }>(() => ({ draft: undefined }))
@@ -52,7 +52,7 @@ export function updateDraft(change: Partial<LessonDraft>): void {
 
 /** A run without inputs is stored only if it has a name. */
 export function nameRun(name: string): void {
-  if (useSession.getState().name === '') useSession.setState({ name })
+  if (useSession.getState().name === '') nameSession(name)
 }
 
 /** The cards are forgotten only once the draft that has them is stored. */

@@ -13,7 +13,7 @@ import { ExamTab } from '../exam/exam-tab.tsx'
 import { IncidentsTab } from '../incidents/incidents-tab.tsx'
 import { usePlayer } from '../player/player-store.ts'
 import { loadSiteCatalog, useLibrary } from '../sources/library.ts'
-import { useCatalog } from './catalog-store.ts'
+import { dismissCatalogNotices, switchCatalogTab, useCatalog } from './catalog-store.ts'
 import { FileButton } from './file-button.tsx'
 import { ImportsTab } from './imports-tab.tsx'
 import { LessonList } from './lesson-list.tsx'
@@ -43,7 +43,7 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
   const scrollToTop = (): void => body.current?.parentElement?.scrollTo(0, 0)
   const close = (): void => {
     useCatalog.getState().loading?.cancel()
-    useCatalog.setState({ problem: undefined, unconfirmedUrl: undefined })
+    dismissCatalogNotices()
     onClose()
   }
   const loadProgress = async (file: File): Promise<void> =>
@@ -64,7 +64,7 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
           selected={tab}
           onSelect={(name) => {
             scrollToTop()
-            useCatalog.setState({ tab: name, problem: undefined })
+            switchCatalogTab(name)
           }}
           aside={
             (tab === 'site' || tab === 'imports') && (

@@ -19,3 +19,41 @@ export const useCatalog = create<CatalogState>(() => ({
   loading: undefined,
   examLink: undefined,
 }))
+
+export function selectCatalogTab(tab: string): void {
+  useCatalog.setState({ tab })
+}
+
+export function dismissCatalogNotices(): void {
+  useCatalog.setState({ problem: undefined, unconfirmedUrl: undefined })
+}
+
+/** The user's own choice, which also dismisses the previous tab's problem. */
+export function switchCatalogTab(tab: string): void {
+  useCatalog.setState({ tab, problem: undefined })
+}
+
+export function declineImportUrl(): void {
+  useCatalog.setState({ unconfirmedUrl: undefined })
+}
+
+export function endImport(): void {
+  useCatalog.setState({ loading: undefined })
+}
+
+export function reportImportProgress(files: number, cancel: () => void): void {
+  useCatalog.setState({ loading: { files, cancel } })
+}
+
+export function beginImport(cancel: () => void): void {
+  useCatalog.setState({ problem: undefined, unconfirmedUrl: undefined, loading: { files: 0, cancel } })
+}
+
+/** Chooses what the catalog shows when it opens. */
+export function prepareCatalog(content: Partial<Omit<CatalogState, 'loading'>>): void {
+  useCatalog.setState(content)
+}
+
+export function consumeExamLink(): void {
+  useCatalog.setState({ examLink: undefined })
+}

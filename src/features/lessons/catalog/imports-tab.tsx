@@ -6,7 +6,7 @@ import { Button } from '../../../ui/button.tsx'
 import { IconButton } from '../../../ui/icon-button.tsx'
 import { isGitHub } from '../sources/github-tree.ts'
 import { removeImport, useLibrary } from '../sources/library.ts'
-import { useCatalog } from './catalog-store.ts'
+import { declineImportUrl, useCatalog } from './catalog-store.ts'
 import { FileButton } from './file-button.tsx'
 import { LessonList } from './lesson-list.tsx'
 import { importChosen, importDropped, importUrl, requestUrl } from './open-source.ts'
@@ -91,7 +91,7 @@ function Confirmation({ url }: { readonly url: string }): ReactNode {
         <Button variant="primary" onClick={() => void importUrl(url)}>
           {text.download}
         </Button>
-        <Button onClick={() => useCatalog.setState({ unconfirmedUrl: undefined })}>{text.cancel}</Button>
+        <Button onClick={() => declineImportUrl()}>{text.cancel}</Button>
       </div>
     </div>
   )

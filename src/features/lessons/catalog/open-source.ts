@@ -13,7 +13,14 @@ import { addImport, keysOf, loadSiteCatalog, useLibrary } from '../sources/libra
 import { directoryTree, listDirectory, zipTree } from '../sources/local-tree.ts'
 import { type ImportControl, type Tree, treeOf } from '../sources/tree.ts'
 import { webTree } from '../sources/web-tree.ts'
-import { type CatalogState, useCatalog } from './catalog-store.ts'
+import {
+  beginImport,
+  type CatalogState,
+  endImport,
+  prepareCatalog,
+  reportImportProgress,
+  useCatalog,
+} from './catalog-store.ts'
 
 type StartOptions = { readonly seed: number | undefined; readonly isTalk: boolean }
 type Link = StartOptions & { readonly key: string }
@@ -127,12 +134,12 @@ async function importKeys(read: (control: ImportControl) => Promise<Tree>): Prom
   const { signal } = controller
   const cancel = (): void => {
     controller.abort()
-    useCatalog.setState({ loading: undefined })
+    endImport()
   }
   const onProgress = (files: number): void => {
-    if (!signal.aborted) useCatalog.setState({ loading: { files, cancel } })
+    if (!signal.aborted) reportImportProgress(files, cancel)
   }
-  useCatalog.setState({ problem: undefined, unconfirmedUrl: undefined, loading: { files: 0, cancel } })
+  beginImport(cancel)
   try {
     const tree = await read({ signal, onProgress })
     signal.throwIfAborted()
@@ -146,7 +153,7 @@ async function importKeys(read: (control: ImportControl) => Promise<Tree>): Prom
 }
 
 function showCatalog(state: Partial<CatalogState>): undefined {
-  useCatalog.setState(state)
+  prepareCatalog(state)
   openOverlay('lessons')
 }
 

@@ -11,12 +11,12 @@ import { examKey as key } from '../../../state/lessons/lesson.ts'
 import { readLocal, updateLocal, watchLocal, writeLocal } from '../../../state/storage/local-json.ts'
 import { useSession } from '../../../state/storage/session.ts'
 import { closeOverlay, openOverlay } from '../../../state/workspace.ts'
-import { useCatalog } from '../catalog/catalog-store.ts'
+import { selectCatalogTab } from '../catalog/catalog-store.ts'
 import { showProblem } from '../catalog/open-source.ts'
 import { dispatch } from '../player/driver.ts'
 import { check, firstChangeMs, replay } from '../player/page-actions.ts'
 import { abortSetUp, prepareLesson, randomSeed } from '../player/player.ts'
-import { usePlayer } from '../player/player-store.ts'
+import { showStoredResult, usePlayer } from '../player/player-store.ts'
 import { isLive } from '../player/run-control.ts'
 import { runHost } from '../player/run-host.ts'
 import { loadAttempt, removeAttempt, saveAttempt } from '../player/stored-attempt.ts'
@@ -192,7 +192,7 @@ export function finishExam(): Promise<void> {
     }
     recordResults()
     if (usePlayer.getState().attempt?.exam) void dispatch({ type: 'end-exam' })
-    useCatalog.setState({ tab: 'exam' })
+    selectCatalogTab('exam')
     openOverlay('lessons')
   })
 }
@@ -225,7 +225,7 @@ export function reviewTask(index: number): Promise<void> {
     const attempt = (await whenReady()) ? usePlayer.getState().attempt : undefined
     const entry = attempt?.entries[attempt.page]?.result
     if (!attempt || !entry) return
-    if (result) usePlayer.setState({ results: { [attempt.page]: result } })
+    if (result) showStoredResult(attempt.page, result)
     await replay(firstChangeMs(entry.inputCount) ?? entry.readyAtMs)
   })
 }

@@ -8,7 +8,7 @@ import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
-import { useCatalog } from '../catalog/catalog-store.ts'
+import { consumeExamLink, useCatalog } from '../catalog/catalog-store.ts'
 import { showProblem } from '../catalog/open-source.ts'
 import { type Exam, startExam } from './exam.ts'
 
@@ -24,7 +24,7 @@ export function StartForm({ pool, previous }: Props): ReactNode {
   const countOf = (format: ExamFormat): number => drawTasks(pool, format, 1).length
   const start = (format: ExamFormat): void => {
     // The link's seed is for one exam, and the next should have other tasks.
-    useCatalog.setState({ examLink: undefined })
+    consumeExamLink()
     startExam(pool, format, seed === '' ? undefined : { seed: Number(seed), draw }).catch(showProblem)
   }
   const format = { name, scope }

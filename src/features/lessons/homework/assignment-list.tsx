@@ -11,7 +11,7 @@ import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import { IconButton } from '../../../ui/icon-button.tsx'
-import { useCatalog } from '../catalog/catalog-store.ts'
+import { selectCatalogTab, useCatalog } from '../catalog/catalog-store.ts'
 import { importCourse, showProblem } from '../catalog/open-source.ts'
 import { useProgress } from '../catalog/progress.ts'
 import { scoreOf, startExam, useExam } from '../exam/exam.ts'
@@ -166,7 +166,7 @@ function ExamItem({ number, link }: { readonly number: number; readonly link: Ex
   const own = isExamOf(link, exam) ? exam : undefined
   const isDone = own?.phase === 'finished'
   const open = (): void => {
-    if (own || isOtherRunning) useCatalog.setState({ tab: 'exam' })
+    if (own || isOtherRunning) selectCatalogTab('exam')
     else startExam(cards, link, link).catch(showProblem)
   }
   return (

@@ -8,7 +8,7 @@ import { isEmbedded } from '../../../state/lessons/lesson.ts'
 import { openOverlay } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
 import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
-import { useCatalog } from '../catalog/catalog-store.ts'
+import { selectCatalogTab } from '../catalog/catalog-store.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { assignedSeed } from './assignment-store.ts'
 
@@ -21,7 +21,7 @@ export function useHandIn(): { readonly open: () => Promise<void>; readonly dial
   const open = async (): Promise<void> => {
     const { key = '', seed } = usePlayer.getState().attempt ?? {}
     if (isEmbedded() || (await assignedSeed(key, seed)) === undefined) return setIsOpen(true)
-    useCatalog.setState({ tab: 'homework' })
+    selectCatalogTab('homework')
     openOverlay('lessons')
   }
   const dialog = isOpen && (

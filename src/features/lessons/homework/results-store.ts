@@ -213,3 +213,7 @@ function nextJob(): Job | undefined {
     }
   return undefined
 }
+
+export function selectGroup(group: string): void {
+  useResults.setState({ group })
+}

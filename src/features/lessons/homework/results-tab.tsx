@@ -12,7 +12,7 @@ import { localize } from '../text/localize.ts'
 import { ClassStatistics } from './class-statistics.tsx'
 import { columnName } from './column-name.ts'
 import { droppedItems } from './dropped-files.ts'
-import { addFiles, cancel, clearResults, startVerification, useResults } from './results-store.ts'
+import { addFiles, cancel, clearResults, selectGroup, startVerification, useResults } from './results-store.ts'
 import { ResultsTable } from './results-table.tsx'
 import './homework.css'
 
@@ -41,7 +41,7 @@ export function ResultsTab(): ReactNode {
             className="lesson-input"
             aria-label={text.group}
             value={table.group}
-            onChange={({ target }) => useResults.setState({ group: target.value })}
+            onChange={({ target }) => selectGroup(target.value)}
           >
             {tables.map((one) => (
               <option key={one.group} value={one.group}>

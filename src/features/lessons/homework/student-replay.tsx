@@ -14,7 +14,7 @@ import { newSessionId, useSession } from '../../../state/storage/session.ts'
 import { homeView, openView } from '../../../state/views/shown-view.ts'
 import { changeWorkspace, closeOverlay, openOverlay, showPanel, useWorkspace } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
-import { useCatalog } from '../catalog/catalog-store.ts'
+import { selectCatalogTab } from '../catalog/catalog-store.ts'
 import { abortSetUp } from '../player/player.ts'
 import { runHost } from '../player/run-host.ts'
 import { columnName } from './column-name.ts'
@@ -70,7 +70,7 @@ function showBarDuring(sessionId: string, bar: ReactNode): void {
 function ReplayBar({ student, column }: { readonly student: string; readonly column: Column }): ReactNode {
   const text = useText(homeworkText).results
   const back = (): void => {
-    useCatalog.setState({ tab: 'results' })
+    selectCatalogTab('results')
     openOverlay('lessons')
   }
   return (

@@ -12,12 +12,12 @@ import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import { keepRun, lessonApi, outcome, play, setSpeed, snapshot } from '../../../bridge/commands.ts'
 import { currentCluster } from '../../../state/cluster/cluster-store.ts'
 import { typeInTerminal, typeOnLessonMachine } from '../../../state/input/command-request.ts'
-import { useLesson } from '../../../state/lessons/lesson.ts'
+import { logInTo, useLesson } from '../../../state/lessons/lesson.ts'
 import { leaveBranch, useBranches } from '../../../state/time/branches.ts'
 import { compareBranch } from '../../../state/views/shown-view.ts'
 import { updateProgress } from '../catalog/progress.ts'
 import { holdPicture, pauseUntilInput } from './pause-until-input.ts'
-import { usePlayer } from './player-store.ts'
+import { commitEngineState, usePlayer } from './player-store.ts'
 import { isLive, reportFailure, returnToPresent, rewind } from './run-control.ts'
 import { enterPage, leavePage } from './stage.ts'
 import { replaceText } from './step-file.ts'
@@ -38,7 +38,7 @@ export async function dispatch(event: LessonEvent): Promise<void> {
     commit(changed: LessonState) {
       const before = state()?.attempt
       if (before && before !== changed.attempt) storeAttempt(before, changed.attempt)
-      usePlayer.setState({ ...changed, activity: activityOf(changed) })
+      commitEngineState(changed, activityOf(changed))
     },
     perform: (effect: Effect) => perform(lesson, effect),
   }
@@ -144,5 +144,5 @@ async function type(lesson: Lesson, { script, role }: Extract<Effect, { type: 't
 }
 
 function logIn({ cluster }: Lesson): void {
-  useLesson.setState({ login: cluster.needsSsh ? undefined : cluster.login })
+  logInTo(cluster.needsSsh ? undefined : cluster.login)
 }

@@ -5,7 +5,7 @@ import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import { keepRun, lessonApi, onInput } from '../../../bridge/commands.ts'
 import { currentCluster, onFrame, type ReadonlyMirror } from '../../../state/cluster/cluster-store.ts'
 import { usePlayback } from '../../../state/time/playback.ts'
-import { usePlayer } from './player-store.ts'
+import { markSettling, markStalled, noteLearnerInput, usePlayer } from './player-store.ts'
 
 /** In real time. */
 const minGapMs = 700
@@ -43,12 +43,12 @@ export function startLiveCheck(
     if (pods !== change.pods) change = { pods, atMs: nowMs }
     last.wallMs = performance.now()
     const isSettling = nowMs - inputMs < graceMs.input || hasChangingPods(cluster, sinceMs)
-    usePlayer.setState({ isSettling })
+    markSettling(isSettling)
     const quietMs = nowMs - Math.max(change.atMs, inputMs)
     if (nowMs - last.atMs < Math.min(gapMs.max, Math.max(gapMs.min, quietMs / 10))) return
     isRunning = true
     // A walkthrough holds virtual time, and with it the check.
-    const timer = setTimeout(() => isWanted() && usePlayer.setState({ isStalled: true }), stalledMs)
+    const timer = setTimeout(() => isWanted() && markStalled(true), stalledMs)
     // The learner may go back in time or reset the step meanwhile. A later run then follows.
     const result = await lessonApi()
       .pollPage(lesson, page, sinceMs)
@@ -58,14 +58,14 @@ export function startLiveCheck(
     last = { atMs: nowMs, wallMs: performance.now() }
     isRunning = false
     clearTimeout(timer)
-    if (!isStopped) usePlayer.setState({ isStalled: false })
+    if (!isStopped) markStalled(false)
     if (result && isWanted()) void dispatch({ type: 'checked', page, result, isRepeat: true })
   }
   const stops = [
     onFrame((cluster) => void poll(cluster)),
     onInput(() => {
       inputMs = currentCluster().nowMs
-      usePlayer.setState({ hasActed: true, isSettling: true })
+      noteLearnerInput()
     }),
   ]
   void poll(currentCluster())

@@ -6,10 +6,10 @@ import { play, seek, setSpeed, snapshot } from '../../../bridge/commands.ts'
 import { useLessonFile } from '../../../state/lessons/lesson-file.ts'
 import { changeWorkspace } from '../../../state/workspace.ts'
 import { dispatch, whenSetUp } from './driver.ts'
-import { usePlayer } from './player-store.ts'
+import { dismissPlayerError, usePlayer } from './player-store.ts'
 
 async function act(event: LessonEvent): Promise<void> {
-  usePlayer.setState({ error: undefined })
+  dismissPlayerError()
   await dispatch(event)
   await whenSetUp()
 }

@@ -9,7 +9,7 @@ import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { openOverlay } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
-import { useCatalog } from '../catalog/catalog-store.ts'
+import { selectCatalogTab } from '../catalog/catalog-store.ts'
 import { showProblem } from '../catalog/open-source.ts'
 import { isImported, loadSiteCatalog, useLibrary } from '../sources/library.ts'
 import { check, openPage, showHint, showSolution } from './page-actions.ts'
@@ -79,7 +79,7 @@ function showOpenQuestion(): void {
 }
 
 export function openCatalog(tab: string): void {
-  useCatalog.setState({ tab })
+  selectCatalogTab(tab)
   openOverlay('lessons')
 }
 

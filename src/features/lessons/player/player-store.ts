@@ -43,3 +43,71 @@ export const noPlayer: Player = {
 }
 
 export const usePlayer = create<Player>(() => noPlayer)
+
+export function showStoredResult(page: number, result: NonNullable<Player['results'][number]>): void {
+  usePlayer.setState({ results: { [page]: result } })
+}
+
+export function commitEngineState(state: LessonState, activity: Activity): void {
+  usePlayer.setState({ ...state, activity })
+}
+
+export function markSettling(isSettling: boolean): void {
+  usePlayer.setState({ isSettling })
+}
+
+export function markStalled(isStalled: boolean): void {
+  usePlayer.setState({ isStalled })
+}
+
+export function noteLearnerInput(): void {
+  usePlayer.setState({ hasActed: true, isSettling: true })
+}
+
+export function showPlayerError(error: string): void {
+  usePlayer.setState({ error })
+}
+
+export function dismissPlayerError(): void {
+  usePlayer.setState({ error: undefined })
+}
+
+export function markOpening(isOpening: boolean): void {
+  usePlayer.setState({ isOpening })
+}
+
+export function moveToSession(sessionId: string): void {
+  usePlayer.setState({ sessionId })
+}
+
+export function openAttempt(sessionId: string, attempt: Attempt | undefined): void {
+  usePlayer.setState({ ...noPlayer, ...(attempt && { sessionId, attempt, activity: 'setting-up' }) })
+}
+
+export function markOutdated(): void {
+  usePlayer.setState({ isOutdated: true, activity: 'idle' })
+}
+
+export function attachLesson(lesson: Lesson, files: LessonFiles): void {
+  usePlayer.setState({ lesson, files })
+}
+
+export function abandonSetUp(): void {
+  usePlayer.setState({ activity: 'idle' })
+}
+
+export function closePlayer(): void {
+  usePlayer.setState(noPlayer)
+}
+
+export function resetPageActivity(hasActed: boolean): void {
+  usePlayer.setState({ hasActed, isSettling: false, isStalled: false })
+}
+
+export function detachEngine(): void {
+  usePlayer.setState({ isDetached: true })
+}
+
+export function reattachEngine(): void {
+  usePlayer.setState({ isDetached: false })
+}

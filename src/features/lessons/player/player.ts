@@ -10,7 +10,7 @@ import { play, setSpeed, stopWorker } from '../../../bridge/commands.ts'
 import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { textOf } from '../../../i18n/text.ts'
 import { useConnection } from '../../../state/cluster/connection.ts'
-import { isEmbedded, noLesson, useLesson } from '../../../state/lessons/lesson.ts'
+import { clearLesson, isEmbedded, logOut, publishStep } from '../../../state/lessons/lesson.ts'
 import { fallSilent } from '../../../state/narration/narration.ts'
 import { endTour } from '../../../state/narration/tour.ts'
 import { usePreferences } from '../../../state/preferences.ts'
@@ -24,7 +24,16 @@ import { isImported, loadFiles } from '../sources/library.ts'
 import { localize } from '../text/localize.ts'
 import { dispatch, storeAttempt, whenSetUp } from './driver.ts'
 import { isPausedUntilInput } from './pause-until-input.ts'
-import { noPlayer, usePlayer } from './player-store.ts'
+import {
+  abandonSetUp,
+  attachLesson,
+  closePlayer,
+  markOpening,
+  markOutdated,
+  moveToSession,
+  openAttempt,
+  usePlayer,
+} from './player-store.ts'
 import { isLive, reportFailure } from './run-control.ts'
 import { runHost } from './run-host.ts'
 import { leaveStage } from './stage.ts'
@@ -53,7 +62,7 @@ useConnection.subscribe(({ connection }, before) => {
   if (connection === before.connection) return
   if (isLive()) void resumeOnCluster()
   else if (usePlayer.getState().lesson) {
-    useLesson.setState({ login: undefined })
+    logOut()
     void dispatch({ type: 'disconnected', hasFailed: connection.phase === 'failed' })
   }
 })
@@ -94,10 +103,8 @@ export async function prepareLesson(
 
 /** Continues the attempt in progress, or starts a new one. Rejects if the lesson cannot be read. */
 export async function startLesson(key: string, options: Options = {}): Promise<void> {
-  usePlayer.setState({ isOpening: true })
-  const { savedSessionId, begin } = await prepareLesson(key, options).finally(() =>
-    usePlayer.setState({ isOpening: false }),
-  )
+  markOpening(true)
+  const { savedSessionId, begin } = await prepareLesson(key, options).finally(() => markOpening(false))
   closeOverlay()
   if (savedSessionId === useSession.getState().id) return showPlayer()
   abortSetUp()
@@ -119,14 +126,14 @@ export async function followSession(): Promise<void> {
   const attempt = loadAttempt(id)
   if (!attempt && player.attempt && isLive()) {
     // The run goes on under a new ID, because another tab has taken its session.
-    usePlayer.setState({ sessionId: id })
+    moveToSession(id)
     storeAttempt(player.attempt, player.attempt)
     // The effects that are in progress belong to the old ID.
     void dispatch({ type: 'disconnected' })
     return resumeOnCluster()
   }
-  usePlayer.setState({ ...noPlayer, ...(attempt && { sessionId: id, attempt, activity: 'setting-up' }) })
-  useLesson.setState({ login: undefined })
+  openAttempt(id, attempt)
+  logOut()
   // The narrator does not run during a concealed lesson, and would keep its last sentence.
   fallSilent()
   setAddress(
@@ -143,9 +150,9 @@ export async function followSession(): Promise<void> {
     const files = await loadFiles(attempt.key)
     if (usePlayer.getState().sessionId !== id) return
     const lesson = readLesson(attempt.key, files, attempt.seed)
-    if (isOutdated(lesson, attempt)) return usePlayer.setState({ isOutdated: true, activity: 'idle' })
+    if (isOutdated(lesson, attempt)) return markOutdated()
     const earlierId = attempt.exam || attempt.isTalk ? undefined : useProgress.getState()[attempt.key]?.sessionId
-    usePlayer.setState({ lesson, files })
+    attachLesson(lesson, files)
     // The lesson may have lost pages since the attempt began.
     void dispatch({ type: 'open', page: attempt.page })
     // A new attempt replaces the one before, so that the list of sessions has each lesson once.
@@ -156,14 +163,14 @@ export async function followSession(): Promise<void> {
     await resumeOnCluster()
   } catch (error) {
     reportFailure(error)
-    usePlayer.setState({ activity: 'idle' })
+    abandonSetUp()
   }
 }
 
 /** Leaves the lesson, and goes on with its run as an ordinary session. */
 export function keepAsSession(): Promise<void> {
   forgetAttempt(useSession.getState().id)
-  usePlayer.setState(noPlayer)
+  closePlayer()
   return followSession()
 }
 
@@ -209,12 +216,12 @@ function setAddress(query: Readonly<Record<string, string>>): void {
 
 function publish(): void {
   const { lesson, attempt, activity } = usePlayer.getState()
-  if (!attempt) return useLesson.setState(noLesson)
+  if (!attempt) return clearLesson()
   const page = lesson?.pages[attempt.page]
   const notes = attempt.exam === 'running' ? undefined : page?.notes
   const isDiagnosing =
     lesson !== undefined && isDiagnosis(lesson, attempt.page) && !attempt.passed.includes(attempt.page)
-  useLesson.setState({
+  publishStep({
     mode: attempt.exam === 'running' ? 'exam' : 'lesson',
     isConcealed: attempt.isConcealed,
     isTalk: attempt.isTalk === true,

@@ -6,7 +6,7 @@ import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
 import { currentCluster } from '../../../state/cluster/cluster-store.ts'
 import { useConnection } from '../../../state/cluster/connection.ts'
 import { usePlayback } from '../../../state/time/playback.ts'
-import { usePlayer } from './player-store.ts'
+import { showPlayerError } from './player-store.ts'
 
 export function isLive(): boolean {
   const { phase } = useConnection.getState().connection
@@ -15,7 +15,7 @@ export function isLive(): boolean {
 
 /** A stopped worker has a notice of its own. */
 export function reportFailure(error: unknown): void {
-  if (!(error instanceof WorkerStoppedError)) usePlayer.setState({ error: (error as Error).message })
+  if (!(error instanceof WorkerStoppedError)) showPlayerError((error as Error).message)
 }
 
 /** Scripts can run only in the present. */

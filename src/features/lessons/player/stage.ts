@@ -3,12 +3,12 @@ import { hasActed } from '../../../../lesson/engine/learner-inputs.ts'
 import type { Effect, LessonEvent } from '../../../../lesson/engine/protocol.ts'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import { snapshot } from '../../../bridge/commands.ts'
-import { compareBranch, homeView, openView, useShownView } from '../../../state/views/shown-view.ts'
+import { compareBranch, homeView, openView, pinAsTopView } from '../../../state/views/shown-view.ts'
 import { localize } from '../text/localize.ts'
 import { startLiveCheck } from './live-check.ts'
 import { pacePage, useReplay } from './moment.ts'
 import { resume } from './pause-until-input.ts'
-import { usePlayer } from './player-store.ts'
+import { resetPageActivity, usePlayer } from './player-store.ts'
 import { closeFile, openFile } from './step-file.ts'
 
 let stopCheck: (() => void) | undefined
@@ -22,7 +22,7 @@ export function enterPage(
   const page = lesson.pages[index]
   if (!page) return
   const inputCount = usePlayer.getState().attempt?.entries[index]?.result?.inputCount ?? 0
-  usePlayer.setState({ hasActed: hasActed(snapshot().inputs, inputCount), isSettling: false, isStalled: false })
+  resetPageActivity(hasActed(snapshot().inputs, inputCount))
   showView(page.view)
   // The worker may be replaced meanwhile, and the page is then entered again.
   if (lesson.isNative) void pacePage(index).catch(() => undefined)
@@ -52,6 +52,6 @@ export function leaveStage(): void {
 function showView(view: string | undefined): void {
   if (view !== undefined || hasOwnView) openView(view ?? homeView)
   // A step is no level below the one before, and walkthroughs must not replace the diagram that it asks for.
-  if (view !== undefined) useShownView.setState({ trail: [], isPinned: true })
+  if (view !== undefined) pinAsTopView()
   hasOwnView = view !== undefined
 }

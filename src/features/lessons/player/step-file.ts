@@ -3,8 +3,8 @@ import { applyCommand, markedLines } from '../../../../lesson/editor-file.ts'
 import type { Lesson, LessonFile } from '../../../../workers/contract/lesson.ts'
 import { lessonApi, machineDetails } from '../../../bridge/commands.ts'
 import { typeOnLessonMachine } from '../../../state/input/command-request.ts'
-import { useLesson } from '../../../state/lessons/lesson.ts'
-import { useLessonFile } from '../../../state/lessons/lesson-file.ts'
+import { hideStepFile, showStepFile } from '../../../state/lessons/lesson.ts'
+import { connectLessonFile, loadLessonFile, useLessonFile } from '../../../state/lessons/lesson-file.ts'
 import { changeWorkspace, showPanel, useWorkspace } from '../../../state/workspace.ts'
 import { reportFailure, returnToPresent } from './run-control.ts'
 
@@ -36,16 +36,16 @@ export function openFile(lesson: Lesson, file: LessonFile): void {
     if (isSaved()) typeOnLessonMachine(applyCommand(file.name))
   }
   open = own
-  useLessonFile.setState({ reload, save, apply })
+  connectLessonFile({ reload, save, apply })
   showText(file.text)
-  useLesson.setState({ fileName: file.name })
+  showStepFile(file.name)
   showPanel('bottom', 'file', true)
   void reload()
 }
 
 export function closeFile(): void {
   open = undefined
-  useLesson.setState({ fileName: '' })
+  hideStepFile()
   if (useWorkspace.getState().bottom === 'file') changeWorkspace({ bottom: 'terminal' })
 }
 
@@ -56,5 +56,5 @@ export function replaceText(text: string): Promise<void> {
 }
 
 function showText(text: string): void {
-  useLessonFile.setState({ text, lines: markedLines(text, open?.file.marks ?? []) })
+  loadLessonFile(text, markedLines(text, open?.file.marks ?? []))
 }

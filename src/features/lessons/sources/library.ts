@@ -19,7 +19,7 @@ import { unzipFiles } from '../../../../lesson/unzip.ts'
 import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { currentText, textOf } from '../../../i18n/text.ts'
 import { readLocal, updateLocal, watchLocal } from '../../../state/storage/local-json.ts'
-import { usePageProblems } from '../../../state/storage/page-problems.ts'
+import { showWarning } from '../../../state/storage/page-problems.ts'
 import { download, UnreachableError } from './download.ts'
 import { downloadFile } from './github-tree.ts'
 import type { Tree } from './tree.ts'
@@ -137,8 +137,7 @@ export async function addImport({ name, paths, files, urls, url }: Tree): Promis
   } catch (error) {
     unsaved.set(name, { name, sections, isUnsaved: true })
     // A sandboxed frame never has storage, which is no news to its reader.
-    if ((error as Error | null)?.name !== 'SecurityError')
-      usePageProblems.setState({ warning: `${name}: ${textOf(lessonText).imports.unsaved}` })
+    if ((error as Error | null)?.name !== 'SecurityError') showWarning(`${name}: ${textOf(lessonText).imports.unsaved}`)
   }
   showImports()
   return { name, sections }

@@ -8,7 +8,7 @@ import { typeInTerminal } from '../../../state/input/command-request.ts'
 import { useSession } from '../../../state/storage/session.ts'
 import { useBranches } from '../../../state/time/branches.ts'
 import { usePlayback } from '../../../state/time/playback.ts'
-import { homeView, useShownView } from '../../../state/views/shown-view.ts'
+import { endComparison, homeView, replaceView, showCurrentBranch } from '../../../state/views/shown-view.ts'
 import { dispatch } from '../player/driver.ts'
 import { pacePage } from '../player/moment.ts'
 import { usePlayer } from '../player/player-store.ts'
@@ -17,7 +17,17 @@ import { localize } from '../text/localize.ts'
 import { beginDetour } from './detour.ts'
 import { finishRun, logRuns, sleep, startRun, watchRun } from './page-run.ts'
 import { talkOf } from './start-talk.ts'
-import { noTalk, perform, saveTalk, type TalkRun, type TalkStatus, useTalk } from './talk-store.ts'
+import {
+  closeTalk,
+  openTalk,
+  perform,
+  recordSlideTime,
+  reportStatus,
+  saveTalk,
+  type TalkRun,
+  type TalkStatus,
+  useTalk,
+} from './talk-store.ts'
 
 /** How long the cluster plays on before a page's run, in virtual time. Much longer, and it would no longer match the text. */
 const maxIdleMs = 90_000
@@ -40,15 +50,15 @@ export function conduct(lesson: Lesson): () => void {
   const slides = talkSlides(lesson, saved.language)
   // A run that a reload has cut short starts again.
   const runs = Object.fromEntries(Object.entries(saved.runs).filter(([, run]) => run?.toMs !== undefined))
-  useTalk.setState({ ...noTalk, ...saved, slides, runs, index: Math.min(saved.index, slides.length - 1) })
+  openTalk({ ...saved, runs }, slides)
   const conductor = new Conductor(lesson, slides)
   const stopLogging = logRuns()
   void conductor.loop()
   return () => {
     conductor.isActive = false
     stopLogging()
-    useTalk.setState(noTalk)
-    useShownView.setState({ branchAtMs: undefined, comparedBranch: '' })
+    closeTalk()
+    endComparison()
   }
 }
 
@@ -109,7 +119,7 @@ class Conductor {
     // Both sides of a comparison must act at the same moment.
     if (!page.comparison && slide.type !== 'title') await playUntil(startMs + maxIdleMs, isCurrent)
     const leftMs = currentCluster().nowMs
-    if (this.isActive) useTalk.setState((talk) => ({ times: { ...talk.times, [index]: leftMs } }))
+    if (this.isActive) recordSlideTime(index, leftMs)
   }
 
   async #showRun(
@@ -158,7 +168,7 @@ class Conductor {
       if (!page || page.type === 'finish') return
       if (at > this.#openPage()) {
         this.#report('preparing')
-        useShownView.setState({ branchAtMs: undefined })
+        showCurrentBranch()
         await dispatch({ type: 'open', page: at })
         await this.#whenIdle()
       }
@@ -189,7 +199,7 @@ class Conductor {
       await this.#finish(page)
       await seek(nowMs)
     }
-    useShownView.setState({ branchAtMs: undefined })
+    showCurrentBranch()
     const end = await beginDetour()
     this.#report('ready')
     while (isCurrent()) {
@@ -218,7 +228,7 @@ class Conductor {
         ? pages[compared]?.view
         : pages[index]?.view
     const labels = pages[compared]?.comparison
-    useShownView.setState({
+    replaceView({
       name: view ?? homeView,
       trail: [],
       isPinned: view !== undefined,
@@ -249,7 +259,7 @@ class Conductor {
   }
 
   #report(status: TalkStatus): void {
-    if (this.isActive && useTalk.getState().moves === this.#move) useTalk.setState({ status })
+    if (this.isActive && useTalk.getState().moves === this.#move) reportStatus(status)
   }
 
   #save(): void {

@@ -8,14 +8,14 @@ import { type LoggedCommand, logOutput } from '../../../state/input/command-log.
 import { restoreBranches, useBranches } from '../../../state/time/branches.ts'
 import { usePlayback } from '../../../state/time/playback.ts'
 import { dispatch, whenSetUp } from '../player/driver.ts'
-import { usePlayer } from '../player/player-store.ts'
+import { detachEngine, reattachEngine } from '../player/player-store.ts'
 import { reportFailure } from '../player/run-control.ts'
 
 /** Returns the function that ends it. That restores the run if the detour changed it, or left a command running. */
 export async function beginDetour(): Promise<() => Promise<void>> {
   await pause()
   const [run, branches] = [await keepRun(), useBranches.getState()]
-  usePlayer.setState({ isDetached: true })
+  detachEngine()
   await dispatch({ type: 'disconnected' })
   // The terminal shows the present. After later commands, its prompt may belong to another machine than on this slide.
   const { nowMs } = currentCluster()
@@ -43,7 +43,7 @@ export async function beginDetour(): Promise<() => Promise<void>> {
       const { checkpoint: _, ...replayed } = run
       await startOver(replayed, true)
     }
-    usePlayer.setState({ isDetached: false })
+    reattachEngine()
     await dispatch({ type: 'connected' })
     await whenSetUp()
   }

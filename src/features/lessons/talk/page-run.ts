@@ -8,7 +8,7 @@ import { usePlayback } from '../../../state/time/playback.ts'
 import { momentOf } from '../player/moment.ts'
 import { check, showSolution } from '../player/page-actions.ts'
 import { usePlayer } from '../player/player-store.ts'
-import { type TalkRun, useTalk } from './talk-store.ts'
+import { recordRun, type TalkRun, useTalk } from './talk-store.ts'
 
 /** In real time. */
 const pollMs = 80
@@ -112,5 +112,5 @@ function runOf(page: number): TalkRun | undefined {
 }
 
 function changeRun(page: number, run: TalkRun): void {
-  useTalk.setState(({ runs }) => ({ runs: { ...runs, [page]: run } }))
+  recordRun(page, run)
 }

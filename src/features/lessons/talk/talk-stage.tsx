@@ -3,8 +3,14 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import { talkText } from '../../../i18n/bundled/talk.ts'
 import { useText } from '../../../i18n/text.ts'
-import { letterOf, listenToTalkKeys, useTalkRemote } from '../../../state/lessons/talk.ts'
-import { usePageProblems } from '../../../state/storage/page-problems.ts'
+import {
+  letterOf,
+  listenToTalkKeys,
+  publishRemote,
+  useTalkRemote,
+  withdrawRemote,
+} from '../../../state/lessons/talk.ts'
+import { showRejection } from '../../../state/storage/page-problems.ts'
 import { Button } from '../../../ui/button.tsx'
 import { classNames } from '../../../ui/class-names.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
@@ -44,7 +50,7 @@ export function TalkStage({ view, terminal, runLink, onOpenPresenter }: Props): 
   useEffect(() => lesson && conduct(lesson), [lesson])
   useEffect(() => lesson && publishOutline(lesson), [lesson])
   const openPresenter = (): void => {
-    if (!onOpenPresenter()) usePageProblems.setState({ rejection: text.popupBlocked })
+    if (!onOpenPresenter()) showRejection(text.popupBlocked)
   }
   useKeys({ p: openPresenter, f: toggleFullScreen })
   const slide = slides[index]
@@ -160,12 +166,12 @@ function publishOutline(lesson: Lesson): () => void {
   const publish = (): void => {
     const outline = outlineOf(lesson, useTalk.getState(), usePlayer.getState())
     if (JSON.stringify(outline) !== JSON.stringify(useTalkRemote.getState().remote?.outline))
-      useTalkRemote.setState({ remote: { outline, perform, run: runInDetour } })
+      publishRemote({ outline, perform, run: runInDetour })
   }
   const stops = [useTalk.subscribe(publish), usePlayer.subscribe(publish)]
   publish()
   return () => {
     for (const stop of stops) stop()
-    useTalkRemote.setState({ remote: undefined })
+    withdrawRemote()
   }
 }

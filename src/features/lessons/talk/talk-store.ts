@@ -85,3 +85,23 @@ export function afterCommand(talk: Talk, command: TalkCommand): Talk {
 export function perform(command: TalkCommand): void {
   useTalk.setState((talk) => afterCommand(talk, command))
 }
+
+export function openTalk(saved: SavedTalk, slides: readonly Slide[]): void {
+  useTalk.setState({ ...noTalk, ...saved, slides, index: Math.min(saved.index, slides.length - 1) })
+}
+
+export function closeTalk(): void {
+  useTalk.setState(noTalk)
+}
+
+export function recordSlideTime(index: number, leftMs: number): void {
+  useTalk.setState((talk) => ({ times: { ...talk.times, [index]: leftMs } }))
+}
+
+export function reportStatus(status: TalkStatus): void {
+  useTalk.setState({ status })
+}
+
+export function recordRun(page: number, run: TalkRun): void {
+  useTalk.setState(({ runs }) => ({ runs: { ...runs, [page]: run } }))
+}

@@ -18,7 +18,7 @@ export function CommandOutputPane({ buffer, output: { line, text, code } }: Prop
   useLayoutEffect(() => {
     if (log.current) log.current.scrollTop = log.current.scrollHeight
   }, [text, code])
-  const leave = (): void => (isRunning ? buffer.file.cancelJob() : buffer.status.setState({ output: undefined }))
+  const leave = (): void => (isRunning ? buffer.file.cancelJob() : buffer.showOutput(undefined))
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key, ctrlKey } = event
     if (!(isRunning ? ctrlKey && key === 'c' : ['Enter', 'Escape', ' ', ':'].includes(key))) return

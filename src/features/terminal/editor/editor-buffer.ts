@@ -179,6 +179,14 @@ export class EditorBuffer {
     this.view.dispatch({ effects: this.#colored.reconfigure(isColored ? syntaxHighlighting(colors) : []) })
   }
 
+  showMode(mode: string): void {
+    this.status.setState({ mode })
+  }
+
+  showOutput(output: CommandOutput | undefined): void {
+    this.status.setState({ output })
+  }
+
   report(message: string, isError = false): void {
     this.status.setState({ message, isError })
   }

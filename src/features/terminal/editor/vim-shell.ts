@@ -38,7 +38,7 @@ export async function showCommand(buffer: EditorBuffer, line: string, input: str
 /** Undefined if the job fails. Unlike Vim, which would put the error into the text, this shows it. */
 async function capture(buffer: EditorBuffer, line: string, job: Job): Promise<string[] | undefined> {
   const { text, code } = await start(buffer, line, job)
-  if (code === 0 || 'read' in job) buffer.status.setState({ output: undefined })
+  if (code === 0 || 'read' in job) buffer.showOutput(undefined)
   if (code === 0) return text === '' ? [] : text.replace(/\n$/, '').split('\n')
   if ('read' in job) buffer.report(`E484: Can't open file ${line}: ${text}`, true)
   return undefined
@@ -47,7 +47,7 @@ async function capture(buffer: EditorBuffer, line: string, job: Job): Promise<st
 async function start(buffer: EditorBuffer, line: string, job: Job): Promise<{ text: string; code: number }> {
   let text = ''
   const show = (code?: number): void =>
-    buffer.status.setState({ output: { line, text: text.slice(-maxShownLength), ...(code !== undefined && { code }) } })
+    buffer.showOutput({ line, text: text.slice(-maxShownLength), ...(code !== undefined && { code }) })
   buffer.report('')
   show()
   const code = await buffer.file.start(job, (piece) => {

@@ -16,7 +16,7 @@ export function openVim(file: EditedFile, host: string): EditorBuffer {
   if (file.request.vimrc !== undefined) applyVimrc(buffer, file.request.vimrc)
   getCM(buffer.view)?.on('vim-mode-change', ({ mode, subMode = '' }: { mode: string; subMode?: string }) => {
     const name = `${mode} ${subMode.replace('wise', '')}`.trim().toUpperCase()
-    buffer.status.setState({ mode: mode === 'normal' ? '' : name })
+    buffer.showMode(mode === 'normal' ? '' : name)
   })
   return buffer
 }

@@ -6,7 +6,7 @@ import { useViewRequest } from '../../../state/views/view-request.ts'
 import { Button } from '../../../ui/button.tsx'
 import { classNames } from '../../../ui/class-names.ts'
 import type { ViewProps } from '../kit/view-definition.ts'
-import { useMapState } from './map-store.ts'
+import { chooseSideColumn, searchMap, useMapState } from './map-store.ts'
 
 /** A smaller map is taken in at a glance. */
 const minCardsToSearch = 7
@@ -25,7 +25,7 @@ export function AppActions({ model: { cards }, problems = [] }: ViewProps<'app'>
         className={classNames('map-side-toggle', problems.length > 0 && 'has-problem')}
         icon={<PanelRight />}
         aria-expanded={isSideOpen}
-        onClick={() => useMapState.setState({ isSideChosen: !isSideOpen })}
+        onClick={() => chooseSideColumn(!isSideOpen)}
       >
         {problems.length > 0 ? text.problems(problems.length) : text.checks}
       </Button>
@@ -41,7 +41,7 @@ function SearchField() {
     const unsubscribe = useViewRequest.subscribe(({ request }) => request?.type === 'search' && input.current?.focus())
     return () => {
       unsubscribe()
-      useMapState.setState({ search: '' })
+      searchMap('')
     }
   }, [])
   return (
@@ -53,7 +53,7 @@ function SearchField() {
         aria-label={text.search}
         value={search}
         spellCheck={false}
-        onChange={({ target }) => useMapState.setState({ search: target.value })}
+        onChange={({ target }) => searchMap(target.value)}
       />
     </label>
   )

@@ -25,7 +25,7 @@ import type { Placement } from './layered-layout.ts'
 import { zoomToFit } from './layout.ts'
 import { MapArrows } from './map-arrows.tsx'
 import { MapCard, type MapCardProps } from './map-card.tsx'
-import { useMapState } from './map-store.ts'
+import { chooseFolding } from './map-store.ts'
 import 'reactflow/dist/base.css'
 
 type MapCanvasProps = {
@@ -171,7 +171,7 @@ export function MapCanvas(props: MapCanvasProps): ReactNode {
             label={text.unfold}
             icon={<Rows3 />}
             aria-pressed={!props.isFolded}
-            onClick={() => useMapState.setState({ isFoldChosen: !props.isFolded })}
+            onClick={() => chooseFolding(!props.isFolded)}
           />
         )}
         {!isList && (

@@ -16,3 +16,19 @@ export const useMapState = create<MapState>(() => ({
   isSideOpen: false,
   isFoldChosen: undefined,
 }))
+
+export function chooseSideColumn(isOpen: boolean): void {
+  useMapState.setState({ isSideChosen: isOpen })
+}
+
+export function searchMap(search: string): void {
+  useMapState.setState({ search })
+}
+
+export function chooseFolding(isFolded: boolean): void {
+  useMapState.setState({ isFoldChosen: isFolded })
+}
+
+export function reportSideColumn(isSideOpen: boolean): void {
+  useMapState.setState({ isSideOpen })
+}

@@ -1,12 +1,12 @@
 import { lazy, type ReactNode, use, useEffect, useRef } from 'react'
 import { ProblemList } from '../../../explain/problems/problem-list.tsx'
 import { WarningList } from '../../../explain/problems/warning-list.tsx'
-import { useProblemColumn } from '../../../state/views/problem-column.ts'
+import { clearProblemColumnRequests, useProblemColumn } from '../../../state/views/problem-column.ts'
 import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
 import { useRunCommand } from '../kit/command.tsx'
 import { NavigationContext } from '../kit/navigation.ts'
 import type { ViewProps } from '../kit/view-definition.ts'
-import { useMapState } from './map-store.ts'
+import { chooseSideColumn } from './map-store.ts'
 
 const RehearsalPanel = lazy(async () => ({
   default: (await import('../rehearsal/rehearsal-panel.tsx')).RehearsalPanel,
@@ -20,8 +20,8 @@ export function SideColumn({ model, problems }: ViewProps<'app'>): ReactNode {
   const requests = useProblemColumn((state) => state.requests)
   useEffect(() => {
     if (requests === 0) return
-    useProblemColumn.setState({ requests: 0 })
-    useMapState.setState({ isSideChosen: true })
+    clearProblemColumnRequests()
+    chooseSideColumn(true)
     requestAnimationFrame(() => column.current?.querySelector<HTMLElement>('.problem-title')?.focus())
   }, [requests])
   // Where problems are hidden, as in an exam, a rehearsal would give them away.

@@ -7,7 +7,7 @@ import { useViewScale } from '../kit/view-scale.ts'
 import type { Placement } from './layered-layout.ts'
 import { layOutList, layOutMap, zoomToFit } from './layout.ts'
 import { margin, roomIn } from './map-canvas.tsx'
-import { useMapState } from './map-store.ts'
+import { reportSideColumn, useMapState } from './map-store.ts'
 import type { MapGraph } from './use-map-graph.ts'
 
 type Arrangement = {
@@ -66,6 +66,6 @@ export function useArrangement(whole: MapGraph, folded: MapGraph): Arrangement {
     return arrange(isSideChosen ?? false, isFoldChosen ?? true)
   }, [whole, folded, width, height, scale, isSideChosen, isFoldChosen])
   const { isSideOpen } = arrangement
-  useEffect(() => useMapState.setState({ isSideOpen }), [isSideOpen])
+  useEffect(() => reportSideColumn(isSideOpen), [isSideOpen])
   return arrangement
 }
