@@ -21,6 +21,7 @@ import { showRejection, showWarning } from '../state/storage/page-problems.ts'
 import { usePlayback } from '../state/time/playback.ts'
 import type { Connected, Input } from './connect.ts'
 import { WorkerStoppedError } from './guarded-link.ts'
+import { trackLine } from './terminal-activity.ts'
 
 let connected: Connected | undefined
 /** What must happen before a person can change anything: the past is left by going on from it. */
@@ -69,6 +70,18 @@ async function act<T>(sent: Input, send: (cluster: ClusterApi) => Promise<T>): P
   void connected?.keep(sent).catch(() => undefined)
   for (const listener of inputListeners) listener(sent)
   return response
+}
+
+function sendLine<T>(
+  line: Extract<Input, { type: 'exec' | 'stdin' }>,
+  send: (cluster: ClusterApi) => Promise<T>,
+): Promise<T> {
+  return trackLine(line.terminal ?? 0, (onSent) =>
+    act(line, (cluster) => {
+      onSent()
+      return send(cluster)
+    }),
+  )
 }
 
 function isOpening(): boolean {
@@ -123,10 +136,10 @@ export const putFile = (name: string, base64: string): Promise<void> =>
   }, reportRejection)
 /** Only a typed line gets history expansion. */
 export const exec = (line: string, terminal?: TerminalId, isTyped = false): Promise<number> =>
-  act({ type: 'exec', line, ...inTab(terminal) }, (cluster) => cluster.exec(line, terminal, !isTyped))
+  sendLine({ type: 'exec', line, ...inTab(terminal) }, (cluster) => cluster.exec(line, terminal, !isTyped))
 export const interrupt = (terminal?: TerminalId): Promise<void> => api().interrupt(terminal)
 export const input = (text: string, terminal?: TerminalId): Promise<void> =>
-  act({ type: 'stdin', text, ...inTab(terminal) }, (cluster) => cluster.input(text, terminal))
+  sendLine({ type: 'stdin', text, ...inTab(terminal) }, (cluster) => cluster.input(text, terminal))
 export const closeTerminal = (terminal: TerminalId): Promise<void> =>
   act({ type: 'close-terminal', ...inTab(terminal) }, (cluster) => cluster.closeTerminal(terminal)).catch(
     reportRejection,

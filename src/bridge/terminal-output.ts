@@ -1,5 +1,7 @@
 // What the shell of the laptop printed, passed on to whoever shows it; what came before they listened is kept for them.
+
 import type { TerminalOutput } from '../../workers/contract/terminal.ts'
+import { followActivity } from './terminal-activity.ts'
 
 const maxKept = 2000
 
@@ -7,6 +9,7 @@ let kept: TerminalOutput[] = []
 const listeners = new Set<(output: TerminalOutput) => void>()
 
 export function followTerminal(outputs: readonly TerminalOutput[], isFirstFrame: boolean): void {
+  followActivity(outputs, isFirstFrame)
   if (isFirstFrame) kept = []
   for (const output of outputs) {
     kept.push(output)

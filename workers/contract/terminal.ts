@@ -16,6 +16,8 @@ export type TerminalEvent =
   | { readonly type: 'stdin'; readonly text: string }
   /** `directory` is the shell's working directory as a prompt shows it, unless that is `~`. */
   | { readonly type: 'exit'; readonly code: number; readonly directory?: string }
+  /** A program within the running line, such as a shell behind ssh, has printed this prompt and waits for a command. */
+  | { readonly type: 'prompt'; readonly text: string }
   | { readonly type: 'close' }
 
 export type Completion = {

@@ -14,8 +14,10 @@ it('runs shells in containers, with Ctrl-C and Ctrl-D', { timeout: 60_000 }, asy
   const { simulation } = cluster
   let screen = ''
   const exits: TerminalEvent[] = []
+  const prompts: string[] = []
   const terminal = new Terminal(cluster, { names: () => [] }, ({ text, event }) => {
     screen += text
+    if (event?.type === 'prompt') prompts.push(event.text)
     if (event?.type === 'exit') exits.push(event)
   })
   const after = async (_input: unknown, ms = 1000): Promise<string> => {
@@ -48,6 +50,15 @@ it('runs shells in containers, with Ctrl-C and Ctrl-D', { timeout: 60_000 }, asy
     ...[0, 0, 130, 130].map((code) => ({ type: 'exit', code })),
     { type: 'exit', code: 0, directory: '/etc' },
   ])
+
+  expect(prompts.splice(0)).toEqual(['/ # ', '/tmp # ', '/tmp # ', 'root@n:/# ', '# '])
+  await after(terminal.exec('ssh worker-1'))
+  await after(terminal.input('printf "root@worker-1:~# "; sleep 5; PS1=ready; cat <<EOF\n'))
+  await after(terminal.input('EOF\n'))
+  expect(prompts).toEqual(['root@worker-1:~# '])
+  await after(undefined, 5000)
+  expect(prompts).toEqual(['root@worker-1:~# ', 'ready'])
+  await after(terminal.input('exit\n'))
 
   await after(terminal.exec('sleep 500 & nohup sleep 600 >/dev/null 2>&1 &'))
   await after(terminal.close())

@@ -5,7 +5,9 @@ import type { Cluster } from '../cluster/cluster.ts'
 import type { Completion, TerminalEvent, TerminalOutput } from '../contract/terminal.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
 import { type ShellSession, shell } from '../os/shell/main.ts'
+import { sanitizeOutput } from '../os/shell/sanitize.ts'
 import type { Process } from '../simulation/process.ts'
+import { type AwaitedInput, awaitedInputTopic } from '../well-known/prompt-report.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
 
 const done: Outcome<void> = { result: Promise.resolve() }
@@ -18,6 +20,9 @@ export class Terminal {
   readonly #unfinished = new Set<(code: number) => void>()
   /** Input that arrived between the start of the process and its first instruction. */
   #queued: ((session: ShellSession) => void)[] = []
+  /** The prompts that programs have reported since the last input. The one that arrives here belongs to this terminal. */
+  readonly #prompts = new Set<string>()
+  #stopWatchingPrompts: (() => void) | undefined
   #session: ShellSession | undefined
   #process: Process | undefined
 
@@ -32,7 +37,7 @@ export class Terminal {
     const laptop = this.#cluster.simulation.machine('laptop')
     if (this.#process?.alive || !laptop?.on) return
     const io = {
-      write: (stream: TerminalOutput['stream'], text: string) => this.#write({ stream, text }),
+      write: (stream: TerminalOutput['stream'], text: string) => this.#print(stream, text),
       hasPane: true,
       restore,
       completers: new Map([['kubectl', completeKubectl]]),
@@ -56,10 +61,12 @@ export class Terminal {
     const { outcome, settle } = pendingOutcome<number>()
     const finish = (code: number): void => {
       if (!this.#unfinished.delete(finish)) return
+      if (this.#unfinished.size === 0) this.#stopWatchingPrompts?.()
       const directory = this.#process?.alive ? this.#session?.directory() : undefined
       this.#emit({ type: 'exit', code, ...(directory && directory !== '~' && { directory }) })
       settle(code)
     }
+    if (this.#unfinished.size === 0) this.#watchPrompts()
     this.#unfinished.add(finish)
     this.#emit({ type: 'exec', line })
     this.#send('exec', line, (session) => session.run(line, finish))
@@ -68,6 +75,7 @@ export class Terminal {
   }
 
   input(text: string): Outcome<void> {
+    this.#prompts.clear()
     this.#emit({ type: 'stdin', text })
     this.#send('stdin', text, (session) => session.stdin(text))
     return done
@@ -95,6 +103,23 @@ export class Terminal {
 
   complete(line: string, cursor: number): Completion {
     return this.#session?.complete(line, cursor, this.#names) ?? { from: cursor, candidates: [] }
+  }
+
+  /** A marker inside the output would also end up in files and container logs. State reports do not change the run. */
+  #watchPrompts(): void {
+    this.#prompts.clear()
+    this.#stopWatchingPrompts = this.#cluster.simulation.trace.subscribe((record) => {
+      if (record.type === 'state' && record.source.endsWith(awaitedInputTopic))
+        this.#prompts.add(sanitizeOutput((record.state as AwaitedInput).prompt, ''))
+    })
+  }
+
+  #print(stream: TerminalOutput['stream'], text: string): void {
+    this.#write({ stream, text })
+    const prompt = [...this.#prompts].find((one) => text.endsWith(one))
+    if (prompt === undefined) return
+    this.#prompts.clear()
+    this.#emit({ type: 'prompt', text: prompt })
   }
 
   #emit(event: TerminalEvent): void {

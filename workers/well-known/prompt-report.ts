@@ -2,3 +2,8 @@
 export type PromptReport = { readonly command: string; readonly code: number }
 
 export const promptTopic = 'prompt'
+
+/** What a shell or a database client reports just before it prints its prompt and waits for a command. */
+export type AwaitedInput = { readonly prompt: string }
+
+export const awaitedInputTopic = 'awaited-input'

@@ -20,7 +20,9 @@ it('pairs each command with its output, without colors', () => {
 it('takes the prompt of a shell behind ssh for the end of a command', () => {
   const start = [{ type: 'stdin', text: 'hostname\n' }, 'worker-1\n'] as const
   expect(logOf(...start)).toMatchObject([{ line: 'hostname', isDone: false }])
-  expect(logOf(...start, 'root@worker-1:~# ')).toMatchObject([{ output: 'worker-1\n', isDone: true }])
+  expect(logOf(...start, 'root@worker-1:~# ', { type: 'prompt', text: 'root@worker-1:~# ' })).toMatchObject([
+    { output: 'worker-1\n', isDone: true },
+  ])
 })
 
 it.each([

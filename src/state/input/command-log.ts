@@ -13,8 +13,6 @@ const maxCommands = 60
 const maxOutputLength = 6000
 const [escapeCode, bell] = ['\x1b', '\x07']
 const escapeSequence = new RegExp(`${escapeCode}\\][^${bell}]*${bell}|${escapeCode}\\[[\\d;?]*[A-Za-z]|\r`, 'g')
-/** Of a shell behind ssh, which reports no exit for its commands. */
-const remotePrompt = /(\S+@\S+|^\S* ?)[$#] $(?![\s\S])/m
 
 /** kubectl exec prints it after the error that says why. */
 const exitNotice = /^command terminated with exit code \d+$/
@@ -29,9 +27,13 @@ export function logOutput(
   const line = event?.type === 'exec' ? event.line : event?.type === 'stdin' && last?.isDone !== false && event.text
   if (line) return [...log, { terminal, line: line.trimEnd(), output: '', isDone: false }].slice(-maxCommands)
   if (!last || event?.type === 'stdin') return log
+  if (event?.type === 'prompt') {
+    const { length } = event.text.replace(escapeSequence, '')
+    return log.with(index, { ...last, output: last.output.slice(0, last.output.length - length), isDone: true })
+  }
   if (event) return log.with(index, { ...last, isDone: true })
   const output = (last.output + text.replace(escapeSequence, '')).slice(-maxOutputLength)
-  return log.with(index, { ...last, output: output.replace(remotePrompt, ''), isDone: remotePrompt.test(output) })
+  return log.with(index, { ...last, output })
 }
 
 /** One of `count` equal parts, counted from 0. */

@@ -1,10 +1,12 @@
 // What the database clients share.
+
 import { parseJson } from '../../apimachinery/json-value.ts'
 import { lookUp } from '../../os/net/name-lookup.ts'
 import type { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError, type NetworkErrorCode } from '../../simulation/network-error.ts'
+import { type AwaitedInput, awaitedInputTopic } from '../../well-known/prompt-report.ts'
 import { type Reply, type Request, socketAddress } from './server.ts'
 
 /** With `socket`, the client uses that Unix socket. A timeout of 0 leaves it to the network. */
@@ -74,6 +76,7 @@ export async function runScript({ split, run }: StatementReader, text: string): 
 export async function runInput(host: Host, input: StandardInput, reader: StatementReader): Promise<number> {
   if (!host.stdio.isTerminal) return runScript(reader, await input.readAll())
   for (;;) {
+    host.trace.state({ prompt: reader.prompt() } satisfies AwaitedInput, awaitedInputTopic)
     host.stdio.stdout(reader.prompt())
     const line = await input.readLine()
     if (line === undefined || quit.test(line)) return 0

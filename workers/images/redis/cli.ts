@@ -7,6 +7,7 @@ import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import { recordIfUnsupported } from '../../simulation/unsupported.ts'
+import { type AwaitedInput, awaitedInputTopic } from '../../well-known/prompt-report.ts'
 import type { Behavior } from '../behavior.ts'
 import { connectError } from '../database/client.ts'
 import { imageVersion } from '../version.ts'
@@ -67,7 +68,11 @@ export const redisCli: Behavior = (_argv, context) =>
     if (operands.length > 0) return run(commandLine(operands))
     const input = new StandardInput(host, () => {})
     for (;;) {
-      if (host.stdio.isTerminal) host.stdio.stdout(`${name}:${port}> `)
+      if (host.stdio.isTerminal) {
+        const prompt = `${name}:${port}> `
+        host.trace.state({ prompt } satisfies AwaitedInput, awaitedInputTopic)
+        host.stdio.stdout(prompt)
+      }
       const line = await input.readLine()
       if (line === undefined || /^\s*(exit|quit)\s*$/i.test(line)) return 0
       if (line.trim() !== '') await run(line.trim())

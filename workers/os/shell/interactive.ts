@@ -1,5 +1,5 @@
 // A shell that reads commands from standard input: `curl … | bash`, or a prompt behind ssh, sudo -i or kubectl exec -it.
-import { type PromptReport, promptTopic } from '../../well-known/prompt-report.ts'
+import { type AwaitedInput, awaitedInputTopic, type PromptReport, promptTopic } from '../../well-known/prompt-report.ts'
 import { reportFinishedJobs } from './execution/jobs.ts'
 import { readLine, receiveSignal, runToEnd } from './execution/signals.ts'
 import { decodePrompt } from './expansion/prompt.ts'
@@ -35,7 +35,10 @@ async function prompt(shell: Shell, name: 'PS1' | 'PS2', echo: string): Promise<
   const { status } = shell
   const text = decodePrompt(shell, shell.variables.text(name) ?? '', (value) => value.replace(/[$`\\]/g, '\\$&'))
   await runToEnd(shell, async () => {
-    shell.family.terminal?.write?.((await expandDocument(shell, text)) + echo, shell.process)
+    const expanded = await expandDocument(shell, text)
+    if (name === 'PS1' && echo === '')
+      shell.host.trace.state({ prompt: expanded } satisfies AwaitedInput, awaitedInputTopic)
+    shell.family.terminal?.write?.(expanded + echo, shell.process)
     return 0
   })
   shell.status = status
