@@ -36,7 +36,6 @@ const allCores = '--maxWorkers=100%'
 /** The files of the `node` project that `unit` leaves to `unit-full`. */
 const slowUnitTests = [
   'cli/conformance/conformance.test.ts',
-  'cli/conformance/sandboxed-kubectl.test.ts',
   'cli/lessons/built-in-rest.test.ts',
   'cli/lessons/grading.test.ts',
   'cli/lessons/homework-replay.test.ts',
@@ -53,6 +52,9 @@ const slowUnitTests = [
   'workers/control-plane/kube-apiserver/hostile-text.test.ts',
 ]
 
+/** These need bubblewrap, which cannot run in a default Docker container, so they have their own step. */
+const sandboxTests = ['cli/conformance/sandboxed-kubectl.test.ts']
+
 /** Playwright matches this against file names, titles and tags. */
 const core = String.raw`@core|\b(main-way|first-load|terminal|data-loss)\.spec\.ts`
 
@@ -62,11 +64,12 @@ const steps = {
   lint: { start: () => [run(['biome', 'ci', '.']), run(['oxlint', '--type-aware'])].every(Boolean) },
   knip: { start: () => run(['knip']) },
   // No retry: a property test that fails once has found a bug.
-  unit: vitest('node', [allCores], { WHEELHOUSE_EXCLUDE: slowUnitTests.join() }),
+  unit: vitest('node', [allCores], { WHEELHOUSE_EXCLUDE: [...slowUnitTests, ...sandboxTests].join() }),
   browser: vitest('browser', ['--retry', '1']),
   build: { start: () => run(['node', 'scripts/build.mjs']) },
   e2e: playwright('--grep', core, '--grep-invert', '@soak'),
   'unit-full': vitest('node', [allCores, ...slowUnitTests]),
+  sandbox: vitest('node', sandboxTests),
   package: { needs: 'build', ...vitest('package', [allCores]) },
   'e2e-full': playwright('--grep-invert', `${core}|@soak`),
   soak: { needs: 'build', ...vitest('soak', [allCores]) },

@@ -3,6 +3,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_dispatch:
 permissions:
   contents: read
 concurrency:
@@ -10,6 +11,14 @@ concurrency:
   cancel-in-progress: true
 jobs:
   test:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {name: core, setup: --browser, steps: ''}
+          - {name: unit-full, setup: --full, steps: unit-full package}
+          - {name: e2e-full, setup: --full, steps: e2e-full}
     runs-on: ubuntu-latest
     # The set-up installs the browsers from Debian's packages. Ubuntu has Chromium and Firefox only as snaps.
     container:
@@ -17,12 +26,31 @@ jobs:
       options: --init --ipc=host
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
-      - if: failure()
-        uses: actions/upload-artifact@v4
+      - uses: actions/setup-node@v7
         with:
-          name: test-results
+          node-version: 22
+          cache: npm
+      - run: node scripts/setup.mjs ${{ matrix.setup }}
+      - run: npm test -- ${{ matrix.steps }}
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-results-${{ matrix.name }}
           path: test-results
           if-no-files-found: ignore
+  # Not in a container: Docker's default seccomp profile forbids the namespaces that bubblewrap creates.
+  sandbox:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 22
+          cache: npm
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq bubblewrap
+      - name: Allow unprivileged user namespaces on this runner
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - run: npm test -- sandbox
