@@ -1,10 +1,12 @@
 // A kubeconfig for the bridge: no certificates, no password, because the bridge asks for none.
+// The official JavaScript client accepts an http:// server only with `insecure-skip-tls-verify`.
 
 export function kubeconfigFor(url: string): string {
   return `apiVersion: v1
 kind: Config
 clusters:
 - cluster:
+    insecure-skip-tls-verify: true
     server: ${url}
   name: wheelhouse
 contexts:
