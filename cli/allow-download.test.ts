@@ -79,6 +79,31 @@ describe('fetchFile', () => {
     expect(await fetchFile(url, { fetch: mockNetwork(respond).fetch })).toEqual({ failure })
   })
 
+  const repository = 'https://api.github.com/repos/a/b'
+  const moved = 'https://api.github.com/repositories/1'
+
+  it.each([
+    [repository, moved, { bytes: Uint8Array.of(98) }, ['manual', 'follow']],
+    [repository, url, { failure: 'redirect' }, ['manual', 'follow']],
+    [`${repository}/tarball`, moved, { failure: 'redirect' }, ['manual']],
+    [url, moved, { failure: 'redirect' }, ['manual']],
+  ])('handles a hidden redirect from %s to %s', async (from, to, result, modes) => {
+    const fetch = vi.fn(async (_: string, { redirect }: RequestInit) =>
+      redirect === 'manual' ? Response.error() : Object.defineProperty(new Response('b'), 'url', { value: to }),
+    )
+    expect(await fetchFile(from, { fetch })).toEqual(result)
+    expect(fetch.mock.calls.map(([, init]) => init.redirect)).toEqual(modes)
+  })
+
+  it.each([
+    [moved, [repository, moved]],
+    [url, [repository]],
+  ])('follows a visible redirect of a repository only on the same host: %s', async (to, requests) => {
+    const { fetch } = mockNetwork((one) => (one === repository ? redirectTo(to) : new Response('b')))
+    await fetchFile(repository, { fetch })
+    expect(fetch.mock.calls.map(([one]) => one)).toEqual(requests)
+  })
+
   it('times out, and can be canceled', async () => {
     vi.useFakeTimers()
     const fetch = (_: string, { signal }: RequestInit) =>

@@ -1,10 +1,11 @@
 // `git clone` of a real repository through the SDK. GitHub is a mock, so nothing is fetched.
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
+import { fetchFile } from '../download/fetch-file.ts'
 import { cloneOf } from '../download/url-policy.ts'
 import type { Cluster } from '../workers/sdk/api.ts'
 import { DownloadFailed } from '../workers/sdk/downloader.ts'
 import { createCluster } from './node-sdk.ts'
-import { gitHubFile, type RepositoryFiles } from './testing/mock-github.ts'
+import { MockGitHub, type RepositoryFiles } from './testing/mock-github.ts'
 
 const url = 'https://github.com/school/course'
 const main: RepositoryFiles = {
@@ -20,12 +21,16 @@ const branches = {
   'day/2': { 'run.sh': 'second', 'icon.png': 'PNG' },
   huge: Object.fromEntries(Array.from({ length: 2001 }, (_, at) => [`${at}.yaml`, 'a'])),
   described: { 'lab/images.yaml': 'apiVersion: wheelhouse/v1\nkind: ImageDescription\nimages: [{name: school/api}]\n' },
+  busy: { 'a.txt': 'a', 'b.txt': 'b' },
+  long: { a: '', b: '' },
+  linked: { 'a.txt': 'a', same: { link: 'a.txt' }, out: { link: '../b' }, 'lib/theme': { submodule: 'school/theme' } },
   escaping: { '../outside': 'a' },
 }
+let gitHub: MockGitHub
 const download = vi.fn(async (one: string) => {
-  const content = gitHubFile(branches, one)
-  if (content === undefined) throw new DownloadFailed(one.includes('limited') ? '403' : '404')
-  return content
+  const result = await fetchFile(one, { fetch: gitHub.browserFetch })
+  if (result && 'failure' in result) throw new DownloadFailed(result.failure)
+  return result?.bytes
 })
 let cluster: Cluster
 const sh = async (line: string, on = cluster) => {
@@ -36,7 +41,10 @@ const sh = async (line: string, on = cluster) => {
 beforeAll(async () => {
   cluster = await createCluster({ nodes: 0, download })
 }, 180_000)
-beforeEach(() => void download.mockClear())
+beforeEach(() => {
+  gitHub = new MockGitHub(branches)
+  download.mockClear()
+})
 afterAll(() => cluster.close())
 
 it('clones without pictures and large binaries, and says so', async () => {
@@ -65,9 +73,43 @@ it('pulls new commits, but not over local changes', async () => {
   expect(await sh('rm new.txt; git pull; cat *.txt; cd')).toMatch(/^Updating \w{7}\.\.\w{7}\nFast-forward\nnew$/)
 })
 
+it('waits out a 429 and goes on', async () => {
+  gitHub.throttled.add('b.txt')
+  expect(await sh(`git clone -q -b busy ${url} busy; cat busy/*`)).toBe('ab')
+  expect(gitHub.throttled.size).toBe(0)
+})
+
+it.each(['', '-b main'])('follows a renamed repository, and prints its new name (%s)', async (flags) => {
+  const output = await sh(`git clone ${flags} https://github.com/school/old-name; old-name/run.sh; rm -r old-name`)
+  expect(output).toMatch(/^ran\n/)
+  expect(output).toContain(`redirecting to ${url}.git/`)
+  expect(download.mock.calls.filter(([one]) => one.includes('old-name'))).toHaveLength(1)
+})
+
+it('makes an empty directory for a submodule, and names what it leaves out', async () => {
+  expect(
+    (await sh(`git clone -q -b linked ${url} linked; find linked/lib -type d -empty; cat linked/same; echo`)).split(
+      '\n',
+    ),
+  ).toEqual([
+    'linked/lib/theme',
+    'a',
+    'warning: this simulation left out the files of submodules (1): lib/theme',
+    'warning: this simulation left out symbolic links that lead to no file of the repository (1): out',
+    '',
+  ])
+})
+
+it.each([
+  [{ quota: 1 }, /403.*rate limit/s],
+  [{ maxTreeEntries: 1 }, /exceeds 2000 files.*drop the folder/s],
+])("explains GitHub's limit %j", async (limit, output) => {
+  Object.assign(gitHub, limit)
+  expect(await sh(`git clone -b long ${url} long`)).toMatch(output)
+})
+
 it.each([
   ['https://github.com/school/missing', /repository '.*missing\/' not found.*responded with 404.*drop its folder/s],
-  ['https://github.com/school/limited', /403.*rate limit/s],
   [`-b huge ${url} huge`, /exceeds 2000 files or 9 MB compressed/],
   [`-b escaping ${url} escaping`, /invalid path '\.\.\/outside'/],
 ])('explains why `git clone %s` fails', async (operands, output) => {

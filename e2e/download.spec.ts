@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
-import { gitHubFile } from '../cli/testing/mock-github.ts'
+import { MockGitHub } from '../cli/testing/mock-github.ts'
 import { zipFiles } from '../lesson/archive.ts'
 import { limits } from '../recording/limits.ts'
 import { chooseMenuItem, exec, expect, linkOf, openTerminal, pods, test, visit } from './visit.ts'
@@ -66,8 +66,9 @@ test('a repository is cloned after one question, and the consent can be withdraw
     requests.push(route.request().url())
     // Slow enough for the progress dialog.
     await new Promise((resolve) => setTimeout(resolve, 300))
-    const body = Buffer.from(gitHubFile({ main }, route.request().url()) ?? '')
-    await route.fulfill({ body, headers: { 'access-control-allow-origin': '*' } })
+    const response = new MockGitHub({ main }).respond(route.request().url())
+    const body = Buffer.from(await response.arrayBuffer())
+    await route.fulfill({ status: response.status, body, headers: { 'access-control-allow-origin': '*' } })
   })
   await visit(page)
   const rows = await openTerminal(page)

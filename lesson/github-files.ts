@@ -10,20 +10,31 @@ export type Get = (url: string, maxBytes: number) => Promise<Uint8Array>
 type Location = { readonly repository: string; readonly commit: string; readonly directory: string }
 /** `path` is relative to the directory. A symbolic link has the URL and the size of its target. */
 type ListedFile = { readonly path: string; readonly url: string; readonly size: number }
+type Listing = {
+  readonly files: readonly ListedFile[]
+  readonly submodules: readonly string[]
+  /** Symbolic links that dangle, loop or leave the repository. */
+  readonly unresolvedLinks: readonly string[]
+}
+
+/** GitHub lists at most 100,000 entries. */
+export class TruncatedTreeError extends LessonError {}
 
 const rawOrigin = 'https://raw.githubusercontent.com/'
 const linkMode = '120000'
 
-export async function listCommit({ repository, commit, directory }: Location, get: Get): Promise<ListedFile[]> {
+export async function listCommit({ repository, commit, directory }: Location, get: Get): Promise<Listing> {
   const prefix = directory === '' ? '' : `${directory}/`
   const root = `${rawOrigin}${repository}/${commit}/`
   const api = `https://api.github.com/repos/${repository}/git/trees/${commit}?recursive=1`
   const listing = new JsonField(api, parseJson(api, strFromU8(await get(api, 20e6))))
   if (listing.get('truncated').value === true)
-    throw new LessonError(repository, 'the repository has too many files to list. Download the directory as a zip')
-  const blobs = listing
-    .get('tree')
-    .items()
+    throw new TruncatedTreeError(
+      repository,
+      'the repository has too many files to list. Download the directory as a zip',
+    )
+  const entries = listing.get('tree').items()
+  const blobs = entries
     .filter((entry) => entry.get('type').value === 'blob')
     .map((entry) => ({
       path: entry.get('path').string(),
@@ -32,13 +43,23 @@ export async function listCommit({ repository, commit, directory }: Location, ge
     }))
   const sizes = new Map(blobs.map(({ path, size }) => [path, size]))
   const { files, links } = await reachable(blobs, directory, root, get)
-  return [...resolveLinks(repository, files, links)]
+  const listed = [...resolveLinks(repository, files, links)]
     .filter(([path]) => path.startsWith(prefix))
     .map(([path, target]) => ({
       path: path.slice(prefix.length),
       url: urlOf(root, target),
       size: sizes.get(target) ?? 0,
     }))
+  const inDirectory = (paths: readonly string[]): string[] =>
+    paths.filter((path) => path.startsWith(prefix)).map((path) => path.slice(prefix.length))
+  const submodules = entries.filter((entry) => entry.get('type').value === 'commit')
+  return {
+    files: listed,
+    submodules: inDirectory(submodules.map((entry) => entry.get('path').string())),
+    unresolvedLinks: inDirectory([...links.keys()]).filter(
+      (link) => !listed.some(({ path }) => `${path}/`.startsWith(`${link}/`)),
+    ),
+  }
 }
 
 /** Where the content is if the repository holds only a Git LFS pointer to it. */

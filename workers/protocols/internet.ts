@@ -51,4 +51,10 @@ export type GitSnapshot = {
   readonly commit?: string
   /** The pictures and other large files that were left out. */
   readonly skipped?: readonly string[]
+  /** Their paths. Their files are not fetched. */
+  readonly submodules?: readonly string[]
+  /** The symbolic links that were left out, because they lead to no file of the repository. */
+  readonly unresolvedLinks?: readonly string[]
+  /** The URL of a repository that was renamed or transferred. */
+  readonly movedTo?: string
 }

@@ -99,7 +99,8 @@ function describeFailure(failure: string, url: string): RealFile {
   const [, target] = /^redirect:(.+)/.exec(failure) ?? []
   if (target) return { reason: `the real site redirects to ${target}`, advice: add([target]), failure: 'reset' }
   if (/^\d/.test(failure)) {
-    const hint = isClone && /403|429/.test(failure) ? ', as it does when its hourly rate limit is used up' : ''
+    const hint =
+      isClone && /403|429/.test(failure) ? ', as it does when the rate limit for your network address is used up' : ''
     return { reason: `the real site responded with ${failure}${hint}`, failure: Number(failure) }
   }
   if (failure === 'too-large' && isClone) {

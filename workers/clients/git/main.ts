@@ -27,7 +27,8 @@ async function fetchSnapshot(host: Host, url: string, ref: string, headers = {})
     const snapshot = JSON.parse(
       await download(host, `${repository}/git-upload-pack?ref=${encodeURIComponent(ref)}`, headers),
     )
-    if (Object.values(snapshot?.files ?? [0]).every((text) => typeof text === 'string')) return snapshot
+    const { files, skipped = [], submodules = [], unresolvedLinks = [] } = snapshot ?? {}
+    if (files && [Object.values(files), skipped, submodules, unresolvedLinks].every(isStringArray)) return snapshot
   } catch (error) {
     if (error instanceof DownloadError) {
       const cause =
@@ -43,10 +44,16 @@ async function fetchSnapshot(host: Host, url: string, ref: string, headers = {})
   throw fatal(`${repository}/info/refs not valid: is this a git repository?`)
 }
 
-function writeCheckout(fs: FileSystem, { root, url, ref }: Checkout, files: GitSnapshot['files']): void {
+function isStringArray(value: unknown): boolean {
+  return Array.isArray(value) && value.every((item) => typeof item === 'string')
+}
+
+function writeCheckout(fs: FileSystem, { root, url, ref }: Checkout, { files, submodules = [] }: GitSnapshot): void {
+  const invalid = [...Object.keys(files), ...submodules].find((name) => name.split('/').includes('..'))
+  if (invalid) throw fatal(`invalid path '${invalid}'`)
+  for (const name of submodules) fs.mkdir(`${root}/${name}`, { recursive: true })
   const own = { '.git/config': `[remote "origin"]\n\turl = ${url}\n`, '.git/HEAD': `ref: refs/heads/${ref}\n` }
   for (const [name, text] of Object.entries({ ...files, ...own })) {
-    if (name.split('/').includes('..')) throw fatal(`invalid path '${name}'`)
     fs.mkdir(dirname(`${root}/${name}`), { recursive: true })
     fs.writeFile(`${root}/${name}`, text, { mode: text.startsWith('#!') ? 0o777 : 0o666 })
   }
@@ -69,16 +76,25 @@ async function clone({ host, fs, options, operands: [url, directory, extra], war
     throw fatal(`destination path '${root}' already exists and is not an empty directory.`)
   if (!options.has('q')) warn(`Cloning into '${root}'...`, 0)
   const snapshot = await fetchSnapshot(host, url, options.get('b') ?? '')
-  const { defaultBranch, files, skipped = [] } = snapshot
-  writeCheckout(fs, { root, url, ref: options.get('b') ?? defaultBranch }, files)
+  const { defaultBranch, files, movedTo } = snapshot
+  if (movedTo) warn(`warning: redirecting to ${movedTo}.git/`, 0)
+  writeCheckout(fs, { root, url, ref: options.get('b') ?? defaultBranch }, snapshot)
   writeIndex(fs, root, snapshot, options.get('b') ?? '')
   // Unlike git: the image descriptions of a course take effect.
   await sendDescriptionsIn(
     host,
     Object.entries(files).map(([name, text]) => [`${root}/${name}`, text]),
   )
-  if (skipped.length === 0) return
-  warn(`warning: this simulation left out pictures and other large files (${skipped.length}): ${someOf(skipped)}`, 0)
+  warnOfOmissions(snapshot, warn)
+}
+
+function warnOfOmissions({ skipped, submodules, unresolvedLinks }: GitSnapshot, warn: Invocation['warn']): void {
+  for (const [what, paths = []] of [
+    ['pictures and other large files', skipped],
+    ['the files of submodules', submodules],
+    ['symbolic links that lead to no file of the repository', unresolvedLinks],
+  ] as const)
+    if (paths.length > 0) warn(`warning: this simulation left out ${what} (${paths.length}): ${someOf(paths)}`, 0)
 }
 
 function hashesOf({ files }: GitSnapshot): Hashes {
@@ -114,7 +130,8 @@ function switchFiles(fs: FileSystem, target: Checkout, before: Hashes, after: Gi
       `error: Your local changes to the following files would be overwritten by ${action}:\n\t${edited}\nAborting`,
     )
   for (const name of changed) if (!hashes.has(name)) fs.unlink(`${target.root}/${name}`)
-  writeCheckout(fs, target, Object.fromEntries(Object.entries(after.files).filter(([name]) => changed.includes(name))))
+  const files = Object.fromEntries(Object.entries(after.files).filter(([name]) => changed.includes(name)))
+  writeCheckout(fs, target, { ...after, files })
 }
 
 async function checkout({ host, fs, options, operands: [ref, extra], warn }: Invocation): Promise<void> {
@@ -125,7 +142,9 @@ async function checkout({ host, fs, options, operands: [ref, extra], warn }: Inv
   const after = await fetchSnapshot(host, current.url, ref)
   switchFiles(fs, { ...current, ref }, before, after, 'checkout')
   writeIndex(fs, current.root, after, ref)
-  if (!options.has('q')) warn(`Switched to '${ref}'`, 0)
+  if (options.has('q')) return
+  warn(`Switched to '${ref}'`, 0)
+  warnOfOmissions(after, warn)
 }
 
 async function pull({ host, fs, options, print }: Invocation): Promise<void> {

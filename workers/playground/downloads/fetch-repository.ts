@@ -3,7 +3,7 @@ import { strFromU8 } from 'fflate'
 import { folderLimits, isSkippable } from '../../../download/skipped-files.ts'
 import type { Clone } from '../../../download/url-policy.ts'
 import { forEachLimited } from '../../../lesson/file-list.ts'
-import { listCommit } from '../../../lesson/github-files.ts'
+import { listCommit, TruncatedTreeError } from '../../../lesson/github-files.ts'
 import { JsonField } from '../../../lesson/json-field.ts'
 import { isLfsPointer, parseJson } from '../../../lesson/lesson-files.ts'
 import { fromUtf8 } from '../../apimachinery/utf8.ts'
@@ -32,23 +32,28 @@ export async function fetchRepository(clone: Clone, fetch: Downloader['fetch']):
   try {
     return await fetchCommit(clone, get)
   } catch (error) {
+    if (error instanceof TruncatedTreeError) return { failure: 'too-large' }
     return error instanceof Stopped ? error.result : { failure: 'failed' }
   }
 }
 
 async function fetchCommit(
-  { repository, ref }: Clone,
+  { repository: requested, ref }: Clone,
   get: (url: string) => Promise<Uint8Array>,
 ): Promise<DownloadResult> {
-  const api = async (path: string): Promise<JsonField> => {
+  const api = async (repository: string, path: string): Promise<JsonField> => {
     const url = `https://api.github.com/repos/${repository}${path}`
     return new JsonField(url, parseJson(url, strFromU8(await get(url))))
   }
-  const branch = ref || (await api('')).get('default_branch').string()
-  const [head] = (await api(`/commits?per_page=1&sha=${encodeURIComponent(branch)}`)).items()
+  const details = ref ? undefined : await api(requested, '')
+  const branch = details?.get('default_branch').string() ?? ref
+  const [head] = (
+    await api(repositoryOf(details) ?? requested, `/commits?per_page=1&sha=${encodeURIComponent(branch)}`)
+  ).items()
+  const repository = repositoryOf(head) ?? repositoryOf(details) ?? requested
   const commit = head?.get('sha').string() ?? ''
   if (!/^[0-9a-f]{40}$/.test(commit)) return { failure: 'failed' }
-  const listed = await listCommit({ repository, commit, directory: '' }, get)
+  const { files: listed, submodules, unresolvedLinks } = await listCommit({ repository, commit, directory: '' }, get)
   const fits = (files: typeof listed, maxBytes: number): boolean =>
     files.length <= folderLimits.files && files.reduce((sum, { size }) => sum + size, 0) <= maxBytes
   const wanted = fits(listed, maxCompleteBytes) ? listed : listed.filter(({ path, size }) => !isSkippable(path, size))
@@ -64,6 +69,20 @@ async function fetchCommit(
     paths.filter((path) => contents.has(path)).map((path) => [path, contents.get(path) ?? '']),
   )
   return {
-    bytes: packSnapshot({ defaultBranch: branch, commit, files, skipped: paths.filter((path) => !contents.has(path)) }),
+    bytes: packSnapshot({
+      defaultBranch: branch,
+      commit,
+      files,
+      skipped: paths.filter((path) => !contents.has(path)),
+      ...(submodules.length > 0 && { submodules }),
+      ...(unresolvedLinks.length > 0 && { unresolvedLinks }),
+      ...(repository.toLowerCase() !== requested.toLowerCase() && { movedTo: `https://github.com/${repository}` }),
+    }),
   }
+}
+
+/** The current `owner/name` in an API object. Using it saves redirects, which count against the rate limit. */
+function repositoryOf(object: JsonField | undefined): string | undefined {
+  const url = object?.get('url').value
+  return typeof url === 'string' ? /^https:\/\/api\.github\.com\/repos\/([\w-]+\/[\w.-]+)/.exec(url)?.[1] : undefined
 }

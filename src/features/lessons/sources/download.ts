@@ -23,6 +23,7 @@ export async function downloadIfPresent(
       throw new LessonError(url, `the file exceeds the limit of ${maxBytes / 1e6} MB`)
     case 'rate-limited':
       throw new LessonError(url, 'the rate limit is used up. Try again later, or download the repository as a zip')
+    case 'timeout':
     case 'unreachable':
       throw new UnreachableError(
         url,

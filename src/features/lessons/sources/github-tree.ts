@@ -23,7 +23,7 @@ export async function githubTree(url: URL, { signal, onProgress }: ImportControl
   const { commit, path } = await findCommit(url, repository, decodeURIComponent(location).split('/'), signal)
   const directory = path.replace(/(^|\/)(index|structure)\.json$/, '')
   const listed = await listCommit({ repository, commit, directory }, (one, maxBytes) => download(one, maxBytes, signal))
-  const urls = new Map(listed.map((file) => [file.path, file.url]))
+  const urls = new Map(listed.files.map((file) => [file.path, file.url]))
   checkCourseSize(url.href, urls.size, 0)
   const files = new Map<string, Uint8Array>()
   await forEachLimited(
