@@ -10,4 +10,6 @@ export type KnownObject = {
   readonly resourceVersion: number
   /** The UID of the root owner, or the object's own. */
   readonly root: string
+  /** While it has no controller: the one that it had, followed by that one's own, as they were when it left. */
+  readonly formerOwners?: readonly KubeObject[]
 }

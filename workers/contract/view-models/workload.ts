@@ -24,6 +24,8 @@ export type PodGroup = {
   readonly revision?: number
   readonly revisionIndex: number
   readonly isCurrent: boolean
+  /** The workload no longer owns these pods, and does not count them. If `owner` is the workload, nothing owns them. */
+  readonly isOrphaned?: boolean
   readonly desired: number
   /** Ready pods, or a Job's successful ones. */
   readonly ready: number
@@ -53,6 +55,8 @@ export type WorkloadState =
   | 'complete'
   | 'failed'
   | 'scheduled'
+  /** Only its orphaned pods remain. */
+  | 'deleted'
 
 export type WorkloadModel = {
   readonly owner: ObjectName

@@ -13,6 +13,7 @@ import type { KnownObject } from '../known-object.ts'
 import { Berths } from './berths.ts'
 import type { Changes } from './changes.ts'
 import { isComponent, isOneShot } from './end-names.ts'
+import { formerOwnersOf } from './former-owners.ts'
 import { rootOf } from './object-view.ts'
 import { nextSandbox } from './sandbox-view.ts'
 import { ServiceEndpoints } from './service-endpoints.ts'
@@ -138,7 +139,9 @@ export class ViewState {
   }
 
   #known({ id, atMs, ref: { group }, resourceVersion }: Write, object: KubeObject): KnownObject {
-    return { object, record: id, atMs, group, resourceVersion, root: rootOf(object, this.objects) }
+    const known = { object, record: id, atMs, group, resourceVersion, root: rootOf(object, this.objects) }
+    const formerOwners = formerOwnersOf(object, this.objects)
+    return formerOwners ? { ...known, formerOwners } : known
   }
 
   #placePod(pod: Pod, uid: string, isGone: boolean, changes: Changes): void {

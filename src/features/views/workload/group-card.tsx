@@ -24,8 +24,8 @@ type GroupCardProps = {
   readonly protectedPods: readonly string[]
 }
 
-export function groupAnchor({ owner }: PodGroup): string {
-  return `pods of ${owner.uid}`
+export function groupAnchor({ owner, isOrphaned }: PodGroup): string {
+  return `${isOrphaned ? 'orphans' : 'pods'} of ${owner.uid}`
 }
 
 /** One revision or Job with its pods. */
@@ -35,7 +35,7 @@ export function GroupCard(props: GroupCardProps): ReactNode {
   const { more } = useText(kitText)
   const { causes } = useText(trafficText)
   const spotlit = useSpotlight(({ keys }) => keys)
-  const { owner, images, revision, revisionIndex, ready, desired, slots, omitted } = group
+  const { owner, images, revision, revisionIndex, ready, desired, slots, omitted, isOrphaned } = group
   const isNamed = ({ pod }: PodSlot): boolean => spotlit.has(`object:${pod?.uid}`)
   // A pod that a caption names is always drawn, with its name.
   const named = podSize === 'cell' ? slots.filter(isNamed).slice(0, 1) : []
@@ -46,18 +46,20 @@ export function GroupCard(props: GroupCardProps): ReactNode {
   const suffix = owner.name.replace(/.*-/, '')
   const subtitle = isChild
     ? `${revision ? `${text.revision(revision)} · ` : ''}${text.kind(owner.kind)} ${suffix}`
-    : order
+    : isOrphaned
+      ? text.noController
+      : order
   const tile = ({ key, label, pod, image, revisionIndex: hue }: PodSlot, size: PodSize): ReactNode => {
     const failure = failures.get(pod?.uid ?? '')
     if (pod) {
-      const detail = owner.kind === 'DaemonSet' ? label : nodes && pod.node ? '' : image
+      const detail = owner.kind === 'DaemonSet' ? label || pod.node : nodes && pod.node ? '' : image
       return (
         <PodTile
           key={key}
           pod={pod}
           size={size}
           atMs={atMs}
-          hue={hue}
+          {...(!isOrphaned && { hue })}
           detail={detail}
           problem={protectedPods.includes(pod.uid) ? text.refused : failure && causes[failure]}
         />
@@ -86,11 +88,11 @@ export function GroupCard(props: GroupCardProps): ReactNode {
     <div className="workload-group" style={{ '--slots': Math.min(slots.length, 20) } as CSSProperties}>
       <Card
         anchor={groupAnchor(group)}
-        hue={revisionIndex}
-        className={slots.length === 0 ? 'is-empty' : ''}
+        {...(!isOrphaned && { hue: revisionIndex })}
+        className={isOrphaned ? 'is-orphaned' : slots.length === 0 ? 'is-empty' : ''}
         name={
           <>
-            {images.join(', ')}
+            {isOrphaned ? text.orphaned : images.join(', ')}
             {isChild && <span className="workload-suffix view-note"> {suffix}</span>}
           </>
         }

@@ -19,7 +19,7 @@ export type WorkloadLayout = {
 const ownerWidth = 270
 /** Per pod and per group, with gaps and padding. */
 const widths = { tile: 96, chip: 52, group: 22, emptyGroup: 150, node: 13, emptyNode: 76 }
-const heights = { row: 33, group: 53, lowGroup: 40, owner: 132, lowOwner: 80, node: 24 }
+const heights = { row: 33, group: 53, lowGroup: 40, owner: 132, lowOwner: 80, node: 24, budget: 58 }
 
 /**
  * The most detailed layout in which every slot fits. `slotCounts` has the number of slots of each group, and `podCounts` the
@@ -29,6 +29,7 @@ export function layOutWorkload(
   { width, height }: Size,
   slotCounts: readonly number[],
   podCounts: readonly number[] = [],
+  hasBudget = false,
 ): WorkloadLayout {
   const slots = slotCounts.reduce((sum, count) => sum + count, 0)
   // Half of a comparison is wide enough for two revisions side by side, unless it is tall enough for named rows.
@@ -37,7 +38,11 @@ export function layOutWorkload(
       owner + slotCounts.length * group + slots * heights.row + podCounts.length * heights.node
     const rowsFit = needed(heights.lowOwner, heights.lowGroup) <= height
     const podSize = rowsFit ? 'row' : slots <= 8 ? 'chip' : 'cell'
-    return { arrangement: 'list', podSize, isLow: needed(heights.owner, heights.group) > height }
+    return {
+      arrangement: 'list',
+      podSize,
+      isLow: needed(heights.owner + (hasBudget ? heights.budget : 0), heights.group) > height,
+    }
   }
   const arrangement = height >= 268 && width >= 620 ? 'stacked' : width >= 820 ? 'beside' : 'compact'
   const frames = podCounts.reduce((sum, count) => sum + widths.node + (count === 0 ? widths.emptyNode : 0), 0)

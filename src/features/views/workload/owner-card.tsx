@@ -21,6 +21,18 @@ export function OwnerCard(props: { readonly model: WorkloadModel; readonly cause
   const count = job ? text.succeeded : ready > desired ? text.readyOver : text.ready
   const max = Math.max(job ? ready + active : active, desired + (limits?.maxSurge ?? 0))
   const minReady = desired - (limits?.maxUnavailable ?? 0)
+  if (state === 'deleted')
+    return (
+      <Card
+        anchor={owner.uid}
+        className="workload-owner is-deleted"
+        kind={text.kind(owner.kind)}
+        name={owner.name}
+        aside={<span className="view-note">{text.deleted}</span>}
+      >
+        <p className="workload-now">{text.states.deleted}</p>
+      </Card>
+    )
   return (
     <Card
       anchor={owner.uid}

@@ -11,6 +11,7 @@ const scalable = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationControl
 export function WorkloadActions({ model }: ViewProps<'workload'>): ReactNode {
   const text = useText(workloadText)
   const { owner, desired, canUndo, containers } = model
+  if (model.state === 'deleted') return null
   const [container] = containers
   const subject = `${owner.kind.toLowerCase()}/${owner.name}`
   const scaleTo = (replicas: number): string => kubectl(`scale ${subject} --replicas=${replicas}`, owner)

@@ -38,6 +38,7 @@ function WorkloadBody({ model, atMs, traffic, problems }: ViewProps<'workload'>)
     stage,
     groups.map(({ slots }) => slots.length),
     nodes?.map(({ name }) => populated?.slots.filter(({ pod }) => pod?.node === name).length ?? 0),
+    budget !== undefined,
   )
   const isList = arrangement === 'list'
   const failures = podFailures(traffic, atMs)
@@ -60,7 +61,7 @@ function WorkloadBody({ model, atMs, traffic, problems }: ViewProps<'workload'>)
     slots.flatMap(({ pod }) => (pod && service?.endpoints.includes(pod.uid) ? [pod] : [])),
   )
   const wires: readonly Wire[] = [
-    ...(arrangement === 'stacked' ? groups : []).map(
+    ...(arrangement === 'stacked' ? groups.filter(({ isOrphaned }) => !isOrphaned) : []).map(
       (group): Wire => ({ from: owner.uid, fromSide: 'bottom', to: groupAnchor(group), kind: 'owner' }),
     ),
     ...(autoscaler && arrangement === 'stacked'
@@ -103,7 +104,7 @@ function WorkloadBody({ model, atMs, traffic, problems }: ViewProps<'workload'>)
       <div className="workload-groups">
         {groups.map((group) => (
           <GroupCard
-            key={group.owner.uid}
+            key={groupAnchor(group)}
             group={group}
             isChild={group.owner.uid !== owner.uid}
             podSize={podSize}

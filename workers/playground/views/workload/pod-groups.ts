@@ -7,7 +7,7 @@ import type { PodGroup, PodSlot } from '../../../contract/view-models/workload.t
 import { nameOf, type ViewContext } from '../view-context.ts'
 import { desiredOf, podSpecOf, type Workload } from './workload.ts'
 
-const maxSlots = 400
+export const maxSlots = 400
 const maxJobs = 4
 
 export function podGroups(context: ViewContext, workload: Workload): readonly PodGroup[] {
@@ -43,7 +43,7 @@ function replicaSetGroups(context: ViewContext, deployment: Workload): readonly 
   })
 }
 
-function groupOf(context: ViewContext, owner: Workload, revisionIndex: number): PodGroup {
+export function groupOf(context: ViewContext, owner: Workload, revisionIndex: number): PodGroup {
   const pods = context.ownedBy<Pod>('Pod', owner)
   const slots = slotsOf(context, owner, pods)
   const revisions = context.ownedBy('ControllerRevision', owner).map(({ metadata }) => metadata.name)

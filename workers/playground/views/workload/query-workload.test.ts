@@ -86,3 +86,25 @@ it('shows the nodes of a drain, and the pod that a budget keeps', async () => {
   await run.sh(`kubectl uncordon ${pod?.node}; sleep 10`)
   expect((await model('kept')).budget?.protected).toEqual([])
 })
+
+it('keeps the pods that leave a workload, without counting them, until they are adopted or deleted', async () => {
+  const summary = async () => {
+    const { state, ready, groups } = await model('api')
+    return [
+      state,
+      ready,
+      ...groups.map(({ isOrphaned, slots }) => `${slots.length} ${isOrphaned ? 'orphaned' : 'owned'}`),
+    ]
+  }
+  const create = 'kubectl create deployment api --image=nginx:1.27 --replicas=2; sleep 15'
+  await run.sh(`${create}; POD=$(kubectl get pods -l app=api -o name | head -1); kubectl label $POD app-; sleep 15`)
+  expect(await summary()).toEqual(['steady', 2, '2 owned', '1 orphaned'])
+  await run.sh('kubectl label $POD a=b; kubectl delete deployment api --cascade=orphan')
+  expect(await summary()).toEqual(['deleted', 0, '2 orphaned', '1 orphaned'])
+  await run.sh(create)
+  expect(await summary()).toEqual(['steady', 2, '2 owned', '1 orphaned'])
+  await run.sh('kubectl delete $POD')
+  expect(await summary()).toEqual(['steady', 2, '2 owned'])
+  await run.sh('kubectl delete deployment api')
+  expect(await model('api')).toBeUndefined()
+})

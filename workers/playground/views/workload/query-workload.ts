@@ -1,4 +1,5 @@
 // The model of `workload:NAME`: how do I get the pods that I asked for?
+
 import { milliValue } from '../../../apimachinery/quantity.ts'
 import type { Deployment } from '../../../apis/apps/types.ts'
 import { formatMetrics } from '../../../apis/autoscaling/horizontal-pod-autoscaler/metrics-cell.ts'
@@ -11,15 +12,17 @@ import { servicesSelecting, trafficTargetsOf } from '../traffic-targets.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 import { controllerActions } from './controller-actions.ts'
 import { disruptionOf } from './disruption.ts'
+import { findDeletedWorkload, orphanGroups } from './orphans.ts'
 import { isActive, podGroups } from './pod-groups.ts'
 import { desiredOf, podSpecOf, templateOf, type Workload, workloadKinds } from './workload.ts'
 
 export function queryWorkload(context: ViewContext, subject: string): ViewContent<WorkloadModel> | undefined {
-  const workload = context.find<Workload>(workloadKinds, subject)
+  const existing = context.find<Workload>(workloadKinds, subject)
+  const workload = existing ?? findDeletedWorkload(context, subject)
   if (!workload) return undefined
   const { kind, metadata, spec, status } = workload
   const owner = nameOf(workload)
-  const groups = podGroups(context, workload)
+  const groups = existing ? podGroups(context, workload) : []
   const labels = templateOf(workload)?.metadata?.labels
   const services = servicesSelecting(context, metadata.namespace, labels)
   const autoscaler = context
@@ -36,13 +39,13 @@ export function queryWorkload(context: ViewContext, subject: string): ViewConten
   const [service] = services
   const model: WorkloadModel = {
     owner,
-    state: stateOf(workload, groups, counts),
+    state: existing ? stateOf(workload, groups, counts) : 'deleted',
     ...counts,
     containers: (podSpecOf(workload)?.containers ?? []).map(({ name, image = '' }) => ({ name, image })),
     ...(kind === 'Deployment' &&
       spec.strategy?.type !== 'Recreate' && { limits: rolloutLimits(workload as Deployment) }),
     canUndo: context.ownedBy(kind === 'Deployment' ? 'ReplicaSet' : 'ControllerRevision', workload).length > 1,
-    groups,
+    groups: [...groups, ...orphanGroups(context, workload)],
     actions: controllerActions(context, uids, groups),
     ...disruptionOf(context, workload, groups),
     ...(autoscaler && { autoscaler: autoscalerOf(autoscaler) }),
@@ -52,7 +55,11 @@ export function queryWorkload(context: ViewContext, subject: string): ViewConten
     }),
     ...(spec.schedule !== undefined && { schedule: spec.schedule }),
   }
-  return { model, subject: owner, trafficTargets: services.flatMap((one) => trafficTargetsOf(context, one)) }
+  return {
+    model,
+    ...(existing && { subject: owner }),
+    trafficTargets: services.flatMap((one) => trafficTargetsOf(context, one)),
+  }
 }
 
 function stateOf(
