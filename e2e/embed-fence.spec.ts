@@ -1,4 +1,5 @@
 // Markdown fences, and what a figure does for the page around it.
+
 import { mkdtempSync, rmSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
@@ -8,6 +9,7 @@ import type { Page } from '@playwright/test'
 import { bind } from '../cli/bind.ts'
 import { siteServer } from '../cli/site.ts'
 import { siteFiles } from '../cli/site-files.ts'
+import type { ClusterElement } from '../embed/protocol.ts'
 import { cdnServer } from './cdn.ts'
 import { exportSite } from './export-site.ts'
 import { expect, test } from './visit.ts'
@@ -67,6 +69,71 @@ test('a fence runs from a CDN after client-side navigation, and follows the page
 
   await page.locator('main > pre').evaluate((pre) => pre.remove())
   await expect(page.locator('main > *')).toHaveCount(0)
+})
+
+const story = `# view: workload:api
+# workers: 1
+# setup:
+kubectl create deployment api --image=nginx
+# play:
+# One <b>pod</b> runs.
+kubectl get pods
+# Ask for two.
+kubectl scale deployment api --replicas=2
+# try: Remove a label
+# The pod leaves its ReplicaSet.
+kubectl label $(kubectl get pods -o name | head -1) app-`.replaceAll('<', '&lt;')
+
+test('a figure plays each command with its output and its comment, the same at every load', async ({
+  page,
+  troubles: _,
+}) => {
+  await open(page, fence(`# paused\n${story}`))
+  const frame = page.frameLocator('iframe')
+  const [caption, log] = [frame.locator('.caption-text'), frame.getByRole('log', { name: 'Command and output' })]
+  await expect(caption).toHaveText('One <b>pod</b> runs.', { timeout: 90_000 })
+  await expect(log).toHaveText('$ kubectl get pods')
+  await frame.getByRole('button', { name: /^Play/ }).click()
+  await expect(log).toContainText(/api-.*Running/)
+  const state = await page.locator('wheelhouse-cluster').evaluate((cluster: ClusterElement) => cluster.call('state'))
+  expect(state).toMatchObject({ seed: 1, speed: 'story' })
+  await expect(log).toContainText('deployment.apps/api scaled', { timeout: 60_000 })
+  await expect(caption).toHaveText('Ask for two.')
+
+  await frame.getByRole('button', { name: 'Remove a label' }).click()
+  await expect(caption).toHaveText('The pod leaves its ReplicaSet.')
+  await expect(log).toContainText('unlabeled')
+  await expect(frame.locator('.view-card', { hasText: 'No longer owned' }).locator('.view-pod')).toHaveCount(1)
+  await frame.getByRole('slider').press('Home')
+  await expect(caption).toHaveText('One <b>pod</b> runs.')
+  await expect(log).toHaveText('$ kubectl get pods')
+
+  await navigate(page, fence(`# captions: no\n# console: no\n# speed: 10\n${story}`))
+  await expect(frame.getByText('2 of 2 ready').first()).toBeVisible({ timeout: 90_000 })
+  await expect(caption.or(log)).toHaveCount(0)
+})
+
+test('a block with a <div> for each line shows its views and the terminal, without the site’s Copy button', async ({
+  page,
+}) => {
+  const lines = hello.replace('hello', 'hello, etcd, terminal').replace(/(.+)\n?/g, '<div><div>$1</div></div>')
+  await open(
+    page,
+    `<figure style="margin: 0"><pre data-language="wheelhouse"><code>${lines}</code></pre><div class="copy"><button>Copy</button></div></figure>`,
+  )
+  const frame = page.frameLocator('iframe')
+  await expect(frame.getByText('2 of 2 ready').first()).toBeVisible({ timeout: 90_000 })
+  await expect(page.getByText('Copy')).toBeHidden()
+  for (const width of [390, 900]) {
+    await page.setViewportSize({ width, height: 700 })
+    // A trial click fails if anything covers its target.
+    for (const target of [
+      frame.getByRole('tab', { name: 'etcd' }),
+      frame.locator('.view-pod').last(),
+      frame.locator('.xterm'),
+    ])
+      await target.click({ trial: true })
+  }
 })
 
 test('the editor and its workers run from a CDN', async ({ page }) => {

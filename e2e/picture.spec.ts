@@ -68,7 +68,7 @@ test('a clip has the chosen size, theme and length, and leaves the page as it wa
         canvas?.drawImage(image, 0, 0)
         image.close()
         // Without the caption, whose clock always changes.
-        return canvas?.getImageData(0, 0, 800, 380).data ?? []
+        return canvas?.getImageData(0, 0, 800, 320).data ?? []
       }
       const [first, last] = [await pixelsOf(0), await pixelsOf(count - 1)]
       const hasMoved = first.some((value, at) => value !== last[at])
@@ -79,12 +79,89 @@ test('a clip has the chosen size, theme and length, and leaves the page as it wa
   expect(gif).toEqual({ count: 10, size: [800, 450], isLight: true, hasMoved: true })
   await dialog.getByRole('radio', { name: 'Video' }).check()
   const video = await save()
+  // A blank page, whose policy allows media.
+  const blank = await page.context().newPage()
+  const decoded = await blank.evaluate(
+    async (bytes) => {
+      const player = document.createElement('video')
+      const next = (event: string) =>
+        new Promise((resolve, reject) => {
+          player.addEventListener(event, resolve)
+          player.onerror = () => reject(new Error(player.error?.message))
+        })
+      player.src = URL.createObjectURL(new Blob([new Uint8Array(bytes)]))
+      await next('loadeddata')
+      const canvas = new OffscreenCanvas(800, 450).getContext('2d')
+      const pixelsAt = async (seconds: number) => {
+        player.currentTime = seconds
+        await next('seeked')
+        canvas?.drawImage(player, 0, 0)
+        return canvas?.getImageData(0, 0, 800, 320).data ?? []
+      }
+      const [first, last] = [await pixelsAt(0.01), await pixelsAt(0.97)]
+      // By more than the noise of the compression.
+      const hasMoved = first.some((value, at) => Math.abs(value - (last[at] ?? 0)) > 100)
+      return {
+        seconds: player.duration,
+        size: [player.videoWidth, player.videoHeight],
+        isLight: (last[0] ?? 0) > 200,
+        hasMoved,
+      }
+    },
+    [...video.bytes],
+  )
+  await blank.close()
+  expect(decoded).toEqual({ seconds: expect.closeTo(1, 1), size: [800, 450], isLight: true, hasMoved: true })
   expect(video.bytes.toString('latin1', 0, 64)).toContain(video.name === 'wheelhouse.mp4' ? 'ftyp' : 'webm')
 
   await page.keyboard.press('Escape')
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
   await expect(pods(page, 'web-')).toHaveCount(1)
   expect([await now(), await diagram(page).boundingBox()]).toEqual([nowMs, box])
+})
+
+test('a clip opens on its own action, with automatic captions, the author’s or none', async ({ page, troubles: _ }) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await visit(page, { seed: 5 })
+  await exec(page, 'kubectl create deployment web --image=nginx; sleep 10')
+  await exec(page, '# Ask for <b>two</b>.')
+  await exec(page, 'kubectl scale deployment web --replicas=2; sleep 5; kubectl get pods -A; sleep 3')
+  await page.evaluate(() => window.wheelhouse.pause())
+  await chooseMenuItem(page, 'Present', /Save a GIF/)
+  const dialog = page.getByRole('dialog')
+  await dialog.getByRole('combobox', { name: 'View' }).selectOption('workload:web')
+  await dialog.getByLabel('Length in seconds').fill('1')
+  await page.screenshot({ path: test.info().outputPath('dialog.png') })
+  const painted = await page.evaluateHandle(() => {
+    const frames: { caption: string; console: string }[] = []
+    const textOf = (selector: string) => document.querySelector(`.picture-footer ${selector}`)?.textContent ?? ''
+    const decode = Reflect.get(HTMLImageElement.prototype, 'decode')
+    HTMLImageElement.prototype.decode = function () {
+      frames.push({ caption: textOf('.caption-text'), console: textOf('[role=log]') })
+      return decode.call(this)
+    }
+    return frames
+  })
+  const save = async (name: string) => {
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      dialog.getByRole('button', { name: 'Save', exact: true }).click(),
+    ])
+    await download.saveAs(test.info().outputPath(`${name}.gif`))
+    return painted.evaluate((frames) => frames.splice(0))
+  }
+  const authored = await save('authored')
+  expect(authored.map(({ caption }) => caption)).toEqual(Array(10).fill('Ask for <b>two</b>.'))
+  expect(authored[0]?.console).toMatch(/^\$ kubectl scale .*sleep 3$/)
+  expect(authored[9]?.console).toContain('deployment.apps/web scaled')
+
+  await dialog.getByLabel(/^Caption at/).clear()
+  const automatic = await save('automatic')
+  expect(automatic[0]?.caption).toBe('')
+  expect(automatic.some(({ caption }) => caption.includes('web'))).toBe(true)
+
+  for (const hide of await dialog.getByRole('radio', { name: 'Hide' }).all()) await hide.check()
+  expect(await save('bare')).toEqual(Array(10).fill({ caption: '', console: '' }))
 })
 
 test('on paper there is the diagram alone, as wide as the sheet and in the light theme', async ({

@@ -1,24 +1,30 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { LiveLog } from '../src/app/notices/live-log.tsx'
+import { followWalkthrough } from '../src/bridge/walkthrough.ts'
 import { Caption } from '../src/explain/caption.tsx'
+import { AuthorCaption } from '../src/explain/script/author-caption.tsx'
 import { StepViewSwitch } from '../src/features/views/step-view-switch.tsx'
-import { playerText } from '../src/i18n/bundled/player.ts'
-import { useText } from '../src/i18n/text.ts'
+import { useCluster } from '../src/state/cluster/cluster-store.ts'
+import { cueAt } from '../src/state/time/cues.ts'
 import { useClip } from './clip.ts'
 
-/** The page's captions, and the same sentences for screen readers. */
+/** The author's caption of the current action, or else the automatic ones. Screen readers get the same sentences. */
 export function Captions({ followsSteps }: { readonly followsSteps: boolean }): ReactNode {
-  const text = useText(playerText)
-  const sinceMs = useClip(({ range }) => range?.fromMs ?? 0)
-  const idle = (
-    <div className="caption">
-      <p className="caption-text is-hint">{text.idle}</p>
-    </div>
+  useEffect(followWalkthrough, [])
+  const { range, cues, actedAtMs, liveCaption } = useClip()
+  // The start point is 1 ms before the first action, and already has its caption.
+  const authored = useCluster(({ nowMs }) =>
+    nowMs >= actedAtMs ? liveCaption : cueAt(cues, Math.max(nowMs, (range?.fromMs ?? 0) + 2))?.caption,
   )
   return (
     <>
-      <Caption isEmbedded idle={idle} sinceMs={sinceMs} />
-      <LiveLog />
+      <div aria-live="polite">{authored && <AuthorCaption text={authored} />}</div>
+      {!authored && (
+        <>
+          <Caption isEmbedded sinceMs={range?.fromMs ?? 0} />
+          <LiveLog />
+        </>
+      )}
       {followsSteps && <StepViewSwitch />}
     </>
   )

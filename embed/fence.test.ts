@@ -99,3 +99,21 @@ test.each([
 ])('pasted output is not a manifest: %j has the blocks %j', (source, types) => {
   expect(parseFence(source).blocks.map(({ type }) => type)).toEqual(types)
 })
+
+test.each([
+  ['# view: etcd\n# One,\n# two.\nls\npwd\n# Three\nid', ['One, two.', undefined, 'Three']],
+  ['# A remark\n\nls', [undefined]],
+  ['# A remark\n# loop\nls', [undefined]],
+  ['# veiw: etcd\nls', [undefined]],
+  ['#!/bin/sh\nls', [undefined]],
+  ['# play:\n# note: 파드\n# -----\nls', ['note: 파드']],
+  ['# One\nkind: Pod\n\n# Two\nls\n# Three\nkind: Pod', ['One', 'Two', 'Three']],
+  ['# One\n$ ls\noutput\n# Two\n$ pwd', ['One', 'Two']],
+  ['cat <<EOF\n# Text\nEOF\nls', [undefined, undefined]],
+])('the steps of %j have the captions %j', async (source, captions) => {
+  const hash = parseFence(source).blocks.map(
+    ({ line, type, text }) => `line=${line}&${type}=${encodeURIComponent(text)}`,
+  )
+  const { played } = await scriptOf(`#${hash.join('&')}`, needsMoreLines)
+  expect(played.map(({ caption }) => caption)).toEqual(captions)
+})

@@ -4,7 +4,7 @@
 import { commandEnd } from '../lesson/shell-lines.ts'
 import { parseViewName, viewSyntax } from '../lesson/view-name.ts'
 import { viewable } from './options.ts'
-import { parseTime, parseTrafficTarget, prompt, withoutContinuationPrompts } from './script-syntax.ts'
+import { commentStart, parseTime, parseTrafficTarget, prompt, withoutContinuationPrompts } from './script-syntax.ts'
 
 export type Block = {
   readonly type: 'yaml' | 'commands'
@@ -54,6 +54,7 @@ const rules: Readonly<Record<string, Rule>> = {
   to: time,
   loop: yesOrNo,
   captions: yesOrNo,
+  console: yesOrNo,
   start: oneOf('seen', 'click'),
   paused: oneOf('yes', 'no'),
   speed: [`auto, ${speeds}`, (value) => value === 'auto' || isSpeed(value)],
@@ -83,6 +84,8 @@ export function parseFence(source: string): ParsedFence {
   let section: Pick<Block, 'role' | 'label'> | undefined
   /** The index of a section's comment, until a block follows it. */
   let emptySection: number | undefined
+  /** The index after the latest section or attribute. */
+  let afterDirective = 0
   const report = (index: number, kind: Mistake['kind'], expected = ''): void =>
     void mistakes.push({ line: index + 1, kind, text: lines[index]?.trim() ?? '', expected })
   const readAttribute = (index: number, name: string, value: string): void => {
@@ -100,8 +103,10 @@ export function parseFence(source: string): ParsedFence {
     if (!/^\s*(#|$)/.test(line)) {
       const type = manifestStart.test(line) ? 'yaml' : 'commands'
       const end = type === 'yaml' ? manifestEnd(lines, index) : commandsEnd(lines, index)
-      const text = lines.slice(index, end).join('\n').trimEnd()
-      blocks.push({ type, role: 'play', label: '', ...section, text, line: index + 1 })
+      // A comment belongs to the step below it, as its caption.
+      const start = Math.max(afterDirective, commentStart(lines, index))
+      const text = lines.slice(start, commentStart(lines, end)).join('\n').trimEnd()
+      blocks.push({ type, role: 'play', label: '', ...section, text, line: start + 1 })
       emptySection = undefined
       index = end
       continue
@@ -115,6 +120,7 @@ export function parseFence(source: string): ParsedFence {
     } else if (name) readAttribute(index, name, value)
     else if (!section && blocks.length === 0 && isCapitalizedAttribute(line)) report(index, 'capitalized')
     index++
+    if (isSection || (name && Object.hasOwn(rules, name)) || mistakes.at(-1)?.line === index) afterDirective = index
   }
   if (emptySection !== undefined) report(emptySection, 'empty')
   return { attributes, blocks, mistakes }

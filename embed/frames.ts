@@ -4,9 +4,16 @@ import { followCluster } from '../src/state/cluster/cluster-store.ts'
 import type { Frame } from '../workers/contract/frame.ts'
 
 let held: Frame[] | undefined
+let reportedSpeed: Frame['speed'] | undefined
 const listeners = new Set<(frame: Frame) => void>()
 
-export function receiveFrame(frame: Frame): void {
+/** Frames report this speed from now on, whatever the worker's is. */
+export function reportSpeed(speed: Frame['speed']): void {
+  reportedSpeed = speed
+}
+
+export function receiveFrame(received: Frame): void {
+  const frame = { ...received, speed: reportedSpeed ?? received.speed }
   followTerminal(frame.terminal, frame.number === 1)
   if (held) held.push(frame)
   else followCluster(frame)

@@ -1,18 +1,23 @@
 // Prepares a player: shows the start point as soon as it is known, runs the author's script to its end, and finds the end point.
+
 import * as commands from '../src/bridge/commands.ts'
 import type { Connected } from '../src/bridge/connect.ts'
+import { keptTerminalOutput } from '../src/bridge/terminal-output.ts'
 import { type PlayerText, playerText } from '../src/i18n/bundled/player.ts'
+import { cuesOf } from '../src/state/time/cues.ts'
 import { timeText } from '../src/state/time/time-text.ts'
 import { ownInputs } from '../src/state/welcome.ts'
 import { address } from './address.ts'
-import { beginPreparing, defineClip, finishPreparing, offerActions, type Range } from './clip.ts'
+import { beginPreparing, defineClip, finishPreparing, offerActions, type Range, setCues } from './clip.ts'
 import { followClip, rewind, seekAndWait } from './clip-playback.ts'
 import type { Mistake } from './fence.ts'
 import { releaseFrames } from './frames.ts'
 import { holdPicture } from './hold-picture.ts'
 import { misspelledViews } from './misspelled-views.ts'
 import type { Options } from './options.ts'
+import { paceScript } from './pace-script.ts'
 import { emit } from './player.ts'
+import { followReader } from './reader-actions.ts'
 import { fileNameOf, messageOf, runScript, startTraffic } from './run-script.ts'
 import { type ScriptStep, scriptOf } from './script.ts'
 import { parseTime } from './script-syntax.ts'
@@ -37,6 +42,7 @@ export function prepareClip(options: Options): (stage: Stage) => Promise<void> {
   // Loaded before playback begins, so that the first steps have their controls and captions.
   const parts = Promise.allSettled([
     import('./player-parts.tsx'),
+    options.hasConsole && import('./widget-console.tsx'),
     options.hasCaptions && import('./captions.tsx'),
     new URLSearchParams(address.hash.slice(1)).has('try') && import('./try-it.tsx'),
   ])
@@ -60,7 +66,8 @@ async function openClip(
   } catch (error) {
     problems.push(`${text.notFetched(options.manifest)}: ${messageOf(error)}`)
   }
-  problems.push(...(await runScript(setup, text)))
+  const sharedCues = first === setup ? [] : cuesOf(ownInputs(commands.snapshot()), keptTerminalOutput())
+  problems.push(...(await runScript(setup, text)).problems)
   if (options.traffic !== '') problems.push(...(await startTraffic(options.traffic, text)))
   const setupEndMs = workerTimes().headMs
   if (options.view.includes('editor')) await openInEditor([...setup, ...played])
@@ -70,14 +77,16 @@ async function openClip(
     beginPreparing(actions)
     show()
   }
-  problems.push(...(await runScript(played, text, setup.filter(({ type }) => type === 'yaml').length)))
+  const result = await runScript(played, text, setup.filter(({ type }) => type === 'yaml').length)
+  const scriptEndMs = workerTimes().headMs
+  problems.push(...result.problems)
   problems.push(...(await misspelledViews(connected, options.view, script)).map(text.noSubject))
 
   const { inputs } = await commands.recording()
   // The first screen's shop is not the author's work, so it counts as a setup.
   const [own] = ownInputs({ inputs })
   const hasSetup = first === setup || (!own && actions.length + inputs.length > 0)
-  const range = rangeOf(options, hasSetup ? setupEndMs : own?.atMs, text, problems)
+  const range = rangeOf(options, hasSetup ? (result.cues[0]?.atMs ?? setupEndMs) : own?.atMs, text, problems)
   if (range) {
     // Everything up to the end point is history, so that the reader can scrub through it.
     if (range.toMs >= workerTimes().headMs) await seekAndWait(range.toMs + 1)
@@ -92,6 +101,9 @@ async function openClip(
   if (resumeViews) resumeViews()
   releaseFrames()
   followClip()
+  followReader()
+  setCues([...sharedCues, ...result.cues])
+  paceScript(scriptEndMs, options.hasConsole)
   finishPreparing(problems, !isRequested())
   for (const message of problems) emit({ event: 'error', detail: { message } })
 }

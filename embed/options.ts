@@ -10,6 +10,11 @@ export function isFocusedView(name: string): boolean {
   return name !== 'diagram' && (name.includes(':') || parseViewName(name) !== undefined)
 }
 
+/** A terminal is shown together with focused views, instead of in a tab. */
+export function hasTerminalBelow(view: readonly Viewable[]): boolean {
+  return view.includes('terminal') && view.some(isFocusedView) && !view.includes('editor')
+}
+
 export type Options = {
   /** The panels, the first of which shows at first. */
   readonly view: readonly Viewable[]
@@ -28,6 +33,8 @@ export type Options = {
   readonly to: string
   readonly isLooping: boolean
   readonly hasCaptions: boolean
+  /** Whether the played commands and those of a button are shown with their output. */
+  readonly hasConsole: boolean
   /** The URL of a manifest to apply first, or ''. */
   readonly manifest: string
   /** The target of the traffic as it was written, or ''. */
@@ -69,6 +76,7 @@ export function optionsOf(search: string, languages: readonly string[], hash = '
     to,
     isLooping,
     hasCaptions: query.has('captions') ? isOn(query.get('captions')) : isPlayer && !hasOnlyPanels,
+    hasConsole: isOn(query.get('console') ?? ''),
     manifest,
     traffic,
     poster,

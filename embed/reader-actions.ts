@@ -1,40 +1,57 @@
 // Runs the blocks that an author marked with `data-try`, one for each press of the button.
+
 import { create } from 'zustand'
+import { sleep } from '../download/sleep.ts'
+import { whenFrame } from '../src/bridge/await-playback.ts'
 import * as commands from '../src/bridge/commands.ts'
-import { onTerminalOutput } from '../src/bridge/terminal-output.ts'
+import { onNewTerminalOutput } from '../src/bridge/terminal-output.ts'
+import { readingTimeMs } from '../src/explain/reading-time.ts'
 import { playerText } from '../src/i18n/bundled/player.ts'
+import { currentCluster } from '../src/state/cluster/cluster-store.ts'
 import { usePreferences } from '../src/state/preferences.ts'
+import { applyCommand, type Cue } from '../src/state/time/cues.ts'
 import { homeView, openView } from '../src/state/views/shown-view.ts'
-import { releaseClip, useClip } from './clip.ts'
+import { forgetReaderActions, markActed, releaseClip, setLiveCues, useClip } from './clip.ts'
 import { replay } from './clip-playback.ts'
 import { messageOf } from './run-script.ts'
 import type { ScriptStep } from './script.ts'
 
 const file = 'manifest.yaml'
-const maxOutputLength = 4000
+/** More than the console shows, so that it can mark the cut. */
+const maxOutputLength = 8000
 
 type Progress = {
   /** The index of the action that the button runs next. Past the last one, the button starts over. */
   readonly next: number
   readonly isBusy: boolean
-  /** The commands of the latest action, each followed by its output. */
-  readonly transcript: string
 }
 
-export const useActionProgress = create<Progress>(() => ({ next: 0, isBusy: false, transcript: '' }))
+export const useActionProgress = create<Progress>(() => ({ next: 0, isBusy: false }))
 
-/** A step as it would be typed. */
-export function promptOf({ type, text }: ScriptStep): string {
-  return `$ ${type === 'yaml' ? `kubectl apply -f ${file}` : text}\n`
+/** The caption of the step that the button is sending. Any other input has none. */
+let pendingCaption = ''
+
+/** Ends the author's caption whenever the reader acts. */
+export function followReader(): void {
+  commands.onInput(() => {
+    markActed(currentCluster().headMs, pendingCaption)
+    pendingCaption = ''
+  })
+}
+
+/** A step that has yet to run. */
+export function cueOf({ type, text, caption = '' }: ScriptStep): Cue {
+  return { atMs: 0, command: type === 'yaml' ? applyCommand(file) : text, caption, output: [] }
 }
 
 export async function runNextAction(): Promise<void> {
   const { next, isBusy } = useActionProgress.getState()
   if (isBusy) return
   const action = useClip.getState().actions[next]
-  useActionProgress.setState({ isBusy: true, transcript: '' })
+  useActionProgress.setState({ isBusy: true })
+  setLiveCues([])
   try {
-    if (action) for (const step of action.steps) await runStep(step)
+    if (action) await runSteps(action.steps)
     else await startOver()
   } catch (error) {
     print(messageOf(error))
@@ -42,9 +59,21 @@ export async function runNextAction(): Promise<void> {
   useActionProgress.setState({ next: action ? next + 1 : 0, isBusy: false })
 }
 
+async function runSteps(steps: readonly ScriptStep[]): Promise<void> {
+  for (const step of steps) {
+    const read = sleep(step.caption && useClip.getState().hasCaptions ? readingTimeMs(step.caption) : 0)
+    await runStep(step)
+    if (step === steps.at(-1)) return
+    await read
+    // At Auto speed the picture trails the command, and the next input would skip the rest of its story.
+    await whenFrame(() => currentCluster().nowMs >= currentCluster().headMs)
+  }
+}
+
 async function runStep(step: ScriptStep): Promise<void> {
+  setLiveCues([...useClip.getState().liveCues, cueOf(step)])
   if (step.isUnclosed) return print(`${playerText[usePreferences.getState().language].unclosed(step.text)}\n`)
-  print(promptOf(step))
+  pendingCaption = step.caption ?? ''
   releaseClip()
   await commands.play()
   if (step.type === 'yaml') {
@@ -53,13 +82,11 @@ async function runStep(step: ScriptStep): Promise<void> {
   }
   // Output arrives with frames, which may be later than the exit code.
   const { promise: exited, resolve } = deferred()
-  let isNew = false
-  const stop = onTerminalOutput(({ text, event }) => {
-    if (isNew) print(text)
-    if (isNew && event?.type === 'exit') resolve()
+  const stop = onNewTerminalOutput(({ text, event }) => {
+    print(text)
+    if (event?.type === 'exit') resolve()
   })
-  isNew = true
-  await commands.moveWalkthrough({ type: 'pace-next-command' })
+  if (!step.caption) await commands.moveWalkthrough({ type: 'pace-next-command' })
   await Promise.all([commands.exec(step.text), exited]).finally(stop)
 }
 
@@ -68,11 +95,15 @@ async function startOver(): Promise<void> {
   if (!beforeActions) return
   openView(homeView)
   await commands.startOver(beforeActions, true)
+  forgetReaderActions()
   await replay()
 }
 
 function print(text: string): void {
-  useActionProgress.setState(({ transcript }) => ({ transcript: `${transcript}${text}`.slice(0, maxOutputLength) }))
+  const { liveCues } = useClip.getState()
+  const last = liveCues.at(-1) ?? cueOf({ type: 'command', text: '' })
+  const output = [{ atMs: 0, text: `${last.output[0]?.text ?? ''}${text}`.slice(-maxOutputLength) }]
+  setLiveCues([...liveCues.slice(0, -1), { ...last, output }])
 }
 
 function deferred(): { readonly promise: Promise<void>; readonly resolve: () => void } {

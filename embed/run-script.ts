@@ -1,9 +1,11 @@
 // Runs an author's manifests and commands on a paused cluster. Time advances in fixed strides, so that the run does not
 // depend on the speed of the reader's machine.
+
 import * as commands from '../src/bridge/commands.ts'
 import { defaultRequestsPerSecond } from '../src/bridge/faults.ts'
-import { onTerminalOutput } from '../src/bridge/terminal-output.ts'
+import { onNewTerminalOutput } from '../src/bridge/terminal-output.ts'
 import type { PlayerText } from '../src/i18n/bundled/player.ts'
+import { applyCommand, type Cue } from '../src/state/time/cues.ts'
 import { seekAndWait } from './clip-playback.ts'
 import { isWatch, type ScriptStep } from './script.ts'
 import { parseTrafficTarget } from './script-syntax.ts'
@@ -24,13 +26,22 @@ export function fileNameOf(index: number): string {
   return index === 0 ? 'manifest.yaml' : `manifest-${index + 1}.yaml`
 }
 
-/** Runs every step, also after a failure, and returns the errors. Its manifests are numbered from `firstFile`. */
-export async function runScript(steps: readonly ScriptStep[], text: PlayerText, firstFile = 0): Promise<string[]> {
+type ScriptResult = { readonly problems: readonly string[]; readonly cues: readonly Cue[] }
+type Print = (text: string, atMs?: number) => void
+
+/** Runs every step, also after a failure. Its manifests are numbered from `firstFile`. */
+export async function runScript(steps: readonly ScriptStep[], text: PlayerText, firstFile = 0): Promise<ScriptResult> {
   const problems: string[] = []
+  const cues: Cue[] = []
   let files = firstFile
   for (const step of steps) {
     await advance()
-    const running = step.type === 'yaml' ? apply(step, fileNameOf(files++), text) : exec(step, text)
+    const file = step.type === 'yaml' && fileNameOf(files++)
+    const output: Cue['output'][number][] = []
+    const print: Print = (text, atMs = workerTimes().headMs) => void output.push({ atMs, text })
+    const command = file ? applyCommand(file) : step.text
+    if (!step.isUnclosed) cues.push({ atMs: workerTimes().headMs, command, caption: step.caption ?? '', output })
+    const running = file ? apply(step, file, text, print) : exec(step, text, print)
     const errors = await running.catch((error: unknown) => [messageOf(error)])
     const { type, line } = step
     problems.push(...errors.map((error) => (type === 'command' && line ? `${text.line(line)}: ${error}` : error)))
@@ -38,7 +49,7 @@ export async function runScript(steps: readonly ScriptStep[], text: PlayerText, 
     if (isFileMissing && files > 0) problems.push(text.alreadyApplied)
     await settle()
   }
-  return problems
+  return { problems, cues }
 }
 
 /** Returns the errors. */
@@ -58,9 +69,15 @@ export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }
 
-async function apply({ text: yaml, line: first }: ScriptStep, file: string, text: PlayerText): Promise<string[]> {
+async function apply(
+  { text: yaml, line: first }: ScriptStep,
+  file: string,
+  text: PlayerText,
+  print: Print,
+): Promise<string[]> {
   const results = await finish(commands.apply(yaml, file, false))
   if (!results) return [text.timedOut(file)]
+  for (const { message } of results) print(`${message}\n`)
   // An unclosed bracket is reported after the last line.
   const lineCount = yaml.trimEnd().split('\n').length
   const place = (line: number): string =>
@@ -70,14 +87,13 @@ async function apply({ text: yaml, line: first }: ScriptStep, file: string, text
     .map(({ line, problems, message }) => `${place(problems[0]?.line ?? line)}: ${message}`)
 }
 
-async function exec({ text: line, isUnclosed }: ScriptStep, text: PlayerText): Promise<string[]> {
+async function exec({ text: line, isUnclosed }: ScriptStep, text: PlayerText, print: Print): Promise<string[]> {
   if (isUnclosed) return [text.unclosed(line)]
   let stderr = ''
-  const stop = onTerminalOutput((output) => {
+  const stop = onNewTerminalOutput((output) => {
+    if (!output.event) print(output.text, output.atMs)
     if (output.stream === 'stderr') stderr = `${stderr}${output.text}`.slice(0, maxErrorLength)
   })
-  // The listener has just been given the output of earlier commands.
-  stderr = ''
   const running = commands.exec(line)
   const code = await finish(running, isWatch(line) ? settleLimitMs : commandLimitMs).finally(stop)
   if (code === 0) return []

@@ -20,3 +20,19 @@ export function parseTrafficTarget(text: string): string | undefined {
     /^(service|ingress|gateway)\/(?:([a-z0-9-]+)\/)?([a-z0-9.-]+)$/.exec(text.trim()) ?? []
   return kind && `${kind}/${namespace}/${name}`
 }
+
+/** Where the comment lines directly above `lines[index]` begin. */
+export function commentStart(lines: readonly string[], index: number): number {
+  let start = index
+  while (/^#(?!!)/.test(lines[start - 1] ?? '')) start--
+  return start
+}
+
+/** The comment directly above `lines[index]` as one line of text, or ''. */
+export function commentAbove(lines: readonly string[], index: number): string {
+  return lines
+    .slice(commentStart(lines, index), index)
+    .map((line) => line.replace(/^#+/, '').trim())
+    .filter((line) => /[\p{L}\p{N}]/u.test(line))
+    .join(' ')
+}

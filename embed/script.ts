@@ -1,11 +1,13 @@
 // Parses what an author writes: manifests and commands.
 
 import { commandEnd, noCommand } from '../lesson/shell-lines.ts'
-import { prompt, withoutContinuationPrompts } from './script-syntax.ts'
+import { commentAbove, prompt, withoutContinuationPrompts } from './script-syntax.ts'
 
 export type ScriptStep = {
   readonly type: 'yaml' | 'command'
   readonly text: string
+  /** The comment directly above it. */
+  readonly caption?: string
   /** Where it starts in a Markdown fence. */
   readonly line?: number
   /** A quote, loop or here-document stays open. It must not run, because the shell would take later steps for its rest. */
@@ -55,11 +57,17 @@ async function stepsOf(
   needsMoreLines: NeedsMoreLines,
 ): Promise<ScriptStep[]> {
   const at = (index: number) => firstLine > 0 && { line: firstLine + index }
-  if (key === 'yaml') return text === '' ? [] : [{ type: 'yaml', text: `${text}\n`, ...at(0) }]
+  const written = text.split('\n')
+  const captionOf = (index: number) => {
+    const caption = commentAbove(written, index)
+    return caption !== '' && { caption }
+  }
+  const first = written.findIndex((line) => !noCommand.test(line))
+  if (key === 'yaml') return text === '' ? [] : [{ type: 'yaml', text: `${text}\n`, ...at(0), ...captionOf(first) }]
   const steps: ScriptStep[] = []
   // In a fence that starts with a prompt, the other lines are pasted output.
-  const isTranscript = firstLine > 0 && prompt.test(text)
-  const lines = isTranscript ? withoutContinuationPrompts(text.split('\n')) : text.split('\n')
+  const isTranscript = firstLine > 0 && prompt.test(written[first] ?? '')
+  const lines = isTranscript ? withoutContinuationPrompts(written) : written
   for (let start = 0, end = 0; start < lines.length; start = end) {
     end = start + 1
     if (isTranscript && !prompt.test(lines[start] ?? '')) continue
@@ -68,7 +76,13 @@ async function stepsOf(
     while (end <= lines.length && (await needsMoreLines(textUntil(end)))) end++
     const isUnclosed = end > lines.length
     if (isUnclosed) end = commandEnd(lines, start)
-    steps.push({ type: 'command', text: textUntil(end), ...at(start), ...(isUnclosed && { isUnclosed }) })
+    steps.push({
+      type: 'command',
+      text: textUntil(end),
+      ...at(start),
+      ...captionOf(start),
+      ...(isUnclosed && { isUnclosed }),
+    })
   }
   return steps
 }

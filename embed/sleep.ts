@@ -1,6 +1,8 @@
 // What a widget keeps while it sleeps: a picture, and for a plain widget an address that has its run.
+
 import { elementSvg } from '../src/features/picture/element-svg.ts'
 import { faces } from '../src/features/picture/faces.ts'
+import { whenRendered } from '../src/features/picture/when-rendered.ts'
 import { usePreferences } from '../src/state/preferences.ts'
 import { currentPageView } from '../src/state/storage/page-view.ts'
 import { usePlayback } from '../src/state/time/playback.ts'
@@ -9,7 +11,6 @@ import type { Recording } from '../workers/contract/recording.ts'
 const notDrawn = '.widget-bar > *, .poster, .focus-ring, .sr-only, .view-actions, .step-buttons'
 /** Shorter than the delay before sleep, so that a reader who returns never waits for a picture. */
 const viewWaitMs = 3500
-const pollMs = 100
 
 /** The widget as a data URL; undefined if it has no layout, as in a hidden tab. */
 export async function takePicture(root: HTMLElement): Promise<string | undefined> {
@@ -17,8 +18,7 @@ export async function takePicture(root: HTMLElement): Promise<string | undefined
   const picture = draw(root)
   if (!isViewLoading(root)) return picture
   const first = await picture
-  for (let ms = 0; ms < viewWaitMs && isViewLoading(root); ms += pollMs)
-    await new Promise((resolve) => setTimeout(resolve, pollMs))
+  await whenRendered(root, () => !isViewLoading(root), AbortSignal.timeout(viewWaitMs)).catch(() => undefined)
   return (await draw(root)) ?? first
 }
 

@@ -13,12 +13,13 @@ import { usePlayback } from '../src/state/time/playback.ts'
 import { useMedia } from '../src/state/use-media.ts'
 import { homeView, openView, useShownView } from '../src/state/views/shown-view.ts'
 import { viewLabel } from '../src/state/views/view-label.ts'
+import { classNames } from '../src/ui/class-names.ts'
 import { LazyBoundary } from '../src/ui/lazy-boundary.tsx'
 import { Menu } from '../src/ui/menu.tsx'
 import { TooltipLayer } from '../src/ui/tooltip-layer.tsx'
 import { hasApplication } from './address.ts'
 import { useClip } from './clip.ts'
-import { isFocusedView, type Options, type Viewable } from './options.ts'
+import { hasTerminalBelow, isFocusedView, type Options, type Viewable } from './options.ts'
 
 const Tabs = lazy(async () => ({ default: (await import('../src/ui/tabs.tsx')).Tabs }))
 const Architecture = lazy(async () => ({ default: (await import('./architecture.tsx')).Architecture }))
@@ -30,7 +31,7 @@ const PosterButton = lazy(async () => ({ default: (await import('./player-parts.
 const WidgetFocusedView = lazy(async () => ({ default: (await import('./focused-view.tsx')).WidgetFocusedView }))
 const Problems = lazy(async () => ({ default: (await import('./player-parts.tsx')).Problems }))
 const TryButton = lazy(async () => ({ default: (await import('./try-it.tsx')).TryButton }))
-const TryConsole = lazy(async () => ({ default: (await import('./try-it.tsx')).TryConsole }))
+const WidgetConsole = lazy(async () => ({ default: (await import('./widget-console.tsx')).WidgetConsole }))
 const DiagramTraffic = lazy(async () => ({
   default: (await import('../src/features/views/traffic/diagram-traffic.tsx')).DiagramTraffic,
 }))
@@ -43,8 +44,9 @@ export function Widget({ options }: { readonly options: Options }) {
     document.documentElement.dataset['theme'] = theme
   }, [theme])
   const text = useText(embedText)
-  const { range, hasCaptions, isPoster, isPreparing, problems, actions } = useClip()
-  const { view } = options
+  const { range, hasCaptions, isPoster, isPreparing, problems, actions, cues } = useClip()
+  const isStacked = hasTerminalBelow(options.view)
+  const view = options.view.filter((name) => !isStacked || name !== 'terminal')
   const isWide = useMedia('(min-width: 700px)')
   const diagrams = view.filter((name) => name === 'diagram' || name === 'architecture' || isFocusedView(name))
   const isSplit = isWide && view.includes('editor') && diagrams.length > 0
@@ -56,13 +58,20 @@ export function Widget({ options }: { readonly options: Options }) {
   // Captions describe the diagram, so a player opens on it, and is silent while a tab hides it.
   const selected = chosen ?? (options.hasCaptions && !isSplit ? diagrams[0] : undefined) ?? tabs[0]
   const isDiagramHidden = !isSplit && diagrams.length > 0 && !diagrams.some((name) => name === selected)
+  const isTerminalShown = isStacked || selected === 'terminal'
+  const hasCommands = actions.length > 0 || cues.some(({ command }) => command !== '')
   return (
     <>
       <div className={isPlaying ? 'widget is-playing' : 'widget'} inert={isPoster || isPreparing}>
         <LazyBoundary>{problems.length > 0 && <Problems />}</LazyBoundary>
-        <div className={isSplit ? 'widget-views is-split' : 'widget-views'}>
+        <div className={classNames('widget-views', isSplit && 'is-split', isStacked && 'is-stacked')}>
           <Views names={tabs} chosen={selected} onChoose={setChosen} />
           {isSplit && <Views names={diagrams} chosen={chosenDiagram} onChoose={setChosenDiagram} />}
+          {isStacked && (
+            <section className="widget-view">
+              <View name="terminal" />
+            </section>
+          )}
         </div>
         {hasCaptions && !isDiagramHidden && (
           <div className="widget-captions">
@@ -71,7 +80,7 @@ export function Widget({ options }: { readonly options: Options }) {
             </LazyBoundary>
           </div>
         )}
-        <LazyBoundary>{actions.length > 0 && <TryConsole />}</LazyBoundary>
+        <LazyBoundary>{options.hasConsole && hasCommands && !isTerminalShown && <WidgetConsole />}</LazyBoundary>
         <div className="widget-bar">
           <LazyBoundary>{actions.length > 0 && <TryButton />}</LazyBoundary>
           {isFigure ? (

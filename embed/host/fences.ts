@@ -1,16 +1,22 @@
 // Shows a figure in place of each `wheelhouse` code block. The block's own nodes and attributes belong to the site's
 // framework and are never changed: a wrapping <div> gets a shadow root, and a bare <pre> gets a sibling that hides it.
+
 import { parseFence } from '../fence.ts'
+import { hasTerminalBelow } from '../options.ts'
+import { blockText } from './block-text.ts'
 
 const language = ':is(.language-wheelhouse, .highlight-wheelhouse, [data-language=wheelhouse])'
 /** Marp replaces each <pre> with an element of its own. */
 const codeBlock = ':is(pre, marp-pre)'
 const fenceSelector = `${language} pre, pre${language}, pre.wheelhouse, ${codeBlock}:has(> code:is(${language}, .wheelhouse))`
 const siblingAttribute = 'data-wheelhouse-figure'
+/** The site's Copy button, which would float over the figure. */
+const copyButton = `[${siblingAttribute}] + [class*=copy i]:is(button, :has(> button))`
 
 /** A figure that has not run has no picture, so its code is printed. */
 const figureStyle = `:host { all: unset !important; display: block !important; margin: 1em 0 !important }
 wheelhouse-cluster { border-radius: 12px; outline: 1px solid #8884; break-inside: avoid }
+slot { display: none }
 .source { display: none; margin: 0; font: 10pt/1.4 monospace; text-align: left; white-space: pre-wrap }
 @media print { .source { display: block } .source + * { display: none !important } }`
 
@@ -19,7 +25,7 @@ const shown = new Map<Element, string>()
 
 export function followFences(): void {
   const sheet = new CSSStyleSheet()
-  sheet.replaceSync(`${codeBlock}:has(+ [${siblingAttribute}]) { display: none !important }`)
+  sheet.replaceSync(`${codeBlock}:has(+ [${siblingAttribute}]), ${copyButton} { display: none !important }`)
   document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet]
   let isScheduled = false
   const schedule = (): void => {
@@ -45,7 +51,7 @@ function update(): void {
     if (!holder || current.has(holder)) continue
     current.add(holder)
     // With line numbers in a table, the code is in the last cell.
-    const text = textOf([...holder.querySelectorAll('pre')].at(-1) ?? pre)
+    const text = blockText([...holder.querySelectorAll('pre')].at(-1) ?? pre)
     if (shown.get(holder) === text) continue
     shown.set(holder, text)
     const root = holder.shadowRoot ?? holder.attachShadow({ mode: 'open' })
@@ -72,20 +78,11 @@ function holderOf(pre: Element): Element | undefined {
   return sibling
 }
 
-/** Prism's React renderer ends lines with <br>, and has a newline besides in an empty one. */
-function textOf(pre: Element): string {
-  const code = pre.querySelector('code') ?? pre
-  if (!code.querySelector('br')) return code.textContent ?? ''
-  const read = (node: Node): string => {
-    if (node instanceof Text) return node.data.replaceAll('\n', '')
-    return node.nodeName === 'BR' ? '\n' : [...node.childNodes].map(read).join('')
-  }
-  return read(code)
-}
-
 function figureOf(text: string): Element[] {
   const { attributes, blocks, mistakes } = parseFence(text)
-  const figure = create('wheelhouse-cluster', '', attributes)
+  const height = hasTerminalBelow(attributes['view']?.split(/[\s,]+/) ?? []) ? 640 : 480
+  // The text around a figure may quote its generated names, so every reader gets the same run.
+  const figure = create('wheelhouse-cluster', '', { seed: 1, height, ...attributes })
   for (const { line, kind, text, expected } of mistakes)
     figure.append(create('pre', '', { 'data-line': line, 'data-mistake': [kind, text, expected].join('\n') }))
   for (const { line, type, role, label, text } of blocks)
@@ -94,7 +91,8 @@ function figureOf(text: string): Element[] {
   for (const block of figure.children) block.setAttribute('hidden', '')
   const source = create('pre', text, { class: 'source' })
   figure.addEventListener('ready', () => source.remove())
-  return [create('style', figureStyle), ...('poster' in attributes ? [] : [source]), figure]
+  // Without a slot, the block's nodes would have no computed style to read its lines from.
+  return [create('style', figureStyle), create('slot', ''), ...('poster' in attributes ? [] : [source]), figure]
 }
 
 function create(tag: string, text: string, attributes: Readonly<Record<string, string | number>> = {}): HTMLElement {

@@ -114,7 +114,15 @@ export const seek = (atMs: number): Promise<number> => api().seek(atMs)
 export const cancel = (): Promise<void> => api().cancel()
 export const timeline = (fromMs: number, toMs: number, parts: number): Promise<TimelineView> =>
   api().timeline(fromMs, toMs, parts)
-export const setSpeed = (speed: Speed): Promise<void> => api().setSpeed(speed)
+
+let resolveSpeed = (chosen: Speed): Speed => chosen
+
+/** Lets a figure's script decide what Auto speed means at the moment. */
+export function setSpeedResolver(resolve: typeof resolveSpeed): void {
+  resolveSpeed = resolve
+}
+
+export const setSpeed = (speed: Speed): Promise<void> => api().setSpeed(resolveSpeed(speed))
 
 export const apply = (text: string, file: string, dryRun: boolean): Promise<readonly DocumentResult[]> =>
   act({ type: 'apply', text, file, dryRun }, (cluster) => cluster.apply(text, file, dryRun)).then((results) => {

@@ -29,6 +29,10 @@ function stillRunning(outputs: readonly TerminalOutput[]): TerminalOutput[] {
   return [...running.values()].flat()
 }
 
+export function keptTerminalOutput(): readonly TerminalOutput[] {
+  return kept
+}
+
 /** Calls `listener` with everything printed so far, and then with what follows. */
 export function onTerminalOutput(listener: (output: TerminalOutput) => void): () => void {
   for (const output of kept) listener(output)

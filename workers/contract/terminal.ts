@@ -7,6 +7,8 @@ export type TerminalOutput = {
   readonly stream: 'stdout' | 'stderr'
   readonly text: string
   readonly terminal?: TerminalId
+  /** The virtual time at which it was printed. Output in frames has it. */
+  readonly atMs?: number
   /** Comes with empty text. Lets the page rebuild its tabs, and what runs in them, from a replay. */
   readonly event?: TerminalEvent
 }

@@ -93,7 +93,7 @@ export class Playground implements ClusterApi {
         return new (await laptop).Laptop(
           cluster,
           namesIn(this.#running().projector),
-          (output) => time.print(output),
+          (output) => time.print({ ...output, atMs: time.headMs }),
           shells,
         )
       },

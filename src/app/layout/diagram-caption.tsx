@@ -2,7 +2,6 @@ import { lazy, type ReactNode } from 'react'
 import { applyActiveFile } from '../../features/manifest-editor/apply-results.ts'
 import { openExample } from '../../features/manifest-editor/examples.ts'
 import { manifestFiles } from '../../features/manifest-editor/manifest-files.ts'
-import { PictureClock } from '../../features/picture/picture-clock.tsx'
 import { useText } from '../../i18n/text.ts'
 import { currentCluster, useCluster } from '../../state/cluster/cluster-store.ts'
 import { useApplyOutcome } from '../../state/input/apply-outcome.ts'
@@ -24,6 +23,9 @@ const OutcomeCaption = lazy(async () => ({
 const Invitation = lazy(async () => ({ default: (await import('../../features/tour/invitation.tsx')).Invitation }))
 const SetupCaption = lazy(async () => ({
   default: (await import('../../explain/setup/setup-caption.tsx')).SetupCaption,
+}))
+const PictureFooter = lazy(async () => ({
+  default: (await import('../../features/picture/picture-footer.tsx')).PictureFooter,
 }))
 const Welcome = lazy(async () => ({ default: (await import('../../features/tour/welcome.tsx')).Welcome }))
 const Tour = lazy(async () => ({ default: (await import('../../features/tour/tour.tsx')).Tour }))
@@ -59,8 +61,7 @@ export function DiagramCaption(): ReactNode {
   if (isPicture)
     return (
       <LazyBoundary>
-        {caption}
-        <PictureClock />
+        <PictureFooter>{caption}</PictureFooter>
       </LazyBoundary>
     )
   const welcome = (

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { defaultRange, frameTimes, rangeProblem } from './clip-range.ts'
+import { cuesIn, defaultRange, frameTimes, lastAction, rangeProblem } from './clip-range.ts'
 
 const history = { recordedFromMs: 10_200, headMs: 90_700 }
 
@@ -32,4 +32,16 @@ test.each([
   [20_000, 30_000, Number.NaN, 'length'],
 ])('%d to %d ms in %d s is rejected as %s', (fromMs, toMs, seconds, problem) => {
   expect(rangeProblem({ fromMs, toMs, seconds }, history)).toBe(problem)
+})
+
+test('a clip begins with its own action, or else within the one that is under way', () => {
+  const cues = ['kubectl run a', 'kubectl delete pod a', 'kubectl get pods'].map((command, index) => ({
+    atMs: 20_900 + index * 10_000,
+    command,
+    caption: '',
+    output: [],
+  }))
+  const range = defaultRange(history, lastAction(cues)?.atMs)
+  expect(cuesIn(cues, range)).toEqual(cues.slice(1))
+  expect(cuesIn(cues, { ...range, fromMs: 25_000, toMs: 35_000 })).toEqual(cues.slice(0, 2))
 })

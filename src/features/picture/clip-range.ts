@@ -1,4 +1,6 @@
 // Which moments a clip shows. Pure.
+import { mayChange } from '../../../lesson/command-effect.ts'
+import { type Cue, cueAt } from '../../state/time/cues.ts'
 
 /** Virtual time from `fromMs` to `toMs`, played in `seconds`. */
 export type ClipRange = { readonly fromMs: number; readonly toMs: number; readonly seconds: number }
@@ -28,6 +30,18 @@ export function defaultRange(
   const fromMs = Math.max(firstMs, isKept ? Math.floor(lastActionMs / 1000) * 1000 - leadInMs : lastMs - defaultSpanMs)
   const settledMs = Math.max(fromMs, Math.floor(newestPodMs / 1000) * 1000) + defaultSpanMs
   return { fromMs, toMs: Math.min(lastMs, settledMs, fromMs + longestDefaultSpanMs), seconds: 10 }
+}
+
+/** The action that a clip shows by default: the last one that changed something, and not the `kubectl get` after it. */
+export function lastAction(cues: readonly Cue[]): Cue | undefined {
+  return cues.findLast(({ command }) => command === '' || mayChange(command)) ?? cues.at(-1)
+}
+
+/** The actions that a clip shows. One that began earlier counts only if the clip does not open on an action of its own. */
+export function cuesIn(cues: readonly Cue[], { fromMs, toMs }: ClipRange): readonly Cue[] {
+  const own = cues.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs)
+  const earlier = cueAt(cues, fromMs)
+  return !earlier || (own[0] && own[0].atMs < fromMs + 2 * leadInMs) ? own : [earlier, ...own]
 }
 
 export type RangeProblem = 'empty' | 'outside' | 'length'

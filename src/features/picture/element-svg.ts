@@ -50,7 +50,10 @@ function draw(drawing: Drawing, element: Element): void {
       style.overflow === 'hidden' &&
       (element.scrollHeight > element.clientHeight + 2 || element.scrollWidth > element.clientWidth + 2)
     if (isClipped) beginClip(drawing, element)
-    for (const child of element.childNodes)
+    // A sticky element covers the content that has scrolled below it.
+    const first = element.firstElementChild
+    const sticky = first && getComputedStyle(first).position === 'sticky' ? [first] : []
+    for (const child of [...[...element.childNodes].filter((node) => node !== sticky[0]), ...sticky])
       if (child instanceof Element) draw(drawing, child)
       else if (child instanceof Text) drawText(drawing, child, element, style)
     if (isClipped) drawing.parts.push('</g>')

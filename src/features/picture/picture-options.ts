@@ -1,4 +1,5 @@
 import type { Theme } from '../../state/preferences.ts'
+import type { PictureScript } from '../../state/views/picture-mode.ts'
 
 /** The page is laid out at `width / scale` by `height / scale`, so that a larger picture has larger text too. */
 export type PictureSize = { readonly width: number; readonly height: number; readonly scale: number }
@@ -14,4 +15,5 @@ export type PictureOptions = {
   readonly view?: string
   readonly size?: PictureSize
   readonly theme?: Theme
+  readonly script?: PictureScript
 }

@@ -2,17 +2,19 @@ import { Download } from 'lucide-react'
 import { type ReactNode, useRef, useState } from 'react'
 import { parseTime } from '../../../embed/script-syntax.ts'
 import { snapshot } from '../../bridge/commands.ts'
+import { keptTerminalOutput } from '../../bridge/terminal-output.ts'
 import { pictureText } from '../../i18n/bundled/picture.ts'
 import { type Translated, useText } from '../../i18n/text.ts'
 import { currentCluster } from '../../state/cluster/cluster-store.ts'
 import { currentTheme } from '../../state/preferences.ts'
+import { type Cue, cuesOf } from '../../state/time/cues.ts'
 import { timeText } from '../../state/time/time-text.ts'
 import { homeView, useShownView } from '../../state/views/shown-view.ts'
 import { viewLabel } from '../../state/views/view-label.ts'
 import { ownInputs } from '../../state/welcome.ts'
 import { Button } from '../../ui/button.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
-import { type ClipRange, clipSeconds, defaultRange, rangeProblem } from './clip-range.ts'
+import { type ClipRange, clipSeconds, cuesIn, defaultRange, lastAction, rangeProblem } from './clip-range.ts'
 import { exportClip } from './export-clip.ts'
 import { exportStill } from './export-still.ts'
 import { pictureSizes } from './picture-options.ts'
@@ -35,7 +37,10 @@ export function PicturePanel({ listViews }: { readonly listViews: () => readonly
   const [view, setView] = useState(useShownView.getState().name)
   const [size, setSize] = useState<keyof typeof pictureSizes>('small')
   const [theme, setTheme] = useState(currentTheme)
-  const [fields, setFields] = useState(defaultFields)
+  const [cues, setCues] = useState(() => cuesOf(ownInputs(snapshot()), keptTerminalOutput()))
+  const [captions, setCaptions] = useState<keyof Text['visibility']>('shown')
+  const [commands, setCommands] = useState<keyof Text['visibility']>('shown')
+  const [fields, setFields] = useState(() => defaultFields(cues))
   const [problem, setProblem] = useState('')
   const { state, start, cancel } = useExport()
   const button = useRef<HTMLButtonElement>(null)
@@ -43,10 +48,17 @@ export function PicturePanel({ listViews }: { readonly listViews: () => readonly
   const isClip = format === 'gif' || format === 'video'
   const range = rangeOf(fields)
   const speed = range ? (range.toMs - range.fromMs) / (range.seconds * 1000) : 0
+  const shownCues = isClip && range ? cuesIn(cues, range) : []
   const error = problem || (state.type === 'failed' ? text.failed(state.reason) : '')
 
   const save = (): void => {
-    const options = { view, theme, size: pictureSizes[size] }
+    const script = {
+      hasCaptions: captions === 'shown',
+      hasConsole: commands === 'shown',
+      cues: shownCues,
+      sinceMs: shownCues[0]?.atMs ?? 0,
+    }
+    const options = { view, theme, script, size: pictureSizes[size] }
     const found = isClip ? problemText(range, text) : ''
     setProblem(found)
     // The fields are about to be disabled, and would lose the focus.
@@ -98,6 +110,25 @@ export function PicturePanel({ listViews }: { readonly listViews: () => readonly
             {speed > 0 && Number.isFinite(speed) && <p>{text.speed(String(Number(speed.toPrecision(2))))}</p>}
           </div>
         )}
+        <div>
+          <Choice label={text.captions} names={text.visibility} value={captions} onChange={setCaptions} />
+          {isClip && <Choice label={text.console} names={text.visibility} value={commands} onChange={setCommands} />}
+        </div>
+        {captions === 'shown' &&
+          shownCues.map((cue, index) => (
+            <label key={index} className="picture-choice is-wide">
+              <span>
+                {text.captionAt(timeText(cue.atMs, 0))} <code>{cue.command}</code>
+              </span>
+              <input
+                value={cue.caption}
+                placeholder={text.automatic}
+                onChange={({ target }) =>
+                  setCues(cues.map((each) => (each === cue ? { ...cue, caption: target.value } : each)))
+                }
+              />
+            </label>
+          ))}
       </fieldset>
       <div className="picture-result">
         {/* One button for both, so that it keeps the focus. */}
@@ -141,13 +172,13 @@ function Choice<T extends string>(props: {
   )
 }
 
-function defaultFields(): RangeFields {
+function defaultFields(cues: readonly Cue[]): RangeFields {
   const cluster = currentCluster()
   const newestPodMs = [...cluster.objects.values()].reduce(
     (newest, { kind, createdAtMs }) => (kind === 'Pod' ? Math.max(newest, createdAtMs) : newest),
     0,
   )
-  const { fromMs, toMs, seconds } = defaultRange(cluster, ownInputs(snapshot()).at(-1)?.atMs, newestPodMs)
+  const { fromMs, toMs, seconds } = defaultRange(cluster, lastAction(cues)?.atMs, newestPodMs)
   return { from: timeText(fromMs, 0), to: timeText(toMs, 0), seconds: String(seconds) }
 }
 

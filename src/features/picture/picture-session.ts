@@ -8,11 +8,19 @@ import { currentText } from '../../i18n/text.ts'
 import { useConnection } from '../../state/cluster/connection.ts'
 import { overrideAppearance, usePreferences } from '../../state/preferences.ts'
 import { usePlayback } from '../../state/time/playback.ts'
-import { enterPictureMode, isPictureDelayed, leavePictureMode } from '../../state/views/picture-mode.ts'
+import {
+  enterPictureMode,
+  isPictureDelayed,
+  leavePictureMode,
+  whenPictureReady,
+} from '../../state/views/picture-mode.ts'
 import { holdView, replaceView, useShownView } from '../../state/views/shown-view.ts'
 import { overridePhoneTab, useWorkspace } from '../../state/workspace.ts'
 import { drawPicture, mainPane } from './draw-picture.ts'
 import type { PictureOptions, PictureSize } from './picture-options.ts'
+import { whenRendered } from './when-rendered.ts'
+// Loaded with this module, so that the page can render it as soon as a session begins.
+import './picture-footer.tsx'
 import './picture-session.css'
 
 export type PictureSession = {
@@ -50,7 +58,11 @@ async function runSession<T>(options: SessionOptions, task: (session: PictureSes
     const isLive = useConnection.getState().connection.phase === 'live'
     if (isLive) restorePlayback = await holdPlayback(clipRate > 0)
     resize(pane, options.size)
-    await until(() => pane.querySelector('.view-stage, .view-empty, .diagram-canvas, [role=alert]') !== null, signal)
+    await whenRendered(
+      pane,
+      () => pane.querySelector('.view-stage, .view-empty, .diagram-canvas, [role=alert]') !== null,
+      signal,
+    )
     const pictureAt = async (atMs?: number, run = ''): Promise<string> => {
       signal?.throwIfAborted()
       if (atMs !== undefined) await showTime(atMs, signal)
@@ -58,6 +70,8 @@ async function runSession<T>(options: SessionOptions, task: (session: PictureSes
       await settle(pane, signal)
       return drawPicture(pane, run)
     }
+    if (pane.querySelector('.diagram-caption'))
+      await whenRendered(pane, () => pane.querySelector('.picture-footer') !== null, signal)
     // The first pass loads what the view, its texts and its fonts need.
     await pictureAt()
     return await task({ pane, pictureAt })
@@ -68,14 +82,14 @@ async function runSession<T>(options: SessionOptions, task: (session: PictureSes
 }
 
 /** None of these changes is saved as a preference. */
-function arrangePage({ view, theme, clipRate = 0 }: SessionOptions): () => void {
+function arrangePage({ view, theme, script, clipRate = 0 }: SessionOptions): () => void {
   const shown = useShownView.getState()
   const { phone } = useWorkspace.getState()
   const preferred = usePreferences.getState().theme
   holdView(view ?? shown.name)
   overridePhoneTab('diagram')
   overrideAppearance({ theme: theme ?? preferred })
-  enterPictureMode(clipRate)
+  enterPictureMode(clipRate, script)
   return () => {
     const pane = mainPane()
     pane?.removeAttribute('data-picture')
@@ -124,7 +138,7 @@ async function settle(pane: HTMLElement, signal: AbortSignal | undefined): Promi
   try {
     for (let count = 0; hasChanged && count < maxRestlessFrames; count++) {
       hasChanged = isPictureDelayed()
-      await until(() => !isPictureDelayed() && document.fonts.status === 'loaded', signal)
+      await unlessAborted(Promise.all([whenPictureReady(), document.fonts.ready]), signal)
       await nextFrame()
     }
   } finally {
@@ -135,11 +149,13 @@ async function settle(pane: HTMLElement, signal: AbortSignal | undefined): Promi
     if (animation.effect?.getComputedTiming().endTime !== Number.POSITIVE_INFINITY) animation.finish()
 }
 
-async function until(isDone: () => boolean, signal?: AbortSignal): Promise<void> {
-  while (!isDone()) {
+function unlessAborted(work: Promise<unknown>, signal: AbortSignal | undefined): Promise<unknown> {
+  return new Promise((resolve, reject) => {
     signal?.throwIfAborted()
-    await new Promise((resolve) => setTimeout(resolve, 4))
-  }
+    const abort = (): void => reject(signal?.reason)
+    signal?.addEventListener('abort', abort)
+    void work.then(resolve, reject).finally(() => signal?.removeEventListener('abort', abort))
+  })
 }
 
 /** Resolves after the next frame's callbacks, layout and resize observers. */

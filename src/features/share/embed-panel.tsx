@@ -48,6 +48,7 @@ export function EmbedPanel({ onSaveImage }: { readonly onSaveImage: () => Promis
     to: '',
     isLooping: false,
     hasCaptions: true,
+    hasConsole: true,
   })
   if (!text) return null
   const change = (part: Partial<typeof chosen>) => setChosen({ ...chosen, ...part })
@@ -140,6 +141,9 @@ export function EmbedPanel({ onSaveImage }: { readonly onSaveImage: () => Promis
             </Toggle>
             <Toggle checked={chosen.hasCaptions} onChange={(hasCaptions) => change({ hasCaptions })}>
               {text.captions}
+            </Toggle>
+            <Toggle checked={chosen.hasConsole} onChange={(hasConsole) => change({ hasConsole })}>
+              {text.console}
             </Toggle>
           </fieldset>
         )}

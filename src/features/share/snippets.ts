@@ -20,6 +20,8 @@ export type Embedding = {
   readonly isLooping?: boolean
   /** A run has captions unless this is false. */
   readonly hasCaptions?: boolean
+  /** Its commands and their output are shown unless this is false. */
+  readonly hasConsole?: boolean
   readonly height: number
   /** What screen readers call it. */
   readonly label: string
@@ -92,7 +94,7 @@ function fenceOf(embedding: Embedding): string {
 
 /** What differs from what the widget does of itself. */
 function settings(chosen: Omit<Embedding, 'widget' | 'run'>) {
-  const { view, language, theme, start, from, to, isLooping, hasCaptions } = chosen
+  const { view, language, theme, start, from, to, isLooping, hasCaptions, hasConsole } = chosen
   return [
     ...(view.join() === 'diagram' || view.length === 0 ? [] : [['view', view.join(',')]]),
     ...(language === '' ? [] : [['lang', language]]),
@@ -102,6 +104,7 @@ function settings(chosen: Omit<Embedding, 'widget' | 'run'>) {
     ...(to ? [['to', to]] : []),
     ...(isLooping ? [['loop', 'yes']] : []),
     ...(hasCaptions === false ? [['captions', 'no']] : []),
+    ...(hasConsole === false ? [['console', 'no']] : []),
   ] as [string, string][]
 }
 

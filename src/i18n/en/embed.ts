@@ -12,6 +12,7 @@ export const embed = {
   to: 'End at',
   loop: 'Loop',
   captions: 'Captions',
+  console: 'Commands',
   theme: 'Theme',
   themes: { system: 'Automatic', light: 'Light', dark: 'Dark' },
   language: 'Language',

@@ -15,6 +15,7 @@ export const embed: Translated<typeof english> = {
   to: '종료 지점',
   loop: '반복 재생',
   captions: '자막',
+  console: '명령',
   theme: '테마',
   themes: { system: '자동', light: '밝게', dark: '어둡게' },
   language: '언어',

@@ -1,35 +1,51 @@
 // What the page does differently while it is drawn into a picture: it answers every seek at once, and counts the answers
 // that are still outstanding, so that no frame of a clip mixes two moments.
 import { create } from 'zustand'
+import type { Cue } from '../time/cues.ts'
+
+/** What a picture shows below the view. */
+export type PictureScript = {
+  readonly hasCaptions: boolean
+  readonly hasConsole: boolean
+  readonly cues: readonly Cue[]
+  /** The story of an earlier action gets no captions. */
+  readonly sinceMs: number
+}
 
 type PictureMode = {
   readonly isOn: boolean
   /** Virtual ms per ms of the clip that is being recorded; 0 for a still. */
   readonly clipRate: number
+  readonly script?: PictureScript | undefined
 }
 
 export const usePictureMode = create<PictureMode>(() => ({ isOn: false, clipRate: 0 }))
 
-let pendingCount = 0
+const pending = new Set<Promise<unknown>>()
 
 /** Marks work whose result changes what is shown. Pictures wait for it. */
 export async function delayPicture<T>(work: Promise<T>): Promise<T> {
-  pendingCount++
+  pending.add(work)
   try {
     return await work
   } finally {
-    pendingCount--
+    pending.delete(work)
   }
 }
 
 export function isPictureDelayed(): boolean {
-  return pendingCount > 0
+  return pending.size > 0
 }
 
-export function enterPictureMode(clipRate: number): void {
-  usePictureMode.setState({ isOn: true, clipRate })
+/** Resolves when no work delays the picture. */
+export async function whenPictureReady(): Promise<void> {
+  while (pending.size > 0) await Promise.allSettled(pending)
+}
+
+export function enterPictureMode(clipRate: number, script?: PictureScript): void {
+  usePictureMode.setState({ isOn: true, clipRate, script })
 }
 
 export function leavePictureMode(): void {
-  usePictureMode.setState({ isOn: false, clipRate: 0 })
+  usePictureMode.setState({ isOn: false, clipRate: 0, script: undefined })
 }

@@ -1,0 +1,46 @@
+// Applies the pace plan. The worker changes speed, while the controls and the player API keep reporting Auto.
+import * as commands from '../src/bridge/commands.ts'
+import { currentCluster, onFrame } from '../src/state/cluster/cluster-store.ts'
+import { usePlayback } from '../src/state/time/playback.ts'
+import type { Speed } from '../workers/contract/playback.ts'
+import { useClip } from './clip.ts'
+import { reportSpeed } from './frames.ts'
+import { type PacedSpan, planPace } from './pace-plan.ts'
+
+/** `endMs` is the end of the script. */
+export function paceScript(endMs: number, hasConsole: boolean): void {
+  let chosen = usePlayback.getState().speed
+  let sent: Speed | undefined
+  let plan: readonly PacedSpan[] = []
+  const wanted = (): Speed => {
+    if (chosen !== 'story') return chosen
+    const { nowMs } = currentCluster()
+    const { actedAtMs, liveCaption, hasCaptions } = useClip.getState()
+    if (nowMs >= actedAtMs) return hasCaptions && liveCaption ? 1 : chosen
+    return plan.find(({ fromMs, toMs }) => fromMs <= nowMs && nowMs < toMs)?.speed ?? chosen
+  }
+  const update = (): void => {
+    // A worker that has just started, as after sleep, has not been sent a speed.
+    if (!usePlayback.getState().booted) sent = undefined
+    else if (wanted() !== sent) commands.setSpeed(chosen).catch(() => undefined)
+  }
+  const replan = (): void => {
+    const { cues, hasCaptions } = useClip.getState()
+    const shown = cues.map((cue) => ({
+      ...cue,
+      ...(!hasCaptions && { caption: '' }),
+      ...(!hasConsole && { output: [] }),
+    }))
+    plan = planPace(shown, endMs)
+    update()
+  }
+  commands.setSpeedResolver((speed) => {
+    chosen = speed
+    reportSpeed(speed)
+    sent = wanted()
+    return sent
+  })
+  onFrame(update)
+  useClip.subscribe(replan)
+  replan()
+}

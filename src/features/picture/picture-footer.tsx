@@ -1,0 +1,33 @@
+import { type ReactNode, useMemo } from 'react'
+import { AuthorCaption } from '../../explain/script/author-caption.tsx'
+import { ScriptConsole } from '../../explain/script/script-console.tsx'
+import { pictureText } from '../../i18n/bundled/picture.ts'
+import { useText } from '../../i18n/text.ts'
+import { useCluster } from '../../state/cluster/cluster-store.ts'
+import { useWalkthrough } from '../../state/narration/walkthrough.ts'
+import { cueAt } from '../../state/time/cues.ts'
+import { type PictureScript, usePictureMode } from '../../state/views/picture-mode.ts'
+import { PictureClock } from './picture-clock.tsx'
+
+const automatic: PictureScript = { hasCaptions: true, hasConsole: false, cues: [], sinceMs: 0 }
+
+/** The caption, the clock and the command below a picture. `children` is the automatic caption. */
+export function PictureFooter({ children }: { readonly children: ReactNode }): ReactNode {
+  const text = useText(pictureText)
+  const { hasCaptions, hasConsole, cues, sinceMs } = usePictureMode(({ script }) => script ?? automatic)
+  const cue = useCluster(({ nowMs }) => cueAt(cues, nowMs) ?? cues[0])
+  const hasBegun = useCluster(({ nowMs }) => nowMs >= sinceMs)
+  const isEarlierStory = useWalkthrough(({ view }) => (view.current?.steps[0]?.atMs ?? sinceMs) < sinceMs)
+  const all = useMemo(() => cues.map((each) => [each]), [cues])
+  return (
+    <div className="picture-footer">
+      <div className={hasCaptions ? 'picture-caption has-text' : 'picture-caption'}>
+        {hasCaptions && (cue?.caption ? <AuthorCaption text={cue.caption} /> : hasBegun && !isEarlierStory && children)}
+        <PictureClock />
+      </div>
+      {hasConsole && cue && cues.some(({ command }) => command !== '') && (
+        <ScriptConsole label={text.console} shown={[cue]} all={all} />
+      )}
+    </div>
+  )
+}
