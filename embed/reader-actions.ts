@@ -3,6 +3,7 @@
 import { create } from 'zustand'
 import { sleep } from '../download/sleep.ts'
 import { whenFrame } from '../src/bridge/await-playback.ts'
+import { whenTerminalIdle } from '../src/bridge/await-terminal.ts'
 import * as commands from '../src/bridge/commands.ts'
 import { onNewTerminalOutput } from '../src/bridge/terminal-output.ts'
 import { readingTimeMs } from '../src/explain/reading-time.ts'
@@ -80,14 +81,13 @@ async function runStep(step: ScriptStep): Promise<void> {
     for (const { message } of await commands.apply(step.text, file, false)) print(`${message}\n`)
     return
   }
-  // Output arrives with frames, which may be later than the exit code.
-  const { promise: exited, resolve } = deferred()
-  const stop = onNewTerminalOutput(({ text, event }) => {
-    print(text)
-    if (event?.type === 'exit') resolve()
-  })
   if (!step.caption) await commands.moveWalkthrough({ type: 'pace-next-command' })
-  await Promise.all([commands.exec(step.text), exited]).finally(stop)
+  const stop = onNewTerminalOutput(({ text }) => print(text))
+  // Output arrives with frames, which may be later than the exit code.
+  await commands
+    .exec(step.text)
+    .then(() => whenTerminalIdle(undefined, (terminal) => terminal === 0))
+    .finally(stop)
 }
 
 async function startOver(): Promise<void> {
@@ -104,12 +104,4 @@ function print(text: string): void {
   const last = liveCues.at(-1) ?? cueOf({ type: 'command', text: '' })
   const output = [{ atMs: 0, text: `${last.output[0]?.text ?? ''}${text}`.slice(-maxOutputLength) }]
   setLiveCues([...liveCues.slice(0, -1), { ...last, output }])
-}
-
-function deferred(): { readonly promise: Promise<void>; readonly resolve: () => void } {
-  let resolve = (): void => undefined
-  const promise = new Promise<void>((done) => {
-    resolve = done
-  })
-  return { promise, resolve }
 }
