@@ -1,4 +1,4 @@
-// Runs saved by releases 0.2.0 (12b69d0) and 0.3.0 (e4981b1) have to open whole. Never regenerate these files.
+// Runs saved by releases 0.2.0 (12b69d0), 0.3.0 (e4981b1) and 0.4.0 (7d506bd) have to open whole. Never regenerate these files.
 import { describe, expect, it } from 'vitest'
 import { createCluster } from '../../cli/node-sdk.ts'
 import type { Recording } from '../../workers/contract/recording.ts'
@@ -24,6 +24,7 @@ const runs = {
     'vagrant-docker',
   ],
   e4981b1: ['build-registry-secret', 'data-from-checkpoint', 'real-downloads', 'traffic-shop'],
+  '7d506bd': ['cloned-repository', 'described-stand-ins', 'no-effect-from-checkpoint'],
 }
 
 describe.each(

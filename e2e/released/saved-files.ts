@@ -29,9 +29,9 @@ export function savedFiles(release: string) {
           if (value?.$bytes !== undefined) return Uint8Array.from(atob(value.$bytes), (char) => char.charCodeAt(0))
           return value?.$map ? new Map(value.$map) : value
         })
-        const exam = JSON.parse(saved.localStorage['wheelhouse.exam'])
-        exam.endsAt += Date.now() - saved.savedAt
-        Object.assign(localStorage, saved.localStorage, { 'wheelhouse.exam': JSON.stringify(exam) })
+        Object.assign(localStorage, saved.localStorage)
+        const exam = JSON.parse(saved.localStorage['wheelhouse.exam'] ?? 'null')
+        if (exam) localStorage.setItem('wheelhouse.exam', JSON.stringify({ ...exam, endsAt: exam.endsAt + Date.now() - saved.savedAt }))
         Object.assign(sessionStorage, saved.sessionStorage, overrides)
         for (const { name, version, stores } of saved.indexedDB) {
           const open = indexedDB.open(name, version)
