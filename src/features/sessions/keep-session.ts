@@ -55,7 +55,7 @@ export function keepSession(recording: Recording): Promise<SessionHead | undefin
 async function keep(recording: Recording): Promise<SessionHead | undefined> {
   const own = base
   const { id, name, kept } = useSession.getState()
-  const { others, current } = useBranches.getState()
+  const { others, current, rehearsal } = useBranches.getState()
   const inputs = ownInputs(recording)
   if (inputs.length === 0 && name === '' && others.length === 0) return undefined
   const head: SessionHead = {
@@ -68,7 +68,7 @@ async function keep(recording: Recording): Promise<SessionHead | undefined> {
   }
   lastAttemptAt = head.savedAt
   // A branch's outcome is recomputed when it is opened.
-  const branches = { current, others: others.map(({ outcome: _, ...branch }) => branch) }
+  const branches = { current, rehearsal, others: others.map(({ outcome: _, ...branch }) => branch) }
   // An exam moves between tabs, and the previous owner may have autosaved after this tab read the session.
   const baseActions = isExamTask(id) ? own.head?.actions : undefined
   const result = await saveSession(

@@ -4,7 +4,7 @@ import type { Recording } from '../../../workers/contract/recording.ts'
 import { readDraft, updateStoredDraft } from '../../state/lessons/lesson-drafts.ts'
 import { type PageView, readPageView } from '../../state/storage/page-view.ts'
 import { lastSession, readSessionHead, rememberLast, type SessionHead } from '../../state/storage/session.ts'
-import type { Branch, SavedBranches } from '../../state/time/branches.ts'
+import type { Branch, SavedBranches, WatchedRehearsal } from '../../state/time/branches.ts'
 
 export type Session = {
   readonly head: SessionHead
@@ -155,9 +155,21 @@ function respond<T>(request: IDBRequest<T>): Promise<T> {
 
 /** Those that can be read; none when an older version has kept none. */
 function readBranches(value: unknown, readRecording: (value: unknown) => Recording): SavedBranches {
-  const { others, current } = (value ?? {}) as { others?: unknown; current?: unknown }
+  const { others, current, rehearsal } = (value ?? {}) as Readonly<Record<string, unknown>>
   const known = Array.isArray(others) ? others.flatMap((one: unknown) => readBranch(one, readRecording) ?? []) : []
-  return { others: known, current: isName(current) ? current : 'A' }
+  return { others: known, current: isName(current) ? current : 'A', rehearsal: readRehearsal(rehearsal, readRecording) }
+}
+
+/** Results that cannot be read do not keep their session from opening. */
+function readRehearsal(value: unknown, readRecording: (value: unknown) => Recording): WatchedRehearsal | undefined {
+  if (!value) return undefined
+  try {
+    const stored = value as WatchedRehearsal
+    const runs = stored.runs.map((run) => ({ ...run, recording: readRecording(run.recording) }))
+    return { ...stored, base: readRecording(stored.base), runs }
+  } catch {
+    return undefined
+  }
 }
 
 function readBranch(value: unknown, readRecording: (value: unknown) => Recording): Branch | undefined {

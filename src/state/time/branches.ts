@@ -1,6 +1,7 @@
 // Acting in the past starts a new branch of the run. The other branches are kept, to return to them or compare them.
 import { create } from 'zustand'
 import type { Recording } from '../../../workers/contract/recording.ts'
+import type { RehearsalRun } from '../../../workers/contract/rehearsal.ts'
 import type { RunOutcome } from '../../../workers/contract/timeline.ts'
 
 export type Branch = {
@@ -13,19 +14,30 @@ export type Branch = {
   readonly partedAtMs: number
 }
 
+/** The results of a rehearsal, one of which has been opened as a branch. */
+export type WatchedRehearsal = {
+  readonly ownBranch: string
+  readonly namespace: string | undefined
+  /** The run that was rehearsed. */
+  readonly base: Recording
+  readonly runs: readonly RehearsalRun[]
+}
+
 export type Branches = {
   readonly others: readonly Branch[]
   /** Name of the current branch. */
   readonly current: string
+  /** Stored with the branches, so that a reload does not take a rehearsal for the user's own run. */
+  readonly rehearsal?: WatchedRehearsal | undefined
   /** A run was just left for another: shown until the reader has seen it. */
   readonly notice: { readonly type: 'forked' | 'undone' | 'returned'; readonly atMs: number } | undefined
 }
 
 /** What a session keeps of them. */
-export type SavedBranches = Pick<Branches, 'others' | 'current'>
+export type SavedBranches = Pick<Branches, 'others' | 'current' | 'rehearsal'>
 
 const maxBranches = 8
-const alone: Branches = { others: [], current: 'A', notice: undefined }
+const alone: Branches = { others: [], current: 'A', rehearsal: undefined, notice: undefined }
 
 export const useBranches = create<Branches>(() => alone)
 
@@ -35,8 +47,12 @@ export function forgetBranches(): void {
 }
 
 /** The branches of a session that is opened again. */
-export function restoreBranches({ others, current }: SavedBranches): void {
-  useBranches.setState({ others, current, notice: undefined })
+export function restoreBranches({ others, current, rehearsal }: SavedBranches): void {
+  useBranches.setState({ others, current, rehearsal, notice: undefined })
+}
+
+export function setWatchedRehearsal(rehearsal: WatchedRehearsal | undefined): void {
+  useBranches.setState({ rehearsal })
 }
 
 export function dismissNotice(): void {

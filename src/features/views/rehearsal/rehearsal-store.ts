@@ -9,7 +9,7 @@ import { openAsBranch, replaceBranch, returnTo } from '../../../bridge/fork.ts'
 import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
 import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
 import { currentCluster, onFrame } from '../../../state/cluster/cluster-store.ts'
-import { dropBranch, useBranches } from '../../../state/time/branches.ts'
+import { dropBranch, setWatchedRehearsal, useBranches } from '../../../state/time/branches.ts'
 import { playClip, restorePlayback } from './play-clip.ts'
 
 type Rehearsals = {
@@ -19,8 +19,6 @@ type Rehearsals = {
   readonly runs: readonly RehearsalRun[]
   readonly isRunning: boolean
   readonly error: string | undefined
-  /** The user's own branch, while a rehearsal is watched. */
-  readonly ownBranch: string | undefined
 }
 
 /** How the run on screen relates to the results. */
@@ -34,7 +32,6 @@ export const noRehearsals: Rehearsals = {
   runs: [],
   isRunning: false,
   error: undefined,
-  ownBranch: undefined,
 }
 
 export const useRehearsals = create<Rehearsals>(() => noRehearsals)
@@ -42,8 +39,26 @@ export const useRehearsals = create<Rehearsals>(() => noRehearsals)
 let worker: ReplayWorker | undefined
 let attempts = 0
 
+restoreResults()
+useBranches.subscribe(({ rehearsal }, before) => rehearsal !== before.rehearsal && restoreResults())
+
+/** Shows the results that a session was stored with. */
+function restoreResults(): void {
+  const { rehearsal } = useBranches.getState()
+  if (!rehearsal || rehearsal.base === useRehearsals.getState().base) return
+  const { ownBranch: _, ...results } = rehearsal
+  cancelRehearsal()
+  useRehearsals.setState({ ...noRehearsals, ...results })
+}
+
+function storeResults(ownBranch: string): void {
+  const { namespace, base, runs } = useRehearsals.getState()
+  if (base) setWatchedRehearsal({ ownBranch, namespace, base, runs })
+}
+
 export async function startRehearsal(namespace: string | undefined): Promise<void> {
   cancelRehearsal()
+  setWatchedRehearsal(undefined)
   const attempt = attempts
   useRehearsals.setState({ ...noRehearsals, namespace, isRunning: true })
   try {
@@ -56,6 +71,8 @@ export async function startRehearsal(namespace: string | undefined): Promise<voi
     for (const scenario of scenarios) {
       const run = await api.rehearse(base, scenario, namespace)
       useRehearsals.setState(({ runs }) => ({ runs: [...runs, run] }))
+      const { rehearsal } = useBranches.getState()
+      if (rehearsal) storeResults(rehearsal.ownBranch)
     }
   } catch (error) {
     if (attempt === attempts) useRehearsals.setState({ error: (error as Error).message })
@@ -76,7 +93,7 @@ export async function watchRehearsal({ recording: run, clip }: RehearsalRun): Pr
   try {
     if (standing() === 'watching') await replaceBranch(run)
     else {
-      useRehearsals.setState({ ownBranch: useBranches.getState().current })
+      storeResults(useBranches.getState().current)
       await openAsBranch(run, useRehearsals.getState().base?.untilMs ?? 0)
     }
     await playClip(clip, () => standing() === 'watching')
@@ -87,9 +104,12 @@ export async function watchRehearsal({ recording: run, clip }: RehearsalRun): Pr
 }
 
 export async function returnToOwnRun(): Promise<void> {
-  const { others, current } = useBranches.getState()
-  const own = others.find(({ name }) => name === useRehearsals.getState().ownBranch)
-  if (own && (await returnTo(own))) dropBranch(current)
+  const { others, current, rehearsal } = useBranches.getState()
+  const own = others.find(({ name }) => name === rehearsal?.ownBranch)
+  if (own && (await returnTo(own))) {
+    dropBranch(current)
+    setWatchedRehearsal(undefined)
+  }
   if (standing() !== 'watching') await restorePlayback()
 }
 
