@@ -72,11 +72,15 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   await button(student, 'Show me').click()
   await passAndGoOn(student)
   await button(student, /^Hint/).click(slow)
+  await exec(student, 'kubectl label configmap menu tier=db')
+  await student.locator('.lesson-obstacle').getByRole('button', { name: 'Try this step again' }).click(slow)
+  await expect(student.locator('.lesson')).toHaveAttribute('data-ready', 'true', slow)
   await button(student, 'Lesson options').click()
   await student.getByRole('menuitem', { name: 'Hand in' }).click()
   await expect(student.locator('.homework-item')).toHaveText([/Your first pod.*Not started/, /Settings.*2.*3/])
   await button(student, 'Hand in').click()
   await student.getByLabel('Your name').fill('=학생 <b>1</b>')
+  await student.getByLabel('Student ID').fill('A07')
   await expect(student.locator('.homework-hand-in')).toContainText('2 of 3 steps solved')
   expect(await violationsOf(student)).toEqual([])
   const honest = await download(student, 'Save the file')
@@ -85,7 +89,7 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
 
   const handIn = readHandIn(honest.name, honest.buffer)
   const changed = (name: string, change: Partial<HandIn>) =>
-    upload(`${name}.json`, handInText({ ...handIn, student: name, ...change }))
+    upload(`${name}.json`, handInText({ ...handIn, student: name, studentId: undefined, ...change }))
   const lessons = handIn.lessons.map(withEditedScore)
   const elsewhere = { ...handIn.lessons[0], source: 'https://student.test/lesson.zip' } as HandIn['lessons'][0]
   const files = [
@@ -107,7 +111,7 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   await page.getByRole('tab', { name: 'Class results' }).click()
   await page.locator('.homework-results input[type=file]').setInputFiles(files)
   const rows = page.locator('.homework-table tbody tr')
-  await expect(rows.locator('th')).toHaveText(['=학생 <b>1</b>', 'Edited', 'Old'])
+  await expect(rows.locator('th')).toHaveText(['=학생 <b>1</b>A07', 'Edited', 'Old'])
   await expect(page.getByRole('progressbar', { name: /^Verifying by replay: 0 of 4/ })).toBeVisible()
   await expect(page.locator('.homework-messages li')).toHaveText([
     /^cut\.json: not valid JSON/,
@@ -119,11 +123,18 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   release()
   await button(page, 'Continue verifying').click()
   await expect(page.locator('.homework-progress')).toContainText('Verification finished', { timeout: 180_000 })
-  await expect(rows.locator('.homework-verdict')).toHaveText([
-    'Verified',
-    'Edited score',
-    /^Unverified.*another release/,
-  ])
+  await expect(rows.locator('.homework-verdict')).toHaveText(['Verified', 'Edited score', /^Earlier release/])
+  await expect(rows.locator('.homework-score')).toHaveText(['1/3', '1/3', '–at least 1'])
+  await expect(page.getByRole('region', { name: 'Most common mistakes' })).toContainText(/That is another tier.*3 of 3/)
+  await page.getByLabel('CSV separator').selectOption(';')
+  expect((await download(page, 'Save for a grade book')).buffer.toString()).toContain(
+    ';A07;1;2;3;verified\r\nEdited;;1;3;3;edited\r\nOld;;;3;3;earlier release\r\n',
+  )
+  await button(page, /^=학생.*3\. Label/).click()
+  await expect(page.locator('.homework-step')).toContainText(/Abandoned attempt 1.*tier=db.*That is another tier/)
+  expect(await violationsOf(page)).toEqual([])
+  await page.keyboard.press('Escape')
+  await expect(button(page, /^=학생.*3\. Label/)).toBeFocused()
   await expect(page.locator('.homework-tallies article')).toHaveText([/0 of 3 right/, /3 of 3 right/])
   await expect(page.getByRole('region', { name: 'Where most got stuck' })).toContainText('3 used Show me')
   expect(await violationsOf(page)).toEqual([])
@@ -131,6 +142,7 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
 
   // This step's run is in the branch that the comparison kept.
   await button(page, /^=학생.*1\. Remove: Solved · Verified · Wrong prediction$/).click()
+  await button(page, 'Replay this step').click()
   await expect(page.locator('.xterm-rows')).toContainText('configmap "stale" deleted', slow)
   await expect(page.locator('.homework-replay')).toContainText('Replay of =학생 <b>1</b>')
   await button(page, 'Back to class results').click()
@@ -139,6 +151,43 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   await expect(rows.locator('.homework-verdict')).toHaveText([/^Unverified.*you have no copy/])
   expect(foreign).toEqual([])
   expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => /attempt|progress/.test(key)))).toEqual([])
+})
+
+test('neither a second tab nor a restart lowers what is handed in', async ({ page, context, baseURL, troubles: _ }) => {
+  test.slow()
+  await publishLesson(context)
+  const link = `?assignment=A&seed=7&item=${encodeURIComponent(`${baseURL}course.zip#settings`)}`
+  const choose = async (tab: Page, name: string): Promise<void> => {
+    await button(tab, 'Lesson options').click()
+    await tab.getByRole('menuitem', { name }).click()
+  }
+  const expectHandIn = async (tab: Page, progress: string): Promise<void> => {
+    await choose(tab, 'Hand in')
+    await expect(tab.locator('.homework-item')).toContainText(progress)
+    await button(tab, 'Hand in').click()
+    await expect(tab.locator('.homework-hand-in')).toContainText('1 of 3 steps solved')
+  }
+  await page.goto(link)
+  await button(page, /^Start: /).click(slow)
+  await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', slow)
+  const second = await context.newPage()
+  await second.goto(link)
+  await button(second, /^Continue: /).click(slow)
+  await expect(second.locator('.lesson')).toHaveAttribute('data-ready', 'true', slow)
+
+  await button(page, 'Nothing').click()
+  await page.evaluate(() => window.wheelhouse.setSpeed(5))
+  await exec(page, 'kubectl delete configmap stale')
+  await expect(page.locator('.lesson-reveal')).toBeVisible(slow)
+  // The tab that is behind writes last.
+  await button(second, 'Nothing').click()
+  await expectHandIn(second, '1/3')
+  await second.close()
+
+  await choose(page, 'Restart the lesson')
+  await expect(page.locator('.lesson-reveal')).toBeHidden(slow)
+  await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', slow)
+  await expectHandIn(page, '0/3')
 })
 
 test('an embedded lesson sends the hand-in to its host page', async ({ page, baseURL, troubles: _ }) => {
@@ -211,5 +260,5 @@ test("an assignment's exam is handed in with its partial credit, and verified", 
     return transfer
   }, file.buffer.toString())
   await page.getByRole('dialog').dispatchEvent('drop', { dataTransfer })
-  await expect(page.locator('.homework-table td')).toHaveText(['0/2', '38%', 'Verified', '75%', ''], slow)
+  await expect(page.locator('.homework-table td')).toHaveText(['0/2', '0/2', '38%', 'Verified', '75%', ''], slow)
 })

@@ -1,5 +1,15 @@
 import { LessonError } from './lesson-files.ts'
 
+export class FieldError extends LessonError {
+  /** The field and the cause in Korean, if there is a translation. */
+  readonly ko: string | undefined
+
+  constructor(file: string, path: string, cause: string, ko: string | undefined) {
+    super(file, `${path || 'the top level'} ${cause}`)
+    this.ko = ko && `${path || '최상위'}: ${ko}`
+  }
+}
+
 /** A value of untrusted JSON that knows its place, so that an error can name it. */
 export class JsonField {
   readonly value: unknown
@@ -16,8 +26,8 @@ export class JsonField {
     return this.value !== undefined
   }
 
-  fail(cause: string): never {
-    throw new LessonError(this.#file, `${this.path || 'the top level'} ${cause}`)
+  fail(cause: string, ko?: string): never {
+    throw new FieldError(this.#file, this.path, cause, ko)
   }
 
   /** A missing object has no members. */
@@ -34,13 +44,17 @@ export class JsonField {
   /** Rejects misspelled keys. */
   only(...supported: readonly string[]): this {
     const unknown = this.keys().find((key) => !supported.includes(key))
-    if (unknown !== undefined) this.get(unknown).fail(`is not supported. Supported keys: ${supported.join(', ')}`)
+    if (unknown !== undefined)
+      this.get(unknown).fail(
+        `is not supported. Supported keys: ${supported.join(', ')}`,
+        `지원하지 않는 키입니다. 지원하는 키: ${supported.join(', ')}`,
+      )
     return this
   }
 
   items(): JsonField[] {
     if (!this.isPresent) return []
-    if (!Array.isArray(this.value)) this.fail('must be a list')
+    if (!Array.isArray(this.value)) this.fail('must be a list', '목록이어야 합니다')
     return this.value.map((item, index) => new JsonField(this.#file, item, `${this.path}[${index}]`))
   }
 
@@ -50,13 +64,14 @@ export class JsonField {
   }
 
   string(): string {
-    return typeof this.value === 'string' ? this.value : this.fail(this.isPresent ? 'must be a string' : 'is missing')
+    if (!this.isPresent) this.fail('is missing', '값이 없습니다')
+    return typeof this.value === 'string' ? this.value : this.fail('must be a string', '문자열이어야 합니다')
   }
 
   integer(min: number, max: number): number {
     const { value } = this
     if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max) return value
-    return this.fail(`must be an integer from ${min} to ${max}`)
+    return this.fail(`must be an integer from ${min} to ${max}`, `${min} 이상 ${max} 이하의 정수여야 합니다`)
   }
 
   choice<const T extends string>(choices: readonly T[]): T {
@@ -70,7 +85,7 @@ export class JsonField {
 
   #members(): Readonly<Record<string, unknown>> {
     if (!this.isPresent) return {}
-    if (typeof this.value !== 'object' || Array.isArray(this.value)) this.fail('must be an object')
+    if (typeof this.value !== 'object' || Array.isArray(this.value)) this.fail('must be an object', '객체여야 합니다')
     return this.value as Readonly<Record<string, unknown>>
   }
 }

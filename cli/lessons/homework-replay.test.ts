@@ -1,11 +1,12 @@
 // Verification by replay: honest hand-ins are verified, and forged ones are not. homework.soak.test.ts has a whole class.
 import { beforeAll, describe, expect, it } from 'vitest'
+import { bestWork } from '../../lesson/homework/best-work.ts'
 import { handInText, type LessonWork } from '../../lesson/homework/hand-in.ts'
 import { lessonWork } from '../../lesson/homework/lesson-work.ts'
 import { packRuns, unpackRuns } from '../../lesson/homework/packed-runs.ts'
 import { readHandIn } from '../../lesson/homework/read-hand-in.ts'
-import { stepReplay } from '../../lesson/homework/step-replay.ts'
-import { claimsOf, verdictOf } from '../../lesson/homework/verdict.ts'
+import { stepCommands, stepReplay } from '../../lesson/homework/step-replay.ts'
+import { claimsOf, verdictOf, withVersionDoubt } from '../../lesson/homework/verdict.ts'
 import { incidentFiles } from '../../lesson/incidents/incident-files.ts'
 import { currentEdition } from '../../lesson/incidents/incident-key.ts'
 import { readLesson } from '../../lesson/read-lesson.ts'
@@ -148,6 +149,42 @@ it('hands in an attempt of an earlier release, which lacks the newer fields', as
     mistakes: 0,
   })
   expect(work && (await verdicts(work))).toEqual(Array(3).fill('verified'))
+})
+
+it('hands in the best attempt, with the abandoned commands and their diagnoses', async () => {
+  const learner = await simulateStudent(lesson, { givesUpAt: 2, mistakes: [2] })
+  const source = async () => ({
+    source: lesson.id,
+    lesson,
+    attempt: learner.state.attempt,
+    branches: [{ name: 'current', recording: await learner.recording() }],
+  })
+  const label = (tier: string) => `kubectl label configmap menu tier=${tier}`
+  const behind = await source()
+  await learner.dispatch({ type: 'answer', quiz: '2.0', choices: [1] })
+  await learner.type(label('web'))
+  await learner.check(0)
+  const unaided = await source()
+  await learner.dispatch({ type: 'retry' })
+  await learner.type(label('wbe'))
+  await learner.dispatch({ type: 'show-me' })
+  await learner.check(0)
+  const best = bestWork([behind, await source(), { ...unaided, branches: [] }, unaided])
+  expect(best?.source).toBe(unaided)
+  const handIn = readHandIn('file', Buffer.from(handInText(handInOf('A', best ? [best.work] : []))))
+  expect(handIn.version).toBe(2)
+  expect(handIn.lessons[0]?.steps[2]?.abandoned).toEqual([
+    { commands: `$ ${label('wbe')}`, diagnoses: [], usedShowMe: false },
+    { commands: `$ ${label('web')}`, diagnoses: [], usedShowMe: true },
+    { commands: `$ ${label('db')}`, diagnoses: [{ text: { en: 'That is another tier' } }], usedShowMe: false },
+  ])
+  expect(stepCommands(unpackRuns(best?.work.runs ?? ''), 2, lesson.pages[2])?.final).toBe(`$ ${label('web')}`)
+})
+
+it('does not excuse a step that no recording opens as the work of an earlier release', async () => {
+  const { runs = '' } = await simulateWork(lesson, { givesUpAt: 1 })
+  const verification = withVersionDoubt(await verifyRuns(nodePlatform, lesson, runs, [1, 1, 1]), -1, 0)
+  expect([0, 1, 2].map((page) => verdictOf(page, 1, verification).type)).toEqual(['verified', 'unverified', 'edited'])
 })
 
 it('does not report an introduction as a solved step', async () => {

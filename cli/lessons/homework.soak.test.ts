@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest'
 import { assignmentQuery } from '../../lesson/homework/assignment.ts'
 import { classCsv } from '../../lesson/homework/class-csv.ts'
-import { stuckSteps, tallies } from '../../lesson/homework/class-statistics.ts'
-import { classTable, type Submission, summarize } from '../../lesson/homework/class-table.ts'
+import { commonMistakes, stuckSteps, tallies } from '../../lesson/homework/class-statistics.ts'
+import { classTable, type Submission } from '../../lesson/homework/class-table.ts'
 import { handInText } from '../../lesson/homework/hand-in.ts'
 import { readHandIn } from '../../lesson/homework/read-hand-in.ts'
+import { summarize } from '../../lesson/homework/row-summary.ts'
 import { claimsOf } from '../../lesson/homework/verdict.ts'
 import { verifyRuns } from '../../workers/lessons/homework/verify-runs.ts'
 import { lessonsIn } from './lesson-directory.ts'
@@ -28,8 +29,12 @@ it('reports the known mistakes of a class of 30', { timeout: 600_000 }, async ()
     verifications.set(work, await verifyRuns(nodePlatform, lesson, work.runs ?? '', claimsOf(lesson, work)))
 
   const summaries = table.rows.map((row) => summarize(table, row, verifications))
-  expect(summaries.map(({ solved, verified, edited, unverified }) => [solved, verified, edited, unverified])).toEqual(
-    Array.from({ length: 30 }, (_, id) => (id % 10 === 9 ? [2, 2, Number(id === 29), 0] : [3, 3, 0, 0])),
+  expect(summaries.map(({ score, verified, edited, unverified }) => [score, verified, edited, unverified])).toEqual(
+    Array.from({ length: 30 }, (_, id) => {
+      const verified = id % 10 === 9 ? 2 : 3
+      // Every sixth uses Show me once.
+      return [verified - Number(id % 6 === 5), verified, Number(id === 29), 0]
+    }),
   )
   expect(tallies(table).map(({ counts, right }) => [counts, right])).toEqual([
     [[15, 15, 0], 15],
@@ -41,10 +46,11 @@ it('reports the known mistakes of a class of 30', { timeout: 600_000 }, async ()
     [2, 16, { unsolved: 2, hints: 10, retries: 7, mistakes: 7 }],
     [1, 5, { showMe: 5 }],
   ])
+  expect(commonMistakes(table)).toMatchObject([{ students: 7, text: { en: 'That is another tier' } }])
   const lines = classCsv(table, verifications, ({ page }) => `${page + 1}`).split('\r\n')
   expect(lines).toHaveLength(32)
   expect(lines[30]).toBe(
-    '학생 30,30.json,2026-03-02T09:30:00Z,3,2,2,1,0,1,verified,wrong,0,0,0,0,1,verified,wrong,0,1,0,0,1,edited,,1,0,0,0',
+    '학생 30,30.json,2026-03-02T09:30:00Z,3,1,2,1,0,1,verified,wrong,0,0,0,0,1,verified,wrong,0,1,0,0,1,edited,,1,0,0,0,,3,edited',
   )
 })
 

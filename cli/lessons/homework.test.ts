@@ -2,16 +2,17 @@
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { assignmentQuery, examItem, examOf, partsOf, readAssignment } from '../../lesson/homework/assignment.ts'
-import { classCsv } from '../../lesson/homework/class-csv.ts'
-import { stuckSteps, tallies } from '../../lesson/homework/class-statistics.ts'
-import { classTable, type Submission, summarize } from '../../lesson/homework/class-table.ts'
+import { classCsv, gradeBookCsv, separatorOf } from '../../lesson/homework/class-csv.ts'
+import { commonMistakes, stuckSteps, tallies } from '../../lesson/homework/class-statistics.ts'
+import { classTable, type Submission } from '../../lesson/homework/class-table.ts'
 import { Duplicates } from '../../lesson/homework/duplicates.ts'
 import { type HandIn, handInFileName } from '../../lesson/homework/hand-in.ts'
 import { homeworkLimits } from '../../lesson/homework/limits.ts'
 import { omittedItems } from '../../lesson/homework/omitted-items.ts'
 import { unpackRuns } from '../../lesson/homework/packed-runs.ts'
 import { readHandIn } from '../../lesson/homework/read-hand-in.ts'
-import { verdictOf, withVersionDoubt } from '../../lesson/homework/verdict.ts'
+import { summarize } from '../../lesson/homework/row-summary.ts'
+import { compareReleases, verdictOf, withVersionDoubt } from '../../lesson/homework/verdict.ts'
 import { homeworkLesson as lesson } from './testing/homework-lesson.ts'
 
 const step = {
@@ -82,7 +83,7 @@ describe('a hand-in', () => {
     [[], 'it is not a hand-in'],
     [null, 'it is not a hand-in'],
     [{ format: 'wheelhouse-lesson-progress' }, 'it is not a hand-in'],
-    [{ ...file, version: 2, more: 1 }, 'a newer release of Wheelhouse wrote it'],
+    [{ ...file, version: 3, more: 1 }, 'a newer release of Wheelhouse wrote it'],
     [{ ...file, score: 100 }, 'score is not supported'],
     [{ ...file, student: ' \u202e' }, 'student is empty'],
     [{ ...file, student: 'a'.repeat(101) }, 'student has more than 100 characters'],
@@ -126,9 +127,10 @@ describe('a hand-in', () => {
   it.each([
     ['', '빈 파일입니다'],
     ['[]', '제출 파일이 아닙니다'],
-    ['{', '파일을 읽을 수 없습니다.*not valid JSON'],
-    [JSON.stringify({ ...file, student: '' }), '파일을 읽을 수 없습니다.*student is empty'],
-    [JSON.stringify({ ...file, version: 2 }), '더 새로운 Wheelhouse 릴리스'],
+    ['{', '파일을 읽을 수 없습니다.*올바른 JSON이 아닙니다'],
+    [JSON.stringify({ ...file, student: '' }), '파일을 읽을 수 없습니다.*student: 비어 있습니다'],
+    [JSON.stringify(withWork({ revision: 0 })), '.*revision: 1 이상 1000000 이하의 정수여야 합니다'],
+    [JSON.stringify({ ...file, version: 3 }), '더 새로운 Wheelhouse 릴리스'],
   ])('is rejected in Korean too %#', (content, cause) => {
     const text = { en: expect.any(String), ko: expect.stringMatching(`^a.json: ${cause}`) }
     expect(() => readHandIn('a.json', Buffer.from(content))).toThrow(expect.objectContaining({ text }))
@@ -144,6 +146,16 @@ describe('a hand-in', () => {
     ['', '../a\\b:c?', 'homework-a-b-c.hand-in.json'],
     ['a'.repeat(99), '!', `${'a'.repeat(28)}.hand-in.json`],
   ])('for %j by %j is named %s', (title, student, name) => expect(handInFileName(title, student)).toBe(name))
+
+  it('is attributed by its student ID', () => {
+    const duplicates = new Duplicates([submission({ studentId: '1' })])
+    const changes = [
+      { studentId: '2', lessons: [{ ...work, runs: 'BBBB' }] },
+      { studentId: '3' },
+      { studentId: '1', student: 'Another' },
+    ]
+    expect(changes.map((change) => duplicates.add(submission(change))?.type)).toEqual([undefined, 'recording', 'name'])
+  })
 
   it('is compared with the earlier ones', () => {
     const duplicates = new Duplicates([submission({})])
@@ -164,17 +176,72 @@ describe('a hand-in', () => {
 
 describe('the class table', () => {
   it.each([
-    [1, true, true, { type: 'verified' }],
-    [1, false, false, { type: 'verified' }],
-    [0.5, true, true, { type: 'edited', score: 0.5 }],
-    [0, false, true, { type: 'unverified', doubt: 'release' }],
-    [0, true, false, { type: 'unverified', doubt: 'revision' }],
+    [1, 0, 0, { type: 'verified' }],
+    [1, -1, -1, { type: 'verified' }],
+    [0.5, 0, 0, { type: 'edited', score: 0.5 }],
+    [0, -1, 0, { type: 'unverified', doubt: 'release' }],
+    [0, 0, -1, { type: 'unverified', doubt: 'revision' }],
   ])(
-    'judges a replay that reaches %d, with the same release %s and revision %s',
+    'judges a replay that reaches %d, with release order %d and revision order %d',
     (score, release, revision, verdict) => {
       expect(verdictOf(0, 1, withVersionDoubt({ scores: [score] }, release, revision))).toEqual(verdict)
     },
   )
+
+  const [all, first] = [{ scores: [1, 1, 1] }, { scores: [1, 0, 0] }]
+  it.each([
+    ['an honest file', '0.10.0', 0, false, all, '3', 'verified'],
+    ['Show me', '0.10.0', 0, true, all, '2', 'verified'],
+    ['an edited score', '0.10.0', 0, false, first, '1', 'edited'],
+    ['an invented revision', '0.4.0', 98, false, first, '1', 'unverified'],
+    ['an invented release', '0-x', 0, false, first, '1', 'unverified'],
+    ['a later release', '1.0.0', 0, false, first, '1', 'unverified'],
+    ['a damaged recording of any age', '0.4.0', -1, false, { scores: [], doubt: 'damaged' }, '0', 'unverified'],
+    ['an earlier release that still replays', '0.4.0', 0, false, all, '3', 'verified'],
+    ['an earlier release that does not', '0.4.0', 0, false, first, '', 'earlier release'],
+    ['an earlier revision that does not', '0.10.0', -1, false, first, '', 'earlier release'],
+    ['an earlier release with an invented step', '0.4.0', 0, false, { ...first, absentPages: [2] }, '1', 'edited'],
+  ] as const)('grades %s', (_, release, revisionOrder, usedShowMe, findings, score, status) => {
+    const steps = [
+      { ...step, usedShowMe },
+      { ...step, page: 1 },
+      { ...step, page: 2 },
+    ]
+    const table = classTable([submission({ version: 2, studentId: 'A07', lessons: [{ ...work, steps }] })], [copy])
+    const verifications = { get: () => withVersionDoubt(findings, compareReleases(release, '0.10.0'), revisionOrder) }
+    expect(gradeBookCsv(table, verifications, ';')).toBe(
+      `\ufeffStudent;Student ID;Score;Claimed;Steps;Status\r\n학생 1;A07;${score};3;3;${status}\r\n`,
+    )
+    const lines = classCsv(table, verifications, () => 'Step').split('\r\n', 2)
+    expect(lines.map((line) => line.split(',')[4])).toEqual(['Solved', score])
+  })
+
+  it.each([
+    ['damaged', 0],
+    ['release', undefined],
+  ] as const)('gives an exam that is unverified (%s) the percentage %s', (doubt, examPercent) => {
+    const task = { ...lesson, domain: 'storage', pages: lesson.pages.slice(0, 1) } as const
+    const table = classTable([submission({ lessons: [{ ...work, task: 0 }] })], [{ ...copy, task: 0, lesson: task }])
+    expect(table.rows.map((row) => summarize(table, row, { get: () => ({ scores: [], doubt }) }))).toMatchObject([
+      { examPercent, claimedExamPercent: 100 },
+    ])
+  })
+
+  it('suggests the separator of the locale', () => {
+    expect(['en-US', 'ko-KR', 'de-DE', 'fr-FR'].map(separatorOf)).toEqual([',', ',', ';', ';'])
+  })
+
+  it('ranks mistakes by their cause, and counts each student once', () => {
+    const image = (en: string) => ({ cause: 'image', text: { en } })
+    const students = [[{ text: { en: 'tier' } }, image('a')], [image('b')], [image('b')]].map((diagnoses) => {
+      const abandoned = [{ commands: '', diagnoses, usedShowMe: false }]
+      return submission({ version: 2, lessons: [{ ...work, steps: [{ ...step, diagnoses, abandoned }] }] })
+    })
+    expect(commonMistakes(classTable(students as [Submission], [copy]))).toMatchObject([
+      { students: 3, text: { en: 'b' }, isExample: true },
+      { students: 1, text: { en: 'tier' }, isExample: false },
+    ])
+  })
 
   it('counts neither the answers of another revision nor a choice that does not exist', () => {
     const others = [{ revision: 2 }, { steps: [{ ...step, prediction: 9 }] }].map((change) =>
@@ -220,7 +287,7 @@ describe('the class table', () => {
     )
     const verifications = new Map(one.handIn.lessons.map((each, at) => [each, { scores: [at === 0 ? 1 : 0.5] }]))
     expect(table.rows.map((row) => summarize(table, row, verifications))).toMatchObject([
-      { examPercent: 75, edited: 1 },
+      { examPercent: 75, claimedExamPercent: 100, edited: 1 },
     ])
   })
 
@@ -236,7 +303,7 @@ describe('the class table', () => {
     const [header, row] = classCsv(classTable([submission({ student })], [copy]), new Map(), () => 'Step').split('\r\n')
     expect(header).toMatch(/^\ufeffStudent,File,/)
     expect(row).toBe(
-      `${cell},0.json,${file.savedAt},3,1,0,0,1,1,unverified (not replayed),wrong,1,0,0,0${','.repeat(14)}`,
+      `${cell},0.json,${file.savedAt},3,,0,0,1,1,unverified (not replayed),wrong,1,0,0,0${','.repeat(14)},,1,not replayed`,
     )
   })
 })

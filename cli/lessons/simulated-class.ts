@@ -1,6 +1,6 @@
 // Generates hand-ins with the simulated learner, for the tests, the benchmark and the manual's picture.
 import { readFileSync } from 'node:fs'
-import { type HandIn, handInFormat, type LessonWork } from '../../lesson/homework/hand-in.ts'
+import { type HandIn, handInFormat, handInVersion, type LessonWork } from '../../lesson/homework/hand-in.ts'
 import { lessonWork } from '../../lesson/homework/lesson-work.ts'
 import { readLesson } from '../../lesson/read-lesson.ts'
 import type { Lesson } from '../../workers/contract/lesson.ts'
@@ -69,7 +69,15 @@ export async function simulateWork(lesson: Lesson, habits?: Habits): Promise<Les
 
 export function handInOf(student: string, lessons: readonly LessonWork[], assignment?: string): HandIn {
   const { version: release } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string }
-  return { format: handInFormat, version: 1, release, student, savedAt: '2026-03-02T09:30:00Z', assignment, lessons }
+  return {
+    format: handInFormat,
+    version: handInVersion({ lessons }),
+    release,
+    student,
+    savedAt: '2026-03-02T09:30:00Z',
+    assignment,
+    lessons,
+  }
 }
 
 /** The habits of a class's student, who counts from 0. */

@@ -1,5 +1,5 @@
 // One attempt at a lesson. Its cluster is an ordinary run, and this is the rest. It is stored, so new fields must be optional.
-import type { Lesson, SetUpResult } from '../../workers/contract/lesson.ts'
+import type { Lesson, Localized, SetUpResult } from '../../workers/contract/lesson.ts'
 import { isCorrect } from '../quiz.ts'
 
 /** A point in the run: after this many inputs, at this virtual time. */
@@ -13,6 +13,17 @@ export type Entry = {
   readonly isStarted?: boolean
   /** The name under which this page's run was kept, when the next page started again from the same moment. */
   readonly branch?: string
+}
+
+/** Why a check failed: the words of its `mistake`, or a problem with its `cause`. */
+export type Diagnosis = { readonly text: Localized; readonly cause?: string }
+
+/** The work on a page before it was started again. */
+export type AbandonedAttempt = {
+  readonly commands: string
+  readonly diagnoses: readonly Diagnosis[]
+  /** In this attempt at the page, or before it. */
+  readonly usedShowMe: boolean
 }
 
 export type Attempt = {
@@ -41,6 +52,10 @@ export type Attempt = {
   readonly retries?: Readonly<Record<number, number>>
   /** How often a page's check reported a mistake or an obstacle. */
   readonly mistakes?: Readonly<Record<number, number>>
+  /** By page, since it was last started. */
+  readonly diagnoses?: Readonly<Record<number, readonly Diagnosis[]>>
+  /** By page, oldest first. */
+  readonly abandoned?: Readonly<Record<number, readonly AbandonedAttempt[]>>
   /** The names of the learner's branch and of the one on which the model answer plays. */
   readonly modelAnswer?: { readonly own: string; readonly model: string } | undefined
   readonly isConcealed: boolean

@@ -25,6 +25,13 @@ export function isOwnEdit(input: RecordedInput, { file }: LessonPage): boolean {
   return ![file.text, file.solution ?? file.text].some((text) => input.text.includes(shellQuote(text)))
 }
 
+/** The text that such a script saves. */
+export function savedText(script: string): string {
+  const [before, after] = ['; printf %s ', ' > ~/']
+  const quoted = script.slice(script.indexOf(before) + before.length, script.lastIndexOf(after))
+  return quoted.startsWith("'") ? quoted.slice(1, -1).replaceAll("'\\''", "'") : quoted
+}
+
 /** Where a comparison starts again: just before the first change after `inputCount` inputs. */
 export function branchPoint(
   inputs: readonly RecordedInput[],

@@ -8,6 +8,7 @@ import { findObstacle } from './obstacle.ts'
 import { activityOf, type Effect, type LessonEvent, type LessonState, type Run, type Step } from './protocol.ts'
 import { checkEffect, reconcile, startPage } from './reconcile.ts'
 import { stage } from './stage.ts'
+import { abandonFrom, addDiagnoses } from './step-history.ts'
 
 export function next(lesson: Lesson, state: LessonState, run: Run, event: LessonEvent): Step {
   const applied = apply(lesson, state, run, event)
@@ -81,7 +82,12 @@ function apply(lesson: Lesson, state: LessonState, run: Run, event: LessonEvent)
       const { page: index = page, fileText: text } = event
       if (!canRewind(state, index)) return only(state)
       const intent = text === undefined ? undefined : ({ type: 'restore-file', text } as const)
-      return restart(lesson, { ...changed({ page: index, retries: countOne(attempt.retries, index) }), intent }, run)
+      const history = abandonFrom(lesson, attempt, run.inputs, index)
+      return restart(
+        lesson,
+        { ...changed({ ...history, page: index, retries: countOne(attempt.retries, index) }), intent },
+        run,
+      )
     }
     case 'show-me':
       return canRewind(state, page) ? showMe(lesson, state, run) : only(state)
@@ -118,6 +124,7 @@ function showMe(lesson: Lesson, state: LessonState, run: Run): Step {
     intent: { type: 'solve' },
     attempt: {
       ...attempt,
+      ...(rewinds && abandonFrom(lesson, attempt, run.inputs, page)),
       shown: [...new Set([...shown, page])],
       isConcealed: false,
     },
@@ -171,7 +178,10 @@ function record(lesson: Lesson, state: LessonState, run: Run, page: number, resu
   // A check that cannot run here must not block the way on.
   if (!result.isPassed && !result.needs) {
     const isNewMistake = (result.mistakes ?? obstacle) && !(state.results[page]?.mistakes ?? state.obstacles[page])
-    return step(isNewMistake ? { mistakes: countOne(attempt.mistakes, page) } : {})
+    return step({
+      ...addDiagnoses(attempt, page, result, obstacle),
+      ...(isNewMistake && { mistakes: countOne(attempt.mistakes, page) }),
+    })
   }
   const isLastCheck = !lesson.pages.slice(page + 1).some(({ verify }) => verify)
   return step(

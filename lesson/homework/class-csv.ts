@@ -9,9 +9,11 @@ import {
   cellVerdict,
   hasExam,
   isPredictionRight,
-  summarize,
   type Verifications,
 } from './class-table.ts'
+import { type Status, summarize } from './row-summary.ts'
+
+export type Separator = ',' | ';'
 
 type Value = string | number | undefined
 type Field = readonly [heading: string, value: (cell: Cell) => Value]
@@ -19,24 +21,68 @@ type Field = readonly [heading: string, value: (cell: Cell) => Value]
 /** Without it, Excel reads the file in the system's legacy encoding. */
 const byteOrderMark = '\ufeff'
 
-/** `nameOf` names a step in the teacher's language. */
+const statuses: Record<Status, string> = {
+  none: 'nothing to verify',
+  pending: 'not replayed',
+  verified: 'verified',
+  edited: 'edited',
+  unverified: 'unverified',
+  outdated: 'earlier release',
+}
+
+/** Excel splits a CSV file at semicolons where the comma is the decimal separator. */
+export function separatorOf(locale: string | undefined): Separator {
+  return (1.5).toLocaleString(locale).includes(',') ? ';' : ','
+}
+
+/** Has only whole numbers, which every locale reads alike. A `sep=` line would make Excel ignore the byte order mark. */
+export function gradeBookCsv(table: ClassTable, verifications: Verifications, separator: Separator): string {
+  const ifExam = (...values: Value[]): Value[] => (hasExam(table) ? values : [])
+  const headings = [
+    'Student',
+    'Student ID',
+    'Score',
+    'Claimed',
+    'Steps',
+    ...ifExam('Exam %', 'Claimed exam %'),
+    'Status',
+  ]
+  const rows = table.rows.map((row) => {
+    const { student, studentId } = row.handIn
+    const { score, claimed, steps, examPercent, claimedExamPercent, status } = summarize(table, row, verifications)
+    return [student, studentId, score, claimed, steps, ...ifExam(examPercent, claimedExamPercent), statuses[status]]
+  })
+  return csvText([headings, ...rows], separator)
+}
+
+/** New columns go last, so that the others keep their positions. `nameOf` names a step in the teacher's language. */
 export function classCsv(table: ClassTable, verifications: Verifications, nameOf: (column: Column) => string): string {
   const fields = table.columns.map((column) => fieldsOf(column, verifications))
   const headings = [
     ...['Student', 'File', 'Saved at', 'Steps', 'Solved', 'Verified', 'Edited', 'Unverified'],
     ...(hasExam(table) ? ['Exam %'] : []),
     ...table.columns.flatMap((column, at) => (fields[at] ?? []).map(([heading]) => `${nameOf(column)}: ${heading}`)),
+    ...['Student ID', 'Claimed', 'Status'],
   ]
   const rows = table.rows.map((row): Value[] => {
-    const { solved, verified, edited, unverified, pending, examPercent } = summarize(table, row, verifications)
+    const { steps, score, claimed, status, verified, edited, unverified, pending, examPercent } = summarize(
+      table,
+      row,
+      verifications,
+    )
     return [
       ...[row.handIn.student, row.fileName, row.handIn.savedAt],
-      ...[table.columns.length, solved, verified, edited, unverified + pending],
+      ...[steps, score, verified, edited, unverified + pending],
       ...(hasExam(table) ? [examPercent] : []),
       ...row.cells.flatMap((cell, at) => (fields[at] ?? []).map(([, value]) => cell.step && value(cell))),
+      ...[row.handIn.studentId, claimed, statuses[status]],
     ]
   })
-  return byteOrderMark + [headings, ...rows].map((row) => `${row.map(csvValue).join(',')}\r\n`).join('')
+  return csvText([headings, ...rows], ',')
+}
+
+function csvText(rows: readonly (readonly Value[])[], separator: Separator): string {
+  return byteOrderMark + rows.map((row) => `${row.map(csvValue).join(separator)}\r\n`).join('')
 }
 
 function fieldsOf(column: Column, verifications: Verifications): Field[] {
@@ -75,11 +121,11 @@ function fieldsOf(column: Column, verifications: Verifications): Field[] {
 }
 
 /**
- * A spreadsheet runs a cell that starts with = + - or @ as a formula, so an apostrophe goes before it. Where Excel splits at semicolons,
- * a cell can also start after one.
+ * A spreadsheet runs a cell that starts with = + - or @ as a formula, so an apostrophe goes before it. If Excel expects another
+ * separator than the file's, a cell can also start after that one.
  */
 function csvValue(value: Value): string {
   if (typeof value !== 'string') return String(value ?? '')
-  const text = value.replace(/(^|[;\t\r\n])(?=[\s"]*[=+\-@＝＋－＠])/g, "$1'")
+  const text = value.replace(/(^|[,;\t\r\n])(?=[\s"]*[=+\-@＝＋－＠])/g, "$1'")
   return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }

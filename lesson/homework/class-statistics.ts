@@ -1,5 +1,5 @@
 // How the class answered, and where it got stuck. All of it is self-reported.
-import type { Quiz } from '../../workers/contract/lesson.ts'
+import type { Localized, Quiz } from '../../workers/contract/lesson.ts'
 import { isCorrect } from '../quiz.ts'
 import { answersOf, type ClassTable, type Column } from './class-table.ts'
 import type { StepReport } from './hand-in.ts'
@@ -69,4 +69,33 @@ export function stuckSteps({ columns, rows }: ClassTable): StuckStep[] {
     })
     .filter(({ stuck }) => stuck > 0)
     .sort((a, b) => b.stuck - a.stuck)
+}
+
+export type CommonMistake = {
+  readonly column: Column
+  readonly students: number
+  /** The most frequent wording. */
+  readonly text: Localized
+  /** The wording differs between students, as when each has misspelled an image in another way. */
+  readonly isExample: boolean
+}
+
+/** The diagnoses of each step, most students first. Problems with the same cause count as one mistake. */
+export function commonMistakes({ columns, rows }: ClassTable): CommonMistake[] {
+  const mistakes = columns.flatMap((column, at) => {
+    const byCause = new Map<string, Localized[]>()
+    for (const { cells } of rows) {
+      const step = cells[at] && answersOf(column, cells[at])
+      const diagnoses = [...(step?.abandoned ?? []), step].flatMap((attempt) => attempt?.diagnoses ?? [])
+      for (const [key, text] of new Map(diagnoses.map((one) => [one.cause ?? one.text.en, one.text])))
+        if (!byCause.get(key)?.push(text)) byCause.set(key, [text])
+    }
+    return [...byCause.values()].map((texts) => {
+      const counts = new Map<string, number>()
+      for (const { en } of texts) counts.set(en, (counts.get(en) ?? 0) + 1)
+      const text = texts.reduce((a, b) => ((counts.get(b.en) ?? 0) > (counts.get(a.en) ?? 0) ? b : a))
+      return { column, students: texts.length, text, isExample: counts.size > 1 }
+    })
+  })
+  return mistakes.sort((a, b) => b.students - a.students)
 }

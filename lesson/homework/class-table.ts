@@ -1,7 +1,6 @@
 // The table of students and steps. Its columns, and which answers are right, come from the teacher's copy of each lesson.
 import type { Lesson, LessonPage, Localized } from '../../workers/contract/lesson.ts'
-import { scoreExam } from '../exam.ts'
-import { type Assignment, examOf, readAssignment } from './assignment.ts'
+import { type Assignment, readAssignment } from './assignment.ts'
 import type { HandIn, LessonWork, Part, StepReport } from './hand-in.ts'
 import { type Verdict, type Verification, verdictOf } from './verdict.ts'
 
@@ -95,36 +94,4 @@ export function answersOf({ section }: Column, { work, step }: Cell): StepReport
 export function isPredictionRight(column: Column, cell: Cell): boolean | undefined {
   const choice = answersOf(column, cell)?.prediction
   return choice === undefined ? undefined : column.content?.prediction?.answers.includes(choice)
-}
-
-export type RowSummary = Readonly<Record<Verdict['type'], number>> & {
-  /** As the student reports, without the steps that a replay contradicts. */
-  readonly solved: number
-  /** The same for the assignment's exam. Undefined if the student handed in none. */
-  readonly examPercent: number | undefined
-}
-
-export function summarize(
-  { assignment, columns }: ClassTable,
-  { cells, handIn }: Row,
-  verifications: Verifications,
-): RowSummary {
-  const counts = { none: 0, pending: 0, verified: 0, edited: 0, unverified: 0 }
-  const scores = columns.map((column, at) => {
-    const cell = cells[at] ?? { work: undefined, step: undefined }
-    const verdict = cellVerdict(column, cell, verifications)
-    counts[verdict.type]++
-    return verdict.type === 'edited' ? verdict.score : (cell.step?.score ?? 0)
-  })
-  const exam = assignment && handIn.lessons.some(({ task }) => task !== undefined) ? examOf(assignment) : undefined
-  const tasks = columns.flatMap(({ section: { task, lesson } }, at) =>
-    task !== undefined && lesson?.domain
-      ? [{ domain: lesson.domain, weight: lesson.weight, score: scores[at] ?? 0 }]
-      : [],
-  )
-  return {
-    ...counts,
-    solved: scores.filter((score) => score === 1).length,
-    examPercent: exam && scoreExam(exam.name, tasks).percent,
-  }
 }

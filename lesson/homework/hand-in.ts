@@ -1,6 +1,7 @@
-// The file that a student hands in. Teachers keep these, so every later release must read version 1 as it is described here and in
+// The file that a student hands in. Teachers keep these, so every later release must read each version as it is described here and in
 // docs/teaching.md. A new field needs a new version, because the reader rejects unknown keys.
 import type { Localized } from '../../workers/contract/lesson.ts'
+import type { AbandonedAttempt, Diagnosis } from '../engine/attempt.ts'
 
 export const handInFormat = 'wheelhouse-hand-in'
 
@@ -27,6 +28,10 @@ export type StepReport = {
   readonly usedShowMe: boolean
   readonly retries: number
   readonly mistakes: number
+  /** Since version 2. Those of the attempt that the recording holds. */
+  readonly diagnoses?: readonly Diagnosis[] | undefined
+  /** Since version 2. */
+  readonly abandoned?: readonly AbandonedAttempt[] | undefined
 }
 
 export type LessonWork = Part & {
@@ -39,15 +44,22 @@ export type LessonWork = Part & {
 
 export type HandIn = {
   readonly format: typeof handInFormat
-  readonly version: 1
+  readonly version: 1 | 2
   /** Of Wheelhouse. */
   readonly release: string
   readonly student: string
+  /** Since version 2. */
+  readonly studentId?: string | undefined
   /** ISO 8601, by the student's clock. */
   readonly savedAt: string
   /** The query of the assignment's link. Without one, the file has exactly one lesson. */
   readonly assignment?: string | undefined
   readonly lessons: readonly LessonWork[]
+}
+
+/** The lowest version that holds the content, so that an earlier release reads as many files as it can. */
+export function handInVersion({ studentId, lessons }: Pick<HandIn, 'studentId' | 'lessons'>): HandIn['version'] {
+  return studentId || lessons.some(({ steps }) => steps.some((step) => step.diagnoses ?? step.abandoned)) ? 2 : 1
 }
 
 export function handInText(handIn: HandIn): string {

@@ -38,6 +38,8 @@ export function lessonWork({ source, task, lesson, attempt, branches, taskScore 
       usedShowMe: attempt.shown?.includes(page) ?? false,
       retries: attempt.retries?.[page] ?? 0,
       mistakes: attempt.mistakes?.[page] ?? 0,
+      diagnoses: attempt.diagnoses?.[page],
+      abandoned: attempt.abandoned?.[page],
     }
   })
   return {
@@ -52,13 +54,14 @@ export function lessonWork({ source, task, lesson, attempt, branches, taskScore 
 }
 
 /** Starting a page again forgets the later set-ups, but not the answers and the help on those pages. */
-function openedPages({ entries, hints, predictions, shown = [], mistakes }: Attempt): number[] {
-  const touched = Object.keys({ ...hints, ...predictions, ...mistakes }).map(Number)
+function openedPages({ entries, hints, predictions, shown = [], mistakes, abandoned }: Attempt): number[] {
+  const touched = Object.keys({ ...hints, ...predictions, ...mistakes, ...abandoned }).map(Number)
   return [...new Set([...entries.keys(), ...shown, ...touched])].sort((a, b) => a - b)
 }
 
 /** A check may have passed in any branch: one that a comparison keeps, or one that Undo has left. A model answer is not the student's. */
-function attemptRuns({ entries, modelAnswer, passedAt }: Attempt, branches: readonly Branch[]): AttemptRun[] {
+function attemptRuns(attempt: Attempt, branches: readonly Branch[]): AttemptRun[] {
+  const { entries, modelAnswer } = attempt
   const own = branches.filter(({ name }) => name !== modelAnswer?.model)
   const main = branches[0] === own[0] ? own[0] : own.find(({ name }) => name === modelAnswer?.own)
   if (!main) return []
@@ -66,8 +69,6 @@ function attemptRuns({ entries, modelAnswer, passedAt }: Attempt, branches: read
     result ? [{ from: from.inputCount, to: result.inputCount, readyAtMs: result.readyAtMs }] : [],
   )
   const { inputs } = main.recording
-  const isCut =
-    ranges.some(({ to }) => to > inputs.length) || (passedAt?.[ranges.length - 1]?.inputCount ?? 0) > inputs.length
   return [main, ...own.filter((branch) => branch !== main)].map((branch) => {
     const { checkpoint: _, base, ...recording } = branch.recording
     const parted = recording.inputs.findIndex(
@@ -80,7 +81,13 @@ function attemptRuns({ entries, modelAnswer, passedAt }: Attempt, branches: read
       recording,
       setUps,
       ...(page >= 0 && page < setUps.length && { page }),
-      ...((base !== undefined || (branch === main && isCut)) && { isInexact: true }),
+      ...((base !== undefined || (branch === main && isCutShort(attempt, main.recording))) && { isInexact: true }),
     }
   })
+}
+
+/** Whether the attempt has gone further than the recording that was stored. */
+export function isCutShort({ entries, passedAt }: Attempt, { inputs }: Recording): boolean {
+  const setUps = entries.flatMap(({ result }) => result ?? [])
+  return [...setUps, passedAt?.[setUps.length - 1]].some((mark) => (mark?.inputCount ?? 0) > inputs.length)
 }

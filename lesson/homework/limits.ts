@@ -2,7 +2,7 @@
 export const homeworkLimits = {
   /** Lessons, incidents and exams in an assignment. */
   items: 50,
-  /** Characters in a student's name or an assignment's title. */
+  /** Characters in a student's name or ID, or in an assignment's title. */
   nameLength: 100,
   /** Characters in a lesson's key or address. */
   sourceLength: 2000,

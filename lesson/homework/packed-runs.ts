@@ -25,6 +25,15 @@ export function unpackRuns(packed: string): AttemptRun[] {
   return runs.map(readRun)
 }
 
+/** Empty if they are missing or damaged. */
+export function readableRuns(packed: string | undefined): AttemptRun[] {
+  try {
+    return packed === undefined ? [] : unpackRuns(packed)
+  } catch {
+    return []
+  }
+}
+
 function readRun(field: JsonField): AttemptRun {
   field.only('recording', 'setUps', 'page', 'isInexact')
   const { checkpoint: _checkpoint, base: _base, ...recording } = readRecording(field.get('recording').value)

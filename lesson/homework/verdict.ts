@@ -3,7 +3,17 @@ import type { ReplayDoubt, ReplayFindings } from '../../workers/contract/homewor
 import type { Lesson } from '../../workers/contract/lesson.ts'
 import type { LessonWork } from './hand-in.ts'
 
-export type Doubt = ReplayDoubt | 'release' | 'revision' | 'no-copy' | 'no-recording' | 'timeout' | 'crashed'
+/** `release` and `revision` mean an earlier one than the teacher's. */
+export type Doubt =
+  | ReplayDoubt
+  | 'release'
+  | 'revision'
+  | 'later-release'
+  | 'later-revision'
+  | 'no-copy'
+  | 'no-recording'
+  | 'timeout'
+  | 'crashed'
 
 /** What became of the replay of one lesson of one student. */
 export type Verification = Omit<ReplayFindings, 'doubt'> & { readonly doubt?: Doubt | undefined }
@@ -25,20 +35,34 @@ export function claimsOf({ pages }: Lesson, { steps }: LessonWork): number[] {
   return pages.map(({ verify }, page) => (verify ? (steps.find((step) => step.page === page)?.score ?? 0) : 0))
 }
 
-/** Another revision or release explains whatever a replay does not reach. */
-export function withVersionDoubt(
-  findings: ReplayFindings,
-  isSameRelease: boolean,
-  isSameRevision: boolean,
-): Verification {
-  const doubt = isSameRevision ? (isSameRelease ? findings.doubt : 'release') : 'revision'
-  return { ...findings, doubt }
+export function isOutdatedDoubt(doubt: Doubt): boolean {
+  return doubt === 'release' || doubt === 'revision'
+}
+
+/** Negative if `release` is earlier than `own`. Text that is no version number counts as later, which excuses nothing. */
+export function compareReleases(release: string, own: string): number {
+  if (release === own) return 0
+  return /^\d+\.\d+\.\d+$/.test(release) ? release.localeCompare(own, 'en', { numeric: true }) : 1
+}
+
+/**
+ * Another release or revision may explain what a replay does not reach, but not a damaged recording. An order is negative if the
+ * file's is the earlier one. Anyone can edit both, so they never change the scores.
+ */
+export function withVersionDoubt(findings: ReplayFindings, releaseOrder: number, revisionOrder: number): Verification {
+  if (findings.doubt === 'damaged') return findings
+  if (releaseOrder > 0) return { ...findings, doubt: 'later-release' }
+  if (revisionOrder > 0) return { ...findings, doubt: 'later-revision' }
+  if (revisionOrder < 0) return { ...findings, doubt: 'revision' }
+  return releaseOrder < 0 ? { ...findings, doubt: 'release' } : findings
 }
 
 export function verdictOf(page: number, claim: number, verification: Verification | undefined): Verdict {
   if (claim === 0) return { type: 'none' }
   if (!verification) return { type: 'pending' }
-  const { scores, doubt } = verification
+  const { scores, doubt, absentPages } = verification
   if (reaches(scores[page], claim)) return { type: 'verified' }
-  return doubt ? { type: 'unverified', doubt } : { type: 'edited', score: scores[page] ?? 0 }
+  return doubt && !absentPages?.includes(page)
+    ? { type: 'unverified', doubt }
+    : { type: 'edited', score: scores[page] ?? 0 }
 }

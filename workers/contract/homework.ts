@@ -30,6 +30,8 @@ export type ReplayFindings = {
   /** By page: the best score that the teacher's check gave. */
   readonly scores: readonly number[]
   readonly doubt?: ReplayDoubt | undefined
+  /** The claimed pages that no recording even opens. No release writes such a file. */
+  readonly absentPages?: readonly number[]
 }
 
 export type HomeworkApi = {

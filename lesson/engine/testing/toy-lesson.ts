@@ -126,7 +126,9 @@ export class ToyDriver {
       if (verb === 'break') broken.add(step)
       if (verb === 'drop') made.delete(step)
     }
-    const problems = [...broken].map((step) => ({ id: `broken ${step}`, cause: 'image-pull' }) as Problem)
+    const problems = [...broken].map(
+      (step) => ({ id: `broken ${step}`, title: { en: 'Broken', ko: '고장' }, cause: 'image-pull' }) as Problem,
+    )
     const conditions = [
       { text: { en: 'Asked' }, isMet: asked.has(page), weight: 1 },
       { text: { en: 'Made' }, isMet: made.has(page), weight: 1, isEventual: true as const },

@@ -41,7 +41,7 @@ type Item = { write(tab: Tab, change: number): void; has(tab: Tab): boolean[] }
 
 const both = [0, 1]
 const draft = { title: '', description: '', steps: [], actions: [] } as unknown as LessonDraft
-const attempt = { key: 'a', entries: [], page: 0, isConcealed: true } as unknown as Attempt
+const attempt = { key: 'a', entries: [], passed: [], page: 0, isConcealed: true } as unknown as Attempt
 const score = { name: 'cka', scope: 'full', percent: 0, domains: [], tasks: [] } as const
 const stored: Record<string, Item> = {
   settings: {

@@ -17,6 +17,15 @@ export function readLocal(key: string): unknown {
   return current(key).value
 }
 
+/** Includes the keys that could not be saved. */
+export function localKeys(): string[] {
+  try {
+    return [...new Set([...Object.keys(localStorage), ...pending.keys()])]
+  } catch {
+    return [...pending.keys()]
+  }
+}
+
 /** A change that returns undefined removes the key. Returns whether the result will survive a reload. */
 export function updateLocal(key: string, change: Change): boolean {
   const { base, changes, value } = current(key)

@@ -1,4 +1,5 @@
 // The hidden inputs that the teacher's copy of a lesson would submit, found by running the player's own code without a cluster.
+import { savedText } from '../../../lesson/engine/learner-inputs.ts'
 import { lessonTopology } from '../../../lesson/lesson-topology.ts'
 import { readInput } from '../../../recording/read-input.ts'
 import type { Lesson } from '../../contract/lesson.ts'
@@ -56,11 +57,8 @@ export async function isEditorSave(
   script: Extract<RecordedInput, { type: 'script' }>,
 ): Promise<boolean> {
   if (!lesson.pages.some(({ file }) => file?.name === script.name)) return false
-  const [before, after] = ['; printf %s ', ' > ~/']
-  const quoted = script.text.slice(script.text.indexOf(before) + before.length, script.text.lastIndexOf(after))
-  const text = quoted.startsWith("'") ? quoted.slice(1, -1).replaceAll("'\\''", "'") : quoted
   const run = new DryRun(surroundings, lesson)
-  await writeLessonFile(run, lesson, script.name, text)
+  await writeLessonFile(run, lesson, script.name, savedText(script.text))
   return isSameInput(run.submitted[0], script)
 }
 

@@ -53,7 +53,9 @@ export async function verifyRuns(
     // An abandoned branch may hold the set-up of pages that were set up again later.
     if (index === 0 || run.page !== undefined) doubt ??= found
   }
-  return { scores, doubt }
+  const isAbsent = (page: number): boolean => runs.every(({ setUps, isInexact }) => !isInexact && !setUps[page])
+  const absentPages = claims.flatMap((claim, page) => (claim > 0 && isAbsent(page) ? [page] : []))
+  return { scores, doubt, ...(absentPages.length > 0 && { absentPages }) }
 }
 
 /** The replay of one run. It raises `scores` as the teacher's checks finish. */

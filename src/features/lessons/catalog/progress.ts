@@ -10,7 +10,7 @@ export type LessonProgress = {
   readonly total: number
   /** Stays true when the lesson is started again. */
   readonly isDone: boolean
-  /** The session of the latest attempt. */
+  /** The session of the attempt to continue. */
   readonly sessionId?: string | undefined
   /** When the learner last worked on it in this browser. */
   readonly updatedAtMs?: number
@@ -23,10 +23,13 @@ const format = 'wheelhouse-lesson-progress'
 export const useProgress = create<Progress>(stored)
 watchLocal(key, refresh)
 
-export function updateProgress(lesson: string, change: Partial<LessonProgress>): void {
+/** Ignores an attempt that is behind the stored one, such as another tab's, unless the learner has just started it. */
+export function updateProgress(lesson: string, change: Partial<LessonProgress>, isNewAttempt = false): void {
   const updatedAtMs = Date.now()
   update((all) => {
     const before = all[lesson] ?? { solved: 0, total: 1, isDone: false }
+    const { sessionId, solved } = { ...before, ...change }
+    if (!isNewAttempt && sessionId !== before.sessionId && solved < before.solved) return all
     const isDone = before.isDone || change.isDone === true
     return { ...all, [lesson]: { ...before, ...change, isDone, updatedAtMs } }
   })

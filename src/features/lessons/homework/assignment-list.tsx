@@ -17,12 +17,13 @@ import { useProgress } from '../catalog/progress.ts'
 import { scoreOf, startExam, useExam } from '../exam/exam.ts'
 import { formatLabel } from '../exam/format-label.ts'
 import { startLesson } from '../player/player.ts'
+import { findAttempts } from '../player/stored-attempt.ts'
 import { useLibrary } from '../sources/library.ts'
 import { useLocalize } from '../text/localize.ts'
 import { removeAssignment } from './assignment-store.ts'
 import { HandInDialog } from './hand-in-dialog.tsx'
 import { keysOfSource } from './lesson-source.ts'
-import { findAttempt, isExamOf } from './student-work.ts'
+import { isExamOf } from './student-work.ts'
 
 export function AssignmentList({ assignment }: { readonly assignment: Assignment }): ReactNode {
   const text = useText(homeworkText)
@@ -97,9 +98,12 @@ function LessonItem(props: { readonly number: number; readonly source: string; r
   const [download, setDownload] = useState<'asking' | 'running'>()
   // biome-ignore lint/correctness/useExhaustiveDependencies: an import may add or remove a copy.
   useEffect(() => void keysOfSource(source).then(setKeys, showProblem), [source, imports])
-  const found = findAttempt(keys ?? [], seed)
+  const [found] = findAttempts(keys ?? [], seed)
   const key = found?.attempt.key ?? keys?.[0]
-  const progress = found && allProgress[found.attempt.key]
+  const latest = found && allProgress[found.attempt.key]
+  // The lesson may have been started since with another seed.
+  const progress = latest?.sessionId === found?.sessionId ? latest : undefined
+  const status = progress ? catalog.started(progress.solved, progress.total) : found ? text.saved : text.notStarted
   const cards = [...siteCards, ...imports.flatMap(({ sections }) => sections.flatMap(({ lessons }) => lessons))]
   const card = cards.find((one) => one.key === key)
   const incident = parseIncidentKey(source)
@@ -126,8 +130,8 @@ function LessonItem(props: { readonly number: number; readonly source: string; r
     <Item
       number={number}
       title={title}
-      state={isDone ? 'done' : progress ? 'started' : 'new'}
-      status={isDone ? catalog.done : progress ? catalog.started(progress.solved, progress.total) : text.notStarted}
+      state={isDone ? 'done' : found ? 'started' : 'new'}
+      status={isDone ? catalog.done : status}
       note={isMissing ? text.missing : undefined}
       onOpen={keys && !isMissing ? open : undefined}
     >

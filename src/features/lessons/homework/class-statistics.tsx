@@ -1,20 +1,41 @@
 import { Check } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { stuckSteps, type Tally, tallies } from '../../../../lesson/homework/class-statistics.ts'
+import { commonMistakes, stuckSteps, type Tally, tallies } from '../../../../lesson/homework/class-statistics.ts'
 import type { ClassTable } from '../../../../lesson/homework/class-table.ts'
+import { MarkedSentence } from '../../../explain/problems/marked-sentence.tsx'
 import { homeworkText } from '../../../i18n/bundled/homework.ts'
 import { useText } from '../../../i18n/text.ts'
 import { Markdown } from '../text/markdown.tsx'
 import { columnName } from './column-name.ts'
 
 const maxStuckSteps = 5
+const maxMistakes = 3
 
 export function ClassStatistics({ table }: { readonly table: ClassTable }): ReactNode {
   const text = useText(homeworkText).results
   const stuck = stuckSteps(table).slice(0, maxStuckSteps)
+  const mistakes = commonMistakes(table).slice(0, maxMistakes)
   const answered = tallies(table).filter((tally) => tally.answered > 0)
   return (
     <>
+      {mistakes.length > 0 && (
+        <section className="lesson-stack" aria-label={text.mistakes}>
+          <h3>{text.mistakes}</h3>
+          <ol className="homework-bars">
+            {mistakes.map(({ column, students, text: { en, ko = en }, isExample }, at) => (
+              <li key={at}>
+                <div>
+                  {isExample && `${text.example} `}
+                  <MarkedSentence sentence={{ en, ko }} />
+                  <small>{columnName(column)}</small>
+                </div>
+                <progress aria-hidden="true" value={students} max={table.rows.length} />
+                <span>{text.stuckCount(students, table.rows.length)}</span>
+              </li>
+            ))}
+          </ol>
+        </section>
+      )}
       <section className="lesson-stack" aria-label={text.stuck}>
         <h3>{text.stuck}</h3>
         {stuck.length === 0 && <p className="catalog-note">{text.nobodyStuck}</p>}

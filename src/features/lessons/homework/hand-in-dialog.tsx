@@ -3,7 +3,13 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { type Assignment, assignmentQuery } from '../../../../lesson/homework/assignment.ts'
 import { gradedPages } from '../../../../lesson/homework/class-table.ts'
 import { cleanName } from '../../../../lesson/homework/clean-name.ts'
-import { type HandIn, handInFileName, handInFormat, handInText } from '../../../../lesson/homework/hand-in.ts'
+import {
+  type HandIn,
+  handInFileName,
+  handInFormat,
+  handInText,
+  handInVersion,
+} from '../../../../lesson/homework/hand-in.ts'
 import type { HandInError } from '../../../../lesson/homework/hand-in-error.ts'
 import { homeworkLimits } from '../../../../lesson/homework/limits.ts'
 import { type OmittedItems, omittedItems } from '../../../../lesson/homework/omitted-items.ts'
@@ -24,12 +30,14 @@ import './homework.css'
 type Props = { readonly assignment: Assignment | undefined; readonly onClose: () => void }
 
 const nameKey = 'wheelhouse.student-name'
+const idKey = 'wheelhouse.student-id'
 
 export function HandInDialog({ assignment, onClose }: Props): ReactNode {
   const lessonLabels = useText(lessonText)
   const text = useText(homeworkText).handIn
   const localize = useLocalize()
-  const [name, setName] = useState(storedName)
+  const [name, setName] = useState(() => storedText(nameKey))
+  const [id, setId] = useState(() => storedText(idKey))
   const [collected, setCollected] = useState<readonly CollectedWork[]>()
   const [error, setError] = useState<string>()
   const [openedAt] = useState(() => new Date().toISOString())
@@ -38,14 +46,17 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
     collectWork(assignment).then(setCollected, ({ message }: Error) => setError(message))
   }, [assignment])
   const hasHost = isEmbedded() && window.parent !== window
+  const studentId = cleanName(id) || undefined
+  const lessons = collected?.map(({ work }) => work) ?? []
   const handIn: HandIn = {
     format: handInFormat,
-    version: 1,
+    version: handInVersion({ studentId, lessons }),
     release,
     student: cleanName(name),
+    studentId,
     savedAt: openedAt,
     assignment: assignment && assignmentQuery(assignment),
-    lessons: collected?.map(({ work }) => work) ?? [],
+    lessons,
   }
   const deliver = (isToHost: boolean): void => {
     const title = assignment?.title ?? localize(handIn.lessons[0]?.title ?? { en: '' })
@@ -58,6 +69,7 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
       return setError(localize((failure as HandInError).text))
     }
     writeLocal(nameKey, handIn.student)
+    writeLocal(idKey, studentId)
     // Any site may embed a lesson, and a sandboxed frame cannot tell which one does.
     if (isToHost) window.parent.postMessage({ type: handInFormat, fileName, handIn: JSON.parse(content) }, '*')
     else downloadFile(fileName, content, 'application/json')
@@ -84,6 +96,16 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
             maxLength={homeworkLimits.nameLength}
             value={name}
             onChange={({ target }) => setName(target.value)}
+          />
+        </label>
+        <label className="lesson-field">
+          {text.id}
+          <input
+            className="lesson-input"
+            autoComplete="off"
+            maxLength={homeworkLimits.nameLength}
+            value={id}
+            onChange={({ target }) => setId(target.value)}
           />
         </label>
         {collected ? <WorkList collected={collected} /> : !error && <progress aria-label={text.preparing} />}
@@ -130,12 +152,14 @@ function WorkList({ collected }: { readonly collected: readonly CollectedWork[] 
       {collected.map(({ lesson, work: { source, task, steps, runs } }) => {
         const pages = gradedPages(lesson, task !== undefined)
         const scores = steps.flatMap(({ page, score }) => (pages.includes(page) ? [score] : []))
+        const aided = steps.filter(({ score, usedShowMe }) => score > 0 && usedShowMe).length
         return (
           <li key={task ?? source} className="lesson-row">
             <strong className="lesson-spacer">{localize(lesson.title)}</strong>
             {task === undefined
               ? text.solved(scores.filter(Boolean).length, pages.length)
               : `${Math.round(100 * (scores[0] ?? 0))}%`}
+            {task === undefined && aided > 0 && <small>{text.aided(aided)}</small>}
             {runs === undefined && <small>{text.noRecording}</small>}
           </li>
         )
@@ -167,7 +191,7 @@ function FilePreview({ handIn }: { readonly handIn: HandIn }): ReactNode {
   )
 }
 
-function storedName(): string {
-  const name = readLocal(nameKey)
-  return typeof name === 'string' ? name : ''
+function storedText(key: string): string {
+  const value = readLocal(key)
+  return typeof value === 'string' ? value : ''
 }

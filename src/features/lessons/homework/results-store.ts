@@ -8,7 +8,7 @@ import type { LessonWork, Part } from '../../../../lesson/homework/hand-in.ts'
 import { HandInError } from '../../../../lesson/homework/hand-in-error.ts'
 import { homeworkLimits } from '../../../../lesson/homework/limits.ts'
 import { checkHandInSize, readHandIn } from '../../../../lesson/homework/read-hand-in.ts'
-import type { Verification } from '../../../../lesson/homework/verdict.ts'
+import { compareReleases, type Verification } from '../../../../lesson/homework/verdict.ts'
 import { LessonError } from '../../../../lesson/lesson-files.ts'
 import { readLesson } from '../../../../lesson/read-lesson.ts'
 import { version as release } from '../../../../package.json'
@@ -209,7 +209,11 @@ function nextJob(): Job | undefined {
     for (const { handIn } of rows) {
       const work = handIn.lessons.find((one) => !verifications.has(one))
       if (work)
-        return { work, isSameRelease: handIn.release === release, lesson: () => teacherCopy(work.source, work.seed) }
+        return {
+          work,
+          releaseOrder: compareReleases(handIn.release, release),
+          lesson: () => teacherCopy(work.source, work.seed),
+        }
     }
   return undefined
 }

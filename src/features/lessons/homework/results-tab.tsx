@@ -1,6 +1,6 @@
 import { Download, FolderOpen } from 'lucide-react'
-import { type ReactNode, useEffect } from 'react'
-import { classCsv } from '../../../../lesson/homework/class-csv.ts'
+import { type ReactNode, useEffect, useState } from 'react'
+import { classCsv, gradeBookCsv, type Separator, separatorOf } from '../../../../lesson/homework/class-csv.ts'
 import type { ClassTable } from '../../../../lesson/homework/class-table.ts'
 import { fileStem } from '../../../../lesson/homework/hand-in.ts'
 import { homeworkText } from '../../../i18n/bundled/homework.ts'
@@ -88,7 +88,33 @@ export function ResultsTab(): ReactNode {
           </p>
         ))}
       {table && <ResultsTable table={table} />}
+      {table && <GradeBook table={table} />}
       {table && <ClassStatistics table={table} />}
+    </div>
+  )
+}
+
+function GradeBook({ table }: { readonly table: ClassTable }): ReactNode {
+  const text = useText(homeworkText).results.gradeBook
+  const [separator, setSeparator] = useState(() => separatorOf(undefined))
+  const save = (): void => {
+    const csv = gradeBookCsv(table, useResults.getState().verifications, separator)
+    downloadFile(`${fileStem(titleOf(table), 'grades')}.csv`, csv, 'text/csv;charset=utf-8')
+  }
+  return (
+    <div className="lesson-row homework-grade-book">
+      <Button icon={<Download />} onClick={save}>
+        {text.save}
+      </Button>
+      <select
+        className="lesson-input"
+        aria-label={text.separator}
+        value={separator}
+        onChange={({ target }) => setSeparator(target.value as Separator)}
+      >
+        <option value=",">{text.commas}</option>
+        <option value=";">{text.semicolons}</option>
+      </select>
     </div>
   )
 }

@@ -1,5 +1,18 @@
-import { Check, CircleCheck, CircleHelp, CircleX, Ellipsis, Lightbulb, Minus, Play, X, Zap } from 'lucide-react'
-import { memo, type ReactNode } from 'react'
+import {
+  Check,
+  CircleCheck,
+  CircleHelp,
+  CircleX,
+  Ellipsis,
+  History,
+  Lightbulb,
+  Minus,
+  Play,
+  X,
+  Zap,
+} from 'lucide-react'
+import { memo, type ReactNode, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 import {
   type Cell,
   type ClassTable,
@@ -8,24 +21,24 @@ import {
   hasExam,
   isPredictionRight,
   type Row,
-  summarize,
 } from '../../../../lesson/homework/class-table.ts'
+import { statusOf, summarize } from '../../../../lesson/homework/row-summary.ts'
 import type { Verdict } from '../../../../lesson/homework/verdict.ts'
 import { type HomeworkText, homeworkText } from '../../../i18n/bundled/homework.ts'
 import { useLanguage, useText } from '../../../i18n/text.ts'
 import { Badge } from '../../../ui/badge.tsx'
 import { IconButton } from '../../../ui/icon-button.tsx'
-import { showProblem } from '../catalog/open-source.ts'
 import { useLocalize } from '../text/localize.ts'
 import { columnName, stepName } from './column-name.ts'
 import { removeSubmission, useResults } from './results-store.ts'
-import { openStudentReplay } from './student-replay.tsx'
+import { StepDialog } from './step-dialog.tsx'
 
 const icons = {
   verified: <CircleCheck />,
   none: <Check />,
   pending: <Ellipsis />,
   unverified: <CircleHelp />,
+  outdated: <History />,
   edited: <CircleX />,
   open: <Minus />,
 }
@@ -34,7 +47,7 @@ const markIcons = { prediction: <Zap />, hints: <Lightbulb />, showMe: <Play /> 
 export function ResultsTable({ table }: { readonly table: ClassTable }): ReactNode {
   const text = useText(homeworkText).results
   const localize = useLocalize()
-  const headings = [text.student, text.solved, ...(hasExam(table) ? [text.exam] : []), text.replay]
+  const headings = [text.student, text.score, text.claimed, ...(hasExam(table) ? [text.exam] : []), text.replay]
   return (
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also with the keyboard. */}
@@ -91,15 +104,24 @@ export function ResultsTable({ table }: { readonly table: ClassTable }): ReactNo
 const StudentRow = memo(function StudentRow({ table, row }: { readonly table: ClassTable; readonly row: Row }) {
   const text = useText(homeworkText).results
   const language = useLanguage()
-  const { student, savedAt, lessons } = row.handIn
+  const { student, studentId, savedAt, lessons } = row.handIn
   const time = new Date(savedAt).toLocaleString(language)
   const isNameShared = table.rows.some((other) => other !== row && other.handIn.student === student)
   // A result renders only the row that it belongs to.
   useResults((results) => lessons.filter((work) => results.verifications.has(work)).length)
   const { verifications } = useResults.getState()
-  const summary = summarize(table, row, verifications)
-  const verdict = (['edited', 'pending', 'unverified', 'verified'] as const).find((type) => summary[type] > 0)
-  const tones = { edited: 'danger', pending: 'neutral', unverified: 'warning', verified: 'success' } as const
+  const { status, score, earned, claimed, steps, examPercent, claimedExamPercent } = summarize(
+    table,
+    row,
+    verifications,
+  )
+  const tones = {
+    edited: 'danger',
+    pending: 'neutral',
+    outdated: 'neutral',
+    unverified: 'warning',
+    verified: 'success',
+  } as const
   const doubts = table.columns.flatMap((column, at) => {
     const found = row.cells[at] && cellVerdict(column, row.cells[at], verifications)
     return found?.type === 'unverified' ? [text.doubts[found.doubt]] : []
@@ -116,14 +138,32 @@ const StudentRow = memo(function StudentRow({ table, row }: { readonly table: Cl
             onClick={() => void removeSubmission(row.id)}
           />
         </div>
+        {studentId && (
+          <small>
+            <bdi>{studentId}</bdi>
+          </small>
+        )}
         {isNameShared && <small>{time}</small>}
       </th>
-      <td>{`${summary.solved}/${table.columns.length}`}</td>
+      <td className="homework-score">
+        <strong>{score === undefined ? '–' : `${score}/${steps}`}</strong>
+        {score === undefined && earned > 0 && <small>{text.atLeast(earned)}</small>}
+      </td>
+      <td>{`${claimed}/${steps}`}</td>
       {hasExam(table) && (
-        <td>{summary.examPercent === undefined ? <small>{text.noExam}</small> : `${summary.examPercent}%`}</td>
+        <td className="homework-score">
+          {claimedExamPercent === undefined ? (
+            <small>{text.noExam}</small>
+          ) : (
+            <>
+              <strong>{examPercent === undefined ? '–' : `${examPercent}%`}</strong>
+              {examPercent !== claimedExamPercent && <small>{`${text.claimed}: ${claimedExamPercent}%`}</small>}
+            </>
+          )}
+        </td>
       )}
       <td className="homework-verdict">
-        {verdict && <Badge tone={tones[verdict]}>{text.verdicts[verdict]}</Badge>}
+        {status !== 'none' && <Badge tone={tones[status]}>{text.verdicts[status]}</Badge>}
         {[...new Set(doubts)].map((doubt) => (
           <small key={doubt}>{doubt}</small>
         ))}
@@ -151,9 +191,16 @@ type CellProps = { readonly student: string; readonly column: Column; readonly c
 
 function StepCell({ student, column, cell, verdict }: CellProps): ReactNode {
   const text = useText(homeworkText).results
+  const [isOpen, setIsOpen] = useState(false)
+  const button = useRef<HTMLButtonElement>(null)
+  const close = (): void => {
+    // The table is inert until the dialog is gone.
+    flushSync(() => setIsOpen(false))
+    button.current?.focus()
+  }
   const { work, step } = cell
   if (!work || !step) return <span className="sr-only">{text.states.closed}</span>
-  const state = step.score === 0 ? 'open' : verdict.type
+  const state = step.score === 0 ? 'open' : statusOf(verdict)
   const percent = `${Math.round(step.score * 100)}%`
   const isPartial = step.score > 0 && step.score < 1
   const isWrong = isPredictionRight(column, cell) === false
@@ -167,26 +214,40 @@ function StepCell({ student, column, cell, verdict }: CellProps): ReactNode {
     .filter(Boolean)
     .join(' · ')
   return (
-    <button
-      type="button"
-      className={`homework-cell is-${state}`}
-      aria-label={`${student}, ${columnName(column)}: ${description}`}
-      data-tooltip={description}
-      onClick={() => void openStudentReplay(student, work, column).catch(showProblem)}
-    >
-      {icons[state]}
-      {isPartial && percent}
-      <small>
-        {isWrong && markIcons.prediction}
-        {step.hints > 0 && markIcons.hints}
-        {step.usedShowMe && markIcons.showMe}
-      </small>
-    </button>
+    <>
+      <button
+        ref={button}
+        type="button"
+        className={`homework-cell is-${state === 'verified' && step.usedShowMe ? 'aided' : state}`}
+        aria-haspopup="dialog"
+        aria-label={`${student}, ${columnName(column)}: ${description}`}
+        data-tooltip={description}
+        onClick={() => setIsOpen(true)}
+      >
+        {icons[state]}
+        {isPartial && percent}
+        <small>
+          {isWrong && markIcons.prediction}
+          {step.hints > 0 && markIcons.hints}
+          {step.usedShowMe && markIcons.showMe}
+        </small>
+      </button>
+      {isOpen && (
+        <StepDialog
+          student={student}
+          column={column}
+          work={work}
+          step={step}
+          description={description}
+          onClose={close}
+        />
+      )}
+    </>
   )
 }
 
 function verdictText(verdict: Verdict, text: HomeworkText['results']): string {
-  const label = text.verdicts[verdict.type]
+  const label = text.verdicts[statusOf(verdict)]
   if (verdict.type === 'edited') return `${label}: ${text.edited(Math.round(verdict.score * 100))}`
   return verdict.type === 'unverified' ? `${label}: ${text.doubts[verdict.doubt]}` : label
 }

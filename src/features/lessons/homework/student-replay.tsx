@@ -5,7 +5,7 @@ import type { ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
 import type { Column } from '../../../../lesson/homework/class-table.ts'
 import type { LessonWork } from '../../../../lesson/homework/hand-in.ts'
-import { unpackRuns } from '../../../../lesson/homework/packed-runs.ts'
+import { readableRuns } from '../../../../lesson/homework/packed-runs.ts'
 import { stepReplay } from '../../../../lesson/homework/step-replay.ts'
 import { pause, seek } from '../../../bridge/commands.ts'
 import { homeworkText } from '../../../i18n/bundled/homework.ts'
@@ -22,7 +22,7 @@ import { columnName } from './column-name.ts'
 /** Rejects if the file has no readable recording of the step. */
 export async function openStudentReplay(student: string, work: LessonWork, column: Column): Promise<void> {
   const text = textOf(homeworkText).results
-  const replay = replayOf(work, column.page)
+  const replay = stepReplay(readableRuns(work.runs), column.page)
   if (!replay) throw new Error(`${student}: ${text.noReplay}`)
   const sessionId = newSessionId()
   closeOverlay()
@@ -35,14 +35,6 @@ export async function openStudentReplay(student: string, work: LessonWork, colum
   showPanel('bottom', 'terminal', true)
   openView(column.content?.view ?? homeView)
   await seek(replay.atMs).catch(() => undefined)
-}
-
-function replayOf({ runs }: LessonWork, page: number): ReturnType<typeof stepReplay> {
-  try {
-    return runs === undefined ? undefined : stepReplay(unpackRuns(runs), page)
-  } catch {
-    return undefined
-  }
 }
 
 /** The bar has a root of its own, so that the page's first load needs no code for it. The session is deleted once it is left. */

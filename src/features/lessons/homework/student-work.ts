@@ -1,36 +1,23 @@
-// Finds the attempts that belong to an assignment, opens them, and collects them for a hand-in.
-import type { Attempt } from '../../../../lesson/engine/attempt.ts'
+// Finds the attempts that belong to an assignment, and collects the best of them for a hand-in.
 import type { ExamLink } from '../../../../lesson/exam-draws/exam-link.ts'
 import { type Assignment, examOfItem, seedOfItem } from '../../../../lesson/homework/assignment.ts'
+import { bestWork } from '../../../../lesson/homework/best-work.ts'
 import type { LessonWork } from '../../../../lesson/homework/hand-in.ts'
-import { type Branch, lessonWork, type WorkSource } from '../../../../lesson/homework/lesson-work.ts'
+import type { Branch, WorkSource } from '../../../../lesson/homework/lesson-work.ts'
 import { readLesson } from '../../../../lesson/read-lesson.ts'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
+import type { Recording } from '../../../../workers/contract/recording.ts'
 import { recording } from '../../../bridge/commands.ts'
 import { useSession } from '../../../state/storage/session.ts'
-import { useBranches } from '../../../state/time/branches.ts'
-import { useProgress } from '../catalog/progress.ts'
+import { type SavedBranches, useBranches } from '../../../state/time/branches.ts'
 import { type Exam, useExam } from '../exam/exam.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { runHost } from '../player/run-host.ts'
-import { loadAttempt } from '../player/stored-attempt.ts'
+import { findAttempts, loadAttempt, type StoredAttempt } from '../player/stored-attempt.ts'
 import { loadFiles } from '../sources/library.ts'
 import { keysOfSource, sourceOf } from './lesson-source.ts'
 
 export type CollectedWork = { readonly lesson: Lesson; readonly work: LessonWork }
-
-/** The latest attempt at one of a lesson's copies, if it has this seed. */
-export function findAttempt(
-  keys: readonly string[],
-  seed: number,
-): { readonly sessionId: string; readonly attempt: Attempt } | undefined {
-  for (const key of keys) {
-    const { sessionId = '' } = useProgress.getState()[key] ?? {}
-    const attempt = loadAttempt(sessionId)
-    if (attempt?.seed === seed) return { sessionId, attempt }
-  }
-  return undefined
-}
 
 export function isExamOf(link: ExamLink, exam: Exam | undefined): exam is Exam {
   return !exam?.avoidsRepeats && (['name', 'scope', 'seed', 'draw'] as const).every((key) => exam?.[key] === link[key])
@@ -40,36 +27,48 @@ export function isExamOf(link: ExamLink, exam: Exam | undefined): exam is Exam {
 export async function collectWork(assignment: Assignment | undefined): Promise<CollectedWork[]> {
   if (!assignment) {
     const { sessionId, attempt } = usePlayer.getState()
-    return attempt ? [await collect(sessionId, attempt, { source: await sourceOf(attempt.key) })] : []
+    if (!attempt) return []
+    const found = findAttempts([attempt.key], attempt.seed)
+    if (!found.some((one) => one.sessionId === sessionId)) found.push({ sessionId, attempt })
+    return collect(found, { source: await sourceOf(attempt.key) })
   }
   const collected: CollectedWork[] = []
   for (const source of assignment.items) {
     const link = examOfItem(source, assignment.seed)
-    const found = link ? undefined : findAttempt(await keysOfSource(source), seedOfItem(source, assignment.seed))
-    if (found) collected.push(await collect(found.sessionId, found.attempt, { source }))
+    const found = link ? [] : findAttempts(await keysOfSource(source), seedOfItem(source, assignment.seed))
+    collected.push(...(await collect(found, { source })))
     const { exam } = useExam.getState()
     if (!link || !isExamOf(link, exam) || exam.phase !== 'finished') continue
     for (const [task, { key, sessionId = '', result }] of exam.tasks.entries()) {
       const attempt = loadAttempt(sessionId)
-      if (attempt) collected.push(await collect(sessionId, attempt, { source: key, task, taskScore: result?.score }))
+      if (attempt)
+        collected.push(...(await collect([{ sessionId, attempt }], { source: key, task, taskScore: result?.score })))
     }
   }
   return collected
 }
 
+/** The best of the attempts, or nothing if there are none. */
 async function collect(
-  sessionId: string,
-  attempt: Attempt,
+  attempts: readonly StoredAttempt[],
   part: Pick<WorkSource, 'source' | 'task' | 'taskScore'>,
-): Promise<CollectedWork> {
-  const lesson = readLesson(attempt.key, await loadFiles(attempt.key), attempt.seed)
-  return { lesson, work: lessonWork({ ...part, lesson, attempt, branches: await branchesOf(sessionId) }) }
+): Promise<CollectedWork[]> {
+  const sources: WorkSource[] = []
+  for (const { sessionId, attempt } of attempts) {
+    const lesson = readLesson(attempt.key, await loadFiles(attempt.key), attempt.seed)
+    if (sessionId === useSession.getState().id) {
+      const open = usePlayer.getState().attempt ?? attempt
+      const branches = branchesOf({ recording: await recording(), futures: useBranches.getState() })
+      sources.unshift({ ...part, lesson, attempt: open, branches })
+      // Otherwise another tab has taken the same session further.
+      if (attempt.passed.length <= open.passed.length) continue
+    }
+    sources.push({ ...part, lesson, attempt, branches: branchesOf(await runHost().load(sessionId)) })
+  }
+  const best = bestWork(sources)
+  return best ? [{ lesson: best.source.lesson, work: best.work }] : []
 }
 
-async function branchesOf(sessionId: string): Promise<Branch[]> {
-  const session =
-    sessionId === useSession.getState().id
-      ? { recording: await recording(), futures: useBranches.getState() }
-      : await runHost().load(sessionId)
+function branchesOf(session: { readonly recording: Recording; readonly futures: SavedBranches } | undefined): Branch[] {
   return session ? [{ name: session.futures.current, recording: session.recording }, ...session.futures.others] : []
 }

@@ -14,7 +14,7 @@ function start(...runs: readonly (string | undefined)[]) {
     (one) =>
       ({
         work: { revision: 1, steps: [{ page: 0, score: 1 }], runs: one },
-        isSameRelease: true,
+        releaseOrder: 0,
         lesson: async () => (one === 'unknown lesson' ? undefined : lesson),
       }) as unknown as Job,
   )

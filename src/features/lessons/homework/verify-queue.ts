@@ -7,7 +7,8 @@ import type { Lesson } from '../../../../workers/contract/lesson.ts'
 
 export type Job = {
   readonly work: LessonWork
-  readonly isSameRelease: boolean
+  /** Negative if an earlier release wrote the file, and positive for a later one. */
+  readonly releaseOrder: number
   /** The teacher's copy, with the student's seed. */
   lesson(): Promise<Lesson | undefined>
 }
@@ -31,7 +32,7 @@ export async function runQueue({ next, report, openWorker, signal }: Queue): Pro
     worker = undefined
   }
   const verify = async (job: Job): Promise<Verification> => {
-    const { work, isSameRelease } = job
+    const { work, releaseOrder } = job
     const lesson = await job.lesson()
     if (!lesson || signal.aborted) return { scores: [], doubt: 'no-copy' }
     const claims = claimsOf(lesson, work)
@@ -41,7 +42,7 @@ export async function runQueue({ next, report, openWorker, signal }: Queue): Pro
     const timer = setTimeout(stopWorker, homeworkLimits.replayMs)
     try {
       const findings = await worker.api.verifyRuns(lesson, work.runs, claims)
-      return withVersionDoubt(findings, isSameRelease, work.revision === lesson.revision)
+      return withVersionDoubt(findings, releaseOrder, work.revision - lesson.revision)
     } catch {
       const doubt = worker === undefined ? 'timeout' : 'crashed'
       stopWorker()

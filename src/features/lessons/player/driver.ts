@@ -1,5 +1,5 @@
 // Performs the lesson engine's effects on the page. The rules are in lesson/engine.
-import { type Attempt, solvedCount } from '../../../../lesson/engine/attempt.ts'
+import type { Attempt } from '../../../../lesson/engine/attempt.ts'
 import { drive } from '../../../../lesson/engine/drive.ts'
 import {
   activityOf,
@@ -15,13 +15,12 @@ import { typeInTerminal, typeOnLessonMachine } from '../../../state/input/comman
 import { logInTo, useLesson } from '../../../state/lessons/lesson.ts'
 import { leaveBranch, useBranches } from '../../../state/time/branches.ts'
 import { compareBranch } from '../../../state/views/shown-view.ts'
-import { updateProgress } from '../catalog/progress.ts'
 import { holdPicture, pauseUntilInput } from './pause-until-input.ts'
 import { commitEngineState, usePlayer } from './player-store.ts'
 import { isLive, reportFailure, returnToPresent, rewind } from './run-control.ts'
 import { enterPage, leavePage } from './stage.ts'
 import { replaceText } from './step-file.ts'
-import { saveChange } from './stored-attempt.ts'
+import { saveChange, saveProgress } from './stored-attempt.ts'
 
 /** Changes the attempt at once. Resolves when the effects have ended, or the worker has been replaced; see `whenSetUp`. */
 export async function dispatch(event: LessonEvent): Promise<void> {
@@ -62,9 +61,7 @@ export function whenSetUp(): Promise<void> {
 export function storeAttempt(before: Attempt, attempt: Attempt): void {
   const { sessionId, lesson } = usePlayer.getState()
   saveChange(sessionId, before, attempt)
-  if (!lesson || attempt.exam || attempt.isTalk) return
-  const [solved, total] = [solvedCount(lesson, attempt), lesson.pages.length]
-  updateProgress(attempt.key, { solved, total, isDone: solved === total, sessionId })
+  if (lesson) saveProgress(sessionId, lesson)
 }
 
 /** A solution, as typed into a new terminal. */

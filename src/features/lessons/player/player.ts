@@ -1,6 +1,6 @@
 // Starts and leaves lessons. The player follows the page's session: it shows a lesson whenever the session has an attempt.
 
-import { isOutdated, newAttempt, solvedCount } from '../../../../lesson/engine/attempt.ts'
+import { type Attempt, isOutdated, newAttempt, solvedCount } from '../../../../lesson/engine/attempt.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { isDiagnosis, isPresentable, isTeaching } from '../../../../lesson/lesson-kind.ts'
 import { lessonRecording } from '../../../../lesson/lesson-topology.ts'
@@ -37,7 +37,7 @@ import {
 import { isLive, reportFailure } from './run-control.ts'
 import { runHost } from './run-host.ts'
 import { leaveStage } from './stage.ts'
-import { forgetAttempt, loadAttempt, removeAttempt, saveAttempt } from './stored-attempt.ts'
+import { findAttempts, forgetAttempt, loadAttempt, removeAttempt, saveAttempt, saveProgress } from './stored-attempt.ts'
 
 type Options = {
   readonly seed?: number | undefined
@@ -82,13 +82,14 @@ export async function prepareLesson(
   const ownSeed = seed ?? (isTalk ? 1 : (assigned ?? randomSeed()))
   const lesson = readLesson(key, files, parseIncidentKey(key)?.seed ?? ownSeed)
   if (isTalk && !isPresentable(lesson)) throw new Error(textOf(lessonText).player.notPresentable)
-  const earlierId = examTask === undefined && !isTalk ? useProgress.getState()[key]?.sessionId : undefined
+  const [homework] = seed !== undefined && seed === assigned ? findAttempts([key], seed) : []
+  const earlierId = examTask === undefined && !isTalk ? (homework ?? useProgress.getState()[key])?.sessionId : undefined
   const earlier = earlierId === undefined ? undefined : loadAttempt(earlierId)
   const isUnfinished =
     earlier &&
     (isOutdated(lesson, earlier)
       ? !useProgress.getState()[key]?.isDone
-      : // A new attempt would replace homework that may not have been handed in.
+      : // Finished homework opens as it was left.
         earlier.seed === assigned || solvedCount(lesson, earlier) < lesson.pages.length)
   return {
     savedSessionId: !isFresh && isUnfinished && (seed ?? earlier.seed) === earlier.seed ? earlierId : undefined,
@@ -153,18 +154,24 @@ export async function followSession(): Promise<void> {
     if (isOutdated(lesson, attempt)) return markOutdated()
     const earlierId = attempt.exam || attempt.isTalk ? undefined : useProgress.getState()[attempt.key]?.sessionId
     attachLesson(lesson, files)
+    if (attempt.entries.length === 0) saveProgress(id, lesson, true)
     // The lesson may have lost pages since the attempt began.
     void dispatch({ type: 'open', page: attempt.page })
     // A new attempt replaces the one before, so that the list of sessions has each lesson once.
     if (earlierId && earlierId !== id && attempt.entries.length === 0) {
       const earlier = loadAttempt(earlierId)
-      if (earlier && !isOutdated(lesson, earlier)) void removeAttempt(earlierId)
+      if (earlier && !isOutdated(lesson, earlier)) void removeUnlessHomework(earlierId, earlier).catch(reportFailure)
     }
     await resumeOnCluster()
   } catch (error) {
     reportFailure(error)
     abandonSetUp()
   }
+}
+
+/** An earlier attempt at homework may be the best one. */
+async function removeUnlessHomework(sessionId: string, { key, seed }: Attempt): Promise<void> {
+  if ((await assignedSeed(key, seed)) === undefined) await removeAttempt(sessionId)
 }
 
 /** Leaves the lesson, and goes on with its run as an ordinary session. */

@@ -1,22 +1,64 @@
 // An attempt is stored under the ID of the session that holds its cluster.
-import type { Attempt } from '../../../../lesson/engine/attempt.ts'
+
+import { type Attempt, solvedCount } from '../../../../lesson/engine/attempt.ts'
+import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import { attemptKey } from '../../../state/lessons/lesson.ts'
-import { readLocal, updateLocal, writeLocal } from '../../../state/storage/local-json.ts'
+import { localKeys, readLocal, updateLocal, writeLocal } from '../../../state/storage/local-json.ts'
+import { updateProgress, useProgress } from '../catalog/progress.ts'
 import { runHost } from './run-host.ts'
+
+export type StoredAttempt = { readonly sessionId: string; readonly attempt: Attempt }
 
 export function loadAttempt(sessionId: string): Attempt | undefined {
   const attempt = readLocal(attemptKey(sessionId)) as Attempt | undefined
   return typeof attempt?.key === 'string' && Array.isArray(attempt.entries) ? attempt : undefined
 }
 
+/** The learner's attempts with a seed at any of a lesson's copies: first the one to continue, then the furthest. */
+export function findAttempts(keys: readonly string[], seed: number): StoredAttempt[] {
+  const prefix = attemptKey('')
+  const isCurrent = ({ sessionId, attempt }: StoredAttempt): boolean =>
+    useProgress.getState()[attempt.key]?.sessionId === sessionId
+  return localKeys()
+    .flatMap((key) => {
+      const sessionId = key.slice(prefix.length)
+      const attempt = key.startsWith(prefix) ? loadAttempt(sessionId) : undefined
+      return attempt?.seed === seed && keys.includes(attempt.key) && isProgress(attempt) ? [{ sessionId, attempt }] : []
+    })
+    .sort((a, b) => Number(isCurrent(b)) - Number(isCurrent(a)) || b.attempt.passed.length - a.attempt.passed.length)
+}
+
 export function saveAttempt(sessionId: string, attempt: Attempt): void {
   writeLocal(attemptKey(sessionId), attempt)
 }
 
-/** Keeps the other fields as they are stored, because another tab may have the same attempt open. */
+/**
+ * Keeps the other fields as they are stored, because another tab may have the same attempt open. A tab that has fallen behind writes
+ * nothing: its run conflicts with the stored one, so it is about to continue in a session of its own.
+ */
 export function saveChange(sessionId: string, before: Attempt, change: Partial<Attempt>): void {
   const changed = Object.entries(change).filter(([name, value]) => value !== before[name as keyof Attempt])
-  updateLocal(attemptKey(sessionId), (stored) => ({ ...(stored ?? before), ...Object.fromEntries(changed) }))
+  const after = { ...before, ...change }
+  updateLocal(attemptKey(sessionId), (value) => {
+    const stored = (value ?? before) as Attempt
+    if (isProgress(after) && [before, after].every((own) => own.passed.length < stored.passed.length)) return stored
+    // These describe one run, so those of two tabs must not be mixed.
+    const { entries, passed, passedAt } = after
+    const hasRunChanged = entries !== before.entries || passed !== before.passed
+    return { ...stored, ...Object.fromEntries(changed), ...(hasRunChanged && { entries, passed, passedAt }) }
+  })
+}
+
+/** Updates the lesson's progress from the attempt as it is stored, which may be ahead of this tab's. */
+export function saveProgress(sessionId: string, lesson: Lesson, isNewAttempt = false): void {
+  const attempt = loadAttempt(sessionId)
+  if (!attempt || !isProgress(attempt)) return
+  const [solved, total] = [solvedCount(lesson, attempt), lesson.pages.length]
+  updateProgress(attempt.key, { solved, total, isDone: solved === total, sessionId }, isNewAttempt)
+}
+
+function isProgress({ exam, isTalk }: Attempt): boolean {
+  return !exam && !isTalk
 }
 
 /** The session stays. */
