@@ -13,6 +13,8 @@ export type Command = {
   readonly usage: string
   readonly flags: FlagDefaults
   readonly takesOperands?: boolean
+  /** What standard output gets when the command throws. The arguments may be invalid. */
+  errorOutput?(args: readonly string[], message: string): string
   /** Resolves with the exit code. */
   run(flags: Flags, io: Io): Promise<number>
 }
@@ -28,7 +30,9 @@ export async function runCommand(command: Command, args: readonly string[], io: 
       throw new UsageError(`unexpected argument "${flags.operands[0]}"`)
     return await command.run(flags, io)
   } catch (error) {
-    io.stderr(`error: ${error instanceof Error ? error.message : error}\n`)
+    const message = error instanceof Error ? error.message : String(error)
+    if (command.errorOutput) io.stdout(command.errorOutput(args, message))
+    io.stderr(`error: ${message}\n`)
     if (!(error instanceof UsageError)) return 1
     io.stderr(`\n${command.usage}\n`)
     return 2

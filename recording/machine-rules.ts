@@ -37,7 +37,7 @@ export const problemMessages = {
 export type MachineProblem = { readonly code: keyof typeof problemMessages; readonly value: string }
 
 /** Like IsKubeletLabel in k8s.io/kubelet. The zone has its own field. */
-const reservedLabel =
+export const reservedLabel =
   /^(?!(.*\.)?(node|kubelet)\.kubernetes\.io\/|topology\.kubernetes\.io\/region$)(.*\.)?(kubernetes|k8s)\.io\//
 const privateAddress = /^(192\.168|172\.(1[6-9]|2\d|3[01])|10\.(?!(9[6-9]|10\d|11[01]|244)\.)\d+)\.\d+\.(?!(0|1|255)$)/
 

@@ -34,6 +34,7 @@ function readAction(value: unknown, at: string, machines: MachineNames): Recorde
         text: textAt(input, 'text', at, limits.inputLength),
         file: textAt(input, 'file', at, 300),
         dryRun: flagAt(input, 'dryRun', at),
+        ...(own(input, 'installIn') !== undefined && { installIn: textAt(input, 'installIn', at, 63) }),
       }
     case 'file':
       return { atMs, type, name: textAt(input, 'name', at, 300), base64: base64At(input, 'base64', at) }

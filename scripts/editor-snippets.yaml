@@ -231,3 +231,14 @@ images:
       /: ${5:hello}
       /healthz: ok
 $0
+---
+apiVersion: wheelhouse/v1
+kind: ClusterDescription
+metadata:
+  name: ${1:production}
+storageClasses:
+  - ${2:gp3}
+secrets:
+  - name: ${3:db-credentials}
+    keys:
+      - ${4:password}

@@ -1,5 +1,5 @@
 // Writes public/k8s/schema.json, which the editor completes, explains and checks manifests by: the kinds that this cluster
-// serves, and ImageDescription. Types, enums and required fields come from scripts/api-facts.json (read off a real API server),
+// serves, and the two descriptions. Types, enums and required fields come from scripts/api-facts.json (read off a real API server),
 // descriptions from workers/apis/descriptions.js. Does nothing when it is up to date.
 
 import { createHash } from 'node:crypto'
@@ -7,6 +7,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { descriptions } from '../workers/apis/descriptions.js'
+import { clusterDescriptionSchema } from '../workers/well-known/cluster-description-schema.js'
 import { shortName as short } from './api-descriptions.mjs'
 import { imageDescriptionSchema } from './image-description-schema.mjs'
 
@@ -86,7 +87,7 @@ const servedKinds = [
 const stamp = createHash('sha256')
   .update(readFileSync(fileURLToPath(import.meta.url)))
   .update(readFileSync(join(root, 'workers/apis/descriptions.js')))
-  .update(JSON.stringify(imageDescriptionSchema))
+  .update(JSON.stringify([imageDescriptionSchema, clusterDescriptionSchema]))
   .update(readFileSync(factsFile))
   .update(readFileSync(snippetsFile))
   .digest('hex')
@@ -124,7 +125,7 @@ function editorSchema() {
     }
   }
   const versions = [...new Set(kinds.map((one) => one.apiVersion)), 'wheelhouse/v1']
-  const kindNames = [...kinds.map((one) => one.kind), 'List', 'ImageDescription']
+  const kindNames = [...kinds.map((one) => one.kind), 'List', 'ImageDescription', 'ClusterDescription']
   const customVersion = { type: 'string', pattern: '^(?!.*\\.k8s\\.io/)[a-z0-9-]+(\\.[a-z0-9-]+)+/v\\w+$' }
   const servedKind = { properties: { kind: { enum: kindNames } } }
   const fieldOf = (field) => definitions['core.v1.Pod'].properties[field].description
@@ -143,6 +144,7 @@ function editorSchema() {
       { if: { properties: { apiVersion: customVersion }, required: ['apiVersion'] }, else: servedKind },
       ...kinds.map(({ name, kind }) => branch(kind, { $ref: `#/definitions/${name}` })),
       branch('ImageDescription', imageDescriptionSchema),
+      branch('ClusterDescription', clusterDescriptionSchema),
       branch('List', { properties: { apiVersion: { const: 'v1' }, items: { type: 'array', items: { $ref: '#' } } } }),
     ],
     definitions,

@@ -26,10 +26,10 @@ beforeAll(() => {
 const kindNames = () => schema.properties.kind.anyOf[0]?.enum ?? []
 
 describe('the editor’s schema', () => {
-  it('knows exactly the kinds that the API server lets one create, List and ImageDescription', () => {
+  it('knows exactly the kinds that the API server lets one create, List and the descriptions', () => {
     const created = kinds.filter(({ verbs }) => verbs.includes('create'))
     expect([...kindNames()].sort()).toEqual(
-      [...new Set([...created.map(({ kind }) => kind), 'List', 'ImageDescription'])].sort(),
+      [...new Set([...created.map(({ kind }) => kind), 'List', 'ImageDescription', 'ClusterDescription'])].sort(),
     )
   })
 

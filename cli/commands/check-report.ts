@@ -1,18 +1,12 @@
 // The text that `wheelhouse check` prints. A problem starts with `file:line:`, which editors and CI systems turn into a link.
-import type { StandInWarning } from '../../workers/contract/problems.ts'
-import type { Problem, Rehearsal } from '../../workers/sdk/api.ts'
+import type { Problem, Rehearsal, Report } from '../../workers/sdk/api.ts'
 
-type CheckResult = {
-  readonly problems: readonly Problem[]
-  readonly rehearsals: readonly Rehearsal[]
-  readonly errors: readonly string[]
-  readonly warnings: readonly StandInWarning[]
-  /** The problems that `--stand-ins` acted on. */
-  readonly standIns: readonly Problem[]
-}
+type CheckResult = Report & { readonly rehearsals: readonly Rehearsal[] }
+
+const maxNames = 8
 
 export function checkReport(
-  { problems, rehearsals, errors, warnings, standIns }: CheckResult,
+  { problems, notChecked, accepted, rehearsals, errors, warnings, standIns, coverage }: CheckResult,
   addsStandIns: boolean,
 ): string {
   const count = problems.length + errors.length
@@ -20,26 +14,66 @@ export function checkReport(
   const blocks = [
     standIns.length > 0 &&
       `Stand-ins were added for these. Make sure that your cluster has them:\n${indent(standIns.map(({ title }) => title))}`,
-    ...warnings.map(({ image, message }) => `Warning: ${image}\n${indent([message])}`),
+    ...warnings.map(({ image, message, source }) =>
+      `${placeOf(source)}Warning: ${image}`.trimEnd().concat('\n', indent([message])),
+    ),
+    notChecked.length > 0 &&
+      `Not checked:\n${indent(notChecked.flatMap((one) => [headingOf(one), `  ${one.title}`, `  ${one.basis === 'cluster' ? 'This depends on your cluster.' : 'The simulation cannot tell whether this happens on a real cluster.'}`]))}`,
+    accepted.length > 0 &&
+      `Accepted:\n${indent(accepted.flatMap((one) => [headingOf(one), `  ${one.title}`, `  Reason: ${one.reason}`]))}`,
     ...errors,
     ...problems.map(problemText),
     count === 0 ? 'No problems found.' : `${count} ${count === 1 ? 'problem' : 'problems'} found.`,
     !addsStandIns &&
-      problems.some(({ standIn }) => standIn) &&
-      'If your own cluster has what is missing here, add --stand-ins.',
+      problems.some(({ basis }) => basis === 'cluster') &&
+      'If your own cluster has what is missing here, list it in a ClusterDescription. Without one, add --stand-ins.',
     ...rehearsals.map(rehearsalText),
     images.length > 0 &&
       `These images have no description, so they are assumed to start at once, pass their probes and stop at once on SIGTERM:\n${indent(images)}`,
     rehearsals.length > 0 && 'This is a simulation. Times and counts will differ on a real cluster.',
+    coverageText(coverage, notChecked.length),
   ]
-  return `${blocks.filter(Boolean).join('\n\n')}\n`
+  // Names and logs are the user's text, and must not control the terminal.
+  return `${blocks
+    .filter(Boolean)
+    .join('\n\n')
+    .replace(/[^\P{Cc}\n\t]/gu, '')}\n`
 }
 
-function problemText({ object, source, title, effects, advice, evidence, command }: Problem): string {
-  const place = source ? `${source.file}:${source.line}: ` : ''
+function coverageText({ files, skipped, workloads, images }: Report['coverage'], notChecked: number): string {
+  const { ready, notReady, idle } = workloads
+  const named = (label: string, names: readonly string[]): string[] =>
+    names.length === 0
+      ? []
+      : [
+          `  ${label}: ${names.slice(0, maxNames).join(', ')}${names.length > maxNames ? ` and ${names.length - maxNames} more` : ''}`,
+        ]
+  return `Coverage:\n${indent([
+    `Files: ${files.length} read, ${skipped.filter(({ object }) => !object).length} skipped`,
+    ...skipped.map(({ file, object, reason }) => `  Skipped ${object ? `${object} in ` : ''}${file}: ${reason}`),
+    `Workloads: ${ready.length} of ${ready.length + notReady.length} ready`,
+    ...named('Not ready', notReady),
+    ...named('Ran no pod', idle),
+    `Images: ${images.modeled.length} modeled, ${images.described.length} described, ${images.guessed.length} guessed`,
+    ...named('Guessed', images.guessed),
+    ...named('Not run', images.notRun),
+    ...(notChecked > 0 ? [`Findings not checked: ${notChecked}`] : []),
+  ])}`
+}
+
+function placeOf(source: Problem['source']): string {
+  return source ? `${source.file}:${source.line}: ` : ''
+}
+
+function headingOf({ source, object }: Problem): string {
+  return placeOf(source) + object
+}
+
+function problemText(problem: Problem): string {
+  const { title, cause, basis, effects, advice, evidence, command } = problem
   const quoted = evidence.split('\n').map((line) => line && `> ${line}`)
   const details = [advice, ...quoted, ...effects.map(({ message }) => `- ${message}`), command && `$ ${command}`]
-  return `${place}${object}\n${indent([title, ...details.flatMap((line) => line || [])])}`
+  return `${headingOf(problem)}\n${indent([title, ...details.flatMap((line) => line || []), `cause: ${cause}, basis: ${basis}`])}`
 }
 
 function rehearsalText({ scenario, completed, unavailableSeconds, failedRequests, message }: Rehearsal): string {

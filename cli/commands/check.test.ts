@@ -1,5 +1,6 @@
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { invoke, temporaryDirectory } from '../testing/invoke.ts'
 
 const deployment = (name: string, container: string): string => `apiVersion: apps/v1
@@ -20,7 +21,12 @@ it('waits for a slow starter, and exits with 0', async () => {
 env: [{name: START_DELAY_SECONDS, value: '400'}]
 readinessProbe: {httpGet: {path: /healthz, port: 8080}}`
   const directory = temporaryDirectory({ 'slow.yaml': deployment('slow', container) })
-  expect(await invoke('check --nodes 1', [directory])).toEqual({ code: 0, stdout: 'No problems found.\n', stderr: '' })
+  expect(await invoke('check --nodes 1', [directory])).toEqual({
+    code: 0,
+    stdout:
+      'No problems found.\n\nCoverage:\n  Files: 1 read, 0 skipped\n  Workloads: 1 of 1 ready\n  Images: 1 modeled, 0 described, 0 guessed\n',
+    stderr: 'Starting a cluster...\nInstalling 1 document...\nWatching the pods...\n',
+  })
 })
 
 it('finds crash loops that start late, a missing object and a rejected document', async () => {
@@ -41,7 +47,7 @@ it('finds crash loops that start late, a missing object and a rejected document'
   expect([code, errors]).toEqual([1, []])
 })
 
-it('prints the file, the line and a command, and fails on a file without objects', async () => {
+it('prints the file, the line and a command, and names a file without objects', async () => {
   const directory = temporaryDirectory({
     'app.yaml': deployment('web', 'image: nginx\nenvFrom: [{secretRef: {name: token}}]'),
     'empty.yaml': '# nothing\n',
@@ -49,7 +55,7 @@ it('prints the file, the line and a command, and fails on a file without objects
   const { code, stdout } = await invoke('check --nodes 1 --until 60s', [directory])
   expect(stdout).toContain(`${join(directory, 'app.yaml')}:12: Deployment/default/web\n`)
   expect(stdout).toMatch(/token.*\n {2}\$ kubectl /s)
-  expect(stdout).toContain('empty.yaml: no objects passed to apply')
+  expect(stdout).toContain('empty.yaml: no objects')
   expect(code).toBe(1)
 })
 
@@ -86,14 +92,81 @@ it('sends requests to find a call to a wrong port, and quotes why a document was
   expect(stdout).toContain('2 problems found.')
 })
 
-it('says how to build a kustomization', async () => {
-  const { code, stderr } = await invoke('check', [temporaryDirectory({ 'kustomization.yml': 'resources: []' })])
-  expect([code, stderr]).toEqual([2, expect.stringContaining('kubectl kustomize')])
+it('builds an overlay with its base, and annotates the line in the base', async () => {
+  const directory = temporaryDirectory({
+    'base/kustomization.yml': 'resources: ["a,b.yaml"]',
+    'base/a,b.yaml': deployment('web', 'image: busybox\ncommand: [sh, -c, "echo 5% \'##[error]\' >&2; exit 1"]'),
+    'prod/kustomization.yaml': 'resources: [../base]\nnamePrefix: prod-',
+  })
+  vi.stubEnv('GITHUB_ACTIONS', 'true').stubEnv('GITHUB_WORKSPACE', directory)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const { stdout, stderr } = await invoke('check --nodes 1 --until 100s -R', [directory])
+  expect(stderr).toMatch(/^::error file=base\/a%2Cb.yaml,line=\d+,title=Deployment\/default\/prod-web .*%0A.*5%25/m)
+  expect(stdout).toContain('1 problem found.')
+  expect(stdout).not.toContain('##[')
 })
 
-it('says how to render a chart', async () => {
-  const { code, stderr } = await invoke('check', [temporaryDirectory({ 'Chart.yaml': 'name: shop' })])
-  expect([code, stderr]).toEqual([2, expect.stringContaining('helm template')])
+it('installs a chart with its hooks in order, a large CRD and an encrypted Secret', async () => {
+  const hook = (event: string, reference: string): string =>
+    `apiVersion: v1\nkind: Pod\nmetadata: {name: ${event}, annotations: {helm.sh/hook: ${event}}}\nspec:\n  restartPolicy: Never\n  containers:\n  - name: a\n    image: busybox\n    envFrom: [{secretRef: {name: ${reference}}}]\n`
+  const directory = temporaryDirectory({
+    'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0',
+    'crds/big.yaml': `apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: bigs.example.com}\nspec: {group: example.com, scope: Namespaced, names: {kind: Big, plural: bigs}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, description: ${'x'.repeat(270_000)}}}}]}`,
+    'templates/big.yaml': 'apiVersion: example.com/v1\nkind: Big\nmetadata: {name: one}',
+    'templates/secret.yaml':
+      'apiVersion: v1\nkind: Secret\nmetadata:\n  name: {{ .Values.name }}\ndata: {a: "ENC[AES256_GCM,data:x]"}\nsops: {version: 3.9.0}',
+    'templates/before.yaml': hook('pre-install', 'own'),
+    'templates/after.yaml': hook('post-install', 'platform'),
+    'templates/test.yaml': hook('test', 'absent'),
+  })
+  expect(
+    JSON.parse((await invoke('check --nodes 1 --stand-ins --json --set name=own', [directory])).stdout),
+  ).toMatchObject({
+    problems: [{ missing: 'Secret/default/own', source: { file: join(directory, 'templates/before.yaml'), line: 9 } }],
+    standIns: [{ missing: 'Secret/default/platform' }],
+    errors: [],
+    coverage: { skipped: [{ object: 'Secret/own' }, { object: 'Pod/test' }], workloads: { notReady: [] } },
+  })
+})
+
+it('drafts a description of the cluster, and then makes up nothing else', async () => {
+  const reads = (secret: string, key: string): string =>
+    `image: nginx\nenv: [{name: A, valueFrom: {secretKeyRef: {name: ${secret}, key: ${key}}}}]`
+  const gpu = deployment('gpu', `${reads('database', 'url')}\nresources: {limits: {memory: 16Gi, nvidia.com/gpu: 1}}`)
+  const directory = temporaryDirectory({ 'app.yaml': `${gpu}      nodeSelector: {kubernetes.io/arch: arm64}\n` })
+  const draft = join(directory, 'cluster.yaml')
+  expect((await invoke('check --nodes 1 --draft-cluster', [draft, directory])).code).toBe(0)
+  expect((await invoke('check --draft-cluster', [draft, directory])).code).toBe(2)
+
+  const accept =
+    'accept:\n- {cause: missing-object, object: Secret/later, reason: Comes later}\n- {cause: taint, reason: Old}\n'
+  writeFileSync(draft, readFileSync(draft, 'utf8') + accept)
+  const more = [
+    deployment('name', reads('databse', 'url')),
+    deployment('key', reads('database', 'uri')),
+    deployment('known', reads('later', 'a')),
+  ]
+  // As Windows PowerShell writes it.
+  writeFileSync(join(directory, 'more.yaml'), `\ufeff${more.join('---\n')}`, 'utf16le')
+  expect(JSON.parse((await invoke('check --json', [directory])).stdout)).toMatchObject({
+    problems: [
+      { missing: 'Secret/default/databse', advice: expect.stringContaining('`database`') },
+      { cause: 'missing-key' },
+    ],
+    accepted: [{ object: 'Deployment/default/known', reason: 'Comes later' }],
+    warnings: [{ message: '`taint` is accepted, but there is no such finding.' }],
+    coverage: { workloads: { ready: ['Deployment/default/gpu'] } },
+  })
+})
+
+it.each([
+  ['--bogus', '', 2, 'unknown flag'],
+  ['missing.yaml', '', 2, 'cannot read missing.yaml'],
+  ['--nodes 0', deployment('web', 'image: nginx').replace('spec:', 'spec:\n  replicas: 20000'), 2, 'the limit is 5000'],
+  ['--nodes 0 --until 1s', 'services: {}', 1, 'no objects passed to apply'],
+])('prints JSON when it cannot check anything: %s', async (flags, text, exitCode, error) => {
+  const { code, stdout } = await invoke(`check --json ${flags}`, [temporaryDirectory({ 'a.yaml': text })])
+  expect([code, JSON.parse(stdout).errors]).toEqual([exitCode, [expect.stringContaining(error)]])
 })
 
 it('reads subdirectories into a namespace, and adds stand-ins for all but a typo', async () => {
@@ -112,5 +185,5 @@ it('reads subdirectories into a namespace, and adds stand-ins for all but a typo
     warnings: [{ image: 'acme/api:1' }],
     errors: [],
   })
-  expect((await invoke('check --nodes 0 --until 1s', [directory])).stderr).toContain('Add -R to read them')
+  expect((await invoke('check --nodes 0 --until 1s', [directory])).stdout).toContain('Add -R to read it')
 })

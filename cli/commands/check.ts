@@ -1,25 +1,53 @@
-import type { Pod } from '../../workers/apis/core/types.ts'
-import { standInWarnings } from '../../workers/playground/stand-in-warnings.ts'
+import { existsSync, writeFileSync } from 'node:fs'
+import type { Report } from '../../workers/sdk/api.ts'
 import { allowDownloadUsage } from '../allow-download.ts'
 import type { Command } from '../command.ts'
 import { UsageError } from '../flags.ts'
 import { createCluster } from '../node-sdk.ts'
-import { applyManifests, applyWithStandIns } from './check-apply.ts'
 import { checkReport } from './check-report.ts'
+import { findSources } from './check-sources.ts'
 import { clusterUsage } from './cluster-flags.ts'
+import { githubAnnotations, withoutCommands } from './github-annotations.ts'
 import { manifestRunFlags, readManifestRun, runUntil } from './manifest-run.ts'
 
+const draftComment = `# What the check had to assume about your cluster. Remove what your cluster lacks, and correct the rest.
+# With this file among its inputs, the check makes up nothing else.
+`
+
+const emptyReport: Report = {
+  problems: [],
+  errors: [],
+  notChecked: [],
+  accepted: [],
+  standIns: [],
+  warnings: [],
+  coverage: {
+    files: [],
+    skipped: [],
+    workloads: { ready: [], notReady: [], idle: [] },
+    images: { modeled: [], described: [], guessed: [], notRun: [] },
+  },
+  clusterDraft: '',
+}
+
+const toJson = (result: object): string => `${withoutCommands(JSON.stringify(result, null, 2), true)}\n`
+
 export const checkCommand: Command = {
-  usage: `Apply manifests to a new cluster, wait until it settles, and print what is wrong.
+  usage: `Install an application in a new cluster, wait until it settles, and print what is wrong.
 Exits with 1 if there is a problem, or a rehearsal does not complete.
 
 Usage: wheelhouse check FILE... [flags]
 
-FILE is a YAML or JSON file, a directory of them, an https:// URL, or - for standard input.
+FILE is a YAML or JSON file, a directory of them, a chart, a kustomization, an https:// URL, or - for standard input.
+A ClusterDescription among the files says what your own cluster has, and which findings you accept.
 
 Flags:
   --rehearse            Also rehearse a rollout, a drain and a node failure
-  --stand-ins           Add what your own cluster probably has, such as Secrets, classes, CRDs and a load balancer
+  --stand-ins           Add what your own cluster probably has, such as Secrets, classes, CRDs and nodes
+  --draft-cluster FILE  As --stand-ins, and write what was assumed to a new file, as a ClusterDescription
+  -f, --values FILE     Values for a chart (repeatable)
+  --set KEY=VALUE       A value for a chart (repeatable)
+  --release NAME        The name of a chart's release (default release-name)
   -n, --namespace NAME  Create this namespace, and use it for documents that name none
   -R, --recursive       Also read subdirectories
   --json                Print the result as JSON
@@ -28,37 +56,69 @@ Flags:
   -o FORMAT             wide: text (default); json: as --json; trace: every event, then the text
 ${clusterUsage}
 ${allowDownloadUsage}`,
-  flags: { ...manifestRunFlags, rehearse: false, json: false, 'stand-ins': false, n: '', namespace: 'default' },
+  flags: {
+    ...manifestRunFlags,
+    rehearse: false,
+    json: false,
+    'stand-ins': false,
+    n: '',
+    namespace: 'default',
+    'draft-cluster': '',
+    f: '',
+    values: '',
+    set: '',
+    release: '',
+  },
   takesOperands: true,
-  async run(flags, io) {
-    const { untilMs, speed, format, options, manifests } = await readManifestRun('check', flags, io)
+  errorOutput: (args, message) =>
+    /(^| )(--json(=true)?|-o[ =]?json)( |$)/.test(args.join(' '))
+      ? toJson({ ...emptyReport, rehearsals: [], errors: [message] })
+      : '',
+  async run(flags, rawIo) {
+    const isOnGitHub = process.env['GITHUB_ACTIONS'] === 'true'
+    const safe = (text: string): string => (isOnGitHub ? withoutCommands(text) : text)
+    const io = {
+      ...rawIo,
+      stdout: (text: string) => rawIo.stdout(safe(text)),
+      stderr: (text: string) => rawIo.stderr(safe(text)),
+    }
+    const { untilMs, speed, format, options } = readManifestRun('check', flags, io)
     if (flags.has('json') && format === 'trace') flags.reject('o', 'json or wide with --json')
     const namespaceFlag = flags.has('n') ? 'n' : 'namespace'
     const namespace = flags.text(namespaceFlag)
     if (!/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/.test(namespace)) flags.reject(namespaceFlag, 'the name of a namespace')
-    if (flags.has('stand-ins') && (flags.has('until') || flags.has('speed')))
-      throw new UsageError('--stand-ins cannot be used with --until or --speed')
+    const standInFlag = ['stand-ins', 'draft-cluster'].find((name) => flags.has(name))
+    const isPaced = flags.has('until') || flags.has('speed')
+    if (standInFlag && isPaced) throw new UsageError(`--${standInFlag} cannot be used with --until or --speed`)
+    const draftFile = flags.text('draft-cluster')
+    if (flags.has('draft-cluster') && (/^-?$/.test(draftFile) || existsSync(draftFile)))
+      flags.reject('draft-cluster', 'a file that does not exist yet')
+    const { sources, skipped } = await findSources(flags)
+
+    const onProgress = (message: string): void => io.stderr(`${message}...\n`)
+    onProgress('Starting a cluster')
     const cluster = await createCluster(options)
-    const { standIns, failures } = flags.has('stand-ins')
-      ? await applyWithStandIns(cluster, manifests, namespace)
-      : { standIns: [], failures: await applyManifests(cluster, manifests, namespace) }
-    if (flags.has('until') || flags.has('speed')) await runUntil(cluster, untilMs, speed)
-    const problems = await cluster.problems({ settle: !flags.has('until'), traffic: !flags.has('until') })
-    // A rejected document is a problem already. These are files that could not be applied at all.
-    const errors = failures
-      .filter(({ path }) => !problems.some(({ source }) => source?.file === path))
-      .map(({ path, message }) => (message.startsWith(path) ? message : `${path}: ${message}`))
-    const objects = await cluster.objects()
-    const ofKind = (kind: string): readonly unknown[] => objects.filter((object) => object.kind === kind)
-    const warnings = standInWarnings(ofKind('Event'), ofKind('Pod') as readonly Pod[])
+    await cluster
+      .install(sources, { namespace, onProgress, ...((standInFlag || isPaced) && { standIns: !isPaced }) })
+      .catch((error: unknown) => {
+        throw error instanceof RangeError ? new UsageError(error.message) : error
+      })
+    onProgress('Watching the pods')
+    if (isPaced) await runUntil(cluster, untilMs, speed)
+    const report = await cluster.report({ settle: !flags.has('until'), traffic: !flags.has('until') })
+    const { problems, errors } = report
+    report.coverage.skipped.push(...skipped)
+    if (draftFile) {
+      writeFileSync(draftFile, draftComment + report.clusterDraft, { flag: 'wx' })
+      io.stderr(`Wrote ${draftFile}. Review it, and pass it to the check with your manifests.\n`)
+    }
+    if (flags.has('rehearse')) onProgress('Rehearsing')
     const rehearsals = flags.has('rehearse') ? await cluster.rehearse() : []
     await cluster.close()
-    const result = { problems, rehearsals, errors, warnings, standIns }
-    io.stdout(
-      flags.has('json') || format === 'json'
-        ? `${JSON.stringify(result, null, 2)}\n`
-        : checkReport(result, flags.has('stand-ins')),
-    )
+    const result = { ...report, rehearsals }
+    io.stdout(flags.has('json') || format === 'json' ? toJson(result) : checkReport(result, standInFlag !== undefined))
+    // The runner reads commands from both streams, and standard output may be JSON.
+    if (isOnGitHub) rawIo.stderr(githubAnnotations(report, process.env['GITHUB_WORKSPACE'] ?? '.'))
     return problems.length + errors.length > 0 || rehearsals.some(({ completed }) => !completed) ? 1 : 0
   },
 }

@@ -1,4 +1,4 @@
-// What `run` and `check` share: reading manifests, and the flags that set up and pace the cluster.
+// The flags of `run` and `check` that set up and pace the cluster, and how `run` reads its manifests.
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
@@ -12,9 +12,7 @@ import type { Io } from '../command.ts'
 import { asUsage, type FlagDefaults, type Flags, UsageError } from '../flags.ts'
 import { clusterFlags, clusterOptions } from './cluster-flags.ts'
 
-export type Manifest = {
-  /** As the user knows it. */
-  readonly path: string
+type Manifest = {
   /** Safe as the value of kubectl's -f, between single quotes. */
   readonly name: string
   /** Undefined for a URL. */
@@ -26,7 +24,6 @@ type ManifestRun = {
   readonly speed: number
   readonly format: 'wide' | 'json' | 'trace'
   readonly options: ClusterOptions
-  readonly manifests: readonly Manifest[]
 }
 
 const paceMs = 50
@@ -41,7 +38,7 @@ export const manifestRunFlags: FlagDefaults = {
   'allow-download': '',
 }
 
-export async function readManifestRun(command: string, flags: Flags, io: Io): Promise<ManifestRun> {
+export function readManifestRun(command: string, flags: Flags, io: Io): ManifestRun {
   if (flags.operands.length === 0) throw new UsageError(`${command} needs at least one file`)
   const untilMs = asUsage(() => durationMs('--until', flags.text('until')))
   const speed = flags.text('speed') === 'max' ? Number.POSITIVE_INFINITY : flags.number('speed')
@@ -49,9 +46,6 @@ export async function readManifestRun(command: string, flags: Flags, io: Io): Pr
   const format = flags.choice('o', ['wide', 'json', 'trace'])
   const downloader = allowDownloads(flags.list('allow-download'))
   const options = { ...clusterOptions(flags), download: downloadWith(downloader) }
-  const isRecursive = flags.has('R') || flags.has('recursive')
-  const read = await Promise.all(flags.operands.map((path) => readManifests(path, isRecursive, io)))
-  const manifests = read.flat().sort(descriptionsFirst)
 
   const onTrace = ({ atMs, source, text }: TraceEntry): void =>
     io.stdout(`${(atMs / 1000).toFixed(3).padStart(9)} ${source}: ${text}\n`)
@@ -61,9 +55,14 @@ export async function readManifestRun(command: string, flags: Flags, io: Io): Pr
     untilMs,
     speed,
     format,
-    manifests,
     options: { ...options, onNoEffect, ...(format === 'trace' && { onTrace }) },
   }
+}
+
+export async function readOperands(flags: Flags, io: Io): Promise<Manifest[]> {
+  const isRecursive = flags.has('R') || flags.has('recursive')
+  const read = await Promise.all(flags.operands.map((path) => readManifests(path, isRecursive, io)))
+  return read.flat().sort(descriptionsFirst)
 }
 
 function downloadWith(downloader: Downloader): (url: string) => Promise<Uint8Array | undefined> {
@@ -75,14 +74,12 @@ function downloadWith(downloader: Downloader): (url: string) => Promise<Uint8Arr
 }
 
 async function readManifests(path: string, isRecursive: boolean, io: Io): Promise<Manifest[]> {
-  if (/^https?:\/\//.test(path))
-    return [{ path, name: path.replace(/[,']/g, (char) => (char === ',' ? '%2C' : '%27')) }]
-  if (path === '-') return [{ path: '<stdin>', name: 'STDIN', content: await buffer(process.stdin) }]
+  if (/^https?:\/\//.test(path)) return [{ name: path.replace(/[,']/g, (char) => (char === ',' ? '%2C' : '%27')) }]
+  if (path === '-') return [{ name: 'STDIN', content: await buffer(process.stdin) }]
   try {
     const files = statSync(path).isDirectory() ? manifestsIn(path, isRecursive, io) : [path]
     // kubectl splits the value of -f at commas and expands patterns.
     return files.map((file) => ({
-      path: file,
       name: basename(file).replace(/[,'"*?[\]\\]/g, '_'),
       content: readFileSync(file),
     }))

@@ -2,7 +2,7 @@ import { allowDownloadUsage } from '../allow-download.ts'
 import type { Command } from '../command.ts'
 import { createCluster } from '../node-sdk.ts'
 import { clusterUsage } from './cluster-flags.ts'
-import { manifestRunFlags, readManifestRun, runUntil } from './manifest-run.ts'
+import { manifestRunFlags, readManifestRun, readOperands, runUntil } from './manifest-run.ts'
 
 export const runManifestsCommand: Command = {
   usage: `Apply manifests to a new cluster, run it, and print the result. Exits with 1 if a manifest is rejected.
@@ -21,7 +21,8 @@ ${allowDownloadUsage}`,
   flags: manifestRunFlags,
   takesOperands: true,
   async run(flags, io) {
-    const { untilMs, speed, format, options, manifests } = await readManifestRun('run', flags, io)
+    const { untilMs, speed, format, options } = readManifestRun('run', flags, io)
+    const manifests = await readOperands(flags, io)
     const cluster = await createCluster(options)
     let exitCode = 0
     const exec = async (line: string, print: (text: string) => void): Promise<void> => {

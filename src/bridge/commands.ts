@@ -137,6 +137,8 @@ export const apply = (text: string, file: string, dryRun: boolean): Promise<read
   })
 const describedWorkloads: ClusterApi['describedWorkloads'] = (text) => api().describedWorkloads(text)
 export const draftImageDescription = (images: readonly string[]): Promise<string> => api().draftImageDescription(images)
+export const draftClusterDescription = (): Promise<string> => api().draftClusterDescription()
+export const planDescribedNodes: ClusterApi['planDescribedNodes'] = () => api().planDescribedNodes()
 export const planImport = (text: string): ReturnType<ClusterApi['planImport']> => api().planImport(text)
 export const putFile = (name: string, base64: string): Promise<void> =>
   act({ type: 'file', name, base64 }, (cluster) => cluster.putFile(name, base64)).then((warning) => {

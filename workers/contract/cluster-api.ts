@@ -13,6 +13,7 @@ import type { ObjectDetails } from './object-details.ts'
 import type { Speed, StepGoal } from './playback.ts'
 import type { ObjectKey, Problem } from './problems.ts'
 import type { Recording, Replayed } from './recording.ts'
+import type { NodePlan } from './report.ts'
 import type { Target } from './target.ts'
 import type { Completion, TerminalId } from './terminal.ts'
 import type { RunOutcome, TimelineView } from './timeline.ts'
@@ -51,6 +52,10 @@ export type ClusterApi = {
   apply(text: string, file: string, dryRun: boolean): Promise<readonly DocumentResult[]>
   /** Prepares a `kubectl get -o yaml` dump for a new cluster. The running cluster is not affected. */
   planImport(text: string): Promise<ImportPlan>
+  /** The YAML of a ClusterDescription to edit, with what the application needs and does not bring. */
+  draftClusterDescription(): Promise<string>
+  /** What would replace the workers with the node pools of the applied ClusterDescription. */
+  planDescribedNodes(): Promise<NodePlan>
   /** The YAML of an ImageDescription to edit: the images' current settings, or else what their pods declare. */
   draftImageDescription(images: readonly string[]): Promise<string>
   /** The workloads with a running pod whose image the ImageDescriptions in `text` name. */

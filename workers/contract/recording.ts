@@ -25,7 +25,14 @@ export type RecordedInput = {
    */
   readonly result?: number
 } & (
-  | { readonly type: 'apply'; readonly text: string; readonly file: string; readonly dryRun: boolean }
+  | {
+      readonly type: 'apply'
+      readonly text: string
+      readonly file: string
+      readonly dryRun: boolean
+      /** Installs the text as its own tool would, with this as the default namespace. */
+      readonly installIn?: string
+    }
   | { readonly type: 'file'; readonly name: string; readonly base64: string }
   /** The bytes of a real URL, or why they could not be fetched. */
   | { readonly type: 'download'; readonly url: string; readonly base64: string; readonly failure?: DownloadFailure }

@@ -1,6 +1,6 @@
 // The editor's Apply: writes the text to a file on the laptop, and runs kubectl apply on it.
 
-import { applyManifest } from '../clients/kubectl/apply-manifest.ts'
+import { type ApplyRequest, applyManifest } from '../clients/kubectl/apply-manifest.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { DocumentResult } from '../contract/documents.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
@@ -9,14 +9,15 @@ const home = '/home/user'
 
 export function applyText(
   { simulation }: Cluster,
-  { text, file, dryRun }: { readonly text: string; readonly file: string; readonly dryRun: boolean },
+  request: Omit<ApplyRequest, 'done'>,
 ): Outcome<readonly DocumentResult[]> {
+  const { text, file, dryRun } = request
   const laptop = simulation.machine('laptop')
   if (!laptop) throw new Error('the topology has no laptop')
   const { outcome, settle } = pendingOutcome<readonly DocumentResult[]>()
   simulation.input('apply', { file, dryRun }, () => {
     laptop.disk.install(`${home}/${baseName(file)}`, text)
-    laptop.start('kubectl', applyManifest({ text, file, dryRun, done: settle }))
+    laptop.start('kubectl', applyManifest({ ...request, done: settle }))
   })
   return outcome
 }

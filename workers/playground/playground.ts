@@ -19,10 +19,11 @@ import type { ObjectDetails } from '../contract/object-details.ts'
 import type { Speed, StepGoal } from '../contract/playback.ts'
 import type { Problem } from '../contract/problems.ts'
 import type { Recording, Replayed } from '../contract/recording.ts'
+import type { NodePlan } from '../contract/report.ts'
 import type { Target } from '../contract/target.ts'
 import type { Completion, TerminalId } from '../contract/terminal.ts'
 import type { RunOutcome, TimelineView } from '../contract/timeline.ts'
-import type { MachineChange } from '../contract/topology.ts'
+import type { MachineChange, TopologyMachine } from '../contract/topology.ts'
 import type { ViewName, ViewResult } from '../contract/view-models/view-result.ts'
 import type { WalkthroughMove, WalkthroughView } from '../contract/walkthrough.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
@@ -38,6 +39,7 @@ import type { Run } from './saved/run.ts'
 import type { RunDriver } from './saved/run-driver.ts'
 import type { RunSaver } from './saved/run-saver.ts'
 import type { FlowLog } from './traffic/flow-log.ts'
+import type { ViewContext } from './views/view-context.ts'
 import type { WalkthroughPlayer } from './walkthrough/walkthrough-player.ts'
 
 export class Playground implements ClusterApi {
@@ -188,6 +190,25 @@ export class Playground implements ClusterApi {
     return (await import('./draft-description.ts')).draftDescription(images, objects, cluster.simulation)
   }
 
+  async draftClusterDescription(): Promise<string> {
+    return (await import('./check/page-queries.ts')).draftClusterDescription(await this.viewContext(), this.machines)
+  }
+
+  async planDescribedNodes(): Promise<NodePlan> {
+    return (await import('./check/page-queries.ts')).planDescribedNodes(await this.viewContext(), this.machines)
+  }
+
+  /** The projection at the time shown. */
+  async viewContext(): Promise<ViewContext> {
+    const views = await import('./views/view-context.ts')
+    const { projector, time } = this.#running()
+    return new views.ViewContext(projector, time.shownMs)
+  }
+
+  get machines(): readonly TopologyMachine[] {
+    return [...this.#running().cluster.machines.values()]
+  }
+
   async exec(typed: string, terminal?: TerminalId, isVerbatim = false): Promise<number> {
     const previous = this.inputs.findLast((input) => input.type === 'exec' && (input.terminal ?? 0) === (terminal ?? 0))
     const line = isVerbatim ? typed : expandHistory(typed, previous?.type === 'exec' ? previous.line : undefined)
@@ -249,8 +270,8 @@ export class Playground implements ClusterApi {
     await this.#begun.outcome.result
     const { queryView } = await import('./views/query-view.ts')
     return queryView(name, totalsSinceMs, () => {
-      const { projector, time } = this.#running()
-      return { projector, atMs: time.shownMs, flows: this.trafficFlows }
+      const { cluster, projector, time } = this.#running()
+      return { simulation: cluster.simulation, projector, atMs: time.shownMs, flows: this.trafficFlows }
     })
   }
 

@@ -91,6 +91,17 @@ export type Cluster = {
    */
   problems(options?: ProblemsOptions): Promise<Problem[]>
   /**
+   * Installs an application as `wheelhouse check` does: it follows hooks, skips other tools' files, and sets up what a
+   * ClusterDescription lists. A rejected document is part of the {@link Cluster.report}, not an error.
+   *
+   * @example
+   * await cluster.install([{ file: 'app.yaml', content }], { standIns: true })
+   * const { problems, coverage } = await cluster.report({ settle: true, traffic: true })
+   */
+  install(sources: readonly Source[], options?: InstallOptions): Promise<void>
+  /** The findings of {@link Cluster.problems}, sorted by whether they fail the check, and what the verdict rests on. */
+  report(options?: ProblemsOptions): Promise<Report>
+  /**
    * Runs an update, a drain and a node failure, each in a copy of the cluster as it is now. The cluster itself is left alone.
    *
    * @example
@@ -143,6 +154,59 @@ export type ApplyOptions = {
   readonly file?: string
 }
 
+/** A chart or a kustomization. */
+export type DirectorySource = {
+  readonly tool: 'helm' | 'kustomize'
+  /** The name by which the report refers to it. */
+  readonly directory: string
+  /** By path relative to the directory, such as `templates/web.yaml` or `../base/kustomization.yaml`. */
+  readonly files: Readonly<Record<string, string | Uint8Array>>
+  /** The contents of Helm's `--values` files. */
+  readonly values?: readonly (string | Uint8Array)[]
+  /** As Helm's `--set`. */
+  readonly set?: readonly string[]
+  /** Default: `release-name`. */
+  readonly release?: string
+}
+
+export type Source =
+  | { readonly file: string; readonly content: string | Uint8Array }
+  | { readonly url: string }
+  | DirectorySource
+
+export type InstallOptions = {
+  /** Is created, and takes the documents that name none. Default: `default`. */
+  readonly namespace?: string
+  /** Adds stand-ins for what this cluster lacks; with a ClusterDescription, for what that lists. Default: whether there is one. */
+  readonly standIns?: boolean
+  readonly onProgress?: (message: string) => void
+}
+
+export type Report = {
+  /** These and `errors` fail the check. */
+  problems: Problem[]
+  /** Sources that could not be read, rendered or applied at all. */
+  errors: string[]
+  /** Findings that rest on this cluster or on the simulation. */
+  notChecked: Problem[]
+  /** Findings that the ClusterDescription accepts. */
+  accepted: (Problem & { reason: string })[]
+  /** Findings that a stand-in has removed. */
+  standIns: Problem[]
+  /** `image` is '' unless the warning is about one. */
+  warnings: { image: string; message: string; source?: { file: string; line: number } }[]
+  coverage: {
+    files: string[]
+    /** With `object`, only that part of the file. */
+    skipped: { file: string; object?: string; reason: string }[]
+    /** A completed Job is ready. An idle workload has no pod to judge by, such as a CronJob that is not due. */
+    workloads: Record<'ready' | 'notReady' | 'idle', readonly string[]>
+    images: Record<'modeled' | 'described' | 'guessed' | 'notRun', readonly string[]>
+  }
+  /** The YAML of a ClusterDescription that lists what was assumed. */
+  clusterDraft: string
+}
+
 export type ProblemsOptions = {
   /** First lets virtual time pass until the pods have stopped changing. Default: false. */
   readonly settle?: boolean
@@ -157,6 +221,8 @@ export type Problem = {
   message: string
   /** The kind of cause, such as `missing-key`. */
   cause: string
+  /** Whether the input is wrong on any cluster, this cluster lacks something, or the simulation cannot tell. */
+  basis: 'manifest' | 'cluster' | 'simulation'
   title: string
   advice?: string
   effects: { object: string; message: string }[]

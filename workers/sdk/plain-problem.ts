@@ -1,25 +1,23 @@
-import type { Problem as FoundProblem, ObjectKey } from '../contract/problems.ts'
+import type { Problem as FoundProblem } from '../contract/problems.ts'
+import { objectText } from '../playground/check/object-text.ts'
 import type { Problem } from './api.ts'
 
 /** A problem in English, with objects as text. */
 export function plainProblem(problem: FoundProblem): Problem {
   const { object, cause, title, advice, missing, evidence, source, command, standIn } = problem
-  const effects = problem.effects.map((effect) => ({ object: textOf(effect.object), message: effect.text.en }))
+  const effects = problem.effects.map((effect) => ({ object: objectText(effect.object), message: effect.text.en }))
   return {
-    object: textOf(object),
+    object: objectText(object),
     message: [title.en, advice?.en, ...effects.map(({ message }) => message)].filter(Boolean).join(' '),
     cause,
+    basis: problem.basis,
     title: title.en,
     ...(advice && { advice: advice.en }),
     effects,
-    ...(missing && { missing: textOf(missing) }),
+    ...(missing && { missing: objectText(missing) }),
     evidence,
     ...(source && { source: { ...source } }),
     command,
     ...(standIn && { standIn }),
   }
-}
-
-function textOf({ kind, namespace, name }: ObjectKey): string {
-  return [kind, namespace, name].filter(Boolean).join('/')
 }

@@ -3,6 +3,7 @@
 import { checkChange } from '../../recording/machine-rules.ts'
 import { encodeBase64 } from '../apimachinery/base64.ts'
 import type { DocumentResult } from '../contract/documents.ts'
+import type { Problem as Finding } from '../contract/problems.ts'
 import type { TerminalOutput } from '../contract/terminal.ts'
 import type { MachineChange, TopologyMachine } from '../contract/topology.ts'
 import { noEffectFilter } from '../playground/no-effect-filter.ts'
@@ -24,6 +25,7 @@ import type {
   ExecResult,
   Fault,
   ImageDefinition,
+  InstallOptions,
   Listener,
   ListenOptions,
   MachineInfo,
@@ -33,6 +35,8 @@ import type {
   ProblemsOptions,
   Rehearsal,
   RehearseOptions,
+  Report,
+  Source,
   Traffic,
   TrafficOptions,
   TrafficTotals,
@@ -40,6 +44,7 @@ import type {
 import { checkFault, durationMs, initialRecording, rehearsalPlan, trafficFault } from './arguments.ts'
 import { downloaderOf } from './downloader.ts'
 import { imageLabels } from './image-definition.ts'
+import type { Installation } from './install/installation.ts'
 import { checkKeys, invalid } from './invalid-argument.ts'
 import { additionOf, infoOf, machineNamed, updateOf } from './machine-options.ts'
 import { plainProblem } from './plain-problem.ts'
@@ -74,6 +79,7 @@ export class Session implements Cluster {
   #machines!: ReadonlyMap<string, TopologyMachine>
   #output: TerminalOutput[] | undefined
   #listener: Listener | undefined
+  #installation: Installation | undefined
   #queue: Promise<unknown> = Promise.resolve()
   /** Why no call can succeed any more. */
   #stopReason: unknown
@@ -185,19 +191,37 @@ export class Session implements Cluster {
   }
 
   problems(options: ProblemsOptions = {}): Promise<Problem[]> {
-    return this.#enqueue(async () => {
-      checkKeys(options, ['settle', 'traffic'])
-      for (const key of ['settle', 'traffic'] as const)
-        if (typeof (options[key] ?? false) !== 'boolean') invalid(key, 'true or false', options[key])
-      const run = { playground: this.#playground, simulation: this.#simulation, isCanceled: this.#isStopped }
-      if (options.settle) {
-        const { settle } = await import('../playground/rehearsal/settle.ts')
-        await settle(run).finally(() => this.#checkRunning())
-      }
-      if (!options.traffic) return (await this.#playground.problems()).map(plainProblem)
-      const { problemsUnderTraffic } = await import('../playground/rehearsal/problems-under-traffic.ts')
-      return (await problemsUnderTraffic(run).finally(() => this.#checkRunning())).map(plainProblem)
-    })
+    return this.#enqueue(async () => (await this.#findings(options)).map(plainProblem))
+  }
+
+  install(sources: readonly Source[], options: InstallOptions = {}): Promise<void> {
+    return this.#enqueue(async () =>
+      (await this.#loadInstallation()).install(sources, options).finally(() => this.#checkRunning()),
+    )
+  }
+
+  report(options: ProblemsOptions = {}): Promise<Report> {
+    return this.#enqueue(async () => (await this.#loadInstallation()).report(await this.#findings(options)))
+  }
+
+  async #loadInstallation(): Promise<Installation> {
+    const run = { playground: this.#playground, simulation: this.#simulation, isCanceled: this.#isStopped }
+    this.#installation ??= new (await import('./install/installation.ts')).Installation(run)
+    return this.#installation
+  }
+
+  async #findings(options: ProblemsOptions): Promise<readonly Finding[]> {
+    checkKeys(options, ['settle', 'traffic'])
+    for (const key of ['settle', 'traffic'] as const)
+      if (typeof (options[key] ?? false) !== 'boolean') invalid(key, 'true or false', options[key])
+    const run = { playground: this.#playground, simulation: this.#simulation, isCanceled: this.#isStopped }
+    if (options.settle) {
+      const { settle } = await import('../playground/rehearsal/settle.ts')
+      await settle(run).finally(() => this.#checkRunning())
+    }
+    if (!options.traffic) return this.#playground.problems()
+    const { problemsUnderTraffic } = await import('../playground/rehearsal/problems-under-traffic.ts')
+    return problemsUnderTraffic(run).finally(() => this.#checkRunning())
   }
 
   rehearse(options: RehearseOptions = {}): Promise<Rehearsal[]> {

@@ -133,7 +133,7 @@ function responseProblems(responses: JsonObject, at: string): FieldProblem[] {
   })
 }
 
-function unknownFields(object: JsonObject, prefix: string, supported: readonly string[]): FieldProblem[] {
+export function unknownFields(object: JsonObject, prefix: string, supported: readonly string[]): FieldProblem[] {
   return Object.keys(object)
     .filter((key) => !supported.includes(key))
     .map((key) => {
@@ -143,7 +143,7 @@ function unknownFields(object: JsonObject, prefix: string, supported: readonly s
     })
 }
 
-function mismatch(field: string, expected: string, value: unknown): FieldProblem {
+export function mismatch(field: string, expected: string, value: unknown): FieldProblem {
   const given = value === undefined ? '' : `, not ${JSON.stringify(value).slice(0, 100)}`
   return { field, message: `${field} must be ${expected}${given}` }
 }

@@ -88,6 +88,8 @@ function fakeApi(kind: string): ClusterApi {
     changeMachine: async () => '',
     planImport: () => Promise.reject(new Error('the fake cluster cannot import')),
     describedWorkloads: async () => [],
+    draftClusterDescription: () => Promise.reject(new Error('the fake cluster has no application')),
+    planDescribedNodes: async () => ({ changes: [], command: '' }),
     draftImageDescription: () => Promise.reject(new Error('the fake cluster has no images')),
     putFile: async () => undefined,
     exec: () => Promise.reject(new Error('The fake cluster has no shell.')),

@@ -20,6 +20,8 @@ type Props = {
   readonly problems: readonly Problem[]
   /** False where nothing can be changed, as in the other branch of a comparison. */
   readonly canAct: boolean
+  /** These findings are no problems, and have no numbers on the map. */
+  readonly isNotChecked?: boolean
 }
 
 const pageSize = 30
@@ -27,7 +29,7 @@ const maxEffects = 4
 /** With more problems, an open one would push the others out of a laptop's pane. */
 const maxWithOneOpen = 2
 
-export function ProblemList({ problems, canAct }: Props): ReactNode {
+export function ProblemList({ problems, canAct, isNotChecked = false }: Props): ReactNode {
   const text = useText(problemText)
   const heading = useId()
   const [chosen, choose] = useState<ReadonlyMap<string, boolean>>(new Map())
@@ -35,9 +37,9 @@ export function ProblemList({ problems, canAct }: Props): ReactNode {
   const { pending, failure, add } = useStandIns()
   const addable = canAct ? problems.filter(({ standIn }) => standIn) : []
   return (
-    <section className="problems" aria-labelledby={heading}>
+    <section className={isNotChecked ? 'problems is-not-checked' : 'problems'} aria-labelledby={heading}>
       <header>
-        <h3 id={heading}>{text.title(problems.length)}</h3>
+        <h3 id={heading}>{text[isNotChecked ? 'notChecked' : 'title'](problems.length)}</h3>
         {addable.length > 1 && (
           <Button size="small" disabled={pending.length > 0} onClick={() => add(addable)}>
             {pending.length > 1 ? text.adding : text.allStandIns(addable.length)}
@@ -52,7 +54,7 @@ export function ProblemList({ problems, canAct }: Props): ReactNode {
       {problems.length === 0 && <p className="problems-none">{text.none}</p>}
       <ol>
         {problems.slice(0, limit).map((problem, index) => {
-          const isOpen = chosen.get(problem.id) ?? (index === 0 && problems.length <= maxWithOneOpen)
+          const isOpen = chosen.get(problem.id) ?? (!isNotChecked && index === 0 && problems.length <= maxWithOneOpen)
           return (
             <li key={problem.id}>
               <button
@@ -62,10 +64,10 @@ export function ProblemList({ problems, canAct }: Props): ReactNode {
                 onClick={() => choose(new Map(chosen).set(problem.id, !isOpen))}
               >
                 <span className="problem-number" aria-hidden="true">
-                  {index + 1}
+                  {isNotChecked ? '?' : index + 1}
                 </span>
                 <span>
-                  <span className="sr-only">{text.number(index + 1)} </span>
+                  {!isNotChecked && <span className="sr-only">{text.number(index + 1)} </span>}
                   <MarkedSentence sentence={problem.title} />
                 </span>
                 <ChevronRight aria-hidden="true" />
@@ -126,12 +128,15 @@ function Details(props: Pick<Props, 'canAct'> & { readonly problem: Problem; rea
           <IconButton size="small" label={text.run} icon={<Play />} onClick={() => runInTerminal(command)} />
         )}
       </p>
+      <p className="problem-basis">
+        {text.basis[problem.basis]} · <code>{problem.cause}</code>
+      </p>
     </div>
   )
 }
 
 /** A file that was applied in the terminal may not be open in the editor. */
-function SourceLink({ source: { file, line } }: { readonly source: NonNullable<Problem['source']> }) {
+export function SourceLink({ source: { file, line } }: { readonly source: NonNullable<Problem['source']> }) {
   const text = useText(problemText)
   const isOpen = useOpenFiles(({ names }) => names.includes(file))
   if (!isOpen) return <span className="problem-source">{text.lineOf(file, line)}</span>

@@ -55,7 +55,7 @@ function ResultRow(props: { readonly result: DocumentResult; readonly goTo: (lin
           }}
         />
       )}
-      {!isBad && result.kind !== 'ImageDescription' && (
+      {!isBad && !/^(Image|Cluster)Description$/.test(result.kind) && (
         <IconButton
           size="small"
           label={text.showOnDiagram(result.name)}

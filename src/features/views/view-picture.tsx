@@ -24,7 +24,13 @@ export function ViewPicture({ definition: { Body, Placeholder }, result, label }
     <>
       {content ? (
         <Stage>
-          <Body model={content.model as never} atMs={atMs} traffic={traffic} problems={problems} />
+          <Body
+            model={content.model as never}
+            atMs={atMs}
+            traffic={traffic}
+            problems={problems}
+            report={result?.report}
+          />
         </Stage>
       ) : (
         <div className="view-empty" role="status">

@@ -26,23 +26,31 @@ export type ApplyRequest = {
   readonly file: string
   /** Has the server check everything and store nothing. */
   readonly dryRun: boolean
+  /** Follows hooks and the like, with this as the default namespace: see `installDocuments`. */
+  readonly installIn?: string
   /** Called once, when every document has been dealt with. */
   done(results: readonly DocumentResult[]): void
 }
 
 /** A run of kubectl that applies one text. */
-export function applyManifest({ text, file, dryRun, done }: ApplyRequest): Program {
+export function applyManifest({ text, file, dryRun, installIn, done }: ApplyRequest): Program {
   return async (host) => {
     const { documents, errors } = readManifests(text)
     const results = errors.map((error) => unreadable(error, file))
-    const applier = new Applier(host, file, dryRun)
+    const applier = new Applier(host, file, dryRun, installIn)
     // Descriptions come first, so that no pod of the same file starts without them.
     for (const document of documents.filter(({ value }) => isImageDescription(value))) {
       const { sendDescription } = await host.load(() => import('../../os/net/image-descriptions.ts'))
       results.push(await sendDescription(host, document, { source: file, method: 'PUT', dryRun }))
     }
-    for (const document of documents.filter(({ value }) => !isImageDescription(value)))
-      results.push(await applier.apply(document))
+    const objects = documents.filter(({ value }) => !isImageDescription(value))
+    if (installIn === undefined) for (const document of objects) results.push(await applier.apply(document))
+    else {
+      const { installDocuments } = await host.load(() => import('./apply/install-documents.ts'))
+      // The problems of a hook need their lines while the install still waits for it.
+      if (!dryRun) reportManifest(host, { file, text, namespace: installIn, rejections: [] })
+      results.push(...(await installDocuments(applier, objects, text)))
+    }
     results.sort((a, b) => a.document - b.document)
     for (const result of results) (hasFailed(result) ? host.stdio.error : host.stdio.stdout)(`${result.message}\n`)
     const rejections = results
@@ -82,9 +90,11 @@ class Applier {
   readonly #host: Host
   readonly #file: string
   readonly #options: ApplyOptions
+  readonly #namespace: string | undefined
   #client: Client | undefined
 
-  constructor(host: Host, file: string, dryRun: boolean) {
+  constructor(host: Host, file: string, dryRun: boolean, namespace: string | undefined) {
+    this.#namespace = namespace
     this.#host = host
     this.#file = file
     this.#options = {
@@ -100,11 +110,11 @@ class Applier {
   }
 
   get namespace(): string {
-    return this.#client?.namespace ?? 'default'
+    return this.#namespace ?? this.#client?.namespace ?? 'default'
   }
 
   /** All objects of one document: more than one when it is a List. */
-  async apply(document: ManifestDocument): Promise<DocumentResult> {
+  async apply(document: ManifestDocument, serverSide = false): Promise<DocumentResult> {
     const base = resultOf(document)
     for (const field of ['apiVersion', 'kind'])
       if (stringAt(document.value, field) === '')
@@ -116,10 +126,10 @@ class Applier {
     }))
     const items = stringAt(document.value, 'kind').endsWith('List') ? listAt(document.value, 'items') : []
     const results: DocumentResult[] = []
-    if (!items.some(isObject)) results.push(await this.#applyObject(base, document))
+    if (!items.some(isObject)) results.push(await this.#applyObject(base, document, serverSide))
     for (const [index, value] of items.entries()) {
       const lineOf = (field: string) => document.lineOf(`items[${index}].${field}`)
-      if (isObject(value)) results.push(await this.#applyObject(base, { ...document, value, lineOf }))
+      if (isObject(value)) results.push(await this.#applyObject(base, { ...document, value, lineOf }, serverSide))
     }
     const outcome = outcomeOrder.find((one) => results.some((result) => result.outcome === one)) ?? 'unchanged'
     return {
@@ -130,10 +140,10 @@ class Applier {
     }
   }
 
-  async #applyObject(base: DocumentResult, document: ManifestDocument): Promise<DocumentResult> {
+  async #applyObject(base: DocumentResult, document: ManifestDocument, serverSide: boolean): Promise<DocumentResult> {
     try {
-      const info = await infoFromManifest(this.#connect(), document.value, this.#file, document)
-      const { operation } = await applyObject(this.#connect(), info, this.#options)
+      const info = await infoFromManifest(this.connect(), document.value, this.#file, document)
+      const { operation } = await applyObject(this.connect(), info, { ...this.#options, serverSide })
       const suffix = this.#options.dryRun === 'server' ? ' (server dry run)' : ''
       return {
         ...base,
@@ -155,11 +165,11 @@ class Applier {
     }
   }
 
-  #connect(): Client {
+  connect(): Client {
     const flags = new Flags(globalFlags, new Map(), [])
     this.#client ??= new Client(
       this.#host,
-      clientConfig(this.#host, flags),
+      { ...clientConfig(this.#host, flags), ...(this.#namespace && { namespace: this.#namespace }) },
       flags.string('cache-dir'),
       false,
       this.#host.stdio.error,

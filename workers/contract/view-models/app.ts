@@ -1,6 +1,5 @@
 // The app view: an application's workloads, Services and entry points, and the links between them.
 
-import type { StandInWarning } from '../problems.ts'
 import type { ObjectName } from './object-name.ts'
 import type { PodSummary } from './pod-summary.ts'
 
@@ -72,7 +71,6 @@ export type AppModel = {
   readonly cards: readonly AppCard[]
   readonly arrows: readonly AppArrow[]
   readonly calls: readonly AppCall[]
-  readonly warnings?: readonly StandInWarning[]
   /** The first screen's shop is unchanged, and is not the only workload. */
   readonly hasSampleShop?: boolean
 }

@@ -1,5 +1,6 @@
 // The query behind the focused views: one subject at the time shown.
 import type { Problem } from '../problems.ts'
+import type { Report } from '../report.ts'
 import type { TrafficModel } from '../traffic.ts'
 import type { ApiServerModel } from './apiserver.ts'
 import type { AppModel } from './app.ts'
@@ -49,6 +50,8 @@ export type ViewResult<Type extends ViewType = ViewType> = {
   readonly nodes?: readonly NodeFit[]
   readonly traffic?: TrafficModel
   readonly problems?: readonly Problem[]
+  /** Of the application's view. */
+  readonly report?: Report
   /** The user's latest command or fault that changes something. */
   readonly lastAction?: TrafficModel['actions'][number]
 }

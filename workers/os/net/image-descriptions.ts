@@ -8,6 +8,7 @@ import { registryAddress } from '../../protocols/internet.ts'
 import { descriptionsPath } from '../../protocols/registry.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
+import { clusterDescriptionProblems, isClusterDescription } from '../../well-known/cluster-description.ts'
 import { type FieldProblem, readImageDescription } from '../../well-known/image-description.ts'
 import { isImageDescription } from '../../well-known/is-image-description.ts'
 
@@ -22,25 +23,30 @@ type DescriptionRequest = {
 
 const timeoutMs = 10_000
 
-/** Validates the document, and stores or removes all of its images. */
+/** Validates the document, and stores or removes all of its images. A ClusterDescription is read from its applied file instead. */
 export async function sendDescription(
   host: Host,
   document: Document,
   { source, method, dryRun }: DescriptionRequest,
 ): Promise<DocumentResult> {
   const { name, images, problems: found } = readImageDescription(document.value)
+  const isCluster = isClusterDescription(document.value)
   const base = {
     document: document.index,
     line: document.line,
-    kind: 'ImageDescription',
-    name,
+    kind: isCluster ? 'ClusterDescription' : 'ImageDescription',
+    name: isCluster ? name || 'cluster' : name,
     namespace: '',
     record: 0,
   }
-  const problems = locate(document, found)
+  const problems = locate(document, isCluster ? clusterDescriptionProblems(document.value) : found)
   if (problems.length > 0) {
     const lines = problems.map(({ line, message }) => `error: ${source}: line ${line}: ${message}`)
     return { ...base, outcome: 'invalid', message: lines.join('\n'), problems }
+  }
+  if (isCluster) {
+    const message = `clusterdescription/${base.name} configured (${dryRun ? 'dry run' : 'for the list of problems'})`
+    return { ...base, outcome: 'configured', message, problems }
   }
   const request = {
     method,
@@ -77,7 +83,8 @@ export function findDescriptions(files: Files): { documents: [string, Document][
     const file = readYamlDocuments(text)
     errors.push(...file.errors.map(({ message }) => `${path}: ${message}`))
     for (const { value, ...rest } of file.documents)
-      if (isObject(value) && isImageDescription(value)) documents.push([path, { ...rest, value }])
+      if (isObject(value) && isImageDescription(value) && !isClusterDescription(value))
+        documents.push([path, { ...rest, value }])
   }
   return { documents, errors }
 }

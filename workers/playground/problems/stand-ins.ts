@@ -27,7 +27,7 @@ function clusterKey(kind: string, name: string): ObjectKey {
   return { kind, namespace: '', name }
 }
 
-/** A Namespace, ServiceAccount, PriorityClass, claim, Secret or ConfigMap. The last two get a value for each of `keys`. */
+/** A Namespace, ServiceAccount, PriorityClass, RuntimeClass, claim, Secret or ConfigMap. The last two get a value for each of `keys`. */
 export function objectStandIn(key: ObjectKey, keys: readonly string[] = []): string | undefined {
   const values = Object.fromEntries(keys.map((name) => [name, 'stand-in']))
   switch (key.kind) {
@@ -40,6 +40,8 @@ export function objectStandIn(key: ObjectKey, keys: readonly string[] = []): str
       return applyCommand('v1', key, { data: values })
     case 'PriorityClass':
       return applyCommand('scheduling.k8s.io/v1', key, { value: 1000 })
+    case 'RuntimeClass':
+      return applyCommand('node.k8s.io/v1', key, { handler: 'runc' })
     case 'PersistentVolumeClaim':
       return applyCommand('v1', key, {
         spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },

@@ -2,6 +2,7 @@
 import { mayChange } from '../../../lesson/command-effect.ts'
 import type { TrafficModel } from '../../contract/traffic.ts'
 import type { ViewContent, ViewModels, ViewName, ViewResult, ViewType } from '../../contract/view-models/view-result.ts'
+import type { Simulation } from '../../simulation/simulation.ts'
 import type { Projector } from '../projection/projector.ts'
 import type { FlowLog } from '../traffic/flow-log.ts'
 import { ViewContext } from './view-context.ts'
@@ -30,16 +31,24 @@ const hasProblems: readonly ViewType[] = ['app', 'workload', 'service', 'storage
 export async function queryView(
   { type, subject }: ViewName,
   totalsSinceMs: number | undefined,
-  now: () => { readonly projector: Projector; readonly atMs: number; readonly flows: readonly FlowLog[] },
+  now: () => {
+    readonly simulation: Simulation
+    readonly projector: Projector
+    readonly atMs: number
+    readonly flows: readonly FlowLog[]
+  },
 ): Promise<ViewResult> {
   const query: ViewQuery<ViewModels[ViewType]> = await catalog[type]()
   const diagnosis = hasProblems.includes(type) ? await import('../problems/problems-at.ts') : undefined
   const listNodes = type === 'scheduler' ? (await import('./scheduler/query-scheduler.ts')).listNodes : undefined
-  const { projector, atMs, flows } = now()
+  const buildReport = type === 'app' ? (await import('../check/build-report.ts')).buildReport : undefined
+  const { simulation, projector, atMs, flows } = now()
   const context = new ViewContext(projector, atMs)
   const content = query(context, subject)
-  const problems =
+  const findings =
     type === 'app' ? diagnosis?.problemsIn(context, subject) : diagnosis?.problemsOf(context, content?.subject)
+  const report = findings && buildReport?.(context, simulation, findings, { namespace: subject })
+  const problems = report?.problems ?? findings
   const actions = userActions(projector, atMs)
   const started = flows.filter(
     ({ startedAtMs, fault }) =>
@@ -56,6 +65,7 @@ export async function queryView(
     ...(nodes && { nodes }),
     ...(traffic && { traffic }),
     ...(problems && { problems }),
+    ...(report && { report }),
     ...(lastAction && { lastAction }),
   }
 }

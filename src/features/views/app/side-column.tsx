@@ -1,6 +1,6 @@
 import { lazy, type ReactNode, use, useEffect, useRef } from 'react'
 import { ProblemList } from '../../../explain/problems/problem-list.tsx'
-import { WarningList } from '../../../explain/problems/warning-list.tsx'
+import { ReportDetails } from '../../../explain/problems/report-details.tsx'
 import { clearProblemColumnRequests, useProblemColumn } from '../../../state/views/problem-column.ts'
 import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
 import { useRunCommand } from '../kit/command.tsx'
@@ -13,7 +13,7 @@ const RehearsalPanel = lazy(async () => ({
 }))
 
 /** Beside the map, or below it in a narrow pane. It stays mounted while it is collapsed. */
-export function SideColumn({ model, problems }: ViewProps<'app'>): ReactNode {
+export function SideColumn({ model, problems, report }: ViewProps<'app'>): ReactNode {
   const canAct = useRunCommand() !== undefined
   const canRehearse = use(NavigationContext) && canAct
   const column = useRef<HTMLDivElement>(null)
@@ -31,7 +31,7 @@ export function SideColumn({ model, problems }: ViewProps<'app'>): ReactNode {
   return (
     <div ref={column}>
       <ProblemList problems={problems} canAct={canAct} />
-      {model.warnings && <WarningList warnings={model.warnings} />}
+      {report && <ReportDetails report={report} canAct={canAct} />}
       {canRehearse && model.cards.some(({ type }) => type === 'workload') && (
         <LazyBoundary>
           <RehearsalPanel namespace={namespace} hasProblems={problems.length > 0 && hasUnready} />

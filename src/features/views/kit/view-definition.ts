@@ -1,5 +1,6 @@
 import type { ComponentType } from 'react'
 import type { Problem } from '../../../../workers/contract/problems.ts'
+import type { Report } from '../../../../workers/contract/report.ts'
 import type { TrafficModel } from '../../../../workers/contract/traffic.ts'
 import type { ViewModels, ViewResult, ViewType } from '../../../../workers/contract/view-models/view-result.ts'
 
@@ -12,6 +13,7 @@ export type ViewProps<Type extends ViewType> = {
   readonly atMs: number
   readonly traffic: TrafficModel | undefined
   readonly problems?: readonly Problem[] | undefined
+  readonly report?: Report | undefined
 }
 
 export type ViewDefinition<Type extends ViewType> = {

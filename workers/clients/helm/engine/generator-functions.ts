@@ -2,13 +2,14 @@
 
 import { bytesToBase64, decodeBase64 } from '../../../apimachinery/base64.ts'
 import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { bcrypt } from '../../../lib/bcrypt.ts'
 import { parseDuration } from '../../../lib/flags/pflag.ts'
 import type { TemplateFunction, TemplateFunctions } from '../../../lib/go-template/builtins.ts'
 import { goText } from '../../../lib/go-template/text.ts'
 import { numberOf, withGoType } from '../../../lib/go-template/values.ts'
 import { readCertificate } from '../../../lib/x509/certificate.ts'
 import { type CertificateTemplate, issueKeyPair, privateKeyPem } from '../../../lib/x509/issue.ts'
-import { newModulus } from '../../../lib/x509/keys.ts'
+import { modulusOf, newModulus } from '../../../lib/x509/keys.ts'
 import type { Random } from '../../../simulation/random.ts'
 import { get, isMap, type Values } from '../chart/values.ts'
 import { formatGoTime, layouts } from '../go-time.ts'
@@ -40,7 +41,7 @@ export function generatorFunctions(nowMs: number, random: Random): TemplateFunct
     define('i', (count: bigint) =>
       Array.from({ length: countOf(count) }, () => alphabet[random.below(alphabet.length)]).join(''),
     )
-  const issue = (commonName: string, days: bigint, rest: Partial<CertificateTemplate>): Values => {
+  const issue = (commonName: string, days: bigint, rest: Partial<CertificateTemplate>, key?: string): Values => {
     const validity = { notBeforeMs: nowMs, notAfterMs: nowMs + Number(days) * 86_400_000 }
     const usages = [
       'digital signature',
@@ -52,15 +53,22 @@ export function generatorFunctions(nowMs: number, random: Random): TemplateFunct
     const pair = issueKeyPair(
       { subject: { commonName, organizations: [] }, usages, ...validity, ...rest },
       random.hex(16),
+      key === undefined ? undefined : (modulusOf(key) ?? problem('parsing private key: no RSA key in the PEM data')),
     )
     return certificateOf(pair.certificate, pair.key)
   }
-  const leaf = (name: string, ips: unknown[], dnsNames: unknown[], days: bigint, ca?: Values): Values => {
+  const leaf = (name: string, ips: unknown[], dnsNames: unknown[], days: bigint, ca?: Values, key?: string): Values => {
     const signer = ca && (readCertificate(goText(ca['Cert'])) ?? problem('unable to decode certificate'))
-    return issue(name, days, { ipAddresses: ips.map(goText), dnsNames: dnsNames.map(goText), signer })
+    return issue(name, days, { ipAddresses: ips.map(goText), dnsNames: dnsNames.map(goText), signer }, key)
   }
   const decoded = (text: string): string => decodeBase64(text) ?? problem('unable to decode base64 certificate')
+  // Go's bcrypt writes the variant 2a, with a default cost of 10. The variants differ only in name.
+  const hash = (password: string): string => bcrypt(password, random.hex(22).slice(0, 22), 10).replace('2y', '2a')
   return {
+    bcrypt: define('s', hash),
+    htpasswd: define('ss', (user: string, password: string) =>
+      user.includes(':') ? `invalid username: ${user}` : `${user}:${hash(password)}`,
+    ),
     now: define('', () => timeOf(nowMs)),
     date: define('sa', date),
     dateInZone: define('sas', (layout: string, time: unknown, zone: string) =>
@@ -95,6 +103,13 @@ export function generatorFunctions(nowMs: number, random: Random): TemplateFunct
     genCA: define('si', (name: string, days: bigint) => issue(name, days, { isCa: true })),
     genSelfSignedCert: define('slli', leaf),
     genSignedCert: define('sllim', leaf),
+    genCAWithKey: define('sis', (name: string, days: bigint, key: string) => issue(name, days, { isCa: true }, key)),
+    genSelfSignedCertWithKey: define(
+      'sllis',
+      (name: string, ips: unknown[], dnsNames: unknown[], days: bigint, key: string) =>
+        leaf(name, ips, dnsNames, days, undefined, key),
+    ),
+    genSignedCertWithKey: define('sllims', leaf),
     buildCustomCert: define('ss', (certificate: string, key: string) =>
       certificateOf(decoded(certificate), decoded(key)),
     ),

@@ -1,5 +1,6 @@
 // Expected values are the output of `helm template` 4.2.0.
 import { expect, it } from 'vitest'
+import { matchesBcrypt } from '../../../lib/bcrypt.ts'
 import { chartOf } from '../chart/chart.ts'
 import { coalesceValues, resolveDependencies } from '../chart/dependencies.ts'
 import { setValues } from '../chart/set-values.ts'
@@ -192,4 +193,16 @@ it.each([
   ],
 ])('selects subcharts and passes them values with --set %s', (assignments, expected) => {
   expect(Object.fromEntries(render(parent, assignments))).toEqual(expected)
+})
+
+// These follow Sprig's documentation, because their output is random.
+it('hashes a password, and issues certificates for a given key', () => {
+  const line = evaluate('{{ htpasswd "admin" "example" }}') ?? ''
+  expect(line).toMatch(/^admin:\$2a\$10\$/)
+  expect(matchesBcrypt('example', line.slice('admin:'.length))).toBe(true)
+  expect(evaluate('{{ htpasswd "a:b" "c" }}')).toBe('invalid username: a:b')
+  const setUp = '{{ $key := genPrivateKey "rsa" }}{{ $ca := genCAWithKey "ca" 1 $key }}'
+  expect(
+    evaluate(`${setUp}{{ eq $key $ca.Key }} {{ eq $key (genSignedCertWithKey "a" nil nil 1 $ca $key).Key }}`),
+  ).toBe('true true')
 })

@@ -42,8 +42,8 @@ class ChartFailure extends TemplateProblem {}
 type Source = { readonly path: string; readonly text: string; readonly basePath: string; readonly top: Values }
 
 /** Charts that only mention these still render. */
-const unsupported = `abbrevboth ago b32dec b32enc bcrypt decryptAES derivePassword duration durationRound encryptAES fromToml
-  genCAWithKey genSelfSignedCertWithKey genSignedCertWithKey getHostByName htmlDateInZone htpasswd mustToDate toDate toYamlPretty`
+const unsupported =
+  'abbrevboth ago b32dec b32enc decryptAES derivePassword duration durationRound encryptAES fromToml htmlDateInZone mustToDate toDate toYamlPretty'
 
 /** In Sprig these return an error where the plain ones panic. A template fails either way. */
 const withMustVariant = `append chunk compact dateModify deepCopy first fromJson has initial last merge mergeOverwrite prepend push
@@ -67,6 +67,8 @@ function libraryFunctions({ nowMs, seed, lookup = () => ({}), onFailure }: Rende
       value === null || value === '' ? failure(message) : value,
     ),
     fail: define('s', failure),
+    // Helm resolves no name without --enable-dns.
+    getHostByName: define('s', () => ''),
     lookup: define('ssss', lookup),
   }
   const must = withMustVariant

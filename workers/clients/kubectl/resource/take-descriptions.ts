@@ -1,6 +1,7 @@
 // What each command does with an ImageDescription in the files of `-f`. The real kubectl knows no such kind.
 
 import { sendDescription } from '../../../os/net/image-descriptions.ts'
+import { isClusterDescription } from '../../../well-known/cluster-description.ts'
 import type { Context } from '../command.ts'
 import { CommandError } from '../errors.ts'
 import { dryRunOf } from '../printers/printer.ts'
@@ -27,6 +28,12 @@ export async function takeDescriptions(
     path !== 'kubectl replace' &&
     (flags.string('selector') !== '' || (method === 'DELETE' && flags.bool('interactive')))
   for (const { source, document } of documents) {
+    if (isClusterDescription(document.value) && path !== 'kubectl apply') {
+      context.err(
+        `Warning: ${source}: line ${document.line}: skipping a ClusterDescription, which only kubectl apply reads\n`,
+      )
+      continue
+    }
     if (!method || isPartial) {
       context.err(
         `Warning: ${source}: line ${document.line}: skipping an ImageDescription, which is not an API object\n`,

@@ -6,7 +6,7 @@ import type { Pod, Service } from '../../../apis/core/types.ts'
 import type { AppArrow, AppCard, AppModel, AppService } from '../../../contract/view-models/app.ts'
 import type { ViewContent } from '../../../contract/view-models/view-result.ts'
 import { isInfrastructureNamespace } from '../../infrastructure-namespaces.ts'
-import { standInWarnings } from '../../stand-in-warnings.ts'
+
 import { nameOf, type ViewContext } from '../view-context.ts'
 import { type Workload, workloadKinds } from '../workload/workload.ts'
 import { idOf, plainCard } from './card.ts'
@@ -68,14 +68,12 @@ export function queryApp(context: ViewContext, subject: string): ViewContent<App
     ...cards.filter(({ type, object }) => type === 'entry' && object.uid !== '').map(({ object }) => object),
     ...[...services].sort((a, b) => reach(b) - reach(a) || (keyOf(a) < keyOf(b) ? -1 : 1)).map(nameOf),
   ].map(({ kind, namespace, name }) => `${kind.toLowerCase()}/${namespace}/${name}`)
-  const warnings = standInWarnings(context.list('Event'), list<Pod>('Pod'))
   return {
     model: {
       namespaces,
       cards,
       arrows,
       calls: recentCalls(context, graph.cardsByAddress),
-      ...(warnings.length > 0 && { warnings }),
       ...(hasSampleShop(workloads) && { hasSampleShop: true }),
     },
     trafficTargets: [...new Set(targets)],

@@ -1,0 +1,109 @@
+// The one report on an application, from the findings of the problems query and the descriptions that were applied.
+import type { KubeObject } from '../../apimachinery/object.ts'
+import type { Problem } from '../../contract/problems.ts'
+import type { Report, ReportWarning } from '../../contract/report.ts'
+import { registeredPathOf } from '../../protocols/registry.ts'
+import type { Simulation } from '../../simulation/simulation.ts'
+import { readImageDescription } from '../../well-known/image-description.ts'
+import { installPhases } from '../../well-known/install-hooks.ts'
+import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
+import { type App, appsByUid, containersOf } from '../problems/apps.ts'
+import { code, keyFor, keyText } from '../problems/finding.ts'
+import { standInLabel } from '../stand-in-label.ts'
+import { standInWarnings } from '../stand-in-warnings.ts'
+import type { ViewContext } from '../views/view-context.ts'
+import { descriptionPaths, imageCoverage, workloadCoverage } from './coverage.ts'
+import { appliedDescriptions, type DescribedCluster, describedCluster } from './described-cluster.ts'
+import { lacksPools } from './node-pools.ts'
+import { accepts, sortFindings } from './sort-findings.ts'
+
+type Scope = {
+  /** '' stands for every namespace but those of the cluster and its add-ons. */
+  readonly namespace: string
+  /** Objects that belong to the application in whichever namespace they are, by `keyText`. */
+  readonly installed?: Pick<ReadonlySet<string>, 'has'>
+  /** As `--stand-ins`. */
+  readonly assumes?: boolean
+}
+
+export function buildReport(
+  context: ViewContext,
+  simulation: Simulation,
+  findings: readonly Problem[],
+  scope: Scope,
+): Report {
+  const all = [...new Set(appsByUid(context).values())]
+  const apps = all.filter(({ object }) => isInScope(object, scope))
+  const described = describedCluster(context)
+  const needsNodes = lacksPools(context, described?.value.nodePools)
+  const guesses = standInWarnings(
+    context.list('Event'),
+    apps.flatMap(({ pods }) => pods),
+  )
+  return {
+    ...sortFindings(excuseHooks(findings, apps), { described, needsNodes, assumes: scope.assumes ?? false }),
+    warnings: [
+      ...guesses.map(({ image, message }) => ({ image, text: { en: message, ko: message } })),
+      ...unusedImages(context, all),
+      ...(described && scope.namespace === '' ? unusedAcceptances(described, findings) : []),
+    ],
+    coverage: {
+      files: [...context.viewState.manifests.keys()].filter((file) => file !== 'STDIN'),
+      workloads: workloadCoverage(apps),
+      images: imageCoverage(apps, simulation),
+    },
+    ...(described && { description: { file: described.file, needsNodes } }),
+  }
+}
+
+function isInScope(object: KubeObject, scope: Scope): boolean {
+  const { namespace = '', labels, deletionTimestamp } = object.metadata
+  if (deletionTimestamp || labels?.[standInLabel]) return false
+  if (scope.namespace !== '') return namespace === scope.namespace
+  return !isInfrastructureNamespace(namespace) || scope.installed?.has(keyText(keyFor(object))) === true
+}
+
+/** kubectl starts a chart's tests together with the application, which Helm never does. */
+function excuseHooks(findings: readonly Problem[], apps: readonly App[]): readonly Problem[] {
+  const hooks = apps
+    .filter(
+      ({ object }) =>
+        installPhases(object).includes('never') &&
+        object.metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'],
+    )
+    .map(({ object }) => keyText(keyFor(object)))
+  const advice = { en: 'This hook is not part of an install.', ko: '이 훅은 설치할 때 실행되지 않습니다.' }
+  return findings.map((one) => (hooks.includes(keyText(one.object)) ? { ...one, basis: 'simulation', advice } : one))
+}
+
+/** One typo in a description's name would turn off every check that rests on it. */
+function unusedImages(context: ViewContext, apps: readonly App[]): ReportWarning[] {
+  const descriptions = appliedDescriptions(context)
+  if (descriptions.length === 0) return []
+  const used = new Set(
+    apps.flatMap(({ spec }) => containersOf(spec).flatMap(({ container }) => descriptionPaths(container.image ?? ''))),
+  )
+  const text = {
+    en: 'This image is described, but no workload uses it.',
+    ko: '이 이미지의 설명이 있지만 사용하는 워크로드가 없습니다.',
+  }
+  return descriptions.flatMap(({ file, value, lineOf }) =>
+    readImageDescription(value).images.flatMap(({ name }, index) =>
+      used.has(registeredPathOf(name) ?? '')
+        ? []
+        : { image: name, text, source: { file, line: lineOf(`images[${index}].name`) } },
+    ),
+  )
+}
+
+function unusedAcceptances({ file, value, lineOf }: DescribedCluster, findings: readonly Problem[]): ReportWarning[] {
+  return (value.accept ?? []).flatMap((acceptance, index) => {
+    if (findings.some((finding) => accepts(acceptance, finding))) return []
+    const entry = code(`${acceptance.cause} ${acceptance.object ?? ''}`.trim())
+    const text = {
+      en: `${entry} is accepted, but there is no such finding.`,
+      ko: `${entry} 항목을 허용했지만 해당하는 문제가 없습니다.`,
+    }
+    return { image: '', text, source: { file, line: lineOf(`accept[${index}]`) } }
+  })
+}

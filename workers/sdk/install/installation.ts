@@ -1,0 +1,297 @@
+// Installs an application with stand-ins for what the user's cluster has, and remembers what its report cannot see afterward:
+// what was skipped, and what was made up. Nothing that the input itself defines is ever made up.
+import { findProblem } from '../../../recording/machine-rules.ts'
+import { type JsonObject, stringAt } from '../../apimachinery/json-value.ts'
+import { type ManifestFile, readManifests } from '../../clients/kubectl/resource/manifest-reader.ts'
+import type { DocumentResult } from '../../contract/documents.ts'
+import type { ObjectKey, Problem } from '../../contract/problems.ts'
+import type { Report as FoundReport } from '../../contract/report.ts'
+import { buildReport } from '../../playground/check/build-report.ts'
+import { objectsIn, skipReason } from '../../playground/check/classify-file.ts'
+import { describedCluster } from '../../playground/check/described-cluster.ts'
+import { draftCluster } from '../../playground/check/draft-cluster.ts'
+import { lacksPools, planPools, poolsFor } from '../../playground/check/node-pools.ts'
+import { objectText } from '../../playground/check/object-text.ts'
+import { keyText } from '../../playground/problems/finding.ts'
+import { quote } from '../../playground/problems/stand-ins.ts'
+import type { LiveRun } from '../../playground/rehearsal/settle.ts'
+import { workloadKinds } from '../../playground/views/workload/workload.ts'
+import {
+  type ClusterDescription,
+  clusterDescriptionProblems,
+  isClusterDescription,
+  maxPoolNodes,
+  type NodePool,
+} from '../../well-known/cluster-description.ts'
+import { installPhases } from '../../well-known/install-hooks.ts'
+import { isImageDescription } from '../../well-known/is-image-description.ts'
+import type { InstallOptions, Problem as PlainProblem, Report, Source } from '../api.ts'
+import { plainProblem } from '../plain-problem.ts'
+import { checkArguments, checkPodCount } from './check-arguments.ts'
+import { originalLine } from './original-line.ts'
+import { advance, detectionMs, perform, runOnLaptop } from './perform.ts'
+import { readSource, renderCommand, sourceName } from './read-source.ts'
+
+type Manifest = {
+  readonly file: string
+  readonly source: Source
+  readonly text: string
+  readonly parsed: ManifestFile
+  readonly namespace: string
+}
+
+/** One stand-in can uncover the next: a namespace, then a claim in it, then its class, then a node. */
+const maxRounds = 6
+
+export class Installation {
+  readonly #run: LiveRun
+  readonly #manifests = new Map<string, Manifest>()
+  /** By `keyText`. */
+  readonly #objects = new Map<string, { key: ObjectKey; value: JsonObject; file: string }>()
+  readonly #skipped: Report['coverage']['skipped'] = []
+  readonly #warnings: Report['warnings'] = []
+  /** Why a file could not be applied in full. */
+  readonly #failures = new Map<string, string>()
+  /** By the ID of the finding. */
+  readonly #tried = new Map<string, Problem>()
+  /** What a hook lacked when it ran. The documents after it hide that. */
+  readonly #hookProblems = new Map<string, Problem>()
+  readonly #pools: NodePool[] = []
+  #options: InstallOptions = {}
+
+  constructor(run: LiveRun) {
+    this.#run = run
+  }
+
+  async install(sources: readonly Source[], options: InstallOptions): Promise<void> {
+    checkArguments(sources, options)
+    const { namespace = 'default', onProgress } = options
+    this.#options = options
+    const manifests: Manifest[] = []
+    for (const source of sources) manifests.push(...(await this.#read(source, namespace)))
+    const objects = manifests.flatMap(({ parsed }) => objectsIn(parsed))
+    checkPodCount(objects)
+    const [description, second] = objects.filter(isClusterDescription)
+    if (second)
+      throw new RangeError('the input has more than one ClusterDescription. Check against one cluster at a time.')
+    if (manifests.length === 0)
+      for (const { file, reason } of this.#skipped)
+        this.#failures.set(file, `no objects passed to apply (skipped: ${reason})`)
+    for (const manifest of manifests) this.#register(manifest)
+
+    const context = await this.#run.playground.viewContext()
+    const isValid = description && clusterDescriptionProblems(description).length === 0
+    const described = isValid ? (description as ClusterDescription) : describedCluster(context)?.value
+    this.#options = { ...options, standIns: options.standIns ?? described !== undefined }
+    if (described?.nodePools && lacksPools(context, described.nodePools))
+      await this.#setUp(described.nodePools, 'replace')
+    if (namespace !== 'default') await runOnLaptop(this.#run, `kubectl create namespace ${namespace} --save-config`)
+
+    onProgress?.(`Installing ${objects.length} ${objects.length === 1 ? 'document' : 'documents'}`)
+    // A file of descriptions takes effect before the pods of the others start.
+    const rank = ({ parsed }: Manifest): number => Number(!objectsIn(parsed).every(isImageDescription))
+    for (const manifest of manifests.sort((a, b) => rank(a) - rank(b))) await this.#apply(manifest)
+    if (this.#failures.size > 0) await this.#retryOutOfOrder()
+    for (let round = 0; this.#options.standIns && round < maxRounds; round++) {
+      await advance(this.#run, detectionMs)
+      if (!(await this.#addStandIns())) break
+      for (const manifest of manifests) if (this.#failures.has(manifest.file)) await this.#apply(manifest)
+    }
+  }
+
+  async report(findings: readonly Problem[]): Promise<Report> {
+    const { playground } = this.#run
+    const { problems, notChecked, accepted, warnings, coverage } = await this.#judge(findings)
+    const open = [...problems, ...notChecked, ...accepted]
+    const standIns = [...this.#tried.values()].filter(({ id }) => !open.some((one) => one.id === id))
+    const plain = (problem: Problem): PlainProblem => plainProblem(this.#inOriginal(problem))
+    const { ready, notReady, idle } = coverage.workloads
+    const existing = new Set([...ready, ...notReady, ...idle].map(keyText))
+    const rejected = [...this.#objects.values()]
+      .filter(
+        ({ key, file }) =>
+          this.#failures.has(file) && [...workloadKinds, 'Pod'].includes(key.kind) && !existing.has(keyText(key)),
+      )
+      .map(({ key }) => key)
+    // A rejected document is a finding already, or the effect of one in another file.
+    const explained = new Set(
+      open.flatMap(({ source, effects }) => [
+        source?.file,
+        ...effects.map(({ object }) => this.#objects.get(keyText(object))?.file),
+      ]),
+    )
+    return {
+      problems: problems.map(plain),
+      notChecked: notChecked.map(plain),
+      accepted: accepted.map((one) => ({ ...plain(one), reason: one.reason })),
+      standIns: standIns.map(plain),
+      warnings: [...warnings.map(({ text, ...rest }) => ({ ...rest, message: text.en })), ...this.#warnings],
+      errors: [...this.#failures]
+        .filter(([file]) => !explained.has(file))
+        .map(([file, message]) => (message.startsWith(`${file} `) ? message : `${file}: ${message}`)),
+      coverage: {
+        files: [...(this.#manifests.size > 0 ? this.#manifests.keys() : coverage.files)],
+        skipped: [...this.#skipped],
+        workloads: {
+          ready: ready.map(objectText),
+          notReady: [...notReady, ...rejected].map(objectText),
+          idle: idle.map(objectText),
+        },
+        images: coverage.images,
+      },
+      clusterDraft: draftCluster(
+        await playground.viewContext(),
+        playground.machines,
+        [...standIns, ...problems, ...notChecked],
+        this.#options.standIns ? this.#pools : undefined,
+      ),
+    }
+  }
+
+  async #read(source: Source, namespace: string): Promise<Manifest[]> {
+    const file = sourceName(source)
+    if (!('file' in source)) this.#options.onProgress?.(`${'url' in source ? 'Reading' : 'Rendering'} ${file}`)
+    const text = await readSource(this.#run, source, namespace).catch(
+      ({ message }: Error) => void this.#failures.set(file, message),
+    )
+    if (text === undefined) return []
+    const parsed = readManifests(text)
+    const reason = skipReason(file, text, parsed)
+    if (reason) this.#skipped.push({ file, reason })
+    return reason ? [] : [{ file, source, text, parsed, namespace }]
+  }
+
+  #register(manifest: Manifest): void {
+    const { file, parsed } = manifest
+    this.#manifests.set(file, manifest)
+    for (const value of objectsIn(parsed)) {
+      const namespace = stringAt(value, 'metadata', 'namespace') || manifest.namespace
+      const key = { kind: stringAt(value, 'kind'), namespace, name: stringAt(value, 'metadata', 'name') }
+      const object = `${key.kind}/${key.name}`
+      if (installPhases(value).includes('never'))
+        this.#skipped.push({ file, object, reason: 'a hook that is not part of an install' })
+      else this.#objects.set(keyText(key), { key, value, file })
+      if (value['sops']) this.#skipped.push({ file, object, reason: 'its encrypted values; its keys are checked' })
+    }
+  }
+
+  async #apply({ file, text, namespace }: Manifest): Promise<void> {
+    const input = { type: 'apply', text, file, dryRun: false, installIn: namespace } as const
+    const errors = await perform<readonly DocumentResult[]>(this.#run, input, () => this.#helpHooks(file)).then(
+      (results) =>
+        results
+          .filter(({ outcome }) => outcome === 'invalid' || outcome === 'failed')
+          .map(({ line, message }) => `document at line ${line}: ${message}`),
+      ({ message }: Error) => [message],
+    )
+    if (errors.length > 0) this.#failures.set(file, errors.join('\n'))
+    else this.#failures.delete(file)
+  }
+
+  /** Called while the install of a file waits for a hook. */
+  async #helpHooks(file: string): Promise<void> {
+    const advice = {
+      en: 'The input defines it, but it is created only after this hook has finished.',
+      ko: '입력에 정의되어 있지만 이 훅이 끝난 뒤에야 생성됩니다.',
+    }
+    for (const { standIn: _standIn, ...finding } of await this.#run.playground.problems()) {
+      const [hook, wanted] = [finding.object, finding.missing].map((key) => key && this.#objects.get(keyText(key)))
+      if (
+        hook?.file === file &&
+        wanted?.file === file &&
+        installPhases(hook.value).includes('before') &&
+        !installPhases(wanted.value).includes('before')
+      )
+        this.#hookProblems.set(finding.id, { ...finding, basis: 'manifest', advice })
+    }
+    if (this.#options.standIns) await this.#addStandIns()
+  }
+
+  /** Flux and Argo CD create namespaces and CRDs first, whichever file has them. kubectl does not, so it is worth a warning. */
+  async #retryOutOfOrder(): Promise<void> {
+    await advance(this.#run, 2000)
+    const hasPrerequisite = (file = ''): boolean =>
+      [...this.#objects.values()].some(
+        (one) => one.file === file && /^(Namespace|CustomResourceDefinition)$/.test(one.key.kind),
+      )
+    const early = (await this.#run.playground.problems()).filter(({ cause }) => cause === 'applied-too-early')
+    if (early.length === 0 || early.some(({ source }) => hasPrerequisite(source?.file))) return
+    for (const { title, source } of early)
+      this.#warnings.push({
+        image: '',
+        message: `${title.en} With kubectl, the first apply fails.`,
+        ...(source && { source }),
+      })
+    for (const manifest of this.#manifests.values()) if (this.#failures.has(manifest.file)) await this.#apply(manifest)
+  }
+
+  /** Returns whether there was anything to add. */
+  async #addStandIns(): Promise<boolean> {
+    const { notChecked, description } = await this.#judge(await this.#run.playground.problems())
+    const lacking = notChecked.filter(
+      ({ id, standIn, needs }) => !this.#tried.has(id) && (standIn || (needs?.nodes && !description)),
+    )
+    if (lacking.length === 0) return false
+    this.#options.onProgress?.(`Adding ${lacking.length} ${lacking.length === 1 ? 'stand-in' : 'stand-ins'}`)
+    for (const finding of lacking) this.#tried.set(finding.id, finding)
+    // The command for a rejected document ends by applying its file with kubectl, which would ignore the hooks.
+    const commands = lacking.flatMap(
+      ({ standIn, source }) =>
+        (source ? standIn?.split(` && kubectl apply -f ${quote(source.file)}`)[0] : standIn) ?? [],
+    )
+    for (const command of new Set(commands)) await runOnLaptop(this.#run, command)
+    for (const pool of poolsFor(
+      lacking.flatMap(({ needs }) => needs?.nodes ?? []),
+      this.#pools.length + 1,
+    )) {
+      const { machines } = this.#run.playground
+      const { changes } = planPools(machines, [pool], 'add')
+      if (machines.length + changes.length > maxPoolNodes || changes.some((change) => findProblem(machines, change)))
+        continue
+      this.#pools.push(pool)
+      await this.#setUp([pool], 'add')
+    }
+    return true
+  }
+
+  async #setUp(pools: readonly NodePool[], mode: 'add' | 'replace'): Promise<void> {
+    this.#options.onProgress?.(`Setting up the nodes of ${pools.map(({ name }) => name).join(', ')}`)
+    const { changes, command } = planPools(this.#run.playground.machines, pools, mode)
+    const errors: string[] = []
+    for (const change of changes) errors.push(await perform<string>(this.#run, { type: 'machine', change }))
+    const { exitCode, stderr } = await runOnLaptop(this.#run, command)
+    const error = exitCode === 0 ? errors.find(Boolean) : stderr.trim()
+    // A stand-in that fails leaves its finding unchecked, but a verdict on other nodes than the described ones would be false.
+    if (error && mode === 'replace') throw new Error(`cannot set up the node pools: ${error}`)
+  }
+
+  async #judge(found: readonly Problem[]): Promise<FoundReport> {
+    const findings = found
+      .filter(({ id }) => !this.#hookProblems.has(id))
+      .map(
+        (one): Problem =>
+          one.missing && this.#objects.has(keyText(one.missing)) ? { ...one, basis: 'manifest' } : one,
+      )
+    const scope = { namespace: '', installed: this.#objects, assumes: this.#options.standIns === true }
+    return buildReport(
+      await this.#run.playground.viewContext(),
+      this.#run.simulation,
+      [...this.#hookProblems.values(), ...findings],
+      scope,
+    )
+  }
+
+  #inOriginal(problem: Problem): Problem {
+    const manifest = problem.source && this.#manifests.get(problem.source.file)
+    if (!problem.source || !manifest || !('tool' in manifest.source)) return problem
+    const { file, source, text, parsed } = manifest
+    return {
+      ...problem,
+      source: originalLine(source, text, parsed, problem.source.line),
+      command: problem.command.replace(
+        `kubectl apply -f ${quote(file)}`,
+        () => `${renderCommand(source)} | kubectl apply -f -`,
+      ),
+    }
+  }
+}

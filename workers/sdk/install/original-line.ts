@@ -1,0 +1,64 @@
+// Traces a line of rendered output back to the template or resource file that the user can edit. Neither tool keeps line numbers,
+// so the line is the only one there with the same text or the same key, and otherwise the start of the document.
+import { stringAt } from '../../apimachinery/json-value.ts'
+import { type ManifestFile, readManifests } from '../../clients/kubectl/resource/manifest-reader.ts'
+import type { DirectorySource } from '../api.ts'
+import { decodeContent } from './read-source.ts'
+
+/** Lines count from 1, and `end` is exclusive. */
+type Span = { readonly path: string; readonly start: number; readonly end: number }
+
+export function originalLine(
+  source: DirectorySource,
+  text: string,
+  parsed: ManifestFile,
+  line: number,
+): { file: string; line: number } {
+  const rendered = text.split('\n', line)
+  const object = parsed.documents.findLast((document) => document.line <= line)?.value
+  const spans = source.tool === 'helm' ? templateOf(source, rendered) : resourcesOf(source, object)
+  const normalize = (one = ''): string => one.replace(/^[\s-]*|["']|\s+$/g, '')
+  const wanted = normalize(rendered.at(-1))
+  const lines = spans.flatMap(({ path, start, end }) =>
+    decodeContent(source.files[path] ?? '')
+      .split('\n')
+      .slice(start - 1, end - 1)
+      .map((one, index) => ({ path, line: start + index, text: normalize(one) })),
+  )
+  const matches = [
+    lines.filter((one) => one.text === wanted),
+    lines.filter((one) => one.text.split(':')[0] === wanted.split(':')[0]),
+  ]
+  const entry = Object.keys(source.files).find((path) => /^(Chart\.yaml|kustomization(\.ya?ml)?)$/i.test(path)) ?? ''
+  const found = matches.find(({ length }) => length === 1)?.[0] ?? lines[0] ?? { path: entry, line: 1 }
+  return { file: joinPath(source.directory, found.path), line: found.line }
+}
+
+/** None for a template of a packaged subchart. */
+function templateOf({ files }: DirectorySource, rendered: readonly string[]): Span[] {
+  const path = rendered.findLast((one) => one.startsWith('# Source: '))?.replace(/^[^/]*\//, '') ?? ''
+  return Object.hasOwn(files, path) ? [{ path, start: 1, end: Number.POSITIVE_INFINITY }] : []
+}
+
+/** The resource and its patches. A kustomization may have added a prefix and a suffix, so the longest name wins. */
+function resourcesOf({ files }: DirectorySource, object: unknown): Span[] {
+  const [kind, fullName] = [stringAt(object, 'kind'), stringAt(object, 'metadata', 'name')]
+  const spans = Object.entries(files).flatMap(([path, content]) => {
+    const text = decodeContent(content)
+    const documents = text.includes(`kind: ${kind}`) ? readManifests(text).documents : []
+    return documents.flatMap(({ value, line }, index) => {
+      const name = stringAt(value, 'metadata', 'name')
+      const end = documents[index + 1]?.line ?? Number.POSITIVE_INFINITY
+      return value['kind'] === kind && fullName.includes(name) ? { path, name, start: line, end } : []
+    })
+  })
+  return spans.filter(({ name }) => spans.every((other) => other.name.length <= name.length))
+}
+
+function joinPath(directory: string, path: string): string {
+  const parts: string[] = []
+  for (const part of `${directory}/${path}`.split(/[/\\]+/))
+    if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop()
+    else if (part !== '.') parts.push(part)
+  return parts.join('/')
+}
