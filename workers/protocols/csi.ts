@@ -9,6 +9,7 @@ export type CsiRequest =
       readonly requiredBytes: number
       readonly accessModes: readonly string[]
       readonly volumeMode: string
+      readonly parameters?: Readonly<Record<string, string>>
     }
   | (ForVolume & { readonly type: 'DeleteVolume' })
   | (ForVolume & { readonly type: 'ControllerPublishVolume' | 'ControllerUnpublishVolume'; readonly nodeId: string })
@@ -46,6 +47,12 @@ export type Csi = {
 
 /** The content of a driver's file in the kubelet's plugins_registry. */
 export const csiPluginType = 'CSIPlugin'
+
+/**
+ * The example driver's only StorageClass parameter: `disk` or `shared`. Such a class stands in for an unknown one, so its volumes have
+ * no size limit, allow every access mode, and are writable by every user.
+ */
+export const standInParameter = 'standIn'
 
 export function nodeSocketOf(driver: string): string {
   return `unix:/var/lib/kubelet/plugins/${driver}/csi.sock`

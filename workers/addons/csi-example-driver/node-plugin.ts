@@ -14,6 +14,7 @@ import { NetworkError } from '../../simulation/network-error.ts'
 import { storagePort } from './controller-plugin.ts'
 import { readContent, writeContent } from './disk-content.ts'
 import { driverName, RpcError, serveCsi } from './rpc.ts'
+import { SharedCopy, sharedAttachment } from './shared-volume.ts'
 
 /** Kept beside the staging directory, so that a restarted plugin continues. */
 type Staged = { readonly volumeId: string; readonly attachment: string }
@@ -43,6 +44,7 @@ class NodePlugin {
   readonly #fs: FileSystem
   /** The content that the storage system has, by staging path. */
   readonly #flushed = new Map<string, string>()
+  readonly #shared = new Map<string, SharedCopy>()
   #isFlushing = false
 
   constructor(host: Host, storageHost: string) {
@@ -113,6 +115,7 @@ class NodePlugin {
       writeContent(fs, staging, body)
       fs.writeFile(recordOf(staging), JSON.stringify(staged))
     }
+    if (staged.attachment === sharedAttachment) await this.#syncShared(staging, staged)
     if (this.#isMounted(staging)) return
     mount(fs, staging, {
       ...bindOf(fs.locate(staging), false),
@@ -126,15 +129,30 @@ class NodePlugin {
     if (this.#isMounted(staging)) unmount(this.#fs, staging)
     this.#fs.removeAll(dirname(staging))
     this.#flushed.delete(staging)
+    this.#shared.delete(staging)
   }
 
   /** The storage system rejects the writes of a node from which the disk was detached by force, and they are lost. */
   async #flush(staging: string): Promise<void> {
     const staged = this.#read(staging)
+    if (staged?.attachment === sharedAttachment) return this.#syncShared(staging, staged)
     const content = staged && readContent(this.#fs, staging)
     if (!staged || !content || content === this.#flushed.get(staging)) return
     await this.#transfer('PUT', staged, content)
     this.#flushed.set(staging, content)
+  }
+
+  async #syncShared(staging: string, staged: Staged): Promise<void> {
+    const copy = this.#shared.get(staging) ?? new SharedCopy(this.#fs, staging)
+    this.#shared.set(staging, copy)
+    while (copy.isSyncing) await this.#host.clock.sleep(flushMs)
+    // If it was unstaged meanwhile, its files would look deleted.
+    if (this.#shared.get(staging) !== copy) return
+    await copy.sync(this.#host.clock.nowMs(), async (changes) => {
+      const { status, body } = await this.#transfer('PATCH', staged, changes)
+      if (status !== 200) throw new RpcError('FailedPrecondition', body)
+      return body
+    })
   }
 
   async #expand(staging: string): Promise<number> {

@@ -14,8 +14,9 @@ import { inClusterConfig } from '../../client-go/kubeconfig.ts'
 import { isApiError, RestClient } from '../../client-go/rest-client.ts'
 import { WorkQueue } from '../../client-go/work-queue.ts'
 import { klog } from '../../component-base/klog.ts'
-import type { Csi, CsiRequest, CsiResponse } from '../../protocols/csi.ts'
+import { type Csi, type CsiRequest, type CsiResponse, standInParameter } from '../../protocols/csi.ts'
 import type { Host } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import { controllerSocket, driverName } from './rpc.ts'
 
 /** A failed call. It is reported and retried with backoff. */
@@ -89,7 +90,13 @@ export function runProvisioner(host: Host): void {
   const { client, recorder } = sidecar
   const provision = async (claim: PersistentVolumeClaim): Promise<void> => {
     const { annotations, namespace, name, uid, deletionTimestamp } = claim.metadata
-    const { accessModes = [], volumeMode = 'Filesystem', storageClassName = '', volumeName, dataSource } = claim.spec
+    const {
+      accessModes: requested = [],
+      volumeMode = 'Filesystem',
+      storageClassName = '',
+      volumeName,
+      dataSource,
+    } = claim.spec
     if (volumeName || deletionTimestamp || annotations?.['volume.kubernetes.io/storage-provisioner'] !== driverName)
       return
     const volume = `pvc-${uid}`
@@ -101,7 +108,12 @@ export function runProvisioner(host: Host): void {
       'Provisioning',
       `External provisioner is provisioning volume for claim "${keyOf(claim)}"`,
     )
-    if (dataSource || Object.keys(parameters).length > 0)
+    const standIn = parameters[standInParameter]
+    // The attach-detach controller reads the volume's modes, not the claim's.
+    const isWidened = standIn === 'shared' && !requested.includes('ReadWriteOncePod')
+    const accessModes = isWidened ? [...new Set([...requested, 'ReadWriteMany'])] : requested
+    if (standIn && dataSource) reportNoEffect(host, "a claim's dataSource")
+    if (!standIn && (dataSource || Object.keys(parameters).length > 0))
       throw new CallError('this driver supports neither a dataSource nor StorageClass parameters')
     const { volumeId, capacityBytes } = await sidecar.call({
       type: 'CreateVolume',
@@ -109,6 +121,7 @@ export function runProvisioner(host: Host): void {
       requiredBytes: requestedBytes(claim),
       accessModes,
       volumeMode,
+      ...(standIn && { parameters }),
     })
     await client.create<unknown>(persistentVolumes, '', {
       apiVersion: 'v1',

@@ -1,6 +1,7 @@
 // Commands that add what the user's own cluster probably has. Each is safe to repeat, and labels what it makes up.
 import type { ObjectKey } from '../../contract/problems.ts'
 import { standInLabel } from '../stand-in-label.ts'
+import { installStorageDriver, standInStorageClass } from '../stand-in-storage.ts'
 import { kubectl } from './finding.ts'
 
 const ingressNginx =
@@ -42,10 +43,12 @@ export function objectStandIn(key: ObjectKey, keys: readonly string[] = []): str
       return applyCommand('scheduling.k8s.io/v1', key, { value: 1000 })
     case 'RuntimeClass':
       return applyCommand('node.k8s.io/v1', key, { handler: 'runc' })
-    case 'PersistentVolumeClaim':
-      return applyCommand('v1', key, {
-        spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
-      })
+    case 'PersistentVolumeClaim': {
+      // The real claim's access mode is unknown, so this one restricts no pod.
+      const storageClassName = 'stand-in-rwx'
+      const spec = { storageClassName, accessModes: ['ReadWriteMany'], resources: { requests: { storage: '1Gi' } } }
+      return `${storageClassStandIn(storageClassName, false)} && ${applyCommand('v1', key, { spec })}`
+    }
     default:
       return undefined
   }
@@ -65,10 +68,13 @@ export function certificateStandIn({ namespace, name }: ObjectKey, hosts: readon
 }
 
 /** The provisioner of a class cannot be changed, so one that exists is replaced. */
-export function storageClassStandIn(name: string, isReplaced: boolean): string {
-  const body = { provisioner: 'rancher.io/local-path', volumeBindingMode: 'WaitForFirstConsumer' }
-  const create = applyCommand('storage.k8s.io/v1', clusterKey('StorageClass', name), body)
-  return isReplaced ? `kubectl delete storageclass ${quote(name)} && ${create}` : create
+export function storageClassStandIn(name: string, isReplaced: boolean, provisioner?: string): string {
+  const manifest = standInStorageClass(name, { provisioner })
+  return [
+    ...(manifest.parameters ? [installStorageDriver] : []),
+    ...(isReplaced ? [`kubectl delete storageclass ${quote(name)}`] : []),
+    `echo ${quote(JSON.stringify(manifest))} | kubectl apply -f -`,
+  ].join(' && ')
 }
 
 /** ingress-nginx serves the class. `unnamed` are the Ingresses that have no `ingressClassName` yet. */

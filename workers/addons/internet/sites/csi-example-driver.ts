@@ -1,7 +1,8 @@
 // The driver of public/manifests/csi-driver.yaml without that example's class and workload, for lessons that bring their own.
 import type { Download } from '../download.ts'
 
-export const csiDriverManifest = `apiVersion: storage.k8s.io/v1
+/** `nodePodFields` are more lines for the node plugin's pod spec. */
+const manifestWith = (nodePodFields: string): string => `apiVersion: storage.k8s.io/v1
 kind: CSIDriver
 metadata:
   name: disk.csi.example.com
@@ -125,7 +126,7 @@ spec:
     metadata:
       labels:
         app: csi-node
-    spec:
+    spec:${nodePodFields}
       containers:
         - name: plugin
           image: registry.k8s.io/wheelhouse/csi-example-driver:v1.0.0
@@ -149,6 +150,15 @@ spec:
             path: /var/lib/kubelet
 `
 
+export const csiDriverManifest: string = manifestWith('')
+
+/** Behind stand-in classes, the plugin must also run on tainted and full nodes, as a provider's does. */
+const onEveryNode = `
+      priorityClassName: system-node-critical
+      tolerations:
+        - operator: Exists`
+
 export const csiDriverSites: readonly Download[] = [
   { url: 'csi.example.com/driver.yaml', body: () => csiDriverManifest },
+  { url: 'csi.example.com/stand-in.yaml', body: () => manifestWith(onEveryNode) },
 ]

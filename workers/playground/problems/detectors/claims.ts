@@ -139,7 +139,7 @@ function causeOf(survey: Survey, claim: PersistentVolumeClaim, model: StorageMod
           `The provisioner ${code(provisioner)} of the StorageClass ${code(className)} is not installed.`,
           `${code(className)} 스토리지클래스의 프로비저너 ${code(provisioner)}이(가) 설치되어 있지 않습니다.`,
         ),
-        standIn: isLocal ? storageClassStandIn(className, true) : undefined,
+        standIn: isLocal ? storageClassStandIn(className, true, provisioner) : undefined,
         claimField: 'spec.storageClassName',
       }
     }
