@@ -12,6 +12,8 @@ export type Io = {
 export type Command = {
   readonly usage: string
   readonly flags: FlagDefaults
+  /** The switches that also accept `--name=VALUE`. */
+  readonly optionalValues?: readonly string[]
   readonly takesOperands?: boolean
   /** What standard output gets when the command throws. The arguments may be invalid. */
   errorOutput?(args: readonly string[], message: string): string
@@ -21,7 +23,7 @@ export type Command = {
 
 export async function runCommand(command: Command, args: readonly string[], io: Io): Promise<number> {
   try {
-    const flags = new Flags(args, { ...command.flags, help: false, h: false })
+    const flags = new Flags(args, { ...command.flags, help: false, h: false }, command.optionalValues)
     if (flags.has('help') || flags.has('h')) {
       io.stdout(`${command.usage}\n`)
       return 0

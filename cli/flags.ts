@@ -12,7 +12,8 @@ export class Flags {
   readonly #defaults: FlagDefaults
   readonly #values = new Map<string, string[]>()
 
-  constructor(args: readonly string[], defaults: FlagDefaults) {
+  /** `optionalValues` are the switches that also accept `--name=VALUE`. */
+  constructor(args: readonly string[], defaults: FlagDefaults, optionalValues: readonly string[] = []) {
     this.#defaults = defaults
     const options = Object.fromEntries(
       Object.entries(defaults).map(([name, value]) => [
@@ -27,7 +28,8 @@ export class Flags {
       const { name, rawName, value, inlineValue } = token
       if (!Object.hasOwn(defaults, name)) throw new UsageError(`unknown flag ${rawName}`)
       if (defaults[name] === false) {
-        if (value !== undefined && value !== 'true') throw new UsageError(`${rawName} takes no value`)
+        if (value !== undefined && value !== 'true' && !optionalValues.includes(name))
+          throw new UsageError(`${rawName} takes no value`)
       } else if (value === undefined || (!inlineValue && value.startsWith('--')))
         throw new UsageError(`${rawName} needs a value`)
       // parseArgs keeps the equals sign of `-o=json`.

@@ -54,7 +54,7 @@ it('passes a replicated application, names its stand-ins, and leaves the cluster
     'node-failure',
   )
   for (const result of [rollout, drain])
-    expect(result).toMatchObject({ completed: true, unavailableSeconds: 0, failedRequests: 0 })
+    expect(result).toMatchObject({ outcome: 'survived', completed: true, unavailableSeconds: 0, failedRequests: 0 })
   expect(rollout?.totalRequests).toBeGreaterThan(100)
   expect(failure).toMatchObject({ completed: true, unavailableSeconds: 0, standIns: ['example.com/web:1'] })
   // The node is marked NotReady after about 50 seconds, and its pods are evicted 300 seconds later.
@@ -141,6 +141,80 @@ it('finds a pod that has no controller, and a StatefulSet that waits for its nod
     completed: false,
     message: expect.stringMatching(/replaces `bare`.*`web-0` stays Terminating/),
   })
+})
+
+it('judges a StatefulSet by its Service', async () => {
+  const [replicated] = await rehearse([workload({ replicas: 3 }, {}, 'StatefulSet')], 'node-failure')
+  expect(replicated).toMatchObject({ outcome: 'degraded', completed: true, unavailableSeconds: 0 })
+  await cluster.exec('kubectl scale statefulset web --replicas=1; sleep 30')
+  const [single] = await cluster.rehearse({ scenarios: ['node-failure'] })
+  expect(single).toMatchObject({ outcome: 'outage', message: expect.stringContaining('`out-of-service`') })
+})
+
+it('does not report success if nothing runs', async () => {
+  expect(await rehearse([], 'drain')).toMatchObject([
+    { outcome: 'not-rehearsed', completed: true, message: expect.stringContaining('`web` had no ready pod') },
+  ])
+})
+
+async function installWithStandInClass(
+  storageClassName: string,
+  mode: string,
+  replicas: number,
+  podSpec: object = {},
+): Promise<void> {
+  const spec = { storageClassName, accessModes: [mode], resources: { requests: { storage: '2Ti' } } }
+  const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data' }, spec }
+  const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }]
+  const containers = [{ name: 'app', image: 'nginx', volumeMounts: [{ name: 'data', mountPath: '/data' }] }]
+  await cluster.apply(
+    [service, claim, workload({ replicas }, { volumes, containers, ...podSpec })]
+      .map((one) => JSON.stringify(one))
+      .join('\n---\n'),
+  )
+  await cluster.advance('20s')
+  const [problem] = await cluster.problems()
+  expect(
+    await cluster.exec(`${problem?.standIn} && kubectl rollout status deployment/web --timeout=90s`),
+  ).toMatchObject({ exitCode: 0 })
+}
+
+const onFirstWorker = { matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: ['worker-1'] }] }
+
+it("finds Multi-Attach although the scheduler prefers the disk's node, and moves the disk otherwise", async () => {
+  const nodeAffinity = { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, preference: onFirstWorker }] }
+  await installWithStandInClass('gp3', 'ReadWriteOnce', 1, { affinity: { nodeAffinity } })
+  expect(await cluster.rehearse()).toMatchObject([
+    { outcome: 'stuck', message: expect.stringMatching(/Multi-Attach.*`data`.*only if/) },
+    { outcome: 'outage', message: expect.not.stringContaining('uncordoned') },
+    { outcome: 'outage', message: expect.stringMatching(/recovered.*out-of-service/) },
+  ])
+})
+
+it("completes the rollout of a pod that must stay on its disk's node", async () => {
+  await installWithStandInClass('gp3', 'ReadWriteOnce', 1, { nodeSelector: { 'kubernetes.io/hostname': 'worker-1' } })
+  expect(await cluster.rehearse({ scenarios: ['rollout'] })).toMatchObject([{ completed: true, unavailableSeconds: 0 }])
+})
+
+it.each([
+  ['standard', 'ReadWriteMany'],
+  ['efs-sc', 'ReadWriteOnce'],
+])('shares the files of a claim of class %s with %s among nodes', async (name, mode) => {
+  const spread = {
+    maxSkew: 1,
+    topologyKey: 'kubernetes.io/hostname',
+    whenUnsatisfiable: 'DoNotSchedule',
+    nodeTaintsPolicy: 'Honor',
+    labelSelector: { matchLabels: labels },
+  }
+  await installWithStandInClass(name, mode, 3, { topologySpreadConstraints: [spread] })
+  const inEachPod = (command: string): string =>
+    `for pod in $(kubectl get pods -o name); do kubectl exec $pod -- sh -c '${command}'; done`
+  const { stdout } = await cluster.exec(
+    `kubectl get volumeattachments -o name | wc -l; ${inEachPod('touch /data/$HOSTNAME')}; sleep 10; ${inEachPod('ls /data | wc -l')}`,
+  )
+  expect(stdout).toBe('3\n3\n3\n3\n')
+  expect(await cluster.rehearse({ scenarios: ['rollout'] })).toMatchObject([{ completed: true, unavailableSeconds: 0 }])
 })
 
 it('rejects bad options', async () => {

@@ -23,7 +23,7 @@ kubectl create pdb keep-all --selector=app=queue --min-available=2; kubectl roll
 
   await page.keyboard.press('Enter')
   await expect(panel.getByRole('listitem')).toHaveCount(3, { timeout: 120_000 })
-  await expect(panel).toContainText(/Does not complete.*keep-all allows no eviction/)
+  await expect(panel).toContainText(/Stuck.*keep-all allows no eviction/)
   await expect(panel).toContainText('Stand-ins ran in place of queue:1')
 
   await button('Watch: Drain').click()

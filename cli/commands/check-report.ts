@@ -1,16 +1,14 @@
 // The text that `wheelhouse check` prints. A problem starts with `file:line:`, which editors and CI systems turn into a link.
-import type { Problem, Rehearsal, Report } from '../../workers/sdk/api.ts'
-
-type CheckResult = Report & { readonly rehearsals: readonly Rehearsal[] }
+import type { Problem, Report } from '../../workers/sdk/api.ts'
 
 const maxNames = 8
 
 export function checkReport(
-  { problems, notChecked, accepted, rehearsals, errors, warnings, standIns, coverage }: CheckResult,
+  { problems, notChecked, accepted, errors, warnings, standIns, coverage }: Report,
   addsStandIns: boolean,
+  rehearsalBlocks: readonly string[],
 ): string {
   const count = problems.length + errors.length
-  const images = [...new Set(rehearsals.flatMap((one) => one.standIns))]
   const blocks = [
     standIns.length > 0 &&
       `Stand-ins were added for these. Make sure that your cluster has them:\n${indent(standIns.map(({ title }) => title))}`,
@@ -27,10 +25,7 @@ export function checkReport(
     !addsStandIns &&
       problems.some(({ basis }) => basis === 'cluster') &&
       'If your own cluster has what is missing here, list it in a ClusterDescription. Without one, add --stand-ins.',
-    ...rehearsals.map(rehearsalText),
-    images.length > 0 &&
-      `These images have no description, so they are assumed to start at once, pass their probes and stop at once on SIGTERM:\n${indent(images)}`,
-    rehearsals.length > 0 && 'This is a simulation. Times and counts will differ on a real cluster.',
+    ...rehearsalBlocks,
     coverageText(coverage, notChecked.length),
   ]
   // Names and logs are the user's text, and must not control the terminal.
@@ -74,11 +69,6 @@ function problemText(problem: Problem): string {
   const quoted = evidence.split('\n').map((line) => line && `> ${line}`)
   const details = [advice, ...quoted, ...effects.map(({ message }) => `- ${message}`), command && `$ ${command}`]
   return `${headingOf(problem)}\n${indent([title, ...details.flatMap((line) => line || []), `cause: ${cause}, basis: ${basis}`])}`
-}
-
-function rehearsalText({ scenario, completed, unavailableSeconds, failedRequests, message }: Rehearsal): string {
-  const caveat = unavailableSeconds > 0 ? ' with an outage' : failedRequests > 0 ? ' with failed requests' : ''
-  return `Rehearsal ${scenario}: ${completed ? `completed${caveat}` : 'DID NOT COMPLETE'}\n${indent(message.split(/(?<=\.) (?=[A-Z`\d])/))}`
 }
 
 function indent(lines: readonly string[]): string {

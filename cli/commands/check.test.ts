@@ -62,7 +62,7 @@ it('prints the file, the line and a command, and names a file without objects', 
 it('exits with 1 if only a rehearsal does not complete', async () => {
   const pod = 'apiVersion: v1\nkind: Pod\nmetadata: {name: bare}\nspec: {containers: [{name: app, image: nginx}]}\n'
   const { code, stdout } = await invoke('check --nodes 1 --rehearse', [temporaryDirectory({ 'pod.yaml': pod })])
-  expect(stdout).toMatch(/No problems found.*Rehearsal drain: DID NOT COMPLETE.*This is a simulation/s)
+  expect(stdout).toMatch(/No problems found.*Rehearsal drain: stuck \(FAILED\).*This is a simulation/s)
   expect(code).toBe(1)
 })
 

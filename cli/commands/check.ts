@@ -4,6 +4,7 @@ import { allowDownloadUsage } from '../allow-download.ts'
 import type { Command } from '../command.ts'
 import { UsageError } from '../flags.ts'
 import { createCluster } from '../node-sdk.ts'
+import { readRehearsalPlan, rehearsalFlags, rehearsalReport, rehearsalUsage } from './check-rehearsal.ts'
 import { checkReport } from './check-report.ts'
 import { findSources } from './check-sources.ts'
 import { clusterUsage } from './cluster-flags.ts'
@@ -34,7 +35,7 @@ const toJson = (result: object): string => `${withoutCommands(JSON.stringify(res
 
 export const checkCommand: Command = {
   usage: `Install an application in a new cluster, wait until it settles, and print what is wrong.
-Exits with 1 if there is a problem, or a rehearsal does not complete.
+Exits with 1 if there is a problem, or a rehearsal is stuck.
 
 Usage: wheelhouse check FILE... [flags]
 
@@ -42,7 +43,7 @@ FILE is a YAML or JSON file, a directory of them, a chart, a kustomization, an h
 A ClusterDescription among the files says what your own cluster has, and which findings you accept.
 
 Flags:
-  --rehearse            Also rehearse a rollout, a drain and a node failure
+${rehearsalUsage}
   --stand-ins           Add what your own cluster probably has, such as Secrets, classes, CRDs and nodes
   --draft-cluster FILE  As --stand-ins, and write what was assumed to a new file, as a ClusterDescription
   -f, --values FILE     Values for a chart (repeatable)
@@ -58,7 +59,7 @@ ${clusterUsage}
 ${allowDownloadUsage}`,
   flags: {
     ...manifestRunFlags,
-    rehearse: false,
+    ...rehearsalFlags,
     json: false,
     'stand-ins': false,
     n: '',
@@ -69,6 +70,7 @@ ${allowDownloadUsage}`,
     set: '',
     release: '',
   },
+  optionalValues: ['rehearse'],
   takesOperands: true,
   errorOutput: (args, message) =>
     /(^| )(--json(=true)?|-o[ =]?json)( |$)/.test(args.join(' '))
@@ -93,6 +95,7 @@ ${allowDownloadUsage}`,
     const draftFile = flags.text('draft-cluster')
     if (flags.has('draft-cluster') && (/^-?$/.test(draftFile) || existsSync(draftFile)))
       flags.reject('draft-cluster', 'a file that does not exist yet')
+    const plan = readRehearsalPlan(flags)
     const { sources, skipped } = await findSources(flags)
 
     const onProgress = (message: string): void => io.stderr(`${message}...\n`)
@@ -112,13 +115,17 @@ ${allowDownloadUsage}`,
       writeFileSync(draftFile, draftComment + report.clusterDraft, { flag: 'wx' })
       io.stderr(`Wrote ${draftFile}. Review it, and pass it to the check with your manifests.\n`)
     }
-    if (flags.has('rehearse')) onProgress('Rehearsing')
-    const rehearsals = flags.has('rehearse') ? await cluster.rehearse() : []
+    if (plan.options) onProgress('Rehearsing')
+    const rehearsals = plan.options ? await cluster.rehearse(plan.options) : []
     await cluster.close()
     const result = { ...report, rehearsals }
-    io.stdout(flags.has('json') || format === 'json' ? toJson(result) : checkReport(result, standInFlag !== undefined))
+    io.stdout(
+      flags.has('json') || format === 'json'
+        ? toJson(result)
+        : checkReport(report, standInFlag !== undefined, rehearsalReport(rehearsals, plan)),
+    )
     // The runner reads commands from both streams, and standard output may be JSON.
     if (isOnGitHub) rawIo.stderr(githubAnnotations(report, process.env['GITHUB_WORKSPACE'] ?? '.'))
-    return problems.length + errors.length > 0 || rehearsals.some(({ completed }) => !completed) ? 1 : 0
+    return problems.length + errors.length > 0 || rehearsals.some(plan.fails) ? 1 : 0
   },
 }

@@ -4,9 +4,12 @@ import type { Recording } from './recording.ts'
 
 export type RehearsalScenario = 'rollout' | 'drain' | 'node-failure'
 
+export type RehearsalOutcome = 'survived' | 'degraded' | 'outage' | 'stuck' | 'not-rehearsed'
+
 export type Rehearsal = {
   readonly scenario: RehearsalScenario
-  /** Whether the scenario ran to its end and the workloads were ready again. */
+  readonly outcome: RehearsalOutcome
+  /** False only if the outcome is `stuck`. */
   readonly completed: boolean
   /** The longest time for which a Service had no ready pod. */
   readonly unavailableSeconds: number

@@ -106,7 +106,7 @@ export type Cluster = {
    *
    * @example
    * const [drain] = await cluster.rehearse({ scenarios: ['drain'] })
-   * expect(drain).toMatchObject({ completed: true, unavailableSeconds: 0 })
+   * expect(drain.outcome).toBe('survived')
    */
   rehearse(options?: RehearseOptions): Promise<Rehearsal[]>
   /** The machines as they are now, including the laptop and others outside the cluster. */
@@ -244,11 +244,23 @@ export type RehearseOptions = {
   readonly scenarios?: readonly RehearsalScenario[]
   /** Default: all but those of the cluster and its add-ons. */
   readonly namespace?: string
+  /** Also rehearse what local files have created in other namespaces, such as `kube-system`. Default: false. */
+  readonly includeApplied?: boolean
 }
+
+/**
+ * - `survived`: every Service kept a ready pod, and all replicas are back.
+ * - `degraded`: every Service kept a ready pod, but requests failed or a replica is still missing.
+ * - `outage`: a Service had no ready pod, and recovered.
+ * - `stuck`: the update or drain cannot end, or a Service does not recover.
+ * - `not-rehearsed`: nothing ran that could be tried.
+ */
+export type RehearsalOutcome = 'survived' | 'degraded' | 'outage' | 'stuck' | 'not-rehearsed'
 
 export type Rehearsal = {
   scenario: RehearsalScenario
-  /** Whether the scenario ran to its end and the workloads were ready again. */
+  outcome: RehearsalOutcome
+  /** False only if the outcome is `stuck`. */
   completed: boolean
   /** The longest time for which a Service had no ready pod. */
   unavailableSeconds: number

@@ -135,7 +135,9 @@ export function rehearsalPlan(
   options: RehearseOptions,
   { trace }: Simulation,
 ): { scenarios: readonly RehearsalScenario[]; namespace: string | undefined } {
-  checkKeys(options, ['scenarios', 'namespace'])
+  checkKeys(options, ['scenarios', 'namespace', 'includeApplied'])
+  if (typeof (options.includeApplied ?? false) !== 'boolean')
+    invalid('includeApplied', 'true or false', options.includeApplied)
   const { scenarios = rehearsalScenarios, namespace } = options
   if (!Array.isArray(scenarios) || !scenarios.every((one) => rehearsalScenarios.includes(one)))
     invalid('scenarios', `an array of ${rehearsalScenarios.join(', ')}`, scenarios)

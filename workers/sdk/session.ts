@@ -230,9 +230,11 @@ export class Session implements Cluster {
       const { rehearse } = await import('../playground/rehearsal/rehearse.ts')
       const platform = { ...this.#platform, isCanceled: this.#isStopped }
       const run = await this.#playground.recording()
+      const { appliedOutside } = await import('../playground/rehearsal/applied-outside.ts')
+      const extra = options.includeApplied ? await appliedOutside(this.#playground, this.#simulation, namespace) : []
       const results: Rehearsal[] = []
       for (const scenario of scenarios) {
-        const { result } = await rehearse(platform, run, scenario, namespace).finally(() => this.#checkRunning())
+        const { result } = await rehearse(platform, run, scenario, namespace, extra).finally(() => this.#checkRunning())
         results.push({ ...result, message: result.message.en, standIns: [...result.standIns] })
       }
       return results

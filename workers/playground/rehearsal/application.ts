@@ -1,6 +1,6 @@
 // The user's workloads, pods and Services as the API server stores them now.
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
-import type { Pod, Service } from '../../apis/core/types.ts'
+import type { Pod, PodTemplateSpec, Service } from '../../apis/core/types.ts'
 import type { Simulation } from '../../simulation/simulation.ts'
 import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
 
@@ -8,6 +8,7 @@ import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
 export type Workload = KubeObject & {
   readonly spec: {
     readonly replicas?: number
+    readonly template?: PodTemplateSpec
     readonly paused?: boolean
     readonly minReadySeconds?: number
     readonly strategy?: Strategy
@@ -24,11 +25,16 @@ type StatusCount = 'observedGeneration' | 'updatedReplicas' | 'updatedNumberSche
 export class Application {
   readonly #simulation: Simulation
   readonly #namespace: string | undefined
+  readonly #extraUids: readonly string[]
 
-  /** `*` is every namespace. Without one, it spans all that do not belong to the cluster or its add-ons. */
-  constructor(simulation: Simulation, namespace?: string) {
+  /**
+   * `*` is every namespace. Without one, it spans all that do not belong to the cluster or its add-ons.
+   * `extraUids` adds objects of other namespaces, with their pods.
+   */
+  constructor(simulation: Simulation, namespace?: string, extraUids: readonly string[] = []) {
     this.#simulation = simulation
     this.#namespace = namespace
+    this.#extraUids = extraUids
   }
 
   includes(namespace = ''): boolean {
@@ -77,7 +83,12 @@ export class Application {
 
   #list<T extends KubeObject>(group: string, kind: string): readonly T[] {
     const all = this.#simulation.trace.storedObjects(group, kind) as readonly T[]
-    return all.filter(({ metadata }) => this.includes(metadata.namespace))
+    if (this.#extraUids.length === 0) return all.filter(({ metadata }) => this.includes(metadata.namespace))
+    const replicaSets = kind === 'Pod' ? this.#list('apps', 'ReplicaSet') : []
+    const uids = new Set([...this.#extraUids, ...replicaSets.map(({ metadata }) => metadata.uid)])
+    return all.filter(
+      (one) => this.includes(one.metadata.namespace) || uids.has(one.metadata.uid) || uids.has(controllerOf(one)?.uid),
+    )
   }
 }
 

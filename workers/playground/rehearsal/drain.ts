@@ -2,7 +2,7 @@
 import { controllerOf } from '../../apimachinery/object.ts'
 import type { Sentence } from '../../contract/problems.ts'
 import type { RehearsalSession } from './rehearsal-session.ts'
-import { type Scenario, type ScenarioOutcome, workloadView } from './scenario.ts'
+import { type Scenario, type ScenarioReport, workloadView } from './scenario.ts'
 import { sentences } from './sentences.ts'
 
 /** As in kubectl. */
@@ -14,26 +14,29 @@ export const drain: Scenario = {
     const startMs = session.nowMs
     const pods = session.application.pods().filter((pod) => controllerOf(pod)?.kind !== 'DaemonSet')
     const nodes = [...new Set(pods.flatMap(({ spec }) => spec.nodeName ?? []))].sort()
-    let displaced: Omit<ScenarioOutcome, 'completed'> | undefined
+    if (nodes.length === 0) return { end: 'skipped', sentences: [sentences.nothingToEvict] }
+    let displaced: Omit<ScenarioReport, 'end'> | undefined
     for (const node of nodes) {
       const atMs = session.nowMs
       session.outages.beginStep()
       const failure = await drainNode(session, node)
-      if (failure) return { completed: false, sentences: failure, moment: { atMs, view: `node:${node}` } }
+      if (failure) return { end: 'blocked', sentences: failure, moment: { atMs, view: `node:${node}` } }
       const isRecovered = (): boolean => session.notReady().length === 0
       const [waiting] = (await session.waitUntil(isRecovered)) ? [] : session.notReady()
       if (waiting && !displaced) {
-        const reasons = [sentences.waitedForNode(session.notReady(), node), ...(await session.newProblems())]
+        const reasons = [sentences.waitedForNode(session.notReady(), node), ...(await session.reasons())]
         displaced = { sentences: reasons, moment: { atMs, view: workloadView(waiting) } }
       }
       const uncordon = await session.type(`kubectl uncordon ${node}`)
       if (!(await session.waitUntil(() => uncordon.exitCode !== undefined && isRecovered()))) {
-        const reasons = [sentences.notRecoveredAfterDrain(session.notReady(), node), ...(await session.newProblems())]
-        return { completed: false, sentences: reasons, moment: { atMs, view: `node:${node}` } }
+        const reasons = [sentences.notRecoveredAfterDrain(session.notReady(), node), ...(await session.reasons())]
+        displaced = { sentences: reasons, moment: { atMs, view: `node:${node}` } }
+        if (uncordon.exitCode !== 0 || session.outages.ongoing.length > 0) return { ...displaced, end: 'blocked' }
       }
     }
     const summary = sentences.drained(nodes.length, session.nowMs - startMs)
-    return { ...displaced, completed: true, sentences: [summary, ...(displaced?.sentences ?? [])] }
+    const end = session.notReady().length > 0 ? 'pods-missing' : 'recovered'
+    return { ...displaced, end, sentences: [summary, ...(displaced?.sentences ?? [])] }
   },
   explain: ({ podsBefore }) => (podsBefore.length === 1 ? sentences.singleReplica : sentences.evictedTogether),
 }
@@ -62,6 +65,6 @@ async function drainNode(session: RehearsalSession, node: string): Promise<reado
     sentences.drainStuck(node),
     ...(rejection && isRejected ? [rejection.sentence] : []),
     ...(terminating.length > 0 ? [sentences.stayTerminating(terminating)] : []),
-    ...(await session.newProblems()),
+    ...(await session.reasons()),
   ]
 }

@@ -46,6 +46,10 @@ export class OutageLog {
     return this.#watched.map(({ service }) => service)
   }
 
+  get ongoing(): readonly Outage[] {
+    return this.#watched.flatMap(({ outage }) => outage ?? [])
+  }
+
   isServing(pod: Pod): boolean {
     return isPodReady(pod) && !pod.metadata.deletionTimestamp && pod.spec.nodeName !== this.#lostNode
   }
@@ -84,9 +88,12 @@ export class OutageLog {
     }
   }
 
-  /** The longest outage of each Service that had one, longest first. */
-  longest(nowMs: number): readonly Outage[] {
-    const sorted = this.#outages.toSorted((a, b) => outageMs(b, nowMs) - outageMs(a, nowMs))
+  /** The worst outage of each Service that had one: those that have not ended first, then the longest. */
+  worst(nowMs: number): readonly Outage[] {
+    const hasEnded = ({ untilMs }: Outage): number => Number(untilMs !== undefined)
+    const sorted = this.#outages.toSorted(
+      (a, b) => hasEnded(a) - hasEnded(b) || outageMs(b, nowMs) - outageMs(a, nowMs),
+    )
     return sorted.filter((outage) => sorted.find(({ service }) => service === outage.service) === outage)
   }
 }

@@ -13,6 +13,7 @@ import { Application, desiredPods, type Workload } from './application.ts'
 import { OutageLog } from './outage-log.ts'
 import { sentences } from './sentences.ts'
 import { type LiveRun, waitForPods } from './settle.ts'
+import { diskHeldElsewhere, volumesOf } from './volumes.ts'
 
 export type RehearsalPlatform = Pick<Surroundings, 'settle' | 'nowMs' | 'pause'> & {
   readonly isCanceled?: () => boolean
@@ -64,7 +65,7 @@ export class RehearsalSession implements LiveRun {
   }
 
   /** Replays `run`, and lets pods that are still starting finish. */
-  async open(run: Recording, namespace: string | undefined): Promise<void> {
+  async open(run: Recording, namespace: string | undefined, extraUids: readonly string[]): Promise<void> {
     // This release made the recording, so a short replay need not be compared with its checkpoint.
     const { checkpoint, ...replayed } = run
     const isLong = checkpoint !== undefined && checkpoint.replayCost > maxReplayCost
@@ -73,7 +74,7 @@ export class RehearsalSession implements LiveRun {
         if (this.#command && terminal === this.#terminal && stream === 'stderr') this.#command.stderr += text
     })
     this.#terminal = idleTerminal(this.playground.inputs)
-    this.application = new Application(this.simulation, namespace)
+    this.application = new Application(this.simulation, namespace, extraUids)
     this.outages = new OutageLog(this.application)
     await this.waitUntil(() => this.notReady(this.application.workloads()).length === 0)
     const workloads = this.application.workloads().filter((one) => desiredPods(one) > 0)
@@ -97,6 +98,13 @@ export class RehearsalSession implements LiveRun {
       ...(this.#terminal > 0 && { terminal: this.#terminal }),
     })
     void result.then((code) => Object.assign(command, { exitCode: code }))
+    return command
+  }
+
+  /** Types a command that ends by itself, and waits for it. */
+  async exec(line: string): Promise<Command> {
+    const command = await this.type(line)
+    await this.waitUntil(() => command.exitCode !== undefined)
     return command
   }
 
@@ -127,16 +135,34 @@ export class RehearsalSession implements LiveRun {
       .filter(({ metadata, spec }) => spec.nodeName === node && metadata.deletionTimestamp)
   }
 
+  /** The claim of the first pod that waits for a disk on another node. */
+  multiAttachClaim(): string | undefined {
+    return this.application.pods().flatMap((pod) => diskHeldElsewhere(this.simulation, pod) ?? [])[0]?.claim
+  }
+
+  /** Why pods are missing. */
+  async reasons(): Promise<readonly Sentence[]> {
+    const claim = this.multiAttachClaim()
+    const isOnLocalPath = this.application
+      .pods()
+      .flatMap((pod) => (pod.spec.nodeName ? [] : volumesOf(this.simulation, pod)))
+      .some(({ spec }) => spec.storageClassName === 'local-path')
+    return [
+      ...(await this.#newProblems()),
+      ...(claim ? [sentences.multiAttach(claim)] : []),
+      ...(isOnLocalPath ? [sentences.localPath] : []),
+    ]
+  }
+
   /** The causes that the problems query finds now in the application, and did not at the start. */
-  async newProblems(): Promise<readonly Sentence[]> {
+  async #newProblems(): Promise<readonly Sentence[]> {
+    const namespaces = new Set([...this.healthy, ...this.application.pods()].map(({ metadata }) => metadata.namespace))
     const problems = (await this.playground.problems()).filter(
       ({ id, cause, object, effects }) =>
         !this.#earlierProblems.has(id) &&
         // The scenario itself has stopped the node. A cordon is reported only for a pod that can run nowhere else.
         (object.kind !== 'Node' || cause === 'cordoned') &&
-        [{ object }, ...effects].some(
-          ({ object: { namespace } }) => namespace !== '' && this.application.includes(namespace),
-        ),
+        [{ object }, ...effects].some(({ object: { namespace } }) => namespaces.has(namespace)),
     )
     if (problems.length === 0) return this.#schedulerMessage()
     const more = problems.length - maxReasons

@@ -4,12 +4,13 @@ import type { Recording } from '../../contract/recording.ts'
 import type { RehearsalRun, RehearsalScenario } from '../../contract/rehearsal.ts'
 import { clipOf, type Span } from './clip.ts'
 import { drain } from './drain.ts'
+import { judge } from './judge.ts'
 import { nodeFailure } from './node-failure.ts'
 import { type Outage, outageMs } from './outage-log.ts'
 import { type RehearsalPlatform, RehearsalSession } from './rehearsal-session.ts'
 import { RehearsalTraffic } from './rehearsal-traffic.ts'
 import { rollout } from './rollout.ts'
-import { type Scenario, type ScenarioOutcome, workloadView } from './scenario.ts'
+import { type Scenario, type ScenarioReport, workloadView } from './scenario.ts'
 import { sentences } from './sentences.ts'
 
 const scenarios: Readonly<Record<RehearsalScenario, Scenario>> = { rollout, drain, 'node-failure': nodeFailure }
@@ -24,44 +25,52 @@ export async function rehearse(
   run: Recording,
   name: RehearsalScenario,
   namespace: string | undefined,
+  extraUids: readonly string[] = [],
 ): Promise<RehearsalRun> {
   const scenario = scenarios[name]
   const session = new RehearsalSession(platform)
-  await session.open(run, namespace)
+  await session.open(run, namespace, extraUids)
   const { playground, healthy, unhealthy } = session
   const standIns = session.standInImages()
   const traffic = new RehearsalTraffic(session)
   await traffic.start(session.outages.services, scenario.requestsPerSecond)
   const startMs = session.nowMs
-  const outcome: ScenarioOutcome =
+  const report: ScenarioReport =
     healthy.length > 0 || (name !== 'rollout' && unhealthy.length === 0 && session.application.pods().length > 0)
       ? await scenario.run(session)
-      : { completed: unhealthy.length === 0, sentences: [sentences.nothingToRehearse] }
+      : { end: 'skipped', sentences: [sentences.nothingToRehearse] }
   await playground.runUntil(session.nowMs + tailMs)
 
   const { nowMs } = session
-  const outages = session.outages.longest(nowMs)
+  const outages = session.outages.worst(nowMs)
   const [worst, ...others] = outages
   const failures = traffic.worstFailures()
   const hasOutage = outages.some(({ service }) => service === failures?.service)
   const unmeasured = outages.filter((outage) => !traffic.hasReached(outage)).map(({ service }) => service)
   const requests = traffic.count()
+  const outcome = judge(report.end, outages, requests.failed)
+  const watched = new Set(session.outages.services.map(({ metadata }) => metadata.uid))
+  const empty = session.application.services().filter(({ metadata }) => !watched.has(metadata.uid))
   const all = [
-    ...outcome.sentences,
+    ...report.sentences,
+    ...(report.end === 'pods-missing' && !worst && watched.size > 0 ? [sentences.keptServing] : []),
     ...(worst ? [describeOutage(worst, nowMs), scenario.explain(worst) ?? []].flat() : []),
     ...(others.length > 0 ? [sentences.otherOutages(others.map(({ service }) => service))] : []),
     ...(requests.total > 0 ? [sentences.requests(requests, hasOutage)] : []),
     ...(requests.total > 0 && unmeasured.length > 0 ? [sentences.notReached(unmeasured)] : []),
     ...(unhealthy.length > 0 ? [sentences.leftOut(unhealthy)] : []),
+    ...(empty.length > 0 ? [sentences.emptyServices(empty)] : []),
+    ...(watched.size === 0 && report.end !== 'skipped' ? [sentences.noService] : []),
     ...(traffic.unreachable.length > 0 ? [sentences.noTraffic(traffic.unreachable)] : []),
   ]
   const limits = { fromMs: startMs - leadInMs, untilMs: nowMs - 1 }
-  const { view, ...span } = highlight(outcome, worst, failures, hasOutage, { fromMs: startMs, untilMs: nowMs })
+  const { view, ...span } = highlight(report, worst, failures, hasOutage, { fromMs: startMs, untilMs: nowMs })
   return {
     result: {
       scenario: name,
-      completed: outcome.completed,
-      unavailableSeconds: worst ? Math.ceil(outageMs(worst, nowMs) / 1000) : 0,
+      outcome,
+      completed: outcome !== 'stuck',
+      unavailableSeconds: Math.ceil(Math.max(0, ...outages.map((outage) => outageMs(outage, nowMs))) / 1000),
       failedRequests: requests.failed,
       totalRequests: requests.total,
       message: { en: all.map(({ en }) => en).join(' '), ko: all.map(({ ko }) => ko).join(' ') },
@@ -76,12 +85,13 @@ export async function rehearse(
 
 /** The failed requests, unless they are incidental to a scenario that is stuck. Otherwise what is stuck, or the longest outage. */
 function highlight(
-  { completed, moment }: ScenarioOutcome,
+  { end, moment }: ScenarioReport,
   outage: Outage | undefined,
   failures: ReturnType<RehearsalTraffic['worstFailures']>,
   areFromOutage: boolean,
   whole: Span,
 ): Span & { readonly view: string } {
+  const completed = end === 'recovered'
   if (failures && (completed || areFromOutage || !moment)) {
     const { service, ...span } = failures
     return { ...span, view: `service:${service.metadata.namespace}/${service.metadata.name}` }

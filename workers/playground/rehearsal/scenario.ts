@@ -3,8 +3,9 @@ import type { Workload } from './application.ts'
 import type { Outage } from './outage-log.ts'
 import type { RehearsalSession } from './rehearsal-session.ts'
 
-export type ScenarioOutcome = {
-  readonly completed: boolean
+export type ScenarioReport = {
+  /** `pods-missing` ran to its end, but not all pods are back. `skipped` had nothing to act on. */
+  readonly end: 'recovered' | 'pods-missing' | 'blocked' | 'skipped'
   /** The summary first, then the reasons. */
   readonly sentences: readonly Sentence[]
   /** Set if something other than an outage or failed requests is worth watching. */
@@ -14,7 +15,7 @@ export type ScenarioOutcome = {
 export type Scenario = {
   /** To all Services together. A long scenario needs fewer to show its effects. */
   readonly requestsPerSecond: number
-  run(session: RehearsalSession): Promise<ScenarioOutcome>
+  run(session: RehearsalSession): Promise<ScenarioReport>
   /** Why a Service lost all its pods at once. */
   explain(outage: Outage): Sentence | undefined
 }

@@ -87,6 +87,23 @@ export const sentences = {
     en: `${name.en} ${is('was', 'were')} not ready beforehand, and ${is('is', 'are')} left out.`,
     ko: `${name.ko} 워크로드는 처음부터 준비되지 않아 제외했습니다.`,
   })),
+  emptyServices: about((name, is) => ({
+    en: `The ${is('Service', 'Services')} ${name.en} had no ready pod beforehand, and ${is('is', 'are')} not rehearsed.`,
+    ko: `${name.ko} 서비스는 처음부터 준비된 파드가 없어 리허설하지 않았습니다.`,
+  })),
+  noService: {
+    en: 'No Service selects these pods, so availability was not measured.',
+    ko: '이 파드를 선택하는 서비스가 없어 가용성은 측정하지 않았습니다.',
+  },
+  keptServing: { en: 'Every Service kept a ready pod.', ko: '모든 서비스에 준비된 파드가 남아 있었습니다.' },
+  multiAttach: (claim: string): Sentence => ({
+    en: `A new pod waits with a Multi-Attach error: the \`ReadWriteOnce\` volume of the claim \`${claim}\` is still attached to another node.`,
+    ko: `새 파드가 Multi-Attach 오류로 대기합니다. \`${claim}\` 클레임의 \`ReadWriteOnce\` 볼륨이 아직 다른 노드에 연결되어 있습니다.`,
+  }),
+  localPath: {
+    en: "The class `local-path` keeps each volume on one node. If your cluster has network disks, name their class in the claim's `storageClassName`.",
+    ko: '`local-path` 클래스는 볼륨을 노드 하나에 둡니다. 실제 클러스터가 네트워크 디스크를 쓴다면 클레임의 `storageClassName`에 그 클래스를 지정하세요.',
+  },
   noTraffic: about((name) => ({
     en: `Requests to ${name.en} failed beforehand too, and are not counted.`,
     ko: `${name.ko} 서비스로 보낸 요청은 처음부터 실패해서 세지 않았습니다.`,
@@ -100,6 +117,10 @@ export const sentences = {
     en: `The rollout of ${name.en} never finishes.`,
     ko: `${name.ko} 롤아웃이 끝나지 않습니다.`,
   })),
+  finishesOnSameNode: {
+    en: "It finishes only if the new pod happens to be scheduled on the old pod's node.",
+    ko: '새 파드가 우연히 기존 파드와 같은 노드에 스케줄링될 때만 끝납니다.',
+  },
   notRestarted: about((name, is) => ({
     en: `${name.en} ${is('does', 'do')} not roll out automatically, and ${is('was', 'were')} not restarted.`,
     ko: `${name.ko} 워크로드는 자동으로 롤아웃되지 않아 재시작하지 않았습니다.`,
@@ -113,6 +134,10 @@ export const sentences = {
     ko: `\`maxUnavailable: ${value}\` 설정에서 새 파드가 준비되기 전에 마지막 기존 파드가 종료되었습니다.`,
   }),
 
+  nothingToEvict: {
+    en: 'A drain would evict none of these pods, so there is nothing to rehearse.',
+    ko: '드레인으로 축출될 파드가 없어 리허설할 것이 없습니다.',
+  },
   drained: (count: number, ms: number): Sentence => ({
     en: `${counted(count, 'node')} drained in ${duration(ms).en}.`,
     ko: `노드 ${count}개의 드레인이 ${duration(ms).ko} 만에 끝났습니다.`,
@@ -157,6 +182,10 @@ export const sentences = {
   statefulSetWaits: about((name, is) => ({
     en: `${name.en} ${is('stays', 'stay')} Terminating, and a StatefulSet replaces a pod only once its node confirms that it has stopped.`,
     ko: `${name.ko} 파드가 Terminating 상태로 남습니다. 스테이트풀셋은 노드가 종료를 확인해야 파드를 대체합니다.`,
+  })),
+  markedOutOfService: about((name, is) => ({
+    en: `${name.en} ${is('stays', 'stay')} Terminating and cannot be replaced until the node is deleted or tainted \`out-of-service\`. The rehearsal added that taint; on your cluster, an administrator or the provider must act.`,
+    ko: `${name.ko} 파드는 노드를 삭제하거나 \`out-of-service\` 테인트를 추가할 때까지 Terminating 상태로 남아 대체되지 않습니다. 리허설에서는 이 테인트를 추가했습니다. 실제 클러스터에서는 관리자나 클라우드 제공자가 조치해야 합니다.`,
   })),
   notEvicted: about((name, is) => ({
     en: `${name.en} ${is('was', 'were')} not evicted from it within 10 minutes.`,

@@ -6,6 +6,7 @@ import type { Pod } from '../../apis/core/types.ts'
 import type { Simulation } from '../../simulation/simulation.ts'
 import type { Playground } from '../playground.ts'
 import { Application } from './application.ts'
+import { diskHeldElsewhere } from './volumes.ts'
 
 export type LiveRun = {
   readonly playground: Playground
@@ -47,14 +48,14 @@ export async function waitForPods(run: LiveRun, { pods, isDone, quietMs }: Wait)
   let [state, changedAtMs, nextPollMs, result] = ['', agenda.nowMs, agenda.nowMs + pollMs, false]
   let [patienceMs, isStale] = [0, true]
   const unsubscribe = run.playground.watchTrace((record) => {
-    isStale ||= record.type === 'write' && record.ref.kind === 'Pod'
+    isStale ||= record.type === 'write' && (record.ref.kind === 'Pod' || record.ref.kind === 'VolumeAttachment')
   })
   const isOver = (): boolean => {
     nextPollMs = agenda.nowMs + pollMs
     result = isDone()
     const now = isStale ? pods() : undefined
     const latest = now?.map(stateOf).join() ?? state
-    if (now) patienceMs = now.reduce((ms, pod) => Math.max(ms, transitionMs(pod)), quietMs())
+    if (now) patienceMs = now.reduce((ms, pod) => Math.max(ms, transitionMs(run, pod)), quietMs())
     if (latest !== state) [state, changedAtMs] = [latest, agenda.nowMs]
     isStale = false
     return result || agenda.nowMs - changedAtMs > patienceMs
@@ -78,11 +79,12 @@ function stateOf(pod: Pod): string {
 }
 
 /** The longest that the pod may still need to start or stop; 0 if it is ready, or waits for something that will not come. */
-function transitionMs(pod: Pod): number {
+function transitionMs({ simulation }: LiveRun, pod: Pod): number {
   const { metadata, spec } = pod
   if (metadata.deletionTimestamp) return ((metadata.deletionGracePeriodSeconds ?? 0) + 10) * 1000
   const isBlocked = statusesOf(pod).some(({ state }) => /Image|Config/.test(state?.waiting?.reason ?? ''))
   if (!spec.nodeName || isPodReady(pod) || isBlocked || restartsOf(pod) >= crashLoopRestarts) return 0
+  if (diskHeldElsewhere(simulation, pod)) return 0
   return Math.max(startLimitMs, probeDelayMs(pod, 'startupProbe') + probeDelayMs(pod, 'readinessProbe') + 60_000)
 }
 

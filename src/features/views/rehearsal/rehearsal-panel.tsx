@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { Rehearsal, RehearsalRun } from '../../../../workers/contract/rehearsal.ts'
+import type { RehearsalRun } from '../../../../workers/contract/rehearsal.ts'
 import { MarkedSentence } from '../../../explain/problems/marked-sentence.tsx'
 import { rehearsalText } from '../../../i18n/bundled/views/rehearsal.ts'
 import { useText } from '../../../i18n/text.ts'
@@ -21,7 +21,13 @@ import './rehearsal.css'
 
 type RehearsalPanelProps = { readonly namespace: string | undefined; readonly hasProblems: boolean }
 
-const tones = { stuck: 'bad', outage: 'bad', failures: 'waiting', passed: 'good' } as const
+const tones = {
+  stuck: 'bad',
+  outage: 'bad',
+  degraded: 'waiting',
+  survived: 'good',
+  'not-rehearsed': 'neutral',
+} as const
 const exclamationMark = 'M8 3v6M8 12.5v.5'
 const maxImages = 3
 
@@ -72,15 +78,15 @@ export function RehearsalPanel({ namespace, hasProblems }: RehearsalPanelProps):
 function Result({ run, canWatch }: { readonly run: RehearsalRun; readonly canWatch: boolean }): ReactNode {
   const text = useText(rehearsalText)
   const name = text.scenarios[run.result.scenario]
-  const outcome = outcomeOf(run.result)
+  const { outcome } = run.result
   return (
     <li>
       <div className="rehearsal-result">
         <strong>{name}</strong>
-        <Status tone={tones[outcome]} {...(outcome === 'failures' && { sign: exclamationMark })}>
+        <Status tone={tones[outcome]} {...(outcome === 'degraded' && { sign: exclamationMark })}>
           {text.outcomes[outcome]}
         </Status>
-        {canWatch && (
+        {canWatch && outcome !== 'not-rehearsed' && (
           <Button size="small" aria-label={text.watchLabel(name)} onClick={() => void watchRehearsal(run)}>
             {text.watch}
           </Button>
@@ -107,10 +113,4 @@ function Assumptions({ images }: { readonly images: readonly string[] }): ReactN
       </Button>
     </>
   )
-}
-
-function outcomeOf({ completed, unavailableSeconds, failedRequests }: Rehearsal): keyof typeof tones {
-  if (!completed) return 'stuck'
-  if (unavailableSeconds > 0) return 'outage'
-  return failedRequests > 0 ? 'failures' : 'passed'
 }
