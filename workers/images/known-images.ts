@@ -4,6 +4,7 @@ import { metadata as cassandra } from './cassandra/metadata.ts'
 import { metadata as guestbook } from './guestbook/metadata.ts'
 import { metadata as httpd } from './httpd/metadata.ts'
 import type { KnownImage } from './known-image.ts'
+import { metadata as memcached } from './memcached/metadata.ts'
 import { metadata as mongo } from './mongo/metadata.ts'
 import { metadata as mysql } from './mysql/metadata.ts'
 import { metadata as nginx } from './nginx/metadata.ts'
@@ -24,6 +25,7 @@ export const knownImages: readonly KnownImage[] = [
   cassandra,
   guestbook,
   httpd,
+  memcached,
   mongo,
   mysql,
   nginx,

@@ -1,5 +1,6 @@
 // The rule for a server's flags and settings: an unknown one fails as it really does, and a real one that the model does not
-// apply is reported while the server keeps running.
+// apply is reported while the server keeps running. A model rejects only if it has read every input that bears on the
+// decision, including the version and the plugins.
 import { notSupported } from '../apimachinery/not-supported.ts'
 import { flagTable } from '../lib/flags/flag-table.ts'
 import { type Flags, parseLine } from '../lib/flags/pflag.ts'
@@ -32,8 +33,9 @@ export function parseGoFlags(host: Host, argv: readonly string[], applied: strin
   return flags
 }
 
+/** strtol skips the space that `-p 5432` leaves when it is one argument. */
 export function isPort(text: string): boolean {
-  return /^\d{1,5}$/.test(text) && Number(text) <= 65_535
+  return /^\s*\d{1,5}$/.test(text) && Number(text) <= 65_535
 }
 
 export function nameSet(names: string): ReadonlySet<string> {

@@ -21,6 +21,8 @@ type Case = {
   /** Commands for the container, with what they print. `$IP` is the pod's address. If absent, the container must fail. */
   readonly checks?: Readonly<Record<string, RegExp>>
   readonly log?: RegExp
+  /** What the log has once the checks have run. */
+  readonly laterLog?: RegExp
 }
 
 const init = '/docker-entrypoint-initdb.d'
@@ -105,11 +107,58 @@ SELECT 'CREATE DATABASE lazy'\\gexec
     checks: {
       'psql postgres://app:secret@$IP/other -Atc "select current_user"': /^app\n$/,
       'psql -U app -c "select * from items"; echo $?': /^1\n.*not supported.*CREATE TABLE items was skipped/s,
-      'psql -U app lazy': /"lazy" does not exist\nStatements of an init script .* were skipped\. They have no effect/,
+      'psql -U app lazy -Atc "select current_database()"': /^lazy\n$/,
       'psql -U app -c "selec 1"': /syntax error at or near "selec"/,
     },
     log: /CREATE TABLE sourced has no effect.*CREATE FUNCTION f has.*rest of \S+3.sh has.*4.sql.xz has.*pg_hba.conf has/s,
   },
+  'postgres-logins': {
+    image: 'postgres',
+    args: ['-c', 'hba_file=/etc/hba'],
+    files: {
+      '/etc/hba': `local all all trust
+host replication all all trust
+host all all 192.0.2.0/24 trust
+host all reader all trust
+host all all all md5 # not trust`,
+      [`${init}/a.sql`]: "CREATE USER reader; DO $$ BEGIN CREATE USER app PASSWORD 'a'; END $$;",
+    },
+    checks: {
+      'psql -h $IP -U reader postgres -Atc "select 1"': /^1\n$/,
+      'PGPASSWORD=a psql -h $IP -U app postgres -Atc "select 1"': /^1\n$/,
+      'psql -h $IP -U postgres': /no password supplied/,
+      'PGPASSWORD=wrong psql -h $IP -U postgres': /password authentication failed/,
+      'psql postgres://postgres:%zz@$IP': /password authentication failed/,
+      'echo "*:*:*:*:pw" > ~/.pgpass; psql -h $IP -U postgres': /group or world access.*no password supplied/s,
+      'echo "*:*:*:other:pw" > ~/.pgpass; chmod 600 ~/.pgpass; psql -h $IP -U postgres': /no password supplied/,
+    },
+    laterLog: /password check for clients that \/etc\/hba .* has no effect.*login check for accounts .* has no effect/s,
+  },
+  'mysql-logins': {
+    image: 'mysql',
+    args: ['--init-file', '/etc/a.sql'],
+    files: {
+      '/etc/a.sql': "CREATE USER app IDENTIFIED BY 'a';\nGRANT ALL ON *.* TO app;",
+      '/root/.my.cnf': '[client]\nuser=app\npassword=a',
+    },
+    checks: {
+      'mysql -Ne "select 1"': /^1\n$/,
+      'mysql -pwrong': /Access denied for user 'app'/,
+      'mysql -uother': /Access denied for user 'other'/,
+      'mysql --no-defaults': /Access denied for user 'root'/,
+      'mysql absent': /Unknown database/,
+      'mysql --defaults-file=/absent': /Could not open required defaults file/,
+    },
+    log: /GRANT ALL.* has no effect/,
+  },
+  'mongo-loopback': { image: 'mongo:3.6', args: ['sh', '-c', 'mongod'], checks: { 'mongo $IP:27017': /ECONNREFUSED/ } },
+  'redis-acl': {
+    image: 'redis',
+    args: ['--requirepass', 'pw', '--user', 'app', 'on', '>a'],
+    checks: { 'redis-cli -a wrong ping': /NOAUTH.*WRONGPASS/s },
+    log: /password check for ACL users has no effect/,
+  },
+  'redis-foreign-address': { image: 'redis', args: ['--bind', '127.0.0.1', '192.0.2.1'], log: /Cannot assign/ },
   'postgres-bad-sql': {
     image: 'postgres',
     files: { [`${init}/a.sql`]: 'CREATE TABEL a (id int);' },
@@ -252,7 +301,7 @@ beforeAll(async () => {
 
 const phaseOf = (name: string) => sh(`kubectl get pod ${name} -o jsonpath={.status.phase}`)
 
-it.each(Object.entries(cases))('%s', async (name, { checks, log = /./ }) => {
+it.each(Object.entries(cases))('%s', async (name, { checks, log = /./, laterLog }) => {
   const output = await sh(`kubectl logs ${name}`)
   expect(await phaseOf(name), output).toBe(checks ? 'Running' : 'Failed')
   expect(output).toMatch(log)
@@ -260,6 +309,7 @@ it.each(Object.entries(cases))('%s', async (name, { checks, log = /./ }) => {
     expect(await sh(`kubectl exec ${name} -- sh -c ${quote(`IP=$(hostname -i); ${command}`)}`), command).toMatch(
       expected,
     )
+  if (laterLog) expect(await sh(`kubectl logs ${name}`)).toMatch(laterLog)
 })
 
 it.each(flagged)('$name does not start with an unknown flag', async ({ name }) => {

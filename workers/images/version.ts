@@ -5,3 +5,9 @@ import type { ContainerContext } from './behavior.ts'
 export function imageVersion({ imageLabels }: ContainerContext, fallback: string): string {
   return imageLabels[versionLabel] ?? fallback
 }
+
+/** Compares the major and minor numbers. A version without a minor number stands for the last release of its line. */
+export function isBefore(version: string, major: number, minor = 0): boolean {
+  const [ownMajor = major, ownMinor = minor] = version.split('.').map((part) => Number.parseInt(part, 10))
+  return ownMajor < major || (ownMajor === major && ownMinor < minor)
+}

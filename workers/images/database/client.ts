@@ -54,6 +54,15 @@ export function connectError(failure: string): { errno: number; code: string; te
   return { errno, code, text }
 }
 
+/** Decodes the percent escapes in a part of a connection URL. A malformed part is taken as it is. */
+export function decodeUrlPart(text: string | undefined): string | undefined {
+  try {
+    return text && decodeURIComponent(text)
+  } catch {
+    return text
+  }
+}
+
 export type StatementReader = {
   split(text: string): Iterable<string>
   prompt(): string

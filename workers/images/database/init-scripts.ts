@@ -2,15 +2,13 @@
 // What the simulation lacks is skipped and reported. Only a script that would really fail stops the container.
 import { parseNotSupported } from '../../apimachinery/not-supported.ts'
 import type { Host } from '../../simulation/host.ts'
-import { reportNoEffect } from '../../simulation/unsupported.ts'
 import { type CatalogStore, type DatabaseEndpoint, listen, noRows, type RequestHandler } from './server.ts'
+import { SkippedStatements } from './skipped-statements.ts'
+import { summarize } from './sql.ts'
 
 const scriptDirectory = '/docker-entrypoint-initdb.d'
-/** A dump has thousands of statements. */
-const maxReported = 20
-const maxRemembered = 200
-const changesAccounts =
-  /\b(create|drop)\s+(database|user|role)\b|\bidentified\s+(by|with)\b|\b(alter|set|rename)\s.*\b(password|login)\b|\brename\s+user\b|\balter\s+(database|user|role)\s.*\brename\b|createUser|changeUserPassword/i
+/** The splitter does not follow these settings, so it may misread the strings after them. */
+const changesQuoting = /\bstandard_conforming_strings\s*(=|to)\s*'?(off|false)|\bno_backslash_escapes\b/i
 
 export type InitOptions = {
   /** Whether this start initialized the data directory. */
@@ -37,49 +35,41 @@ export async function runInitScripts(host: Host, options: InitOptions): Promise<
     .flatMap((name) => (name.startsWith('.') ? [] : `${scriptDirectory}/${name}`))
   const paths = all.slice(Math.max(0, all.indexOf(interrupted ?? '')))
   if (paths.length === 0) return 0
-  const skipped = new Set<string>()
+  const skipped = new SkippedStatements(host, store, log)
+  let isSyntaxUncertain = false
   const handleRequest: RequestHandler = (request, client) => {
     const reply = options.handleRequest(request, client)
-    if (!('error' in reply) || reply.unsupported === undefined) return reply
-    const { unsupported: statement } = reply
-    if (!skipped.has(statement) && skipped.add(statement).size <= maxReported)
-      reportNoEffect(host, `The statement ${statement}`, log)
-    remember(store, statement, request.query)
+    if (!('error' in reply)) return reply
+    const { query } = request
+    const summary = reply.unsupported ?? (isSyntaxUncertain && query !== '' ? summarize(query) : undefined)
+    if (summary === undefined) return reply
+    isSyntaxUncertain ||= changesQuoting.test(query)
+    skipped.add(summary, query)
     return noRows
   }
   const listeners = await listen(host, { ...endpoint, addresses: ['127.0.0.1'] }, handleRequest)
   store.isInitializing = true
   for (const path of paths) {
     current = path
-    const code = await runScript(host, path, options)
+    const code = await runScript(host, path, options, skipped)
     if (code !== 0) return code
   }
   current = undefined
   store.isInitializing = false
-  if (skipped.size > maxReported)
-    reportNoEffect(host, `Each of ${skipped.size - maxReported} more statements in the init scripts`, log)
+  skipped.reportRest()
   for (const listener of listeners) listener.close()
   return 0
-}
-
-/** Later errors name what was skipped. */
-function remember(store: CatalogStore, statement: string, query: string): void {
-  const { skipped = [], hasSkippedAccounts } = store.catalog
-  if (!hasSkippedAccounts && !/^(insert|copy)/i.test(query) && changesAccounts.test(query))
-    store.update({ hasSkippedAccounts: true })
-  if (statement.startsWith('CREATE ') && skipped.length < maxRemembered && !skipped.includes(statement))
-    store.update({ skipped: [...skipped, statement] })
 }
 
 async function runScript(
   host: Host,
   path: string,
-  { extension, client, env, store, log }: InitOptions,
+  { extension, client, env, log }: InitOptions,
+  skipped: SkippedStatements,
 ): Promise<number> {
   const { fs, stdio } = host
   const skip = (what: string): number => {
-    reportNoEffect(host, what, log)
-    store.update({ hasSkippedAccounts: true })
+    skipped.addUnread(what)
     return 0
   }
   if (extension === 'sql' && /\.sql\.(xz|zst|bz2)$/.test(path)) return skip(`The compressed script ${path}`)

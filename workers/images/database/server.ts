@@ -1,11 +1,13 @@
 // What the database servers share. Accounts are written to the data directory when it is initialized, so a password that
 // changes in the environment later has no effect, as in the real images.
+
 import { parseJson } from '../../apimachinery/json-value.ts'
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import type { Host, Listener, Server } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import { bind, type Endpoint, isLocalConnection } from '../bind.ts'
 import { stopOnTerminate } from '../serve.ts'
 import { exitWith } from '../server-flags.ts'
@@ -22,6 +24,8 @@ export type Catalog = {
   readonly skipped?: readonly string[]
   /** Whether a skipped statement may have created a database or an account. */
   readonly hasSkippedAccounts?: boolean
+  /** The users whose password or host a skipped statement may have changed. */
+  readonly uncertainUsers?: readonly string[]
 }
 
 /** An empty query only logs in. */
@@ -74,10 +78,6 @@ export function readCatalog({ fs }: Host, directory: string): Catalog | undefine
   return Array.isArray(catalog?.passwords) && Array.isArray(catalog.databases) ? catalog : undefined
 }
 
-export function isPasswordRight({ passwords, isOpen }: Catalog, { user, password }: Request): boolean {
-  return passwords.some((one) => one[0] === user && (isOpen || one[1] === password))
-}
-
 /** The catalog of a running server. Changes are written to the data directory. */
 export class CatalogStore {
   catalog: Catalog
@@ -85,6 +85,7 @@ export class CatalogStore {
   isInitializing = false
   readonly #host: Host
   readonly #path: string
+  readonly #reported = new Set<string>()
 
   constructor(host: Host, directory: string, catalog: Catalog) {
     this.#host = host
@@ -92,9 +93,28 @@ export class CatalogStore {
     this.catalog = catalog
   }
 
-  /** An init script may use a database or an account that a skipped statement would have created. */
-  get acceptsAnyLogin(): boolean {
-    return this.isInitializing && this.catalog.hasSkippedAccounts === true
+  /** Whether a login that the catalog does not allow goes on, because a skipped statement may have made it valid. */
+  assumesAccount(user: string): boolean {
+    const { hasSkippedAccounts, passwords, uncertainUsers = [] } = this.catalog
+    const isCertain =
+      !this.isInitializing && passwords.some(([name]) => name === user) && !uncertainUsers.includes(user)
+    if (!hasSkippedAccounts || isCertain) return false
+    this.reportSkippedCheck('The login check for accounts that skipped statements may define')
+    return true
+  }
+
+  /** Whether the database exists, or a skipped statement may have created it. */
+  acceptsDatabase(name: string): boolean {
+    if (this.catalog.databases.includes(name)) return true
+    if (!this.catalog.hasSkippedAccounts) return false
+    this.reportSkippedCheck('The name check for databases that skipped statements may create')
+    return true
+  }
+
+  /** Reports each check once, because probes repeat it. */
+  reportSkippedCheck(check: string): void {
+    if (!this.#reported.has(check)) reportNoEffect(this.#host, check)
+    this.#reported.add(check)
   }
 
   /** There are no privileges: the first account is the superuser. */
@@ -105,13 +125,6 @@ export class CatalogStore {
   update(change: Partial<Catalog>): void {
     this.catalog = { ...this.catalog, ...change }
     attempt(() => this.#host.fs.writeFile(this.#path, JSON.stringify(this.catalog)))
-  }
-
-  /** A failed login, which says so if a skipped statement may be the cause. */
-  reject(error: string): Reply {
-    const note =
-      '\nStatements of an init script about databases or accounts were skipped. They have no effect in this simulation.'
-    return { error: this.catalog.hasSkippedAccounts ? error + note : error }
   }
 }
 

@@ -88,6 +88,9 @@ function select(query: string, functions: Session['functions'], { columnOf }: Sq
 
 const administration =
   /^(create|alter|drop)\s+(database|schema|user|role)\s+(if\s+(?:not\s+)?exists\s+)?(?:(["'`])(.*?)\4|([\w$]+))(.*)$/is
+/** Keywords in the place of a name, and built-in objects that the catalog does not list. */
+const implicitName =
+  /^(all|current_role|current_user|session_user|character|charset|collate|default|encryption|read|template0|pg_\w+)$/i
 const passwordClause = /\b(?:password|identified\s+(?:with\s+\S+\s+)?by)\s+(['"])((?:(?!\1).|\1\1)*)\1/is
 
 /** Undefined for other statements, and for forms whose effect on a login the catalog cannot hold. */
@@ -95,8 +98,9 @@ function administer(query: string, dialect: SqlDialect, store: CatalogStore): Re
   const [, action = '', object = '', condition, , quoted, plain = '', rest = ''] = administration.exec(query) ?? []
   const isPostgres = dialect.name === 'postgres'
   const [verb, noun] = [action.toUpperCase(), object.toUpperCase()]
-  if (verb === '' || noun === (isPostgres ? 'SCHEMA' : 'ROLE') || /^\s*(for\b|,)/i.test(rest)) return undefined
+  if (verb === '' || noun === (isPostgres ? 'SCHEMA' : 'ROLE') || /^\s*(for\b|if\b|,)/i.test(rest)) return undefined
   const name = quoted ?? (isPostgres ? plain.toLowerCase() : plain)
+  if (verb === 'ALTER' && implicitName.test(name)) return undefined
   const { catalog } = store
   const kind = noun === 'USER' || noun === 'ROLE' ? 'role' : 'database'
   const host = isPostgres ? undefined : /^\s*@\s*['"`]?([^\s'"`]+)/.exec(rest)?.[1]?.toLowerCase()
@@ -115,7 +119,17 @@ function administer(query: string, dialect: SqlDialect, store: CatalogStore): Re
   const change =
     kind === 'role' ? changeAccount(catalog, verb, noun, name, scope, rest) : changeDatabase(catalog, verb, name)
   if (change) store.update(change)
+  if (change && !isPostgres && kind === 'role' && name === 'root' && scope === undefined) keepLocalRoot(store, catalog)
+  // Only the first account of a list, and the first password of an account, is stored.
+  if (!isPostgres && kind === 'role' && /,|\bretain\b/i.test(rest.replace(passwordClause, ''))) return undefined
   return change && done
+}
+
+/** A new password for 'root'@'%' leaves that of 'root'@'localhost' as it was. */
+function keepLocalRoot(store: CatalogStore, { passwords: before }: Catalog): void {
+  const roots = before.filter(([name]) => name === 'root')
+  if (roots[0] && !roots.some((one) => one[2] === 'localhost'))
+    store.update({ passwords: [...store.catalog.passwords, ['root', roots[0][1], 'localhost']] })
 }
 
 function changeDatabase({ databases }: Catalog, verb: string, name: string): Partial<Catalog> | undefined {
@@ -136,7 +150,8 @@ function changeAccount(
   const password = given?.replaceAll(quote + quote, quote)
   const attributes = rest.replace(passwordClause, '')
   const isHashed = /^(md5[\da-f]{32}|SCRAM-SHA-256\$.*)$/.test(password ?? '')
-  if (isHashed || /\b(nologin|identified|password)\b/i.test(attributes)) return undefined
+  const hasEscape = password?.includes('\\')
+  if (isHashed || hasEscape || /\b(nologin|identified|password)\b/i.test(attributes)) return undefined
   const account: Account = scope === undefined ? [name, password ?? ''] : [name, password ?? '', scope]
   if (verb === 'CREATE')
     return noun === 'USER' || /\blogin\b/i.test(attributes) ? { passwords: [...passwords, account] } : undefined

@@ -17,6 +17,7 @@ const httpd: Behavior = (argv, context) => async (host) => {
   const version = imageVersion(context, '2.4.65')
   const options = parse(host, argv)
   if (options.has('v', 'V')) return host.stdio.stdout(`Server version: Apache/${version} (Unix)\n`)
+  if (options.has('t')) return reportNoEffect(host, 'The syntax check of httpd -t')
   const stamp = () => `[${errorLogDate(host)}]`
   stopOnTerminate(
     host,
@@ -67,7 +68,7 @@ const httpd: Behavior = (argv, context) => async (host) => {
 
 function parse(host: Host, argv: readonly string[]): Options {
   try {
-    return getopt(argv.slice(1), { flags: 'v V D= d= f= C= c= k= e= E= T X', unsupported: 'h l L t S M' })
+    return getopt(argv.slice(1), { flags: 'v V D= d= f= C= c= k= e= E= t T X', unsupported: 'h l L S M' })
   } catch (error) {
     if (!(error instanceof OptionError)) throw error
     return exitWith(host, `httpd: ${error.message}\nUsage: httpd [-D name] [-d directory] [-f file]`)

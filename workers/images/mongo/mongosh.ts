@@ -2,7 +2,15 @@
 import { command, Failure } from '../../os/admin/command.ts'
 import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Program } from '../../simulation/host.ts'
-import { ask, connectError, type NoConnection, runInput, runScript, type StatementReader } from '../database/client.ts'
+import {
+  ask,
+  connectError,
+  decodeUrlPart,
+  type NoConnection,
+  runInput,
+  runScript,
+  type StatementReader,
+} from '../database/client.ts'
 import { Splitter } from '../database/statements.ts'
 
 const databaseSwitch = /^(?:use\s+([\w-]+)|(?:use|db\s*=\s*db\.getSiblingDB)\(\s*['"]([\w-]+)['"]\s*\))$/
@@ -21,7 +29,7 @@ export const mongosh: Program = command(
     harmless: 'quiet norc',
     unsupported: 'tls ssl tlsCAFile= tlsCertificateKeyFile= authenticationMechanism= nodb shell json=? verbose',
   },
-  async ({ host, options, operands, print }) => {
+  async ({ host, name: program, options, operands, print }) => {
     const isFile = (word: string) => /\.(js|mongodb)$/.test(word)
     const address = operands.findLast((word) => !isFile(word)) ?? ''
     const url =
@@ -33,11 +41,14 @@ export const mongosh: Program = command(
     const named = (url ? /^[^/?]*\/([^?]*)/ : /^([\w-]+)$/).exec(address.replace('mongodb://', ''))?.[1]
     /** '' after a statement that may have changed it in a way that the simulation cannot follow. */
     let database = named || 'test'
+    // The default of the legacy shell depends on its version and on the form of the address, so any database is accepted.
+    const defaultSource = program === 'mongo' ? undefined : 'admin'
+    const authSource =
+      options.get('authenticationDatabase') || /[?&]authSource=([^&]+)/i.exec(address)?.[1] || named || defaultSource
     const login = {
-      user: url?.[1] || (options.get('u') ?? ''),
-      password: url?.[2] || (options.get('p') ?? ''),
-      authSource:
-        options.get('authenticationDatabase') || /[?&]authSource=([^&]+)/i.exec(address)?.[1] || named || 'admin',
+      user: decodeUrlPart(url?.[1]) || (options.get('u') ?? ''),
+      password: decodeUrlPart(url?.[2]) || (options.get('p') ?? ''),
+      ...(authSource && { authSource }),
     }
     const run = async (query: string): Promise<number> => {
       const [, used, assigned] = databaseSwitch.exec(query) ?? []

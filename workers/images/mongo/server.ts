@@ -20,7 +20,7 @@ import {
 import { excerpt } from '../database/statements.ts'
 import { readOnce, startUp } from '../resume.ts'
 import { exitWith, rejectHelp, reportUnapplied } from '../server-flags.ts'
-import { imageVersion } from '../version.ts'
+import { imageVersion, isBefore } from '../version.ts'
 import { directoryOf } from './directory.ts'
 import { readOptions } from './settings.ts'
 
@@ -31,7 +31,7 @@ export const mongod: Behavior = (argv, context) => async (host) => {
   rejectHelp(host, argv)
   const version = imageVersion(context, '8.2.2')
   if (argv.includes('--version')) return host.stdio.stdout(`db version v${version}\n`)
-  const endpoint = readOnce(host, 'endpoint', () => configure(host, argv))
+  const endpoint = readOnce(host, 'endpoint', () => configure(host, argv, version))
   const [user, password] = [setting(host, 'MONGO_INITDB_ROOT_USERNAME'), setting(host, 'MONGO_INITDB_ROOT_PASSWORD')]
   if (!user !== !password)
     exitWith(
@@ -49,9 +49,9 @@ export const mongod: Behavior = (argv, context) => async (host) => {
   const handleRequest: RequestHandler = (request) => {
     const { query } = request
     const isLogin = ([name, secret, source = request.authSource]: Account) =>
-      name === request.user && secret === request.password && source === request.authSource
-    if (request.user && !store.acceptsAnyLogin && !store.catalog.passwords.some(isLogin))
-      return store.reject('MongoServerError: Authentication failed.')
+      name === request.user && secret === request.password && source === (request.authSource ?? source)
+    if (request.user && !store.catalog.passwords.some(isLogin) && !store.assumesAccount(request.user))
+      return { error: 'MongoServerError: Authentication failed.' }
     if (query === '') return noRows
     if (ping.test(query)) return result(query.endsWith('.ok') ? '1' : '{ ok: 1 }')
     if (query === 'db.version()') return result(version)
@@ -89,13 +89,18 @@ function createUser(store: CatalogStore, { query, database }: Request): Reply | 
     (key) => new RegExp(`\\b${key}['"]?\\s*:\\s*(['"])((?:(?!\\1).)*)\\1\\s*[,}]`).exec(query)?.[2],
   )
   const { passwords } = store.catalog
-  if (!user || !password || passwords.some(([name, , other = source]) => name === user && other === source))
+  if (
+    !user ||
+    !password ||
+    password.includes('\\') ||
+    passwords.some(([name, , other = source]) => name === user && other === source)
+  )
     return undefined
   store.update({ passwords: [...passwords, source ? [user, password, source] : [user, password]] })
   return result('{ ok: 1 }')
 }
 
-function configure(host: Host, argv: readonly string[]): Endpoint {
+function configure(host: Host, argv: readonly string[], version: string): Endpoint {
   const options = readOptions(host.fs, argv.slice(1), (message) =>
     exitWith(host, `${message}\ntry 'mongod --help' for more information`, 2),
   )
@@ -105,10 +110,14 @@ function configure(host: Host, argv: readonly string[]): Endpoint {
     host,
     [...options.keys()].filter((name) => !isApplied(name)),
   )
-  const rolePort = options.has('shardsvr') ? 27_018 : options.has('configsvr') ? 27_019 : defaultPort
-  const isOpen = (options.get('bind_ip_all') ?? 'false') !== 'false'
-  return {
-    port: Number(options.get('port') ?? rolePort),
-    addresses: isOpen ? ['*'] : (options.get('bind_ip')?.match(/[^\s,]+/g) ?? ['127.0.0.1']),
-  }
+  const hasRole = (role: string) => options.has(role) || options.get('sharding.clusterRole') === role
+  const rolePort = hasRole('shardsvr') ? 27_018 : hasRole('configsvr') ? 27_019 : defaultPort
+  // An expansion directive, such as `__exec`, may yield any address.
+  const isComputed = [...options.keys()].some((name) => /^(net\.(bindIp(All)?\.)?)?__/.test(name))
+  const isOpen = isComputed || (options.get('bind_ip_all') ?? 'false') !== 'false'
+  const defaultAddress = isBefore(version, 3, 6) ? '*' : '127.0.0.1'
+  const addresses = isOpen ? ['*'] : (options.get('bind_ip')?.match(/[^\s,]+/g) ?? [defaultAddress])
+  // mongod skips a name that does not resolve.
+  const optional = addresses.filter((address) => /[a-z]/i.test(address))
+  return { port: Number(options.get('port') ?? rolePort), addresses, optional }
 }

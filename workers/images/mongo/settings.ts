@@ -12,6 +12,9 @@ type Fail = (message: string) => never
 const optionSpec = { flags: mongodFlags, singleDash: true }
 const sections =
   /^(auditLog|cloud|net|operationProfiling|processManagement|replication|security|setParameter|sharding|storage|systemLog)(\.|$)/
+/** Options that have no section, and the keys of an expansion directive. */
+const topLevelKey =
+  /^(cpu|master|noauth|nojournal|noscripting|notablescan|only|slave|source|verbose|__exec|__rest|type|trim|digest|digest_key)$/
 const flagOfKey: Readonly<Record<string, string>> = {
   'net.port': 'port',
   'net.bindIp': 'bind_ip',
@@ -33,7 +36,7 @@ export function readOptions(fs: FileSystem, args: readonly string[], fail: Fail)
 function parseArguments(args: readonly string[], fail: Fail): Option[] {
   try {
     const { given, operands } = getopt(args, optionSpec)
-    const extra = operands.find((word) => !/^(run|true|false)$/.test(word))
+    const extra = operands.find((word) => !/^(run|true|false|v*)$/.test(word))
     return extra === undefined ? given : fail(`Invalid command: ${extra}`)
   } catch (error) {
     if (!(error instanceof OptionError)) throw error
@@ -44,12 +47,17 @@ function parseArguments(args: readonly string[], fail: Fail): Option[] {
 /** YAML, or the older `name = value` lines. */
 function readFile(fs: FileSystem, path: string, fail: Fail): Option[] {
   const text = fs.tryRead(path) ?? fail(`Error opening config file '${path}': No such file or directory`)
-  const lines = [...text.matchAll(/^(\w+)[ \t]*=[ \t]*([^\s#]*)/gm)]
-  if (lines.length > 0) return lines.map(([, name = '', value = '']) => [name, value])
+  const lines = [...text.matchAll(/^[ \t]*(\w+)[ \t]*=([^\n#]*)/gm)]
+  if (lines.length > 0 && !/^\w+:/m.test(text)) return lines.map(([, name = '', value = '']) => [name, value.trim()])
   const flatten = (value: unknown, key: string): Option[] =>
     isObject(value)
       ? Object.entries(value).flatMap(([name, inner]) => flatten(inner, key ? `${key}.${name}` : name))
-      : [[sections.test(key) ? (flagOfKey[key] ?? key) : fail(`Unrecognized option: ${key}`), `${value}`]]
+      : [
+          [
+            sections.test(key) || topLevelKey.test(key) ? (flagOfKey[key] ?? key) : fail(`Unrecognized option: ${key}`),
+            `${value}`,
+          ],
+        ]
   try {
     return flatten(parse(text, { uniqueKeys: false }) ?? {}, '')
   } catch (error) {

@@ -9,39 +9,55 @@ import type { Behavior } from '../behavior.ts'
 import { ask, askPassword, connectError, runInput, runScript, type StatementReader } from '../database/client.ts'
 import type { Reply, Table } from '../database/server.ts'
 import { Splitter } from '../database/statements.ts'
+import { reportUnapplied } from '../server-flags.ts'
 import { imageVersion } from '../version.ts'
+import { readOptionFiles } from './option-files.ts'
 import { defaultVersion, socketName } from './server.ts'
 
 const connectionFlags =
-  'h|host= P|port= u|user= p|password=? s|silent V|version protocol= connect-timeout|connect_timeout='
-const harmless = 'default-character-set= no-defaults'
+  'h|host= P|port= u|user= p|password=? s|silent V|version protocol= connect-timeout|connect_timeout= no-defaults defaults-file= defaults-extra-file= defaults-group-suffix='
+const harmless = 'default-character-set='
 const unsupported =
-  'S|socket= defaults-file= defaults-extra-file= login-path= ssl-mode= ssl-ca= ssl-cert= ssl-key= get-server-public-key C|compress v|verbose w|wait'
+  'S|socket= login-path= ssl-mode= ssl-ca= ssl-cert= ssl-key= get-server-public-key C|compress v|verbose w|wait'
 const maxSourceDepth = 20
 const adminCommands =
   'create debug drop extended-status flush-hosts flush-logs flush-privileges flush-status flush-tables flush-threads kill password ping processlist refresh reload shutdown start-replica start-slave status stop-replica stop-slave variables version'.split(
     ' ',
   )
 
+type Defaults = ReadonlyMap<string, string | undefined>
+
+function readDefaults(host: Host, program: string, version: string): Defaults {
+  const given = readOptionFiles(host, host.args, ['client', program], version, (message) => {
+    throw new Failure(`${program}: [ERROR] ${message}`)
+  })
+  const defaults = new Map(given.map(([name, value]) => [name.replaceAll('_', '-'), value]))
+  const applied = /^(host|port|user|password|protocol|connect-timeout|database|socket|default-character-set)$/
+  reportUnapplied(
+    host,
+    [...defaults.keys()].filter((name) => !applied.test(name)),
+  )
+  return defaults
+}
+
 /** Returns the function that sends a query. It throws a Failure if there is no connection. */
 async function connect(
   host: Host,
   input: StandardInput,
   options: Options,
+  defaults: Defaults,
 ): Promise<(query: string, database?: string) => Promise<Reply>> {
+  const get = (option: string): string | undefined => options.get(option) ?? defaults.get(option)
   const given = options.get('p')
-  const password = given === '' ? await askPassword(host, input, 'Enter password: ') : given
+  const password = given === '' ? await askPassword(host, input, 'Enter password: ') : get('password')
   if (given) host.stdio.stderr('mysql: [Warning] Using a password on the command line interface can be insecure.\n')
-  const name = options.get('h') ?? 'localhost'
-  const port = options.get('P') ?? host.env['MYSQL_TCP_PORT'] ?? '3306'
-  const socket = name === 'localhost' && !/^tcp$/i.test(options.get('protocol') ?? '') ? socketName : undefined
-  const timeoutMs = Number(options.get('connect-timeout') ?? 0) * 1000
+  const name = get('host') ?? host.env['MYSQL_HOST'] ?? 'localhost'
+  const port = get('port') ?? host.env['MYSQL_TCP_PORT'] ?? '3306'
+  const socket = name === 'localhost' && !/^tcp$/i.test(get('protocol') ?? '') ? socketName : undefined
+  const timeoutMs = Number(get('connect-timeout') ?? 0) * 1000
   if (Number.isNaN(timeoutMs))
-    throw new Failure(
-      `mysql: [ERROR] Error while setting value '${options.get('connect-timeout')}' to 'connect-timeout'.`,
-      9,
-    )
-  const login = { user: options.get('u') ?? 'root', password: password ?? host.env['MYSQL_PWD'] ?? '' }
+    throw new Failure(`mysql: [ERROR] Error while setting value '${get('connect-timeout')}' to 'connect-timeout'.`, 9)
+  const login = { user: get('user') ?? 'root', password: password ?? host.env['MYSQL_PWD'] ?? '' }
   return async (query, database = '') => {
     const reply = await ask(host, { name, port, socket, timeoutMs }, { ...login, database, query })
     if (!('failure' in reply)) return reply
@@ -73,8 +89,9 @@ export const mysql: Behavior = (_argv, context) =>
           `mysql  Ver ${imageVersion(context, defaultVersion)} for Linux on x86_64 (MySQL Community Server - GPL)`,
         )
       const input = new StandardInput(host, () => {})
-      const send = await connect(host, input, options)
-      let database = operands[0] ?? options.get('D') ?? ''
+      const defaults = readDefaults(host, 'mysql', imageVersion(context, defaultVersion))
+      const send = await connect(host, input, options, defaults)
+      let database = operands[0] ?? options.get('D') ?? defaults.get('database') ?? ''
       const login = await send('', database)
       if ('error' in login) throw new Failure(login.error)
       const isSession = host.stdio.isTerminal && !options.has('e')
@@ -137,7 +154,8 @@ export const mysqladmin: Behavior = (_argv, context) =>
       // Any unique prefix names a command.
       if (action === '' || !adminCommands.some((name) => name.startsWith(action.toLowerCase())))
         throw new Failure(`mysqladmin: Unknown command: '${action}'`)
-      const send = await connect(host, new StandardInput(host, () => {}), options)
+      const defaults = readDefaults(host, 'mysqladmin', imageVersion(context, defaultVersion))
+      const send = await connect(host, new StandardInput(host, () => {}), options, defaults)
       const reply = await send('')
       if (!('error' in reply)) {
         if (action === 'ping') return print('mysqld is alive')

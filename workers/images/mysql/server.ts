@@ -1,5 +1,7 @@
 // mysqld, with what the image's entrypoint does on an empty data directory.
+
 import type { Host } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import type { Behavior } from '../behavior.ts'
 import { runInitScripts } from '../database/init-scripts.ts'
 import {
@@ -13,7 +15,9 @@ import {
   serve,
   setting,
 } from '../database/server.ts'
+import { SkippedStatements } from '../database/skipped-statements.ts'
 import { runSql, type SqlDialect } from '../database/sql.ts'
+import { Splitter } from '../database/statements.ts'
 import { readOnce, sleepUntil, startTimeMs, startUp } from '../resume.ts'
 import { exitWith, rejectHelp, reportUnapplied } from '../server-flags.ts'
 import { imageVersion } from '../version.ts'
@@ -27,12 +31,18 @@ export const defaultVersion = '9.5.0'
 const dialect: SqlDialect = {
   name: 'mysql',
   verbs:
-    'alter|analyze|begin|binlog|cache|call|change|charset|check|checksum|clone|commit|connect|create|deallocate|delete|desc|describe|do|drop|execute|explain|flush|get|grant|handler|help|import|insert|install|kill|load|lock|nowarning|optimize|prepare|purge|release|rename|repair|replace|reset|resignal|restart|revoke|rollback|savepoint|select|set|show|shutdown|signal|start|status|stop|system|table|tee|truncate|uninstall|unlock|update|values|warnings|with|xa',
+    'alter|analyze|begin|binlog|cache|call|change|charset|check|checksum|clone|commit|connect|create|deallocate|delete|desc|describe|do|drop|execute|explain|flush|get|grant|handler|help|import|insert|install|kill|load|lock|nopager|notee|nowarning|optimize|pager|prepare|prompt|purge|release|rename|repair|replace|reset|resignal|restart|revoke|rollback|savepoint|select|set|show|shutdown|signal|start|status|stop|system|table|tee|truncate|uninstall|unlock|update|use|values|warnings|with|xa',
   columnOf: (expression) => expression.replaceAll("'", ''),
   syntaxError: (near) =>
     `ERROR 1064 (42000): You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '${near}'`,
   existsError: (_kind, name) => `ERROR 1007 (HY000): Can't create database '${name}'; database exists`,
   missingError: (_kind, name) => `ERROR 1008 (HY000): Can't drop database '${name}'; database doesn't exist`,
+}
+
+type Configuration = DatabaseEndpoint & {
+  readonly skipsGrantTables?: boolean
+  readonly ignoresDirectories?: boolean
+  readonly initFile?: string
 }
 
 const passwordVariables = ['MYSQL_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD']
@@ -55,13 +65,16 @@ export const mysqld: Behavior = (argv, context) => async (host) => {
     configure(
       host,
       argv,
+      version,
       (message) => exitWith(host, `${stamp()} [ERROR] [Server] ${message}`),
       (message) => printError(`${stamp()} [Warning] [Server] ${message}\n`),
     ),
   )
+  let hasRunInitFile: boolean =
+    host.resume('init-file', () => (endpoint.initFile ? hasRunInitFile : undefined)) ?? false
   const isNew = !host.fs.access(`${directory}/ibdata1`)
   if (isNew) {
-    const problem = initializationProblem(host, argv, version)
+    const problem = initializationProblem(host, argv, version, endpoint)
     if (problem) return fail(problem)
     note('Initializing database files')
     await sleepUntil(host, startTimeMs(host) + 6_000)
@@ -81,12 +94,15 @@ export const mysqld: Behavior = (argv, context) => async (host) => {
     const { user, password, database, query } = request
     const { catalog } = store
     const account = `'${user}'@'${client.isLocal ? 'localhost' : client.address}'`
-    if (!store.acceptsAnyLogin && accountFor(catalog.passwords, user, client)?.[1] !== password)
-      return store.reject(
-        `ERROR 1045 (28000): Access denied for user ${account} (using password: ${password ? 'YES' : 'NO'})`,
-      )
-    if (!store.acceptsAnyLogin && database && !catalog.databases.includes(database))
-      return store.reject(`ERROR 1049 (42000): Unknown database '${database}'`)
+    // The original also runs its init file before the init scripts, which may rely on it.
+    const awaitsInitFile = store.isInitializing && Boolean(endpoint.initFile)
+    const isOpen = endpoint.skipsGrantTables || awaitsInitFile
+    if (!isOpen && accountFor(catalog.passwords, user, client)?.[1] !== password && !store.assumesAccount(user))
+      return {
+        error: `ERROR 1045 (28000): Access denied for user ${account} (using password: ${password ? 'YES' : 'NO'})`,
+      }
+    if (database && !awaitsInitFile && !store.acceptsDatabase(database))
+      return { error: `ERROR 1049 (42000): Unknown database '${database}'` }
     if (query === '') return noRows
     if (/^show\s+databases$/i.test(query))
       return { columns: ['Database'], rows: [...catalog.databases].sort().map((name) => [name]) }
@@ -99,7 +115,7 @@ export const mysqld: Behavior = (argv, context) => async (host) => {
     }
     return runSql(query, dialect, { store, user, functions })
   }
-  const client = 'MYSQL_PWD=$MYSQL_ROOT_PASSWORD mysql -uroot --database="$MYSQL_DATABASE"'
+  const client = 'MYSQL_PWD=$MYSQL_ROOT_PASSWORD mysql --no-defaults -hlocalhost -uroot --database="$MYSQL_DATABASE"'
   const env = {
     MYSQL_ROOT_PASSWORD: store.catalog.passwords[0]?.[1] ?? '',
     MYSQL_DATABASE: setting(host, 'MYSQL_DATABASE'),
@@ -114,42 +130,66 @@ export const mysqld: Behavior = (argv, context) => async (host) => {
     extension: 'sql',
     log: note,
   })
+  if (code === 0 && endpoint.initFile && !hasRunInitFile) runInitFile(host, endpoint.initFile, store, note)
+  hasRunInitFile = true
   const ready = `${stamp()} 0 [System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: ${endpoint.port}  MySQL Community Server - GPL.\n`
   return code || serve(host, endpoint, ready, handleRequest)
+}
+
+/** `--init-file` runs at every start. Unlike MySQL: an error in it is only logged. */
+function runInitFile(host: Host, path: string, store: CatalogStore, log: (text: string) => void): void {
+  const skipped = new SkippedStatements(host, store, log)
+  const text = host.fs.tryRead(path)
+  if (text === undefined) reportNoEffect(host, `The unreadable init file ${path}`, log)
+  for (const query of new Splitter('mysql').split(text ?? '')) {
+    const reply = runSql(query, dialect, { store, user: 'root', functions: {} })
+    if (!('error' in reply)) continue
+    if (reply.unsupported === undefined) log(`${path}: ${reply.error}`)
+    else skipped.add(reply.unsupported, query)
+  }
+  skipped.reportRest()
 }
 
 function configure(
   host: Host,
   argv: readonly string[],
+  version: string,
   fail: (message: string) => never,
   warn: (message: string) => void,
-): DatabaseEndpoint {
-  const options = readOptions(host.fs, argv.slice(1), fail)
+): Configuration {
+  const options = readOptions(host, argv.slice(1), version, fail)
   const isApplied = (name: string) =>
-    /^(port|bind-address|skip-networking|ignore-db-dir|user)$/.test(name) ||
+    /^(port|bind-address|skip-networking|skip-grant-tables|init-file|ignore-db-dir|user)$/.test(name) ||
     (name === 'datadir' && options.get(name) === directoryOf(argv))
   reportUnapplied(
     host,
     [...options.keys()].filter((name) => !isApplied(name)),
     warn,
   )
-  const isOffline = options.has('skip-networking') && !/^(0|off|false)$/i.test(options.get('skip-networking') ?? '')
+  const isOn = (name: string) => options.has(name) && !/^(0|off|false)$/i.test(options.get(name) ?? '')
   return {
     port: Number(options.get('port') ?? host.env['MYSQL_TCP_PORT']) || 3306,
-    addresses: isOffline ? [] : (options.get('bind-address') ?? '*').split(','),
+    addresses: isOn('skip-networking') ? [] : (options.get('bind-address') ?? '*').split(','),
     socket: socketName,
+    skipsGrantTables: isOn('skip-grant-tables'),
+    ignoresDirectories: options.has('ignore-db-dir'),
+    initFile: options.get('init-file') ?? '',
   }
 }
 
-function initializationProblem(host: Host, argv: readonly string[], version: string): string | undefined {
+function initializationProblem(
+  host: Host,
+  argv: readonly string[],
+  version: string,
+  { ignoresDirectories }: Configuration,
+): string | undefined {
   if (!passwordVariables.some((name) => setting(host, name)))
     return `[Entrypoint]: Database is uninitialized and password option is not specified\n    You need to specify one of the following as an environment variable:${passwordVariables.map((name) => `\n    - ${name}`).join('')}`
   if (setting(host, 'MYSQL_USER') === 'root')
     return '[Entrypoint]: MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user'
   // 5.6 initializes any directory, 5.7 needs --ignore-db-dir for lost+found, and later releases skip that by themselves.
   const isIgnored = (name: string) =>
-    name.startsWith('.') ||
-    (name === 'lost+found' && (!version.startsWith('5.') || argv.some((arg) => arg.startsWith('--ignore-db-dir'))))
+    name.startsWith('.') || (name === 'lost+found' && (!version.startsWith('5.') || ignoresDirectories))
   if (!/^5\.[56]/.test(version) && !host.fs.tryReaddir(directoryOf(argv)).every(isIgnored))
     return '--initialize specified but the data directory has files in it. Aborting.'
   return undefined

@@ -16,49 +16,14 @@ import {
   type StatementReader,
   type Target,
 } from '../database/client.ts'
-import type { Reply, Request, Table } from '../database/server.ts'
+import type { Reply, Table } from '../database/server.ts'
 import { Splitter } from '../database/statements.ts'
 import { imageVersion } from '../version.ts'
-import { defaultVersion, socketName } from './server.ts'
+import { type Connection, connectionOf, parseConnectionString, passwordOf } from './connection.ts'
+import { defaultVersion } from './server.ts'
 
 const connectionFlags = 'h|host= p|port= U|username= w|no-password'
-const socketDirectory = '/var/run/postgresql'
 const maxIncludeDepth = 20
-
-type Connection = { readonly target: Target; readonly login: Omit<Request, 'query'> }
-
-/** The keywords of a `postgresql://` URL or of `host=db user=app`. Any other text is the name of a database. */
-function parseConnectionString(text: string): Readonly<Record<string, string | undefined>> {
-  const url = /^postgres(?:ql)?:\/\/(?:([^:@]*)(?::([^@]*))?@)?([^:/?]*)(?::(\d+))?\/?([^?]*)\??(.*)/.exec(text)
-  if (!url && !text.includes('=')) return { dbname: text }
-  const [, user, password, host, port, dbname, query] = url ?? []
-  const pairs = [...(query?.replaceAll('&', ' ') ?? text).matchAll(/(\w+)\s*=\s*(?:'([^']*)'|(\S*))/g)]
-  const keywords = Object.fromEntries(pairs.map(([, key = '', quoted, plain]) => [key, quoted ?? plain]))
-  return { user, password, host, port, dbname, ...keywords }
-}
-
-/** From the connection string, the options and the PG variables, in that order. */
-function connectionOf({ env, fs }: Host, options: Options, database = '', givenUser?: string): Connection {
-  const given = parseConnectionString(database)
-  const user =
-    given['user'] || options.get('U') || givenUser || env['PGUSER'] || (fs.credentials.uid === 0 ? 'root' : 'postgres')
-  const name = given['host'] || options.get('h') || env['PGHOST'] || socketDirectory
-  const port = given['port'] || options.get('p') || env['PGPORT'] || '5432'
-  const seconds = Number(given['connect_timeout'] ?? env['PGCONNECT_TIMEOUT']) || 0
-  return {
-    target: {
-      name,
-      port,
-      socket: name.startsWith('/') ? socketName(port) : undefined,
-      timeoutMs: Math.max(0, seconds) * 1000,
-    },
-    login: {
-      user,
-      password: given['password'] ?? env['PGPASSWORD'] ?? '',
-      database: given['dbname'] || env['PGDATABASE'] || user,
-    },
-  }
-}
 
 /** libpq's message. */
 function describeFailure({ name, port, socket }: Target, reply: NoConnection | { readonly error: string }): string {
@@ -75,8 +40,9 @@ function describeFailure({ name, port, socket }: Target, reply: NoConnection | {
     : `${failed} ${connectError(reply.failure).text}\n\tIs the server running on that host and accepting TCP/IP connections?`
 }
 
-async function send(host: Host, { target, login }: Connection, query: string, program = 'psql'): Promise<Reply> {
-  const reply = await ask(host, target, { ...login, query })
+async function send(host: Host, connection: Connection, query: string, program = 'psql'): Promise<Reply> {
+  const { target, login } = connection
+  const reply = await ask(host, target, { ...login, password: passwordOf(connection), query })
   if ('failure' in reply) throw new Failure(`${program}: error: ${describeFailure(target, reply)}`, 2)
   return reply
 }
@@ -244,7 +210,7 @@ class Session implements StatementReader {
     const { target, login } = this.#connection
     const database = given === '-' ? login.database : (parseConnectionString(given)['dbname'] ?? login.database)
     const user = givenUser === '-' ? login.user : givenUser
-    const next = { target, login: { ...login, database, user } }
+    const next = { ...this.#connection, login: { ...login, database, user } }
     const reply = await send(this.#host, next, '')
     if ('error' in reply) return this.#fail(`\\connect: ${describeFailure(target, reply)}`) || 2
     this.#connection = next

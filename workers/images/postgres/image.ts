@@ -29,6 +29,7 @@ export const postgresImage: ImageBehavior = {
   files: {
     ...serverAccount('postgres', '/var/lib/postgresql'),
     '/var/lib/postgresql/data': serverDataDirectory,
+    '/usr/share/postgresql/postgresql.conf.sample': "listen_addresses = '*'\n",
     '/docker-entrypoint-initdb.d': {},
   },
   memoryBytes: 12 << 20,

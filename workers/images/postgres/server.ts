@@ -8,7 +8,6 @@ import {
   CatalogStore,
   type DatabaseEndpoint,
   initialize,
-  isPasswordRight,
   noRows,
   type RequestHandler,
   readCatalog,
@@ -18,9 +17,10 @@ import {
 import { runSql, type SqlDialect } from '../database/sql.ts'
 import { readOnce, startUp } from '../resume.ts'
 import { exitWith, rejectHelp, reportUnapplied } from '../server-flags.ts'
-import { imageVersion } from '../version.ts'
+import { imageVersion, isBefore } from '../version.ts'
 import { directoryOf } from './directory.ts'
-import { defaultConfig, defaultHba, type Parameter, parseArguments, readConfig } from './settings.ts'
+import { defaultRules, mayWaivePassword } from './host-rules.ts'
+import { defaultConfig, type Parameter, parseArguments, readConfig } from './settings.ts'
 
 export const defaultVersion = '18.1'
 
@@ -52,6 +52,8 @@ export const postgres: Behavior = (argv, context) => async (host) => {
   }
   const fatal = (message: string): never => exitWith(host, `${stamp()} FATAL:  ${message}`)
   const flags = parseArguments(argv.slice(1), fatal)
+  const initialRules = defaultRules(hostMethod(host, version))
+  let rulesFile = `${data}/pg_hba.conf`
   const isNew = !host.fs.access(`${data}/PG_VERSION`)
   if (isNew) {
     if (!setting(host, 'POSTGRES_PASSWORD') && !catalogOf(host).isOpen) return fail(passwordMissing)
@@ -66,7 +68,7 @@ export const postgres: Behavior = (argv, context) => async (host) => {
     if (error) return fail(`initdb: error: could not create directory "${data}/pg_wal": ${error.message}\n`)
     attempt(() => {
       host.fs.writeFile(`${data}/postgresql.conf`, defaultConfig)
-      host.fs.writeFile(`${data}/pg_hba.conf`, defaultHba)
+      host.fs.writeFile(rulesFile, initialRules)
     })
   } else stdout('\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n')
   const stored = readCatalog(host, data)
@@ -83,13 +85,16 @@ export const postgres: Behavior = (argv, context) => async (host) => {
     const { catalog } = store
     // The image's pg_hba.conf trusts the socket and the loopback address.
     const isOpen = catalog.isOpen || client.isLocal
-    if (!isOpen && password === '') return { error: 'fe_sendauth: no password supplied' }
-    if (!store.acceptsAnyLogin && !isPasswordRight({ ...catalog, isOpen }, request))
-      return store.reject(
-        isOpen ? `FATAL:  role "${user}" does not exist` : `FATAL:  password authentication failed for user "${user}"`,
-      )
-    if (!store.acceptsAnyLogin && !catalog.databases.includes(database))
-      return store.reject(`FATAL:  database "${database}" does not exist`)
+    const account = catalog.passwords.find(([name]) => name === user)
+    const isVerified = isOpen || (password !== '' && account?.[1] === password)
+    const isWaived =
+      !isVerified && mayWaivePassword(host.fs.tryRead(rulesFile) ?? '', { user, database, address: client.address })
+    if (isWaived) store.reportSkippedCheck(`The password check for clients that ${rulesFile} may admit without one`)
+    if (isVerified || isWaived) {
+      if (!account && !store.assumesAccount(user)) return { error: `FATAL:  role "${user}" does not exist` }
+    } else if (password === '') return { error: 'fe_sendauth: no password supplied' }
+    else if (!store.assumesAccount(user)) return { error: `FATAL:  password authentication failed for user "${user}"` }
+    if (!store.acceptsDatabase(database)) return { error: `FATAL:  database "${database}" does not exist` }
     if (query === '') return noRows
     const functions = {
       'version()': `PostgreSQL ${version} on x86_64-pc-linux-gnu`,
@@ -99,14 +104,14 @@ export const postgres: Behavior = (argv, context) => async (host) => {
     }
     return runSql(query, dialect, { store, user, functions })
   }
-  const defaultPort = Number(host.env['PGPORT'] ?? 5432)
+  const defaultPort = Number(host.env['PGPORT'] || 5432)
   const user = setting(host, 'POSTGRES_USER') || 'postgres'
   const code = await runInitScripts(host, {
     isNew,
     endpoint: { port: defaultPort, addresses: [], socket: socketName(defaultPort) },
     store,
     handleRequest,
-    client: 'PGHOST= psql -v ON_ERROR_STOP=1 --username "$POSTGRES_USER" --dbname "$POSTGRES_DB"',
+    client: 'PGHOST= PGHOSTADDR= psql -v ON_ERROR_STOP=1 --username "$POSTGRES_USER" --dbname "$POSTGRES_DB"',
     env: { POSTGRES_USER: user, POSTGRES_DB: setting(host, 'POSTGRES_DB') || user },
     log: (text) => stdout(`${text}\n`),
     extension: 'sql',
@@ -114,7 +119,8 @@ export const postgres: Behavior = (argv, context) => async (host) => {
   if (code !== 0) return code
   if (isNew) stdout('\nPostgreSQL init process complete; ready for start up.\n\n')
   const warn = (message: string) => printError(`${stamp()} WARNING:  ${message}\n`)
-  const endpoint = readOnce(host, 'endpoint', () => configure(host, flags, defaultPort, fatal, warn))
+  const endpoint = readOnce(host, 'endpoint', () => configure(host, flags, defaultPort, initialRules, fatal, warn))
+  rulesFile = endpoint.rulesFile ?? rulesFile
   const listening = endpoint.addresses.map(
     (address) =>
       `${stamp()} LOG:  listening on IPv4 address "${address.replace('*', '0.0.0.0').replace('localhost', '127.0.0.1')}", port ${endpoint.port}\n`,
@@ -132,24 +138,35 @@ function configure(
   host: Host,
   flags: readonly Parameter[],
   defaultPort: number,
+  initialRules: string,
   fatal: (message: string) => never,
   warn: (message: string) => void,
-): DatabaseEndpoint {
+): DatabaseEndpoint & { readonly rulesFile?: string } {
   const { fs } = host
-  const data = directoryOf(host)
+  const given = new Map(flags).get('-D')
+  const data = given && fs.access(`${given}/postgresql.conf`) ? given : directoryOf(host)
   const file = new Map(flags).get('config_file')
   // Release 0.3.0 wrote no configuration files.
   const configured: Parameter[] =
     file || fs.access(`${data}/postgresql.conf`)
       ? readConfig(fs, file ?? `${data}/postgresql.conf`, fatal)
       : [['listen_addresses', '*']]
-  const parameters = new Map([...configured, ...flags])
+  const autoFile = `${directoryOf(host)}/postgresql.auto.conf`
+  const parameters = new Map([...configured, ...(fs.access(autoFile) ? readConfig(fs, autoFile, fatal) : []), ...flags])
   const names = [...parameters.keys()].filter((name) => !/^(port|listen_addresses|config_file)$/.test(name))
-  const isHbaEdited = (fs.tryRead(`${data}/pg_hba.conf`) ?? defaultHba) !== defaultHba
+  const isHbaEdited = (fs.tryRead(`${data}/pg_hba.conf`) ?? initialRules) !== initialRules
   reportUnapplied(host, isHbaEdited ? [...names, 'pg_hba.conf'] : names, warn)
   const port = Number(parameters.get('port') ?? defaultPort)
   const addresses = (parameters.get('listen_addresses') ?? 'localhost').match(/[^\s,'"]+/g) ?? []
-  return { port, addresses, socket: socketName(port) }
+  const rulesFile = parameters.get('hba_file') ?? `${data}/pg_hba.conf`
+  return { port, addresses, optional: addresses, socket: socketName(port), rulesFile }
+}
+
+/** The method of the rule for remote clients. The catalog records `trust`. */
+function hostMethod({ env }: Host, version: string): string {
+  const given = env['POSTGRES_HOST_AUTH_METHOD']
+  if (given && given !== 'trust') return given
+  return isBefore(version, 14) ? 'md5' : 'scram-sha-256'
 }
 
 function catalogOf(host: Host): Catalog {

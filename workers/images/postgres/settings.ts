@@ -9,13 +9,12 @@ export type Parameter = readonly [name: string, value: string]
 /** Logs the message as FATAL and ends the server. */
 type Fail = (message: string) => never
 
-const optionSpec = { flags: 'B= c= D= d= E e F f= h= i k= l N= O P p= r= S= s T t= W=' }
+const optionSpec = { flags: 'B= b c= D= d= E e F f= h= i k= l N= n O o= P p= r= S= s T t= W=' }
 const shortOptions: Readonly<Record<string, string>> = { h: 'listen_addresses', p: 'port' }
 const maxIncludeDepth = 10
 
 /** What initdb and the entrypoint leave in the data directory, without the comments. */
 export const defaultConfig = "listen_addresses = '*'\n#port = 5432\n"
-export const defaultHba = 'local all all trust\nhost all all 127.0.0.1/32 trust\nhost all all all scram-sha-256\n'
 
 /** A short option that sets no applied parameter keeps its dash. */
 export function parseArguments(args: readonly string[], fail: Fail): Parameter[] {

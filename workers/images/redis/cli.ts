@@ -9,7 +9,7 @@ import { NetworkError } from '../../simulation/network-error.ts'
 import { recordIfUnsupported } from '../../simulation/unsupported.ts'
 import { type AwaitedInput, awaitedInputTopic } from '../../well-known/prompt-report.ts'
 import type { Behavior } from '../behavior.ts'
-import { connectError } from '../database/client.ts'
+import { connectError, decodeUrlPart } from '../database/client.ts'
 import { imageVersion } from '../version.ts'
 import { commandLine, decodeReply, type Reply, showReply } from './commands.ts'
 import { defaultVersion } from './server.ts'
@@ -33,7 +33,7 @@ export const redisCli: Behavior = (_argv, context) =>
     if (options.has('u') && !url)
       throw new Failure(notSupported('redis-cli: a URL other than redis://[[USER:]PASSWORD@]HOST[:PORT]'))
     const [name, port] = [url?.[3] ?? options.get('h') ?? '127.0.0.1', url?.[4] ?? options.get('p') ?? '6379']
-    const [user, given] = [url?.[1] || options.get('user'), url?.[2] ?? options.get('a')]
+    const [user, given] = [decodeUrlPart(url?.[1]) || options.get('user'), decodeUrlPart(url?.[2]) ?? options.get('a')]
     if (given !== undefined && !options.has('no-auth-warning'))
       warn("Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.", 0)
     const failure = (why: string) => new Failure(`Could not connect to Redis at ${name}:${port}: ${why}`)

@@ -1,4 +1,3 @@
-// The images of Redis and memcached.
 import type { ImageBehavior } from '../behavior.ts'
 import { lazyProgram, serverAccount, serverEntrypoint } from '../entrypoint.ts'
 
@@ -19,14 +18,4 @@ export const guestbookRedisImage: ImageBehavior = {
   ...redisImage,
   repositories: ['registry.k8s.io/redis'],
   files: { ...redisImage.files, '/etc/redis/redis.conf': 'port 6379\ndir /data\n' },
-}
-
-export const memcachedImage: ImageBehavior = {
-  repositories: ['docker.io/library/memcached'],
-  userland: 'debian',
-  commands: {
-    memcached: lazyProgram(async () => (await import('./memcached.ts')).memcached),
-    'docker-entrypoint.sh': serverEntrypoint('memcached'),
-  },
-  memoryBytes: 3 << 20,
 }

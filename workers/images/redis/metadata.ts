@@ -17,17 +17,6 @@ export const metadata: readonly KnownImage[] = [
     variants: debianVariants,
   },
   {
-    repository: 'docker.io/library/memcached',
-    megabytes: 31.2,
-    smaller: { alpine: 4.6 },
-    layers: 6,
-    entrypoint: ['docker-entrypoint.sh'],
-    cmd: ['memcached'],
-    ports: ['11211/tcp'],
-    versions: ['1.4', '1.6'],
-    variants: debianVariants,
-  },
-  {
     repository: 'registry.k8s.io/redis',
     releases: ['2.8.19'],
     aliases: { v1: '2.8.19' },

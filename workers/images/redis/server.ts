@@ -1,13 +1,17 @@
 // redis-server: keys and values over lines, alone or following a leader.
+
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { lookUp } from '../../os/net/name-lookup.ts'
+import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import type { Host, Server } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import type { Behavior, ContainerContext } from '../behavior.ts'
 import { bind, isLocalConnection } from '../bind.ts'
+import { isResumed } from '../resume.ts'
 import { exitWith, isPort, rejectHelp, reportUnapplied } from '../server-flags.ts'
-import { imageVersion } from '../version.ts'
+import { imageVersion, isBefore } from '../version.ts'
 import {
   commandLine,
   commandWords,
@@ -19,7 +23,15 @@ import {
   writes,
 } from './commands.ts'
 import { Persistence } from './persistence.ts'
-import { appliedDirective, defaultSettings, normalize, readSettings, type Settings } from './settings.ts'
+import {
+  appliedDirective,
+  defaultSettings,
+  definesDefaultUser,
+  normalize,
+  readSettings,
+  type Settings,
+  withoutInputMarker,
+} from './settings.ts'
 
 export const defaultVersion = '8.4.0'
 
@@ -37,7 +49,10 @@ export const redisServer: Behavior = (argv, context) => async (host) => {
   if (argv[1] === '--version' || argv[1] === '-v')
     return host.stdio.stdout(`Redis server v=${version} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64\n`)
   const fail = (message: string) => exitWith(host, `\n*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\n${message}`)
-  return runRedis(host, context, () => readSettings(host.fs, argv.slice(1), fail))
+  const args = withoutInputMarker(argv.slice(1))
+  const readsInput = args.length < argv.length - 1 && !isResumed(host)
+  const input = readsInput ? await new StandardInput(host, () => {}).readAll() : ''
+  return runRedis(host, context, () => readSettings(host.fs, args, input, fail))
 }
 
 /** `CONFIG GET NAME` and `CONFIG SET NAME VALUE`; undefined for other commands. */
@@ -59,8 +74,7 @@ function authenticate(settings: Settings, args: readonly string[]): Reply {
   const password = settings.get('requirepass')
   const user = args.length > 1 ? args[0] : 'default'
   if (args.length === 0) return { error: "ERR wrong number of arguments for 'auth' command" }
-  if ((settings.has('user') || settings.has('aclfile')) && (user !== 'default' || !password))
-    return { error: notSupported('ERR AUTH as an ACL user') }
+  if (definesDefaultUser(settings) || (settings.has('user') && user !== 'default')) return ok
   if (!password && args.length === 1)
     return {
       error:
@@ -111,7 +125,12 @@ export async function runRedis(
   const port = Number(given.get('port') ?? defaultPort) || Number(settings.get('tls-port') ?? 0)
   if (settings.get('port') !== '0') settings.set('port', `${port}`)
   const addresses = port === 0 ? [] : (settings.get('bind')?.match(/[^\s-]\S*/g) ?? [])
-  const listeners = await bind(host, { port, addresses }, serverOf(settings, execute))
+  const version = imageVersion(context, defaultVersion)
+  // Since 6.2, only an address with a dash before it may be unavailable.
+  const optional = addresses.filter((one) => isBefore(version, 6, 2) || settings.get('bind')?.includes(`-${one}`))
+  // Before 7.0, a `bind` directive turns protected mode off.
+  const canProtect = !isBefore(version, 7) || settings.get('bind') === defaultSettings(host.fs).get('bind')
+  const listeners = await bind(host, { port, addresses, optional }, serverOf(settings, canProtect, execute))
   if (typeof listeners === 'string') {
     log(`# Warning: Could not create server TCP listening socket ${addresses[0]}:${port}: bind: ${listeners}`)
     log(`# Failed listening on port ${port} (tcp), aborting.`)
@@ -120,6 +139,8 @@ export async function runRedis(
   log('* oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo')
   const unapplied = [...given.keys()].filter((name) => !appliedDirective.test(name))
   reportUnapplied(host, unapplied, (message) => log(`# ${message}`))
+  if (!saved && (settings.has('user') || settings.has('aclfile')))
+    reportNoEffect(host, 'The password check for ACL users', (message) => log(`# ${message}`))
   if (saved) Object.assign(disk, { changes: saved.changes, lastSaveMs: saved.lastSaveMs }).scheduleSnapshot()
   const problem = saved ? undefined : disk.load()
   if (problem) {
@@ -128,8 +149,7 @@ export async function runRedis(
   }
   log('* Ready to accept connections tcp')
   context.chargeMemory(9 << 20)
-  if (isReplica)
-    await follow(() => askLeader(host, leader, leaderPort ?? '', settings.get('masterauth')), host, values, log)
+  if (isReplica) await follow(() => askLeader(host, leader, leaderPort ?? '', settings), host, values, log)
   await host.signal().wait()
   return 0
 }
@@ -139,15 +159,15 @@ function isError(reply: Reply): boolean {
 }
 
 /** A request stands for a connection: it holds one command on each line, and AUTH lasts until its end. */
-function serverOf(settings: Settings, execute: (words: readonly string[]) => Reply): Server<Tcp> {
+function serverOf(settings: Settings, canProtect: boolean, execute: (words: readonly string[]) => Reply): Server<Tcp> {
   return (exchange) => {
-    let isLoggedIn = !settings.get('requirepass')
+    let isLoggedIn = !settings.get('requirepass') || definesDefaultUser(settings)
     const replies: Reply[] = []
     for (const words of exchange.request.line.split('\n').map(commandWords)) {
       const name = words[0]?.toUpperCase()
-      const hasPassword = Boolean(settings.get('requirepass'))
+      const hasPassword = Boolean(settings.get('requirepass')) || definesDefaultUser(settings)
       if (name === undefined) continue
-      if (!hasPassword && settings.get('protected-mode') === 'yes' && !isLocalConnection(exchange))
+      if (canProtect && !hasPassword && settings.get('protected-mode') === 'yes' && !isLocalConnection(exchange))
         replies.push({
           error:
             'DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the default user.',
@@ -190,10 +210,11 @@ async function follow(
   }
 }
 
-async function askLeader(host: Host, name: string, port: string, password = ''): Promise<string | undefined> {
+async function askLeader(host: Host, name: string, port: string, settings: Settings): Promise<string | undefined> {
+  const [user, password] = [settings.get('masteruser'), settings.get('masterauth')]
   const found = await lookUp(host, name)
   if (!found.found) return undefined
-  const line = password ? `${commandLine(['AUTH', password])}\nSYNC` : 'SYNC'
+  const line = password ? `${commandLine(['AUTH', ...(user ? [user] : []), password])}\nSYNC` : 'SYNC'
   try {
     return (await host.network.call<Tcp>('tcp', `${found.addresses[0]}:${port}`, { line }, { timeoutMs: 5_000 })).line
   } catch (error) {

@@ -1,5 +1,7 @@
 // The configuration of redis-server, from its file and its command line. Like src/config.c.
+
 import type { FileSystem } from '../../os/fs/file-system.ts'
+import { absolutePath } from '../../os/fs/path.ts'
 import { isPort } from '../server-flags.ts'
 import { commandWords } from './commands.ts'
 import { directiveNames } from './directive-names.ts'
@@ -10,7 +12,7 @@ type Fail = (message: string) => never
 const aliases: Readonly<Record<string, string>> = { slaveof: 'replicaof' }
 /** The directives that the model follows. */
 export const appliedDirective =
-  /^(port|bind|protected-mode|requirepass|masterauth|replicaof|save|appendonly|appenddirname|appendfilename|dbfilename|dir)$/
+  /^(port|bind|protected-mode|requirepass|masterauth|masteruser|replicaof|save|appendonly|appenddirname|appendfilename|dbfilename|dir)$/
 const moduleDirective = /\.|^(search|ts|bf|cf|json|vset)-/
 const maxIncludeDepth = 10
 
@@ -34,29 +36,42 @@ export function defaultSettings(fs: FileSystem): Settings {
   ])
 }
 
-/** The settings that were given. Each `--name VALUE…` counts as one more line of the file. */
-export function readSettings(fs: FileSystem, args: readonly string[], fail: Fail): Settings {
+/** The arguments without the `-`, first or last, that stands for standard input. */
+export function withoutInputMarker(args: readonly string[]): string[] {
+  return args.filter((arg, at) => arg !== '-' || (at > 0 && at < args.length - 1))
+}
+
+/** The settings that were given. `input` follows the file, and each `--name VALUE…` counts as one more line. */
+export function readSettings(fs: FileSystem, args: readonly string[], input: string, fail: Fail): Settings {
   const settings: Settings = new Map()
-  const read = (path: string): string[][] =>
-    (fs.tryRead(path) ?? fail(`Can't open config file '${path}': No such file or directory`))
-      .split('\n')
-      .map((line) => (line.trim().startsWith('#') ? [] : commandWords(line)))
+  const unknown: string[] = []
+  const parse = (text: string): string[][] =>
+    text.split('\n').map((line) => (line.trim().startsWith('#') ? [] : commandWords(line)))
+  const read = (path: string): string[][] => {
+    // Redis reads a directory as an empty file. A subPath that names no key mounts one.
+    if (fs.access(path || '.') && fs.stat(path || '.').type === 'directory') return []
+    return parse(fs.tryRead(path) ?? fail(`Can't open config file '${path}': No such file or directory`))
+  }
+  // `dir` changes the working directory at once.
+  const resolve = (path: string): string => absolutePath(absolutePath(fs.cwd, settings.get('dir') ?? '.'), path)
   const apply = (lines: readonly (readonly string[])[], depth: number): void => {
     for (const [index, [typed, ...values]] of lines.entries()) {
       if (typed === undefined) continue
       const name = aliases[typed.toLowerCase()] ?? typed.toLowerCase()
       const problem = depth > maxIncludeDepth ? 'Too many nested includes' : problemOf(name, values)
-      if (problem)
-        fail(`Reading the configuration file, at line ${index + 1}\n>>> '${[typed, ...values].join(' ')}'\n${problem}`)
+      const place = `Reading the configuration file, at line ${index + 1}\n>>> '${[typed, ...values].join(' ')}'`
+      if (problem) fail(`${place}\n${problem}`)
+      if (!directiveNames.has(name) && !moduleDirective.test(name)) unknown.push(place)
       const value = values.join(' ')
-      if (name === 'include') for (const path of expand(fs, value)) apply(read(path), depth + 1)
+      if (name === 'include') for (const path of expand(fs, resolve(value))) apply(read(path), depth + 1)
       // Each `save` adds a save point, and an empty one removes all.
       else if (name === 'save') settings.set(name, value && `${settings.get(name) ?? ''} ${value}`.trim())
-      else settings.set(name, normalize(name, value))
+      // Of the ACL rules, only those of the default user affect `requirepass`.
+      else if (name !== 'user' || !definesDefaultUser(settings)) settings.set(name, normalize(name, value))
     }
   }
   const hasFile = args[0] !== undefined && !args[0].startsWith('-')
-  const lines = hasFile ? read(args[0] ?? '') : []
+  const lines = [...(hasFile ? read(args[0] ?? '') : []), ...(input ? parse(input) : [])]
   const first = lines.length
   for (const arg of args.slice(hasFile ? 1 : 0)) {
     const line = lines.length > first ? lines.at(-1) : undefined
@@ -66,7 +81,14 @@ export function readSettings(fs: FileSystem, args: readonly string[], fail: Fail
     else lines.push(commandWords(arg.replace(/^--/, '')))
   }
   apply(lines, 0)
+  // A module brings its own directives.
+  if (unknown[0] && !settings.has('loadmodule')) fail(`${unknown[0]}\nBad directive or wrong number of arguments`)
   return settings
+}
+
+/** Whether ACL rules, which the model does not apply, may override `requirepass`. */
+export function definesDefaultUser(settings: Settings): boolean {
+  return Boolean(settings.get('aclfile')) || /^default\s/.test(settings.get('user') ?? '')
 }
 
 function expand(fs: FileSystem, pattern: string): string[] {
@@ -79,7 +101,6 @@ function expand(fs: FileSystem, pattern: string): string[] {
 
 function problemOf(name: string, values: readonly string[]): string | undefined {
   const [value = ''] = values
-  if (!directiveNames.has(name) && !moduleDirective.test(name)) return 'Bad directive or wrong number of arguments'
   if (!appliedDirective.test(name) || name === 'save' || name === 'bind') return undefined
   if (name === 'replicaof') return commandWords(values.join(' ')).length === 2 ? undefined : 'wrong number of arguments'
   if (values.length !== 1) return 'wrong number of arguments'

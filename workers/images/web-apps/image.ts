@@ -25,7 +25,7 @@ const httpEcho: Behavior = (argv) => async (host) => {
   const flags = parseGoFlags(host, argv, 'text listen=:5678 status-code:int=200', 'version:bool')
   const text = flags.has('text') ? flags.string('text') : host.env['ECHO_TEXT']
   const status = flags.int('status-code')
-  const [address, given] = flags.string('listen').split(':')
+  const [address, given] = flags.string('listen').replace('[::]', '').split(':')
   const port = Number(given)
   if (text === undefined) {
     host.stdio.stderr('Missing -text option or ECHO_TEXT env variable!\n')

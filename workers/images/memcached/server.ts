@@ -3,10 +3,10 @@ import { getopt, OptionError, type Options } from '../../lib/flags/getopt.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Behavior } from '../behavior.ts'
 import { bind } from '../bind.ts'
+import { execute, showReply, type Values } from '../redis/commands.ts'
 import { stopOnTerminate } from '../serve.ts'
 import { exitWith, isPort, reportUnapplied } from '../server-flags.ts'
 import { imageVersion } from '../version.ts'
-import { execute, showReply, type Values } from './commands.ts'
 
 const optionSpec = {
   flags: `port|p= listen|l= version|V udp-port|U= unix-socket|s= unix-mask|a= enable-shutdown|A daemon|d enable-coredumps|r user|u=
@@ -16,9 +16,29 @@ const optionSpec = {
   unsupported: 'help|h license|i',
 }
 
+/** getopt_long accepts a unique prefix of a name, such as `--memory-lim`. */
+function expandAbbreviation(arg: string): string {
+  return arg.replace(/^--([\w-]+)/, (whole, prefix: string) => {
+    const names = optionSpec.flags.split(/[\s|=]+/).filter((name) => name.startsWith(prefix))
+    return names.length === 1 ? `--${names[0]}` : whole
+  })
+}
+
+/** Manifests often write `-p 11211` as one argument, and atoi skips the space. Port 0 turns TCP off. */
+function addressesByPort(options: Options): Map<number, string[]> {
+  const byPort = new Map<number, string[]>()
+  for (const entry of (options.all('l').join(',') || '*').split(/[,;]/)) {
+    const place = entry.trim().replace(/^((notls|btls|mtls|(proto|tag)\[\w+\]):)+/, '')
+    const [, address = place, text = options.get('p') ?? '11211'] = /^([^:]+|\[.*\]):(\d+)$/.exec(place) ?? []
+    const port = Number.parseInt(text, 10)
+    if (port && address) byPort.set(port, [...(byPort.get(port) ?? []), address])
+  }
+  return byPort
+}
+
 function parse(host: Host, argv: readonly string[]): Options {
   try {
-    return getopt(argv.slice(1), optionSpec)
+    return getopt(argv.slice(1).map(expandAbbreviation), optionSpec)
   } catch (error) {
     if (!(error instanceof OptionError)) throw error
     return exitWith(host, `memcached: ${error.message}\nIllegal argument "?"`)
@@ -32,10 +52,9 @@ export const memcached: Behavior = (argv, context) => async (host) => {
   stopOnTerminate(host)
   const names = options.given.map(([name]) => name).filter((name) => name !== 'port' && name !== 'listen')
   reportUnapplied(host, names)
-  for (const place of (options.all('l').join(',') || '*').split(',')) {
-    const [, address = place, port = options.get('p') ?? '11211'] = /^([^:]+):(\d+)$/.exec(place) ?? []
-    const listeners = isPort(port)
-      ? await bind(host, { port: Number(port), addresses: [address] }, (exchange) => {
+  for (const [port, addresses] of addressesByPort(options)) {
+    const listeners = isPort(`${port}`)
+      ? await bind(host, { port, addresses }, (exchange) => {
           const { line } = exchange.request
           exchange.respond({ line: /^\s*(quit\s*)?$/.test(line) ? '' : showReply(execute(values, line, false), false) })
         })
