@@ -22,9 +22,18 @@ const implemented =
 const sections =
   `accesslog api certificatesresolvers configfile core experimental global hostresolver log metrics ocsp ping
   serverstransport spiffe tcpserverstransport tracing`.split(/\s+/)
+/** The model does not know its image's version, so it accepts the sections of Traefik 1 and 2 as well. */
+const earlierSections =
+  `accesslogsfile acme allowminweightzero boltdb c checknewversion cluster constraints consul consulcatalog d debug
+  defaultentrypoints docker dynamodb ecs etcd eureka file forwardingtimeouts gracetimeout healthcheck hub idletimeout
+  insecureskipverify keeptrailingslash kubernetes l lifecycle loglevel marathon maxidleconnsperhost mesos pilot
+  providersthrottleduration rancher respondingtimeouts rest retry rootcas sendanonymoususage servicefabric traefiklog
+  traefiklogsfile web zookeeper`.split(/\s+/)
 const providers =
   `consul consulcatalog docker ecs etcd file http knative kubernetescrd kubernetesgateway kubernetesingress
-  kubernetesingressnginx nomad plugin providersthrottleduration redis rest swarm zookeeper`.split(/\s+/)
+  kubernetesingressnginx marathon nomad plugin providersthrottleduration rancher redis rest swarm zookeeper`.split(
+    /\s+/,
+  )
 const entryPointOptions =
   `address allowacmebypass asdefault forwardedheaders http http2 http3 observability proxyprotocol
   reuseport transport udp`.split(/\s+/)
@@ -34,7 +43,9 @@ function unknownNode(key: string): string | undefined {
   const [section = '', name, option] = key.split('.')
   const unless = (known: readonly string[], node?: string) => (node && !known.includes(node) ? node : undefined)
   if (section === 'providers') return unless(providers, name)
-  return section === 'entrypoints' ? unless(entryPointOptions, option) : unless(sections, section)
+  return section === 'entrypoints'
+    ? unless(entryPointOptions, option)
+    : unless([...sections, ...earlierSections], section)
 }
 
 function readArguments(args: readonly string[]): Map<string, string> {
@@ -62,7 +73,7 @@ export function parseOptions(args: readonly string[]): Options {
     const name = /^entrypoints\.([^.]+)\.address$/.exec(key)?.[1]
     if (!name) return []
     const [, ip, port, protocol] =
-      /^(.*):(\d+)(?:\/(tcp|udp))?$/.exec(address) ??
+      /^(.*):(\d+)(?:\/(tcp|udp))?$/.exec(address.toLowerCase()) ??
       failConfig(`error while building entryPoint ${name}: address ${address}: missing port in address`)
     if (protocol === 'udp' || !['', '0.0.0.0', '[::]'].includes(ip ?? '')) withoutEffect.push(`${key}=${address}`)
     if (protocol === 'udp') return []

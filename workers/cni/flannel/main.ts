@@ -42,7 +42,7 @@ function readNetConf(host: Host, path: string): NetConf {
   if (!ipv4Range(network))
     failConfig(`Failed to create SubnetManager: error parsing subnet config: invalid CIDR address: ${network}`)
   if (backend === 'vxlan' || backend === 'host-gw') return { network, backend, port }
-  if (!['ipip', 'ipsec', 'udp', 'wireguard'].includes(backend))
+  if (!['alloc', 'extension', 'ipip', 'ipsec', 'tencent-vpc', 'udp', 'wireguard'].includes(backend))
     failConfig(`Error fetching backend: unknown backend type: ${backend}`)
   reportNoEffect(host, `The backend ${backend}`, (text) => host.stdio.error(`${text}: using vxlan\n`))
   return { network, backend: 'vxlan', port }

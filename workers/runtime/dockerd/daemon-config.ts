@@ -52,7 +52,7 @@ export function readDaemonConfig(host: Host, fail: (message: string) => never): 
       : invalid(`json: cannot unmarshal ${typeof value} into Go struct field Config.${key} of type []string`)
   }
   const otherHosts = list('hosts').filter((one) => !/^(fd:\/\/|unix:\/\/((\/var)?\/run\/docker\.sock)?)$/.test(one))
-  const invalidHost = otherHosts.find((one) => !/^(tcp|unix):\/\//.test(one))
+  const invalidHost = otherHosts.find((one) => !/^(tcp|unix|fd):\/\/|^[^/]*:\d+$/.test(one))
   if (invalidHost) fail(`invalid bind address (${invalidHost}): unsupported proto`)
   const driver = /^native\.cgroupdriver=(.*)/i.exec(list('exec-opts').at(-1) ?? '')?.[1] ?? 'cgroupfs'
   if (driver !== 'systemd' && driver !== 'cgroupfs')
