@@ -288,14 +288,6 @@ export class Playground implements ClusterApi {
     return problemsAt(projector, time.shownMs)
   }
 
-  /** The applied file that defines an object. */
-  async sourceFileOf(object: Problem['object']): Promise<string | undefined> {
-    const { sourceOf } = await import('./problems/manifest-lines.ts')
-    const { ViewContext } = await import('./views/view-context.ts')
-    const { projector, time } = this.#running()
-    return sourceOf(new ViewContext(projector, time.shownMs), object, '')?.file
-  }
-
   async why(record: number): Promise<Why> {
     const { projector } = this.#running()
     const { explainCauses } = await import('./explain/causes/causes.ts')
