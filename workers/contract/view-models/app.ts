@@ -70,6 +70,8 @@ export type AppModel = {
   /** Sorted by namespace and name, so that the layout does not depend on the order of creation. */
   readonly cards: readonly AppCard[]
   readonly arrows: readonly AppArrow[]
+  /** The IDs of hooks and finished pods, which exist but have no card. */
+  readonly omitted?: readonly string[]
   readonly calls: readonly AppCall[]
   /** The first screen's shop is unchanged, and is not the only workload. */
   readonly hasSampleShop?: boolean

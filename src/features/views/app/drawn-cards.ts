@@ -35,7 +35,9 @@ const rejectionCauses = ['rejected', 'api-version', 'applied-too-early', 'missin
 
 export function drawnCards(model: AppModel, problems: readonly Problem[]): readonly DrawnCard[] {
   const known = new Set(model.cards.flatMap(({ members }) => members))
-  const absent = problems.flatMap((problem) => rejectedObjects(problem, known))
+  const absent = problems
+    .flatMap((problem) => rejectedObjects(problem, known))
+    .filter((object) => !model.omitted?.includes(idOf(object)))
   const cards = [...model.cards, ...new Map(absent.map((object) => [idOf(object), absentCard(object)])).values()]
   const namespaces = new Set(cards.map(({ object }) => object.namespace).filter(Boolean))
   return cards.map(({ members, ...card }) => {

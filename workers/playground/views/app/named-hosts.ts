@@ -21,14 +21,19 @@ const hostPatterns = [
 ].map((pattern) => new RegExp(pattern, 'g'))
 const wholeValue = new RegExp(`^${name}$`)
 const nonHostVariable =
-  /(USER(NAME)?|PASS(WORD)?|DATABASE|(POSTGRES|MYSQL|MONGO)_DB|(DB|DATABASE|APP|APPLICATION|OTEL_SERVICE)_?NAME|NAMESPACE|TYPE|DRIVER|DIALECT|ENGINE|CLIENT|CONNECTION|PROFILES?(_ACTIVE)?|EXPORTER|MODE|ROLE|TOPIC|QUEUE|^APP)$/i
+  /(USER(NAME)?|PASS(WORD)?|DATABASE|(POSTGRES(QL)?|PG|MYSQL|MARIADB|MONGO(DB)?|CLICKHOUSE|INFLUXDB)_DB|SCHEMA|KEYSPACE|TABLE|COLLECTION|INDEX|BUCKET|PROVIDER|PREFIX|_ID|OTEL_SERVICE_NAME|NAMESPACE|TYPE|DRIVER|DIALECT|ENGINE|CLIENT|CONNECTION|PROFILES?(_ACTIVE)?|EXPORTER|MODE|ROLE|TOPIC|QUEUE|^APP)$/i
+/** `DB_HOST_NAME` has a host, but `ORDERS_PERSISTENCE_NAME` has the name of something else. */
+const otherNameVariable = /(?<!(HOST|SERVER|SERVICE|SVC|DOMAIN|DNS)[_.-]?)NAME$/i
+
+const callsAnnotation = 'wheelhouse/calls'
 
 export function hostsInText(text: string): readonly string[] {
   return [...new Set(hostPatterns.flatMap((pattern) => [...text.matchAll(pattern)].map((match) => match[1] ?? '')))]
 }
 
 export function hostsInVariable(variable: string, value: string): readonly string[] {
-  return wholeValue.test(value) ? (nonHostVariable.test(variable) ? [] : [value]) : hostsInText(value)
+  if (!wholeValue.test(value)) return hostsInText(value)
+  return nonHostVariable.test(variable) || otherNameVariable.test(variable) ? [] : [value]
 }
 
 /** A stored object never changes, and a ConfigMap can hold a megabyte. */
@@ -48,6 +53,14 @@ export function namedHosts(spec: PodSpec, configMap: (name: string) => ConfigMap
       return hosts.map((host) => ({ host, source: `ConfigMap ${one.metadata.name}` }))
     }),
   ]
+}
+
+/** The Services in a workload's annotation, such as `cart, db.billing:5432, http://api/v1`. */
+export function annotatedHosts(annotations: Readonly<Record<string, string>> = {}): readonly NamedHost[] {
+  return (annotations[callsAnnotation]?.match(/[^\s,"'[\]]+/g) ?? []).map((target) => ({
+    host: target.replace(/^\w+:\/\/([^/@]*@)?/, '').replace(/[:/].*/, ''),
+    source: callsAnnotation,
+  }))
 }
 
 /** The hosts that a container calls according to its image's `labels`. The source is the URL. */

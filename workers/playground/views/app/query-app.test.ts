@@ -59,6 +59,28 @@ describe('the map of stored objects', () => {
       ['Ingress in', 'Deployment web + web'],
       ['Ingress in route Deployment web'],
     ],
+    [
+      'hooks and finished pods are left out, and do not split a Service from its workload',
+      [
+        workload('web'),
+        service('web'),
+        '{kind: Pod, metadata: {name: done, labels: {app: web}}, spec: {containers: []}, status: {phase: Succeeded}}',
+        '{kind: Pod, metadata: {name: test, labels: {app: web}, annotations: {helm.sh/hook: test}}, spec: {containers: []}}',
+        workload('migrate', 'web', '', 'annotations: {helm.sh/hook: pre-install}').replace('Deployment', 'Job'),
+      ],
+      ['Deployment web + web'],
+      [],
+    ],
+    [
+      'an annotation states calls, and a typo in it shows',
+      [
+        workload('web', 'web', calls('cart'), 'annotations: {wheelhouse/calls: "cart:80, http://dv/x"}'),
+        workload('cart'),
+        service('cart'),
+      ],
+      ['Deployment cart + cart', 'Service dv?', 'Deployment web'],
+      ['Deployment web call Deployment cart', 'Deployment web call Service dv'],
+    ],
     ['a missing backend is drawn', [ingress], ['Ingress in', 'Service web?'], ['Ingress in route Service web']],
     [
       'a missing Gateway is drawn',

@@ -11,7 +11,7 @@ import { nameOf, type ViewContext } from '../view-context.ts'
 import { type Workload, workloadKinds } from '../workload/workload.ts'
 import { idOf, plainCard } from './card.ts'
 import { type Entry, entriesIn } from './entry-cards.ts'
-import { type ConfigMap, calledHosts, namedHosts, serviceKeysOf } from './named-hosts.ts'
+import { annotatedHosts, type ConfigMap, calledHosts, namedHosts, serviceKeysOf } from './named-hosts.ts'
 import { recentCalls } from './recent-calls.ts'
 import { podTemplateOf, podTiles, workloadCard } from './workload-card.ts'
 
@@ -22,6 +22,7 @@ class Graph {
   /** By a Service's `namespace/name`: the card that a request to it arrives at. */
   readonly backends = new Map<string, string>()
   readonly cardsByAddress = new Map<string, string>()
+  readonly omitted: string[] = []
 
   add(card: AppCard): void {
     this.cards.set(card.id, card)
@@ -55,6 +56,7 @@ export function queryApp(context: ViewContext, subject: string): ViewContent<App
   const routed = new Set(entries.flatMap(({ routes }) => routes.map(({ service }) => service)))
   for (const service of services) addService(context, graph, service, workloads, routed.has(keyOf(service)))
   for (const entry of entries) addEntry(context, graph, entry)
+  for (const workload of workloads) addAnnotatedCalls(context, graph, workload)
   for (const workload of workloads) addReferences(context, graph, workload)
   addOwnerArrows(context, graph)
 
@@ -74,6 +76,7 @@ export function queryApp(context: ViewContext, subject: string): ViewContent<App
       cards,
       arrows,
       calls: recentCalls(context, graph.cardsByAddress),
+      ...(graph.omitted.length > 0 && { omitted: graph.omitted }),
       ...(hasSampleShop(workloads) && { hasSampleShop: true }),
     },
     trafficTargets: [...new Set(targets)],
@@ -101,6 +104,11 @@ function addOwners(
     if (group.push(object) === 1) groups.set(top, group)
   }
   for (const [top, owned] of groups) {
+    if (isHook(top) || (top.kind === 'Pod' && hasFinished(top))) {
+      graph.omitted.push(...owned.map(idOf))
+      groups.delete(top)
+      continue
+    }
     const pods = owned.filter((one): one is Pod => one.kind === 'Pod')
     graph.add(
       isCustom.has(top)
@@ -114,6 +122,20 @@ function addOwners(
   return [...groups.keys()].filter((one) => !isCustom.has(one)) as Workload[]
 }
 
+/** A test, migration or other one-time task of Helm or Argo CD. */
+function isHook({ kind, metadata: { annotations = {} } }: KubeObject): boolean {
+  return (
+    (kind === 'Pod' || kind === 'Job') && ('helm.sh/hook' in annotations || 'argocd.argoproj.io/hook' in annotations)
+  )
+}
+
+function hasFinished(object: KubeObject): boolean {
+  const { phase, conditions = [] } = (object as Pod).status ?? {}
+  return object.kind === 'Job'
+    ? conditions.some(({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True')
+    : phase === 'Succeeded' || phase === 'Failed'
+}
+
 function addService(
   context: ViewContext,
   graph: Graph,
@@ -125,7 +147,7 @@ function addService(
   const wanted = type !== 'ExternalName' && Object.keys(selector).length > 0 && fromLabels(selector)
   const selected = workloads
     .filter((one) => one.metadata.namespace === service.metadata.namespace)
-    .filter((one) => wanted && matchesSelector(wanted, podTemplateOf(one).metadata?.labels))
+    .filter((one) => wanted && matchesSelector(wanted, podTemplateOf(one).metadata?.labels) && !hasFinished(one))
     .map(idOf)
   const summary: AppService = {
     ...nameOf(service),
@@ -168,6 +190,18 @@ function addOutsideService(context: ViewContext, graph: Graph, key: string): str
   })
   graph.add(card)
   return card.id
+}
+
+/** A Service that does not exist is drawn as missing, so that a typo shows. Charts often expose only the pod's annotations. */
+function addAnnotatedCalls(context: ViewContext, graph: Graph, workload: Workload): void {
+  const { namespace } = nameOf(workload)
+  const hosts = [workload, podTemplateOf(workload)].flatMap(({ metadata }) => annotatedHosts(metadata?.annotations))
+  for (const { host, source } of hosts) {
+    const key =
+      serviceKeysOf(host, namespace).find((one) => context.viewState.services.has(one)) ?? `${namespace}/${host}`
+    if (host)
+      graph.connect(idOf(workload), graph.backends.get(key) ?? addOutsideService(context, graph, key), 'call', source)
+  }
 }
 
 function addReferences(context: ViewContext, graph: Graph, workload: Workload): void {

@@ -37,8 +37,7 @@ export function workloadCard(context: ViewContext, workload: Workload, owned: re
   const ready =
     workload.kind === 'Job'
       ? (workload.status?.succeeded ?? 0)
-      : pods.filter((pod) => (isPodReady(pod) && !pod.metadata.deletionTimestamp) || (pod === workload && isDone(pod)))
-          .length
+      : pods.filter((pod) => isPodReady(pod) && !pod.metadata.deletionTimestamp).length
   return {
     ...plainCard('workload', nameOf(workload)),
     ...podTiles(context, pods),
