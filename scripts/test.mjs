@@ -51,6 +51,8 @@ const slowUnitTests = [
   'e2e/released/surface-0.3.0.test.ts',
   'workers/clients/kubectl/examples/examples.test.ts',
   'workers/control-plane/kube-apiserver/hostile-text.test.ts',
+  'workers/playground/problems/causes/table.test.ts',
+  'workers/playground/problems/verdicts.test.ts',
 ]
 
 /** These need bubblewrap, which cannot run in a default Docker container, so they have their own step. */

@@ -3,6 +3,8 @@ import { explainsChecks } from '../../lesson/engine/obstacle.ts'
 import { isDiagnosis } from '../../lesson/lesson-kind.ts'
 import { repeatedChoice } from '../../lesson/quiz.ts'
 import type { CheckResult, Lesson, LessonPage } from '../contract/lesson.ts'
+import { causes } from '../playground/problems/causes/table.ts'
+import { nearest } from '../playground/problems/similar-names.ts'
 import { maxWaitMs } from './check-page.ts'
 import { choicePrefix } from './check-prelude.ts'
 import { type Platform, SimulatedLearner } from './simulated-learner.ts'
@@ -49,6 +51,7 @@ export async function testLesson(
   for (const [index, page] of lesson.pages.entries()) {
     const name = nameOf(lesson, page)
     const report = (...lines: readonly string[]): number => problems.push(...lines.map((line) => `${name}: ${line}`))
+    warnings.push(...unknownCauses(page).map((line) => `${name}: ${line}`))
     const setUpProblems = await learner.enter(index)
     if (page.comparison && learner.state.attempt.entries[index - 1]?.branch === undefined)
       report('the previous page changes nothing, so there is nothing to compare with')
@@ -114,6 +117,15 @@ export async function testLesson(
     mistakes: derived,
     transcript: learner.typist.transcript,
   }
+}
+
+function unknownCauses({ expectation }: LessonPage): string[] {
+  return (expectation?.problems ?? [])
+    .filter((cause) => !Object.hasOwn(causes, cause))
+    .map((cause) => {
+      const similar = nearest(cause, Object.keys(causes))
+      return `expect.problems has the unknown cause "${cause}"${similar ? `; did you mean "${similar}"?` : ''}`
+    })
 }
 
 async function testAlternatives(solved: SimulatedLearner, page: LessonPage): Promise<string[]> {

@@ -1,11 +1,10 @@
 import type { ReactNode } from 'react'
 import type { Sentence } from '../../../workers/contract/problems.ts'
 import { useLanguage } from '../../i18n/text.ts'
-import { inLanguage } from './sentence-text.ts'
 
 /** A sentence with its names and values set as code. */
 export function MarkedSentence({ sentence }: { readonly sentence: Sentence }): ReactNode {
-  const text = inLanguage(sentence, useLanguage())
+  const text = sentence[useLanguage()]
   return [...text.matchAll(/`([^`]*)`|[^`]+/g)].map(({ 0: part, 1: name, index }) =>
     name === undefined ? part : <code key={index}>{name}</code>,
   )

@@ -8,7 +8,9 @@ import { readImageDescription } from '../../well-known/image-description.ts'
 import { installPhases } from '../../well-known/install-hooks.ts'
 import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
 import { type App, appsByUid, containersOf } from '../problems/apps.ts'
-import { code, keyFor, keyText } from '../problems/finding.ts'
+import { code } from '../problems/causes/wording.ts'
+import { findWarnings } from '../problems/find-problems.ts'
+import { keyFor, keyText } from '../problems/finding.ts'
 import { standInLabel } from '../stand-in-label.ts'
 import { standInWarnings } from '../stand-in-warnings.ts'
 import type { ViewContext } from '../views/view-context.ts'
@@ -40,12 +42,16 @@ export function buildReport(
     context.list('Event'),
     apps.flatMap(({ pods }) => pods),
   )
+  const suspected = findWarnings(context).filter(
+    ({ object }) => scope.namespace === '' || object.namespace === scope.namespace,
+  )
   return {
     ...sortFindings(excuseHooks(findings, apps), { described, needsNodes, assumes: scope.assumes ?? false }),
     warnings: [
+      ...suspected.filter((one) => !described?.value.accept?.some((entry) => accepts(entry, one))).map(toWarning),
       ...guesses.map(({ image, message }) => ({ image, text: { en: message, ko: message } })),
       ...unusedImages(context, all),
-      ...(described && scope.namespace === '' ? unusedAcceptances(described, findings) : []),
+      ...(described && scope.namespace === '' ? unusedAcceptances(described, [...findings, ...suspected]) : []),
     ],
     coverage: {
       files: [...context.viewState.manifests.keys()].filter((file) => file !== 'STDIN'),
@@ -54,6 +60,11 @@ export function buildReport(
     },
     ...(described && { description: { file: described.file, needsNodes } }),
   }
+}
+
+function toWarning({ title, advice, source }: Problem): ReportWarning {
+  const text = advice ? { en: `${title.en} ${advice.en}`, ko: `${title.ko} ${advice.ko}` } : title
+  return { image: '', text, ...(source && { source }) }
 }
 
 function isInScope(object: KubeObject, scope: Scope): boolean {

@@ -1,8 +1,11 @@
 // One container of one pod, as the detectors of containers and probes examine it.
 import type { ContainerStatus, Pod } from '../../apis/core/types.ts'
-import type { Sentence } from '../../contract/problems.ts'
+import type { Basis, Problem } from '../../contract/problems.ts'
 import type { App, PlacedContainer } from './apps.ts'
-import { code, type Finding, sentence } from './finding.ts'
+import type { Diagnosis } from './causes/table.ts'
+import type { ContainerName } from './causes/wording.ts'
+import { failureBasis } from './failure-basis.ts'
+import type { Finding } from './finding.ts'
 import type { Survey } from './survey.ts'
 
 export type Subject = PlacedContainer & {
@@ -12,14 +15,28 @@ export type Subject = PlacedContainer & {
   readonly status: ContainerStatus
 }
 
-/** `field` is relative to the container. */
-export type ContainerCause = Pick<Finding, 'cause' | 'title' | 'evidence'> & Partial<Finding>
+/** `field` is relative to the container. `podField`, which takes precedence, is relative to the pod's spec. */
+export type ContainerCause = Diagnosis &
+  Pick<Finding, 'evidence'> &
+  Partial<Finding> & { readonly podField?: string | undefined }
 
-/** Names the container only if the pod has several. The Korean always ends in 컨테이너. */
-export function subjectName({ app, pod, container, isInit }: Subject): Sentence {
-  const [owner, name] = [code(app.name), code(container.name)]
-  if (isInit) return sentence(`the init container ${name} of ${owner}`, `${owner}의 ${name} 초기화 컨테이너`)
-  if (pod.spec.containers.length > 1)
-    return sentence(`the container ${name} of ${owner}`, `${owner}의 ${name} 컨테이너`)
-  return sentence(owner, `${owner} 컨테이너`)
+export function subjectName({ app, pod, container, isInit }: Omit<Subject, 'survey' | 'status'>): ContainerName {
+  return {
+    workload: app.name,
+    name: container.name,
+    role: isInit ? 'init' : pod.spec.containers.length > 1 ? 'one-of-several' : 'only',
+  }
+}
+
+/** The parameters that the causes of a failing program share. */
+export function failureOfSubject(
+  subject: Subject,
+  evidence: string,
+): { container: ContainerName; basis: Basis; needs?: Problem['needs'] } {
+  return { container: subjectName(subject), ...failureBasis(subject.survey, subject.pod, subject.container, evidence) }
+}
+
+/** Relative to the pod's spec. */
+export function nonRootField({ container, field }: PlacedContainer): string {
+  return `${container.securityContext?.runAsNonRoot ? `${field}.` : ''}securityContext.runAsNonRoot`
 }

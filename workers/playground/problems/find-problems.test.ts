@@ -213,7 +213,7 @@ it.each(['editor', 'terminal'])(
       'This cluster does not serve Ingress in `extensions/v1beta1`. Use `networking.k8s.io/v1`. Its fields may differ.',
       'There is no kind `Deploymnet` in `apps/v1`. Did you mean `Deployment`?',
       // The Deployment that needs it is no second problem.
-      '`Secret/token` was rejected.',
+      'The field `data.key` of `Secret/token` is invalid.',
       // biome-ignore lint/suspicious/noTemplateCurlyInString: the manifest's own variable
       '`${REGISTRY}/user` is not a valid image name. It contains a variable that nothing has replaced.',
     ])
@@ -282,8 +282,8 @@ it('blames the typo, and not what depends on it', async () => {
   )
   const problems = await (await applied(text, 40)).api.problems()
   expect(problems.map(({ object, title }) => `${object.name}: ${title.en}`)).toEqual([
-    'one: A document of `app.yaml` cannot be read.',
-    'two: A document of `app.yaml` cannot be read.',
+    'one: `app.yaml` has a syntax error near line 7.',
+    'two: `app.yaml` has a syntax error near line 22.',
     'caller: There is no Service `orderss`.',
     'orders: The readiness probe of `orders` uses a port named `htttp`, which the container does not have.',
   ])

@@ -4,6 +4,7 @@
 // finding claims the pods that it explains, so that a later detector does not report them again. Like a view's query, it reads
 // only the projection and the trace before it. What is merely starting is no problem: each detector waits for evidence.
 import type { Problem } from '../../contract/problems.ts'
+import { groupBy } from '../../lib/group-by.ts'
 import type { ViewContext } from '../views/view-context.ts'
 import { accessProblems } from './detectors/access.ts'
 import { addressProblems } from './detectors/addresses.ts'
@@ -14,22 +15,29 @@ import { containerProblems, waitingProblems } from './detectors/containers.ts'
 import { controlPlaneProblems } from './detectors/control-plane.ts'
 import { creationProblems } from './detectors/creation.ts'
 import { dnsProblems } from './detectors/dns.ts'
+import { duplicateProblems, duplicateWarnings } from './detectors/duplicates.ts'
 import { entryProblems } from './detectors/entries.ts'
 import { failedPodProblems } from './detectors/failed-pods.ts'
 import { nodeProblems } from './detectors/nodes.ts'
-import { policyProblems } from './detectors/policies.ts'
+import { policyProblems, policyWarnings } from './detectors/policies.ts'
 import { referenceProblems } from './detectors/references.ts'
 import { rejectionProblems } from './detectors/rejections.ts'
 import { schedulingProblems } from './detectors/scheduling.ts'
 import { separatorProblems } from './detectors/separators.ts'
 import { serviceProblems } from './detectors/services.ts'
+import { suspicions } from './detectors/suspicions.ts'
+import { templateProblems } from './detectors/templates.ts'
 import { appsOf, effectsOf } from './effects.ts'
 import { type Finding, keyText, shorten } from './finding.ts'
 import { sourceOf } from './manifest-lines.ts'
 import { Survey } from './survey.ts'
 
-const detectors: readonly ((survey: Survey) => Iterable<Finding>)[] = [
+type Pass = { readonly survey: Survey; readonly findings: readonly Finding[] }
+type Detector = (survey: Survey) => Iterable<Finding>
+
+const detectors: readonly Detector[] = [
   separatorProblems,
+  duplicateProblems,
   rejectionProblems,
   controlPlaneProblems,
   nodeProblems,
@@ -48,30 +56,63 @@ const detectors: readonly ((survey: Survey) => Iterable<Finding>)[] = [
   dnsProblems,
   waitingProblems,
   connectionProblems,
+  templateProblems,
 ]
 
+/** A view asks for both problems and warnings, which share one pass. */
+const passes = new WeakMap<ViewContext, Pass>()
+
 export function findProblems(context: ViewContext): readonly Problem[] {
+  const { survey, findings } = runDetectors(context)
+  return merge(
+    survey,
+    findings.filter(({ isWarning }) => !isWarning),
+  )
+}
+
+/** Likely mistakes that applications which work have too. They fail no check, and are no obstacle in a lesson. */
+export function findWarnings(context: ViewContext): readonly Problem[] {
+  const { survey, findings } = passes.get(context) ?? runDetectors(context)
+  const problemIds = new Set(findings.filter(({ isWarning }) => !isWarning).map(idOf))
+  const all = [...findings, ...duplicateWarnings(survey), ...suspicions(survey), ...policyWarnings(survey)]
+  return merge(
+    survey,
+    all.filter((finding) => finding.isWarning && !problemIds.has(idOf(finding))),
+  )
+}
+
+function runDetectors(context: ViewContext): Pass {
   const survey = new Survey(context)
-  const byId = new Map<string, [Finding, ...Finding[]]>()
+  const findings: Finding[] = []
   for (const detect of detectors)
     for (const finding of detect(survey)) {
-      const id = `${finding.cause} ${finding.subject ?? keyText(finding.missing ?? finding.object)}`
-      const same = byId.get(id)
-      if (same) same.push(finding)
-      else byId.set(id, [finding])
+      findings.push(finding)
       for (const pod of finding.pods ?? []) survey.explained.add(pod)
       for (const app of appsOf(survey, finding)) survey.troubled.add(app)
     }
-  return [...byId].map(([id, findings]) => toProblem(survey, id, findings))
+  passes.set(context, { survey, findings })
+  return { survey, findings }
+}
+
+function idOf({ cause, subject, missing, object }: Finding): string {
+  return `${cause} ${subject ?? keyText(missing ?? object)}`
+}
+
+/** A finding that shows the manifest to be at fault speaks for the others with its ID. */
+function merge(survey: Survey, findings: readonly Finding[]): Problem[] {
+  return [...groupBy(findings, idOf)].flatMap(([id, same]) => {
+    const first = same.find(({ basis }) => basis === 'manifest') ?? same[0]
+    return first ? toProblem(survey, id, [first, ...same.filter((one) => one !== first)]) : []
+  })
 }
 
 function toProblem(survey: Survey, id: string, findings: readonly [Finding, ...Finding[]]): Problem {
-  const { cause, object, missing, needs, title, advice, evidence, command, standIn, field = '' } = findings[0]
+  const { cause, basis, object, missing, needs, title, advice, evidence, command, standIn, field = '' } = findings[0]
   const source = findings[0].source ?? sourceOf(survey.context, object, field)
   return {
     id,
     cause,
-    basis: (missing || needs || standIn) && !(cause === 'missing-object' && advice) ? 'cluster' : 'manifest',
+    basis,
     object,
     ...(missing && { missing }),
     ...(needs && { needs }),

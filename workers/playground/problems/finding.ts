@@ -1,44 +1,31 @@
 // What a detector reports. `find-problems.ts` merges findings with the same cause and adds their effects and lines.
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Pod, Service } from '../../apis/core/types.ts'
-import type { ObjectKey, Problem, Sentence } from '../../contract/problems.ts'
+import type { ObjectKey, Problem } from '../../contract/problems.ts'
 import type { App } from './apps.ts'
+import type { Diagnosis } from './causes/table.ts'
 
-export type Finding = Pick<Problem, 'cause' | 'object' | 'title' | 'evidence' | 'command'> & {
-  readonly missing?: ObjectKey | undefined
-  readonly needs?: Problem['needs']
-  readonly advice?: Sentence | undefined
-  readonly standIn?: string | undefined
-  /** Findings with the same cause and subject are one problem. Default: `missing`, or else `object`. */
-  readonly subject?: string
-  /** The path of the field at fault in `object`, such as `spec.ports[0].targetPort`. */
-  readonly field?: string
-  /** For a document that never became an object. */
-  readonly source?: Problem['source']
-  /** The pods whose state it explains. Later detectors leave them alone. */
-  readonly pods?: readonly Pod[]
-  /** The workloads that suffer from it, besides the owners of `pods`. */
-  readonly apps?: readonly App[]
-  /** The Services that it breaks directly. */
-  readonly services?: readonly Service[]
-  readonly effects?: Problem['effects']
-}
+export type Finding = Diagnosis &
+  Pick<Problem, 'object' | 'evidence' | 'command'> & {
+    readonly missing?: ObjectKey | undefined
+    readonly needs?: Problem['needs']
+    readonly standIn?: string | undefined
+    /** Findings with the same cause and subject are one problem. Default: `missing`, or else `object`. */
+    readonly subject?: string
+    /** The path of the field at fault in `object`, such as `spec.ports[0].targetPort`. */
+    readonly field?: string
+    /** For a document that never became an object. */
+    readonly source?: Problem['source']
+    /** The pods whose state it explains. Later detectors leave them alone. */
+    readonly pods?: readonly Pod[]
+    /** The workloads that suffer from it, besides the owners of `pods`. */
+    readonly apps?: readonly App[]
+    /** The Services that it breaks directly. */
+    readonly services?: readonly Service[]
+    readonly effects?: Problem['effects']
+  }
 
 const maxEvidenceLength = 400
-
-export function sentence(en: string, ko: string): Sentence {
-  return { en, ko }
-}
-
-/** Marks a name or a value in a sentence. */
-export function code(value: string | number): string {
-  return `\`${String(value).replaceAll('`', "'")}\``
-}
-
-export function codeList(values: Iterable<string | number>, max = 4): string {
-  const all = [...new Set(values)]
-  return all.slice(0, max).map(code).join(', ') + (all.length > max ? ', …' : '')
-}
 
 export function keyFor({ kind = '', metadata: { namespace = '', name } }: KubeObject): ObjectKey {
   return { kind, namespace, name }

@@ -1,17 +1,33 @@
 // Finds the document and line that an object came from, in the files that were applied.
+
 import { stringAt } from '../../apimachinery/json-value.ts'
-import { type ManifestDocument, readManifests } from '../../clients/kubectl/resource/manifest-reader.ts'
+import {
+  type ManifestDocument,
+  type ManifestFile,
+  readManifests,
+} from '../../clients/kubectl/resource/manifest-reader.ts'
 import type { ObjectKey, Problem } from '../../contract/problems.ts'
-import type { ManifestReport } from '../../protocols/manifest-report.ts'
+import type { ManifestReport, Rejection } from '../../protocols/manifest-report.ts'
 import type { ViewContext } from '../views/view-context.ts'
 
 /** A file is parsed when a problem first needs it. */
-const parsed = new WeakMap<ManifestReport, readonly ManifestDocument[]>()
+const parsed = new WeakMap<ManifestReport, ManifestFile>()
+
+function parse(report: ManifestReport): ManifestFile {
+  const file = parsed.get(report) ?? readManifests(report.text)
+  parsed.set(report, file)
+  return file
+}
 
 export function documentsOf(report: ManifestReport): readonly ManifestDocument[] {
-  const documents = parsed.get(report) ?? readManifests(report.text).documents
-  parsed.set(report, documents)
-  return documents
+  return parse(report).documents
+}
+
+/** In a terminal, kubectl counts the line of a syntax error from the start of its document. */
+export function withSyntaxLine(report: ManifestReport, rejection: Rejection): Rejection {
+  const faultLine =
+    rejection.faultLine ?? parse(report).errors.find(({ message }) => rejection.message.includes(message))?.line
+  return faultLine === undefined ? rejection : { ...rejection, faultLine }
 }
 
 export function documentKey({ value }: ManifestDocument, defaultNamespace: string): ObjectKey {

@@ -1,74 +1,130 @@
-// The wording for a reference that does not resolve, with the nearest thing that does exist.
+// A reference that does not resolve. It is the manifest's fault if the input has an object that was evidently meant.
+// Otherwise the user's cluster may have it, or an operator may create it.
 import type { KubeObject } from '../../apimachinery/object.ts'
-import { distance } from '../../clients/kubectl/suggestions.ts'
-import type { ObjectKey, Sentence } from '../../contract/problems.ts'
-import { code, type Finding, kubectl, sentence } from './finding.ts'
-import type { Survey } from './survey.ts'
+import type { ObjectKey } from '../../contract/problems.ts'
+import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
+import type { App } from './apps.ts'
+import type { Candidate } from './causes/references.ts'
+import { because, type Diagnosis } from './causes/table.ts'
+import { type Finding, kubectl } from './finding.ts'
+import { keysOf, referencesOf } from './pod-references.ts'
+import { isTypo, isVariant, nearest } from './similar-names.ts'
+import { isStandInObject, mayRunPods, type Survey } from './survey.ts'
 
-const koreanKinds: Readonly<Record<string, string>> = {
-  ConfigMap: '컨피그맵',
-  Secret: '시크릿',
-  Service: '서비스',
-  ServiceAccount: '서비스 어카운트',
-  PersistentVolumeClaim: '퍼시스턴트볼륨클레임',
-  StorageClass: '스토리지클래스',
-  Namespace: '네임스페이스',
-  Deployment: '디플로이먼트',
+type Wanted = {
+  /** Limits the objects that are suggested in its place. */
+  readonly isSuitable?: (object: KubeObject) => boolean
+  /** The keys that are read from it. */
+  readonly keys?: readonly string[]
+  /** The name that the detector knows to be meant. */
+  readonly meant?: string | undefined
+  /** Whether it is normally defined together with what refers to it, as the target of an autoscaler is. */
+  readonly isLocal?: boolean
 }
 
-export function koreanKind(kind: string): string {
-  return koreanKinds[kind] ?? kind
+/** The kinds that exist only to be referred to, so that an unused one is a sign. */
+const referredKinds = ['ConfigMap', 'Secret', 'PersistentVolumeClaim', 'ServiceAccount']
+const confusedKinds: Readonly<Record<string, string>> = {
+  ConfigMap: 'Secret',
+  Secret: 'ConfigMap',
+  Role: 'ClusterRole',
+  Deployment: 'StatefulSet',
+  StatefulSet: 'Deployment',
 }
 
-/** The candidate that `wanted` is most likely a misspelling of. */
-export function nearest(wanted: string, candidates: readonly string[]): string | undefined {
-  const fold = (text: string): string => text.toLowerCase().replace(/[-_.]/g, '')
-  const allowed = wanted.length > 4 ? 2 : 1
-  return candidates
-    .map((candidate) => ({ candidate, edits: distance(fold(wanted), fold(candidate)) }))
-    .filter(
-      ({ candidate, edits }) =>
-        edits <= allowed || wanted.startsWith(`${candidate}-`) || candidate.startsWith(`${wanted}-`),
-    )
-    .sort((a, b) => a.edits - b.edits)[0]?.candidate
-}
-
-/** `isSuitable` limits the objects that are suggested in its place. */
 export function missingObject(
   survey: Survey,
   missing: ObjectKey,
-  isSuitable: (object: KubeObject) => boolean = () => true,
-): Pick<Finding, 'cause' | 'missing' | 'title' | 'advice' | 'command'> {
+  wanted: Wanted = {},
+): Diagnosis & Pick<Finding, 'missing' | 'command'> {
   const { kind, namespace, name } = missing
+  const isGenerated = survey.operands(namespace).some((one) => mayGenerate(one, kind, name))
+  const candidate = isGenerated ? undefined : candidateFor(survey, missing, wanted)
+  const isOwn = wanted.isLocal && survey.apps.some((app) => app.namespace === namespace)
+  const provider = isGenerated && !referredKinds.includes(kind) ? 'simulation' : isOwn ? 'manifest' : 'cluster'
   return {
-    cause: 'missing-object',
+    ...because('missing-object', { missing, candidate, provider }),
     missing,
-    title: sentence(`There is no ${kind} ${code(name)}.`, `${koreanKind(kind)} ${code(name)}이(가) 없습니다.`),
-    advice: nearMatch(survey, missing, isSuitable),
     command: kubectl(`get ${kind === 'PersistentVolumeClaim' ? 'pvc' : kind.toLowerCase()}`, namespace),
   }
 }
 
-function nearMatch(
-  { context }: Survey,
+/** An operator names what it creates after its object, or as that object's spec says. */
+function mayGenerate(operand: KubeObject, kind: string, name: string): boolean {
+  if (kind !== 'Secret' && !mayRunPods(operand)) return false
+  return (
+    `-${name}-`.includes(`-${operand.metadata.name}-`) ||
+    (kind === 'Secret' && JSON.stringify(operand).includes(`"${name}"`))
+  )
+}
+
+function candidateFor(
+  survey: Survey,
   { kind, namespace, name }: ObjectKey,
-  isSuitable: (object: KubeObject) => boolean,
-): Sentence | undefined {
-  const elsewhere = context
-    .list(kind)
-    .filter(isSuitable)
-    .find(({ metadata }) => metadata.name === name)?.metadata.namespace
-  if (elsewhere)
-    return sentence(
-      `One of that name is in the namespace ${code(elsewhere)}, but it is looked for in ${code(namespace)}.`,
-      `같은 이름이 ${code(elsewhere)} 네임스페이스에 있지만, ${code(namespace)}에서 찾고 있습니다.`,
-    )
-  const local = context
-    .list(kind, namespace || undefined)
-    .filter(isSuitable)
-    .map(({ metadata }) => metadata.name)
-  const similar = nearest(name, local)
-  return similar
-    ? sentence(`Did you mean ${code(similar)}?`, `비슷한 이름으로 ${code(similar)}이(가) 있습니다.`)
-    : undefined
+  { isSuitable = () => true, keys = [], meant }: Wanted,
+): Candidate | undefined {
+  if (meant) return { type: 'similar', name: meant, isEvident: true }
+  const all = survey.context.list(kind).filter(isSuitable)
+  const local = all.filter(({ metadata }) => (metadata.namespace ?? '') === namespace)
+  const hasKeys = (object: KubeObject): boolean => keys.length > 0 && keys.every((key) => keysOf(object).includes(key))
+  const named = (type: Candidate['type'], object: KubeObject | undefined): Candidate | undefined =>
+    object && { type, name: object.metadata.name, isEvident: true }
+
+  const elsewhere = all.find((one) => one.metadata.name === name && !isStandInObject(one))
+  if (elsewhere) {
+    const isEvident = !referredKinds.includes(kind) || isUnused(survey, elsewhere)
+    return { type: 'elsewhere', name: elsewhere.metadata.namespace ?? '', isEvident }
+  }
+  const otherKind = confusedKinds[kind] ?? ''
+  const confused = survey.get(otherKind, kind === 'Role' ? '' : namespace, name)
+  if (
+    confused &&
+    isSuitable(confused) &&
+    (!referredKinds.includes(kind) || hasKeys(confused) || isUnused(survey, confused))
+  )
+    return { type: 'other-kind', name: otherKind, isEvident: true }
+
+  const variants = local.filter((one) => !isStandInObject(one) && isVariant(name, one.metadata.name))
+  const unused = referredKinds.includes(kind) ? local.filter((one) => isUnused(survey, one)) : []
+  const hasData = kind === 'ConfigMap' || kind === 'Secret'
+  // Configuration is often read through the API, so an unused ConfigMap or Secret must also fit by its name or its keys.
+  const fitting = unused.filter((one) => !hasData || (keys.length > 0 ? hasKeys(one) : variants.includes(one)))
+  const similar = nearest(
+    name,
+    local.map(({ metadata }) => metadata.name),
+  )
+  return (
+    named(
+      'similar',
+      local.find(({ metadata }) => isTypo(name, metadata.name)),
+    ) ??
+    named('unused', fitting.find((one) => variants.includes(one)) ?? fitting[0]) ??
+    named(
+      'similar',
+      variants.find((one) => hasKeys(one) || (kind === 'ConfigMap' && one.metadata.name.endsWith(`-${name}`))),
+    ) ??
+    (similar ? { type: 'similar', name: similar, isEvident: kind === 'Service' } : undefined)
+  )
+}
+
+/** Whether the input defines an object, and nothing refers to it. */
+function isUnused(survey: Survey, object: KubeObject): boolean {
+  const { name, namespace = '', ownerReferences } = object.metadata
+  const isAutomatic =
+    /^(default|kube-root-ca\.crt|sh\.helm\..*)$/.test(name) ||
+    (object.kind === 'PersistentVolumeClaim' && /-\d+$/.test(name))
+  if (isAutomatic || ownerReferences?.length || isStandInObject(object) || isInfrastructureNamespace(namespace))
+    return false
+  const isUser = ({ spec }: App): boolean =>
+    referencesOf(spec).some((one) => one.kind === object.kind && one.name === name) ||
+    (object.kind === 'ConfigMap' &&
+      spec.containers.some(({ args }) => args?.some((arg) => arg.split(/[=/]/).at(-1) === name)))
+  const others = [
+    ...survey.operands(namespace),
+    ...(object.kind === 'Secret' ? ['Ingress', 'Gateway'].flatMap((kind) => survey.context.list(kind, namespace)) : []),
+  ]
+  return (
+    !survey.apps.some((app) => app.namespace === namespace && isUser(app)) &&
+    !others.some((one) => JSON.stringify(one).includes(`"${name}"`))
+  )
 }

@@ -1,4 +1,5 @@
 // The problems of the whole cluster, of a namespace and of one object.
+
 import { controllerOf } from '../../apimachinery/object.ts'
 import { claimsOf } from '../../apis/core/pod/volume-claims.ts'
 import type { Pod } from '../../apis/core/types.ts'

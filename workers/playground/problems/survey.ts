@@ -1,11 +1,14 @@
 // The indexes of one moment that detectors share, and which pods a finding has explained so far.
 import { type KubeObject, keyOf } from '../../apimachinery/object.ts'
-import type { Pod, Service } from '../../apis/core/types.ts'
+import type { CustomResourceDefinition } from '../../apis/apiextensions/types.ts'
+import type { Container, Pod, Service } from '../../apis/core/types.ts'
 import type { MachineReport } from '../../cluster/explain/report-machines.ts'
 import type { ContainerProcess } from '../../contract/view-models/node.ts'
 import { groupBy } from '../../lib/group-by.ts'
 import { epochMs } from '../../simulation/process-host.ts'
-import type { ViewContext } from '../views/view-context.ts'
+import { standInLabel } from '../stand-in-label.ts'
+import { serviceKeysOf } from '../views/app/named-hosts.ts'
+import { listedKind, type ViewContext } from '../views/view-context.ts'
 import { type App, appsByUid } from './apps.ts'
 import { type Route, recentRoutes } from './recent-routes.ts'
 
@@ -19,7 +22,7 @@ export type SeenEvent = {
 type StoredEvent = KubeObject & {
   readonly reason?: string
   readonly message?: string
-  readonly involvedObject?: { readonly uid?: string }
+  readonly involvedObject?: { readonly uid?: string; readonly fieldPath?: string }
 }
 
 export type Condition = Readonly<
@@ -49,6 +52,9 @@ function indexOf(report: MachineReport | undefined): ReportIndex | undefined {
   return index
 }
 
+const passiveKind =
+  /(Monitor(ing)?|Rules?|Route|Policy|Config|Gateway|Issuer|Grant|Middleware|VirtualService|ServiceEntry|ScaledObject|Autoscaler|Authentication)$/
+
 export class Survey {
   readonly context: ViewContext
   readonly apps: readonly App[]
@@ -58,6 +64,8 @@ export class Survey {
   readonly troubled = new Set<App>()
   /** The documents that were rejected, as `Kind/namespace/name`. What depends on them is an effect. */
   readonly rejected = new Set<string>()
+  /** Those of `rejected` that a file defines twice. */
+  readonly duplicated = new Set<string>()
   readonly #appsByUid: ReadonlyMap<string, App>
   readonly #byKey = new Map<string, ReadonlyMap<string, KubeObject>>()
   readonly #selected = new Map<Service, readonly App[]>()
@@ -92,6 +100,42 @@ export class Survey {
     )
     this.#selected.set(service, apps)
     return apps
+  }
+
+  servicesOf(app: App): Service[] {
+    return this.context
+      .list<Service>('Service', app.namespace)
+      .filter((service) => this.selectedBy(service).includes(app))
+  }
+
+  /** The Service that a pod of `namespace` finds under a host name. */
+  serviceAt(host: string, namespace: string): Service | undefined {
+    return serviceKeysOf(host, namespace).flatMap((key) => this.get<Service>('Service', '', key) ?? [])[0]
+  }
+
+  /** The custom objects from which an operator may create others. Routes, monitors and policies only refer to others. */
+  operands(namespace: string): KubeObject[] {
+    return this.context
+      .list<CustomResourceDefinition>('CustomResourceDefinition')
+      .filter(({ spec }) => !passiveKind.test(spec.names.kind))
+      .flatMap(({ spec }) => this.context.list(listedKind(spec.names.kind, spec.group), namespace))
+  }
+
+  /** Whether a pod runs a stand-in whose ports and responses nobody has described. */
+  isGuessed(pod: Pod): boolean {
+    return this.processesOf(pod).some(({ guessesPorts }) => guessesPorts)
+  }
+
+  /** Also known after the container has exited. */
+  isStandIn(pod: Pod, { name }: Container): boolean {
+    return this.#eventsOf(pod).some(
+      ({ reason, involvedObject }) => reason === 'StandIn' && involvedObject?.fieldPath?.endsWith(`{${name}}`),
+    )
+  }
+
+  #eventsOf({ metadata }: KubeObject): readonly StoredEvent[] {
+    this.#events ??= groupBy(this.context.list<StoredEvent>('Event'), ({ involvedObject }) => involvedObject?.uid ?? '')
+    return this.#events.get(metadata.uid ?? '') ?? []
   }
 
   /** The running pod that has an address for itself. */
@@ -142,10 +186,9 @@ export class Survey {
   }
 
   /** The latest Event about an object whose reason and message match. */
-  lastEvent({ metadata }: KubeObject, reason: RegExp, message = /(?:)/): SeenEvent | undefined {
-    this.#events ??= groupBy(this.context.list<StoredEvent>('Event'), ({ involvedObject }) => involvedObject?.uid ?? '')
+  lastEvent(object: KubeObject, reason: RegExp, message = /(?:)/): SeenEvent | undefined {
     let last: SeenEvent | undefined
-    for (const event of this.#events.get(metadata.uid ?? '') ?? []) {
+    for (const event of this.#eventsOf(object)) {
       const seen = { reason: event.reason ?? '', message: event.message ?? '', atMs: this.writtenAtMs(event) }
       if (reason.test(seen.reason) && message.test(seen.message) && seen.atMs >= (last?.atMs ?? 0)) last = seen
     }
@@ -175,4 +218,12 @@ export function selects({ spec }: Service, labels: Readonly<Record<string, strin
 export function conditionOf(object: KubeObject, type: string): Condition | undefined {
   const { status } = object as { readonly status?: { readonly conditions?: readonly Condition[] } }
   return status?.conditions?.find((condition) => condition.type === type)
+}
+
+export function mayRunPods({ kind = '' }: KubeObject): boolean {
+  return !/Secret|Certificate/.test(kind)
+}
+
+export function isStandInObject(object: KubeObject | undefined): boolean {
+  return object?.metadata.labels?.[standInLabel] !== undefined
 }

@@ -1,9 +1,10 @@
 // What a view's query may read: the projection at the time shown, and the trace before it. Never the live simulation, so
 // that a view is the same whether its moment is played or rewound to.
 
-import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
+import { controllerOf, type KubeObject, parseApiVersion } from '../../apimachinery/object.ts'
 import { isPodReady } from '../../apis/core/pod/conditions.ts'
 import type { Pod } from '../../apis/core/types.ts'
+import { kinds as builtInKinds } from '../../apis/kinds.ts'
 import type { ObjectName } from '../../contract/view-models/object-name.ts'
 import type { PodSummary } from '../../contract/view-models/pod-summary.ts'
 import type { ObjectView } from '../../contract/views.ts'
@@ -15,6 +16,13 @@ import type { ViewState } from '../projection/view-state.ts'
 
 /** A known object never changes, and table cells are costly. */
 const podViews = new WeakMap<KnownObject, ObjectView>()
+
+const kubernetesKinds = new Set([...builtInKinds.map(({ kind }) => kind), 'Gateway', 'GatewayClass', 'HTTPRoute'])
+
+/** Istio's `Gateway` and Knative's `Service` are not those of Kubernetes, so they are listed as `KIND.GROUP`. */
+export function listedKind(kind: string, group: string): string {
+  return group.includes('.') && !group.endsWith('.k8s.io') && kubernetesKinds.has(kind) ? `${kind}.${group}` : kind
+}
 
 export class ViewContext {
   readonly projector: Projector
@@ -32,8 +40,10 @@ export class ViewContext {
   list<T extends KubeObject = KubeObject>(kind: string, namespace?: string): readonly T[] {
     if (this.#byKind.size === 0)
       for (const { object } of this.viewState.objects.values()) {
-        const objects = this.#byKind.get(object.kind ?? '') ?? []
-        if (objects.push(object) === 1) this.#byKind.set(object.kind ?? '', objects)
+        const { kind: own = '', apiVersion = '' } = object
+        const listed = apiVersion.includes('.') ? listedKind(own, parseApiVersion(apiVersion).group) : own
+        const objects = this.#byKind.get(listed) ?? []
+        if (objects.push(object) === 1) this.#byKind.set(listed, objects)
       }
     const all = (this.#byKind.get(kind) ?? []) as T[]
     return namespace === undefined ? all : all.filter(({ metadata }) => metadata.namespace === namespace)

@@ -1,9 +1,12 @@
-import type { Sentence } from '../../../contract/problems.ts'
+import type { Basis, Sentence } from '../../../contract/problems.ts'
 
 /** One row of the table of causes. `Parameters` is what a detector has found out, as typed values. */
 export type Cause<Parameters> = {
   /** Its line in the manual. */
   readonly summary: string
+  readonly basis: Basis | ((parameters: Parameters) => Basis)
+  /** A warning is no problem, because applications that work cause it too. */
+  readonly isWarning?: true | ((parameters: Parameters) => boolean)
   readonly title: (parameters: Parameters) => Sentence
   /** What would fix it. */
   readonly advice?: (parameters: Parameters) => Sentence | undefined

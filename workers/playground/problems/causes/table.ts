@@ -1,20 +1,54 @@
 // The table of causes. Its keys are public: the SDK, `check --json` and a lesson's `expect` use them, so none is renamed.
 // In Korean a noun follows each name, so that no particle depends on its last sound.
-import type { Sentence } from '../../../contract/problems.ts'
+import type { Basis, Sentence } from '../../../contract/problems.ts'
+import { admissionCauses } from './admission.ts'
 import { autoscalerCauses } from './autoscalers.ts'
 import type { Cause } from './cause.ts'
+import { clusterCauses } from './cluster.ts'
+import { connectionCauses } from './connections.ts'
+import { containerCauses } from './containers.ts'
+import { documentCauses } from './documents.ts'
+import { probeCauses } from './probes.ts'
+import { referenceCauses } from './references.ts'
+import { schedulingCauses } from './scheduling.ts'
+import { serviceCauses } from './services.ts'
+import { storageCauses } from './storage.ts'
 
-const rows = { ...autoscalerCauses }
+const rows = {
+  ...documentCauses,
+  ...referenceCauses,
+  ...admissionCauses,
+  ...schedulingCauses,
+  ...storageCauses,
+  ...containerCauses,
+  ...probeCauses,
+  ...serviceCauses,
+  ...connectionCauses,
+  ...autoscalerCauses,
+  ...clusterCauses,
+}
 
 export type CauseName = keyof typeof rows
 type ParametersOf = { [Name in CauseName]: Parameters<(typeof rows)[Name]['title']>[0] }
 
 export const causes: { readonly [Name in CauseName]: Cause<ParametersOf[Name]> } = rows
 
-export type Diagnosis = { readonly cause: CauseName; readonly title: Sentence; readonly advice: Sentence | undefined }
+export type Diagnosis = {
+  readonly cause: CauseName
+  readonly basis: Basis
+  readonly isWarning: boolean
+  readonly title: Sentence
+  readonly advice: Sentence | undefined
+}
 
 /** How a detector reports a cause. It supplies parameters, and never a sentence. */
 export function because<Name extends CauseName>(cause: Name, parameters: ParametersOf[Name]): Diagnosis {
-  const { title, advice } = causes[cause]
-  return { cause, title: title(parameters), advice: advice?.(parameters) }
+  const { basis, isWarning = false, title, advice } = causes[cause]
+  return {
+    cause,
+    basis: typeof basis === 'string' ? basis : basis(parameters),
+    isWarning: typeof isWarning === 'boolean' ? isWarning : isWarning(parameters),
+    title: title(parameters),
+    advice: advice?.(parameters),
+  }
 }

@@ -6,10 +6,13 @@ import { isPodReady } from '../../../apis/core/pod/conditions.ts'
 import { kinds } from '../../../apis/kinds.ts'
 import type { Role, RoleBinding } from '../../../apis/rbac/types.ts'
 import { allowedBy } from '../../../cluster/allowed-by.ts'
-import { code, describeCommand, type Finding, keyFor, keyText, sentence } from '../finding.ts'
+import { effectText } from '../causes/effect-text.ts'
+import { because } from '../causes/table.ts'
+import { describeCommand, type Finding, keyFor, keyText } from '../finding.ts'
 import { missingObject } from '../missing-object.ts'
 import { statusOf } from '../recent-routes.ts'
-import type { Survey } from '../survey.ts'
+import { nearest } from '../similar-names.ts'
+import { isStandInObject, type Survey } from '../survey.ts'
 
 const graceMs = 5000
 const denial =
@@ -37,16 +40,13 @@ function* bindingProblems(survey: Survey, binding: RoleBinding): Iterable<Findin
   const effects = [
     {
       object,
-      text: sentence(
-        `The binding ${code(metadata.name)} grants nothing.`,
-        `${code(metadata.name)} 바인딩이 아무 권한도 주지 않습니다.`,
-      ),
+      text: effectText.grantsNothing(metadata.name),
     },
   ]
   const role = { kind: roleRef.kind, namespace: roleRef.kind === 'Role' ? object.namespace : '', name: roleRef.name }
   if (!survey.get(role.kind, role.namespace, role.name) && !survey.rejected.has(keyText(role)))
     yield {
-      ...missingObject(survey, role),
+      ...missingObject(survey, role, { isLocal: role.kind === 'Role' && role.namespace !== 'kube-system' }),
       object,
       effects,
       field: 'roleRef.name',
@@ -60,7 +60,9 @@ function* bindingProblems(survey: Survey, binding: RoleBinding): Iterable<Findin
   )
     return
   // Charts bind accounts that other software creates later. Only a near match shows a mistake.
-  const absent = missingObject(survey, first)
+  const absent = missingObject(survey, first, {
+    isSuitable: (one) => nearest(first.name, [one.metadata.name]) !== undefined,
+  })
   if (absent.advice)
     yield {
       ...absent,
@@ -83,14 +85,9 @@ function* ruleProblems(role: Role): Iterable<Finding> {
     if (!owners.every((groups) => groups.length > 0 && !groups.includes('')) || group === '') continue
     if (rules.some((rule) => rule.apiGroups?.includes(group))) continue
     yield {
-      cause: 'api-group',
+      ...because('api-group', { role: keyFor(role), resource, group }),
       object: keyFor(role),
       field: `rules[${index}].apiGroups`,
-      title: sentence(
-        `The ${role.kind} ${code(role.metadata.name)} lists ${code(resource)} under the core API group, so it grants nothing for them.`,
-        `${role.kind} ${code(role.metadata.name)}이(가) ${code(resource)}을(를) 코어 API 그룹에 적어 권한을 주지 못합니다.`,
-      ),
-      advice: sentence(`They are in ${code(group)}.`, `올바른 그룹은 ${code(group)}입니다.`),
       evidence: `rules[${index}].apiGroups: [""]`,
       command: describeCommand(role),
     }
@@ -130,12 +127,12 @@ function* deniedRequests(survey: Survey): Iterable<Finding> {
     )
     if (allowedBy(attributes, roles).type !== 'nothing') continue
     yield {
-      cause: 'forbidden',
+      ...because('forbidden', {
+        account,
+        action: `${verb} ${resource}`,
+        isStandIn: isStandInObject(survey.get('ServiceAccount', home, account)),
+      }),
       object: { kind: 'ServiceAccount', namespace: home, name: account },
-      title: sentence(
-        `The service account ${code(account)} may not ${code(`${verb} ${resource}`)}.`,
-        `서비스 어카운트 ${code(account)}에 ${code(`${verb} ${resource}`)} 권한이 없습니다.`,
-      ),
       evidence,
       command: `kubectl auth can-i ${verb} ${resource} ${namespace ? `-n ${namespace}` : '-A'} --as=${name}`,
       pods: app.pods.filter((one) => !isPodReady(one)),

@@ -1,11 +1,13 @@
 // A variable with the wrong address of a Service. An unknown host may well exist outside the cluster, so only a near miss counts.
 // A stand-in never uses its variables, so no failed connection can show a wrong suffix, namespace or port: they are checked here.
 import type { Service } from '../../../apis/core/types.ts'
-import { distance } from '../../../clients/kubectl/suggestions.ts'
 import { type ConfigMap, environmentOf, hostsInVariable } from '../../views/app/named-hosts.ts'
 import { type App, containersOf } from '../apps.ts'
-import { code, type Finding, keyFor, keyText, sentence } from '../finding.ts'
+import { effectText } from '../causes/effect-text.ts'
+import { because } from '../causes/table.ts'
+import { describeCommand, type Finding, keyFor, keyText } from '../finding.ts'
 import { missingObject } from '../missing-object.ts'
+import { isTypo, stemOf } from '../similar-names.ts'
 import type { Survey } from '../survey.ts'
 import { missingServicePort } from './connections.ts'
 
@@ -16,11 +18,16 @@ type Address = {
   /** Relative to the pod's spec. */
   readonly field: string
   readonly isStandIn: boolean
+  /** The kind of data store that the variable, the host or the URL's scheme names. */
+  readonly engine: RegExp | undefined
 }
 
 const graceMs = 5000
 const minTypoLength = 6
 const addressVariable = /(HOST(NAME)?|URL|URI|ADDR(ESS)?|ENDPOINT|SERVERS?|DSN|CONN(ECTION)?_?STR(ING)?)$/i
+const engines = [/postgres|^PG/i, /mysql|mariadb/i, /mongo/i, /redis|valkey/i, /rabbit|amqp/i, /memcache/i]
+const databaseVariable = /(^|_)(DB|DATABASE|DATASOURCE)_/i
+const databaseName = /postgres|mysql|mariadb|mongo|database|[-/ ](db|store)( |$)/
 
 export function* addressProblems(survey: Survey): Iterable<Finding> {
   for (const app of survey.apps) {
@@ -29,45 +36,58 @@ export function* addressProblems(survey: Survey): Iterable<Finding> {
       const cause = causeOf(survey, app, address)
       if (!cause) continue
       const { variable, host, port } = address
-      const [caller, source] = [code(app.name), code(variable)]
-      const text = sentence(`${caller} names it in ${source}.`, `${caller}의 ${source} 변수가 이 주소를 씁니다.`)
+      const text = effectText.namedIn(app.name, variable)
       yield {
         ...cause,
         evidence: `${variable}: ${host}${port ? `:${port}` : ''}`,
-        effects: [{ object: keyFor(app.object), text }],
+        effects: cause.missing || cause.services ? [{ object: keyFor(app.object), text }] : [],
       }
     }
   }
 }
 
-function* addressesOf(survey: Survey, { spec, namespace, pods: [pod] }: App): Iterable<Address> {
+export function* addressesOf(survey: Survey, { spec, namespace, pods: [pod] }: App): Iterable<Address> {
   for (const { container, field } of containersOf(spec)) {
     const { variables } = environmentOf(container, (name) => survey.get<ConfigMap>('ConfigMap', namespace, name))
     for (const [variable, value] of variables) {
       if (!addressVariable.test(variable)) continue
       const index = container.env?.findIndex(({ name }) => name === variable) ?? -1
       const isStandIn = pod !== undefined && survey.processOf(pod, container.name)?.guessesPorts === true
-      for (const host of hostsInVariable(variable, value)) {
+      for (const host of hostsInVariable(variable, value.replace('127.0.0.1', 'localhost'))) {
         if (spec.hostAliases?.some(({ hostnames }) => hostnames?.includes(host))) continue
         // What precedes `@` is a user and a password.
-        const [, port] = new RegExp(`(?<![\\w.-])${host}:(\\d+)`).exec(value.slice(value.lastIndexOf('@') + 1)) ?? []
+        const [, port = variable.endsWith('_HOST') ? variables.get(variable.replace(/HOST$/, 'PORT')) : undefined] =
+          new RegExp(`(?<![\\w.-])${host}:(\\d+)`).exec(value.slice(value.lastIndexOf('@') + 1)) ?? []
         yield {
           variable,
           host,
-          port: port ? Number(port) : undefined,
+          port: Number(port) || undefined,
           field: `${field}.${index < 0 ? 'envFrom' : `env[${index}].value`}`,
           isStandIn,
+          engine: engines.find((one) => one.test(`${variable} ${host} ${/^[\w:+]+:\/\//.exec(value)?.[0] ?? ''}`)),
         }
       }
     }
   }
 }
 
-function causeOf(
-  survey: Survey,
-  app: App,
-  { host, port, field, isStandIn }: Address,
-): Omit<Finding, 'evidence'> | undefined {
+function causeOf(survey: Survey, app: App, address: Address): Omit<Finding, 'evidence'> | undefined {
+  const { variable, host, port, field, isStandIn, engine } = address
+  const place = { object: keyFor(app.object), field: `${app.specField}.${field}` }
+  const own = { ...place, subject: `${keyText(place.object)} ${variable}`, command: describeCommand(app.object) }
+  if (host === 'localhost') {
+    const isAlone =
+      !app.spec.hostNetwork &&
+      containersOf(app.spec).filter(({ isInit, container }) => !isInit || container.restartPolicy).length === 1
+    const isClient =
+      (engine ?? databaseVariable.test(variable)) && !(engine ?? databaseName).test(app.spec.containers[0]?.image ?? '')
+    return isStandIn && isAlone && isClient
+      ? {
+          ...own,
+          ...because('localhost-address', { workload: app.name, variable, meant: meantService(survey, app, address) }),
+        }
+      : undefined
+  }
   const [, name, namespace = app.namespace] = /^([^.]+)(?:\.([^.]+)\.svc(?:\.cluster\.local)?)?$/.exec(host) ?? []
   if (!name) return undefined
   const service = survey.get<Service>('Service', namespace, name)
@@ -80,26 +100,38 @@ function causeOf(
   }
   const missing = { kind: 'Service', namespace, name }
   if (survey.rejected.has(keyText(missing))) return undefined
-  const isNearMiss = survey.context
-    .list('Service')
-    .some(({ metadata }) =>
-      metadata.namespace === namespace
-        ? isTypo(name, metadata.name) || (isStandIn && withoutSuffix(name) === withoutSuffix(metadata.name))
-        : isStandIn && metadata.name === name,
-    )
-  return isNearMiss
-    ? { ...missingObject(survey, missing), object: keyFor(app.object), field: `${app.specField}.${field}` }
+  const services = survey.context.list('Service').map(({ metadata }) => metadata)
+  const isNear = (other: string): boolean =>
+    isStandIn
+      ? isTypo(name, other) || stemOf(name) === stemOf(other)
+      : name.length >= minTypoLength && isTypo(name, other)
+  const meant =
+    services.find((one) => one.namespace === namespace && isNear(one.name))?.name ??
+    (isStandIn && namespace === app.namespace ? meantService(survey, app, address) : undefined)
+  if (meant || (isStandIn && services.some((one) => one.name === name)))
+    return { ...missingObject(survey, missing, { meant }), ...place }
+  return isStandIn && !/^(true|false|none|yes|no)$/.test(host)
+    ? { ...own, ...because('unmatched-host', { workload: app.name, variable, host }) }
     : undefined
 }
 
-function isTypo(host: string, name: string): boolean {
+/** The Service that a variable is named after, or a data store of the right kind that nothing else calls. */
+function meantService(survey: Survey, app: App, { variable, engine }: Address): string | undefined {
+  const { namespace } = app
+  const others = survey.context
+    .list<Service>('Service', namespace)
+    .filter((service) => service.metadata.name !== 'kubernetes' && !survey.selectedBy(service).includes(app))
+  const store = engine ?? (databaseVariable.test(variable) ? databaseName : undefined)
+  const isStore = (service: Service): boolean =>
+    survey.selectedBy(service).some(({ spec }) => store?.test(` ${service.metadata.name} ${spec.containers[0]?.image}`))
+  const isCalled = (service: Service): boolean =>
+    survey.apps.some(
+      (caller) =>
+        !survey.selectedBy(service).includes(caller) &&
+        [...addressesOf(survey, caller)].some(({ host }) => survey.serviceAt(host, caller.namespace) === service),
+    )
   return (
-    host.length >= minTypoLength &&
-    name.replace(/\d/g, '') !== host.replace(/\d/g, '') &&
-    distance(name, host) <= (host.length > 10 ? 2 : 1)
-  )
-}
-
-function withoutSuffix(name: string): string {
-  return name.replace(/-?(svc|service)$/, '')
+    others.find(({ metadata }) => stemOf(metadata.name) === stemOf(variable)) ??
+    others.find((service) => isStore(service) && !isCalled(service))
+  )?.metadata.name
 }

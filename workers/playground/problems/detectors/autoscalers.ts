@@ -1,7 +1,8 @@
 // Autoscalers that cannot work: no target, no metrics, or no requests to take a percentage of.
 import { stringAt } from '../../../apimachinery/json-value.ts'
+import { effectText } from '../causes/effect-text.ts'
 import { because } from '../causes/table.ts'
-import { code, describeCommand, type Finding, keyFor, keyText, sentence } from '../finding.ts'
+import { describeCommand, type Finding, keyFor, keyText } from '../finding.ts'
 import { missingObject } from '../missing-object.ts'
 import { metricsStandIn } from '../stand-ins.ts'
 import { conditionOf, type Survey } from '../survey.ts'
@@ -19,17 +20,14 @@ export function* autoscalerProblems(survey: Survey): Iterable<Finding> {
     const missing = { kind, namespace: object.namespace, name }
     const active = conditionOf(autoscaler, 'ScalingActive')
     const evidence = (active?.status === 'False' && active.message) || ''
-    const text = sentence(
-      `The autoscaler ${code(object.name)} does not scale.`,
-      `${code(object.name)} 오토스케일러가 스케일링하지 않습니다.`,
-    )
+    const text = effectText.doesNotScale(object.name)
     const base = { object, evidence, command: describeCommand(autoscaler), effects: [{ object, text }] }
     const target = survey.get(kind, object.namespace, name)
     const app = target && survey.appOf(target)
     const resource = /missing request for (\w+)/.exec(evidence)?.[1]
     if (!target) {
       if (!survey.rejected.has(keyText(missing)))
-        yield { ...missingObject(survey, missing), ...base, field: 'spec.scaleTargetRef' }
+        yield { ...missingObject(survey, missing, { isLocal: true }), ...base, field: 'spec.scaleTargetRef' }
     } else if (active?.reason === 'FailedGetResourceMetric' && !survey.get('APIService', '', 'v1beta1.metrics.k8s.io'))
       yield {
         ...base,

@@ -1,8 +1,10 @@
 // TLS Secrets that an Ingress or a Gateway names and the cluster lacks.
+
 import { listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { ObjectKey } from '../../../contract/problems.ts'
-import { code, type Finding, keyFor, keyText, sentence } from '../finding.ts'
+import { effectText } from '../causes/effect-text.ts'
+import { type Finding, keyFor, keyText } from '../finding.ts'
 import { missingObject } from '../missing-object.ts'
 import { certificateStandIn } from '../stand-ins.ts'
 import type { Survey } from '../survey.ts'
@@ -17,14 +19,12 @@ export function* certificateProblems(survey: Survey, entries: readonly KubeObjec
     if (survey.rejected.has(keyText(secret)) || isSecretExpected(survey, entry, secret)) continue
     const object = keyFor(entry)
     const hosts = uses.flatMap((one) => (keyText(one.secret) === keyText(secret) ? one.hosts : []))
-    const text = sentence(
-      `The ${object.kind} ${code(object.name)} lacks its TLS certificate.`,
-      `${code(object.name)} ${object.kind === 'Ingress' ? '인그레스' : '게이트웨이'}에 TLS 인증서가 없습니다.`,
-    )
+    const text = effectText.noCertificate(object)
     yield {
-      ...missingObject(survey, secret, (one) => stringAt(one, 'data', 'tls.crt') !== ''),
+      ...missingObject(survey, secret, { isSuitable: (one) => stringAt(one, 'data', 'tls.crt') !== '' }),
       object,
       field,
+      needs: { keys: ['tls.crt', 'tls.key'] },
       evidence: `secrets "${secret.name}" not found`,
       effects: [{ object, text }],
       standIn: certificateStandIn(secret, [...new Set(hosts)].filter(Boolean)),

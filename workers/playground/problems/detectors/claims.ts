@@ -1,32 +1,34 @@
 // Claims that get no volume. The storage view's query knows the state of a claim; this words the states that never resolve.
+
+import { stringAt } from '../../../apimachinery/json-value.ts'
 import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
-import type { PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
-import type { Sentence } from '../../../contract/problems.ts'
+import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
 import type { StorageModel, VolumeMismatch } from '../../../contract/view-models/storage.ts'
 import { queryStorage } from '../../views/storage/query-storage.ts'
-import { code, describeCommand, type Finding, keyFor, sentence } from '../finding.ts'
+import type { App } from '../apps.ts'
+import { effectText } from '../causes/effect-text.ts'
+import { because, type Diagnosis } from '../causes/table.ts'
+import type { ContainerCause } from '../container-subject.ts'
+import { describeCommand, type Finding, keyFor, keyText } from '../finding.ts'
 import { missingObject } from '../missing-object.ts'
+import { isTypo } from '../similar-names.ts'
 import { storageClassStandIn } from '../stand-ins.ts'
 import type { Survey } from '../survey.ts'
 
-type Cause = Pick<Finding, 'cause' | 'title'> & Partial<Finding> & { readonly claimField: string }
+type Cause = Diagnosis & Partial<Finding> & { readonly claimField: string }
 
 /** Its volume or class may come later in the same file. */
 const graceMs = 3000
 const provisioningMs = 45_000
 
-const mismatches: Readonly<Record<VolumeMismatch, readonly [en: string, ko: string, field: string]>> = {
-  taken: ['is bound to another claim', '다른 클레임에 바인딩되어 있습니다', 'spec'],
-  released: [
-    'is still reserved for a deleted claim: remove its `claimRef`',
-    '삭제된 클레임에 예약되어 있습니다. `claimRef`를 제거하세요',
-    'spec',
-  ],
-  class: ['has another class', '클래스가 다릅니다', 'spec.storageClassName'],
-  size: ['is too small', '용량이 부족합니다', 'spec.resources.requests.storage'],
-  'access-mode': ['lacks the access mode', '접근 모드가 맞지 않습니다', 'spec.accessModes'],
-  'volume-mode': ['has another volume mode', '볼륨 모드가 다릅니다', 'spec.volumeMode'],
-  labels: ['does not match the selector', '셀렉터와 맞지 않습니다', 'spec.selector'],
+const mismatchFields: Readonly<Record<VolumeMismatch, string>> = {
+  taken: 'spec',
+  released: 'spec',
+  class: 'spec.storageClassName',
+  size: 'spec.resources.requests.storage',
+  'access-mode': 'spec.accessModes',
+  'volume-mode': 'spec.volumeMode',
+  labels: 'spec.selector',
 }
 
 export function* claimProblems(survey: Survey): Iterable<Finding> {
@@ -46,15 +48,13 @@ export function* claimProblems(survey: Survey): Iterable<Finding> {
         `Status: ${model.claim.phase}`,
       ...origin(survey, claim, pods[0], claimField),
       ...finding,
+      needs: { storage: { className: model.storageClass?.name ?? '', accessModes: claim.spec.accessModes ?? [] } },
       command: describeCommand(claim),
       pods,
       effects: [
         {
           object: keyFor(claim),
-          text: sentence(
-            `The claim ${code(name)} is ${model.claim.phase}.`,
-            `${code(name)} 클레임이 ${model.claim.phase} 상태입니다.`,
-          ),
+          text: effectText.claimPhase(name, model.claim.phase),
         },
       ],
     }
@@ -83,20 +83,23 @@ function origin(
 
 function causeOf(survey: Survey, claim: PersistentVolumeClaim, model: StorageModel): Cause | undefined {
   const { state, storageClass, candidates } = model
-  const name = code(claim.metadata.name)
+  const name = claim.metadata.name
   const className = storageClass?.name ?? ''
   const [closest] = candidates
   const isLocal = survey.apps.some((app) => app.name === 'local-path-provisioner')
   const noVolume = (): Cause => ({
-    cause: 'no-volume',
-    title: sentence(`No PersistentVolume suits the claim ${name}.`, `${name} 클레임에 맞는 퍼시스턴트볼륨이 없습니다.`),
-    advice: closest && mismatchAdvice(closest.name, closest.mismatch),
-    claimField: closest ? mismatches[closest.mismatch][2] : 'spec',
+    ...because('no-volume', { claim: name, closest }),
+    claimField: closest ? mismatchFields[closest.mismatch] : 'spec',
   })
   switch (state) {
     case 'no-class':
       // Volumes that are made by hand need no StorageClass.
       if (closest && closest.mismatch !== 'class' && closest.mismatch !== 'taken') return noVolume()
+      if (
+        closest &&
+        isTypo(className, stringAt(survey.get('PersistentVolume', '', closest.name), 'spec', 'storageClassName'))
+      )
+        return noVolume()
       return {
         ...missingObject(survey, { kind: 'StorageClass', namespace: '', name: className }),
         standIn: isLocal ? storageClassStandIn(className, false) : undefined,
@@ -106,26 +109,21 @@ function causeOf(survey: Survey, claim: PersistentVolumeClaim, model: StorageMod
       return noVolume()
     case 'named-volume':
       return {
-        cause: 'no-volume',
-        title: sentence(
-          `The claim ${name} cannot be bound to the volume ${code(claim.spec.volumeName ?? '')}.`,
-          `${name} 클레임을 ${code(claim.spec.volumeName ?? '')} 볼륨에 바인딩할 수 없습니다.`,
-        ),
+        ...because('no-volume', {
+          claim: name,
+          named: claim.spec.volumeName ?? '',
+          closest: namedVolume(survey, claim),
+        }),
         claimField: 'spec.volumeName',
       }
     case 'lost':
       return {
-        cause: 'lost-volume',
-        title: sentence(`The volume of the claim ${name} is gone.`, `${name} 클레임의 볼륨이 사라졌습니다.`),
+        ...because('lost-volume', { claim: name }),
         claimField: 'spec',
       }
     case 'provisioning-failed':
       return {
-        cause: 'provisioning-failed',
-        title: sentence(
-          `No volume can be provisioned for the claim ${name}.`,
-          `${name} 클레임의 볼륨을 프로비저닝할 수 없습니다.`,
-        ),
+        ...because('provisioning-failed', { claim: name }),
         claimField: /ReadWriteOnce|access ?mode/i.test(model.message) ? 'spec.accessModes' : 'spec',
       }
     case 'provisioning': {
@@ -133,12 +131,8 @@ function causeOf(survey: Survey, claim: PersistentVolumeClaim, model: StorageMod
       const isKnown = provisioner === 'rancher.io/local-path' ? isLocal : survey.get('CSIDriver', '', provisioner)
       if (isKnown || survey.ageMs(claim) < provisioningMs) return undefined
       return {
-        cause: 'no-provisioner',
+        ...because('no-provisioner', { provisioner, className }),
         subject: className,
-        title: sentence(
-          `The provisioner ${code(provisioner)} of the StorageClass ${code(className)} is not installed.`,
-          `${code(className)} 스토리지클래스의 프로비저너 ${code(provisioner)}이(가) 설치되어 있지 않습니다.`,
-        ),
         standIn: isLocal ? storageClassStandIn(className, true, provisioner) : undefined,
         claimField: 'spec.storageClassName',
       }
@@ -148,7 +142,42 @@ function causeOf(survey: Survey, claim: PersistentVolumeClaim, model: StorageMod
   }
 }
 
-function mismatchAdvice(volume: string, mismatch: VolumeMismatch): Sentence {
-  const [en, ko] = mismatches[mismatch]
-  return sentence(`The volume ${code(volume)} ${en}.`, `${code(volume)} 볼륨은 ${ko}.`)
+function namedVolume(
+  survey: Survey,
+  claim: PersistentVolumeClaim,
+): { name: string; mismatch: VolumeMismatch } | undefined {
+  const name = claim.spec.volumeName ?? ''
+  const phase = survey.get<PersistentVolume>('PersistentVolume', '', name)?.status?.phase
+  return phase === 'Released' || phase === 'Bound'
+    ? { name, mismatch: phase === 'Bound' ? 'taken' : 'released' }
+    : undefined
+}
+
+/** A claim for one node that several replicas or workloads use. `isBlocking`: a pod waits for its volume to be attached. */
+export function sharedClaim(
+  survey: Survey,
+  app: App,
+  isBlocking: boolean,
+): Omit<ContainerCause, 'evidence'> | undefined {
+  for (const [index, { persistentVolumeClaim }] of app.spec.volumes?.entries() ?? []) {
+    const name = persistentVolumeClaim?.claimName ?? ''
+    const claim = survey.get<PersistentVolumeClaim>('PersistentVolumeClaim', app.namespace, name)
+    if (!claim?.spec.accessModes?.every((mode) => mode === 'ReadWriteOnce')) continue
+    const users = survey.apps.filter(
+      ({ isWanted, namespace, spec }) =>
+        isWanted &&
+        namespace === app.namespace &&
+        spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === name),
+    )
+    const isColocated =
+      !isBlocking &&
+      users.some(({ spec }) => spec.affinity?.podAffinity ?? spec.nodeSelector?.['kubernetes.io/hostname'])
+    if (users.reduce((sum, { desired }) => sum + desired, 0) > 1 && !isColocated)
+      return {
+        ...because('shared-claim', { claim: name, workloads: users.map((user) => user.name), isBlocking }),
+        subject: keyText(keyFor(claim)),
+        podField: `volumes[${index}].persistentVolumeClaim.claimName`,
+      }
+  }
+  return undefined
 }

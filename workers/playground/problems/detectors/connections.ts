@@ -1,7 +1,10 @@
 // Faults that show only in use: requests keep failing, and every object looks healthy.
+
 import { isPodReady } from '../../../apis/core/pod/conditions.ts'
 import type { Pod, Service } from '../../../apis/core/types.ts'
-import { code, codeList, describeCommand, type Finding, keyFor, kubectl, sentence } from '../finding.ts'
+import { because } from '../causes/table.ts'
+import { failureBasis } from '../failure-basis.ts'
+import { describeCommand, type Finding, keyFor, kubectl } from '../finding.ts'
 import {
   type Attempt,
   hasFailed,
@@ -33,17 +36,12 @@ export function* connectionProblems(survey: Survey): Iterable<Finding> {
 }
 
 export function missingServicePort(service: Service, port: number): Omit<Finding, 'evidence'> | undefined {
-  const name = code(service.metadata.name)
   const ports = (service.spec.ports ?? []).map((one) => one.port)
   if (ports.includes(port)) return undefined
   return {
-    cause: 'service-port',
+    ...because('service-port', { service: service.metadata.name, port, ports }),
     object: keyFor(service),
     field: 'spec.ports[0].port',
-    title: sentence(
-      `The Service ${name} is called on port ${code(port)}, but has only ${codeList(ports)}.`,
-      `${name} 서비스를 ${code(port)} 포트로 호출하지만 서비스에는 ${codeList(ports)} 포트만 있습니다.`,
-    ),
     command: describeCommand(service),
     services: [service],
   }
@@ -62,13 +60,9 @@ function unusableService(survey: Survey, route: Route, service: Service): Findin
   )
     return undefined
   return {
-    cause: 'scaled-to-zero',
+    ...because('scaled-to-zero', { workload: app.name }),
     object: keyFor(app.object),
     field: 'spec.replicas',
-    title: sentence(
-      `${code(app.name)} is scaled to zero, but still gets requests.`,
-      `${code(app.name)}이(가) 0개로 스케일되었는데 요청이 계속 옵니다.`,
-    ),
     evidence: 'spec.replicas: 0',
     command: describeCommand(app.object),
     services: [service],
@@ -81,16 +75,11 @@ function firewall(route: Route, { failure }: Attempt): Finding | undefined {
   const isRule =
     (failure?.type === 'rule-drop' || failure?.type === 'rule-reject') && !/^(KUBE-|IPVS$|@|reject-chain$)/.test(chain)
   if (!failure || !(isRule || failure.type === 'forwarding-off')) return undefined
-  const machine = code(failure.machine)
   return {
-    cause: isRule ? 'firewall' : 'forwarding-off',
+    ...(isRule
+      ? because('firewall', { node: failure.machine, chain })
+      : because('forwarding-off', { node: failure.machine })),
     object: { kind: 'Node', namespace: '', name: failure.machine },
-    title: isRule
-      ? sentence(
-          `A firewall rule in the chain ${code(chain)} of ${machine} drops packets.`,
-          `${machine}의 ${code(chain)} 체인에 있는 방화벽 규칙이 패킷을 버립니다.`,
-        )
-      : sentence(`${machine} does not forward packets.`, `${machine}이(가) 패킷을 전달하지 않습니다.`),
     evidence: isRule ? `${chain}: ${rule} (to ${route.target})` : 'net.ipv4.ip_forward = 0',
     command: `ssh ${failure.machine} sudo ${isRule ? 'iptables-save' : 'sysctl net.ipv4.ip_forward'}`,
   }
@@ -110,20 +99,19 @@ function serverError(survey: Survey, route: Route, last: Attempt): Finding | und
     return caller && survey.appOf(caller) === app && (attempts.some(isMiss) || isLookupMiss)
   })
   if (dependsOnFailure) return undefined
-  const name = code(app.name)
+  const evidence = survey.processesOf(pod).find(({ log }) => log)?.log ?? ''
+  const [container] = pod.spec.containers
   return {
-    cause: 'server-error',
+    ...because('server-error', {
+      workload: app.name,
+      status: statusOf(last),
+      basis: container ? failureBasis(survey, pod, container, evidence).basis : 'manifest',
+    }),
     object: keyFor(app.object),
     field: `${app.specField}.containers[0]`,
-    title: sentence(
-      `${name} is Ready, but responds with status ${statusOf(last)}.`,
-      `${name}은(는) 준비 상태이지만 ${statusOf(last)} 상태로 응답합니다.`,
-    ),
-    evidence: survey.processesOf(pod).find(({ log }) => log)?.log ?? '',
+    evidence,
     command: kubectl(`logs ${pod.metadata.name}`, app.namespace),
-    services: survey.context
-      .list<Service>('Service', app.namespace)
-      .filter((service) => survey.selectedBy(service).includes(app)),
+    services: survey.servicesOf(app),
   }
 }
 

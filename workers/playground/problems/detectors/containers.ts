@@ -1,10 +1,18 @@
 // Containers that do not start or do not stay up. One finding covers the pods of a workload that fail in the same way.
+
+import { parseNotSupported } from '../../../apimachinery/not-supported.ts'
 import { isPodReady } from '../../../apis/core/pod/conditions.ts'
 import type { ContainerStatus, Pod } from '../../../apis/core/types.ts'
 import { containersOf } from '../apps.ts'
-import { type ContainerCause, type Subject, subjectName } from '../container-subject.ts'
-import { code, describeCommand, type Finding, keyFor, keyText, kubectl, sentence } from '../finding.ts'
+import type { PullFault } from '../causes/containers.ts'
+import { effectText } from '../causes/effect-text.ts'
+import { because } from '../causes/table.ts'
+import { type ContainerCause, failureOfSubject, nonRootField, type Subject, subjectName } from '../container-subject.ts'
+import { mountFault, serviceLink } from '../exit-causes.ts'
+import { describeCommand, type Finding, keyFor, keyText, kubectl } from '../finding.ts'
+import { isMisspelledImage } from '../official-images.ts'
 import type { Survey } from '../survey.ts'
+import { sharedClaim } from './claims.ts'
 import { failingLiveness, failingReadiness } from './probes.ts'
 
 const stuckInitMs = 90_000
@@ -39,8 +47,8 @@ function* examine(survey: Survey, causeOf: (subject: Subject) => ContainerCause 
           command: describeCommand(pod),
           pods: [pod],
           ...cause,
-          ...(isOutdated(app.object, pod) && { advice: deleteOutdated(pod) }),
-          field: `${app.specField}.${placed.field}${cause.field ? `.${cause.field}` : ''}`,
+          ...(isOutdated(app.object, pod) && { advice: effectText.outdatedPod(pod.metadata.name) }),
+          field: `${app.specField}.${cause.podField ?? [placed.field, cause.field].filter(Boolean).join('.')}`,
         }
         // What keeps the pod from being set up is reported once, not for each container.
         if (cause.cause === 'set-up-failed') break
@@ -54,38 +62,22 @@ function isOutdated(owner: Subject['app']['object'], pod: Pod): boolean {
   return owner.kind === 'StatefulSet' && status?.updateRevision !== pod.metadata.labels?.['controller-revision-hash']
 }
 
-function deleteOutdated({ metadata }: Pod): Finding['advice'] {
-  return sentence(
-    `${code(metadata.name)} still has an earlier template. Delete it to get the current one.`,
-    `${code(metadata.name)} 파드는 아직 이전 템플릿을 씁니다. 삭제하면 현재 템플릿으로 다시 만들어집니다.`,
-  )
-}
-
 function notStarting(subject: Subject): ContainerCause | undefined {
   const { survey, pod, container, status } = subject
   const { reason = '', message = '' } = status.state?.waiting ?? {}
-  const image = code(container.image ?? '')
-  const name = subjectName(subject)
-  const ofImage = { field: 'image', evidence: message, subject: container.image ?? '' }
+  const image = container.image ?? ''
+  const ofImage = { field: 'image', evidence: message, subject: image }
   switch (reason) {
     case 'InvalidImageName':
       return {
         ...ofImage,
-        cause: 'invalid-image',
-        title: sentence(`${image} is not a valid image name.`, `${image}은(는) 올바른 이미지 이름이 아닙니다.`),
-        advice: /[${]/.test(image)
-          ? sentence('It contains a variable that nothing has replaced.', '치환되지 않은 변수가 들어 있습니다.')
-          : undefined,
+        ...because('invalid-image', { image }),
       }
     case 'ErrImageNeverPull':
       return {
         ...ofImage,
-        cause: 'image-not-present',
+        ...because('image-not-present', { image }),
         field: 'imagePullPolicy',
-        title: sentence(
-          `The image ${image} is not on the node, and its pull policy is \`Never\`.`,
-          `${image} 이미지가 노드에 없고 풀 정책은 \`Never\`입니다.`,
-        ),
       }
     case 'ErrImagePull':
     case 'ImagePullBackOff': {
@@ -93,9 +85,7 @@ function notStarting(subject: Subject): ContainerCause | undefined {
       return {
         ...ofImage,
         evidence,
-        cause: 'image-pull',
-        title: sentence(`The image ${image} cannot be pulled.`, `${image} 이미지를 가져올 수 없습니다.`),
-        advice: pullAdvice(evidence),
+        ...because('image-pull', { image, lacks: pullFault(evidence), isMisspelled: isMisspelledImage(image) }),
       }
     }
     case 'CreateContainerConfigError':
@@ -103,10 +93,12 @@ function notStarting(subject: Subject): ContainerCause | undefined {
       // A missing reference has its own finding for as long as it is missing.
       if (/^(configmap|secret) "[^"]+" not found|^couldn't find key/.test(message)) return undefined
       return {
-        cause: 'container-config',
-        field: /runAsNonRoot/.test(message) ? 'securityContext' : '',
+        ...because('container-config', {
+          container: subjectName(subject),
+          isRoot: message.includes('will run as root'),
+        }),
+        podField: message.includes('runAsNonRoot') ? nonRootField(subject) : undefined,
         evidence: message,
-        title: sentence(`The kubelet cannot create ${name.en}.`, `kubelet이 ${name.ko}를 만들 수 없습니다.`),
       }
     case 'ContainerCreating':
     case 'PodInitializing': {
@@ -117,13 +109,21 @@ function notStarting(subject: Subject): ContainerCause | undefined {
       const limit = container.resources?.limits?.['memory']
       if (limit && event.message.includes('memory limit too low'))
         return lowMemoryLimit(subject, `${limit}`, event.message)
-      const app = code(subject.app.name)
+      const shared = event.message.includes('Multi-Attach') && sharedClaim(survey, subject.app, true)
+      if (shared) return { ...shared, evidence: event.message }
+      const volume = subject.app.spec.volumes?.findIndex(({ name }) => event.message.includes(`volume "${name}"`)) ?? -1
       return {
-        cause: 'set-up-failed',
+        ...because('set-up-failed', {
+          workload: subject.app.name,
+          isSandbox: event.reason.endsWith('SandBox'),
+          basis: parseNotSupported(event.message)
+            ? 'simulation'
+            : event.message.includes('Multi-Attach')
+              ? 'manifest'
+              : 'cluster',
+        }),
+        podField: volume < 0 ? undefined : `volumes[${volume}]`,
         evidence: event.message,
-        title: event.reason.endsWith('SandBox')
-          ? sentence(`The sandbox of a pod of ${app} cannot be created.`, `${app} 파드의 샌드박스를 만들 수 없습니다.`)
-          : sentence(`A volume of ${app} cannot be mounted.`, `${app}의 볼륨을 마운트할 수 없습니다.`),
       }
     }
     default:
@@ -132,21 +132,10 @@ function notStarting(subject: Subject): ContainerCause | undefined {
 }
 
 function lowMemoryLimit(subject: Subject, limit: string, evidence: string): ContainerCause {
-  const name = subjectName(subject)
   return {
-    cause: 'out-of-memory',
+    ...because('out-of-memory', { container: subjectName(subject), limit }),
     field: 'resources.limits.memory',
     evidence,
-    title: sentence(
-      `The memory limit of ${code(limit)} is too low for ${name.en}.`,
-      `${name.ko}의 메모리 제한 ${code(limit)}이(가) 너무 낮습니다.`,
-    ),
-    advice: /^(\d+m|\d{1,5})$/.test(limit)
-      ? sentence(
-          'A plain number is in bytes, and `m` is a thousandth of a byte. For mebibytes, write `Mi`.',
-          '단위가 없으면 바이트이고 `m`은 1,000분의 1바이트입니다. 메비바이트는 `Mi`로 쓰세요.',
-        )
-      : undefined,
   }
 }
 
@@ -154,20 +143,10 @@ function conditionTrue({ status }: Pod, type: string): boolean {
   return status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') ?? false
 }
 
-function pullAdvice(message: string): Finding['advice'] {
-  if (/repository does not exist/.test(message))
-    return sentence(
-      'The registry has no such repository, or it is private. Check the spelling, or push the image if you built it.',
-      '레지스트리에 그런 리포지터리가 없거나 비공개입니다. 철자를 확인하고, 직접 빌드한 이미지라면 푸시하세요.',
-    )
-  if (/: not found|manifest unknown/.test(message))
-    return sentence('The registry has no such tag.', '레지스트리에 그런 태그가 없습니다.')
-  if (/401|unauthorized|no basic auth|authorization failed/i.test(message))
-    return sentence(
-      'The registry needs credentials, which `imagePullSecrets` supplies.',
-      '레지스트리에 인증 정보가 필요합니다. `imagePullSecrets`로 제공하세요.',
-    )
-  return undefined
+function pullFault(message: string): PullFault | undefined {
+  if (/repository does not exist/.test(message)) return 'repository'
+  if (/: not found|manifest unknown/.test(message)) return 'tag'
+  return /401|unauthorized|no basic auth|authorization failed/i.test(message) ? 'credentials' : undefined
 }
 
 /** The latest exit, if the container is in a loop: it is backing off, or has not yet outlived its previous run. */
@@ -192,67 +171,58 @@ function restarting(subject: Subject): ContainerCause | undefined {
   const exit = loopingExit(subject)
   if (!exit) return undefined
   const { survey, pod, container } = subject
-  const name = subjectName(subject)
   if (exit.exitCode === 0 && pod.spec.restartPolicy !== 'Always' && !subject.isInit) return undefined
   if (exit.reason === 'OOMKilled') {
     const limit = container.resources?.limits?.['memory']
     const evidence = `Last State: Terminated, Reason: OOMKilled, Exit Code: ${exit.exitCode}`
     if (limit) return lowMemoryLimit(subject, `${limit}`, evidence)
     return {
-      cause: 'out-of-memory',
+      ...because('out-of-memory', { container: subjectName(subject), limit: undefined }),
       field: 'resources.limits.memory',
       evidence,
-      title: sentence(
-        `The node runs out of memory and kills ${name.en}.`,
-        `노드의 메모리가 부족해 ${name.ko}가 종료됩니다.`,
-      ),
     }
   }
+  const log = survey.exitLog(pod, container.name)
+  const error = exit.reason === 'StartError' ? (exit.message ?? '') : log
+  const failure = failureOfSubject(subject, error)
+  const mount = mountFault(subject, error)
   if (exit.reason === 'StartError')
     return {
-      cause: 'start-error',
+      ...because('start-error', { ...failure, ...(mount?.type === 'mode' && { basis: 'manifest' }), mount }),
+      podField: mount?.field,
       field: 'command',
-      evidence: (exit.message ?? '').replace(/^.*error during container init: /s, ''),
-      title: sentence(`The command of ${name.en} cannot be started.`, `${name.ko}의 명령을 시작할 수 없습니다.`),
+      evidence: error.replace(/^.*error during container init: /s, ''),
     }
   const hook = survey.lastEvent(pod, /^FailedPostStartHook$/)
   if (hook && container.lifecycle?.postStart)
     return {
-      cause: 'post-start-hook',
+      ...because('post-start-hook', failure),
       field: 'lifecycle.postStart',
       evidence: hook.message,
-      title: sentence(
-        `The postStart hook of ${name.en} fails, so the kubelet stops it.`,
-        `${name.ko}의 postStart 훅이 실패해 kubelet이 컨테이너를 중지합니다.`,
-      ),
     }
   const killed = failingLiveness(subject, exit.startedAt)
   if (killed) return killed
-  const log = survey.exitLog(pod, container.name)
+  const link = serviceLink(subject, error)
   const command = kubectl(`logs ${pod.metadata.name} -c ${container.name}`, pod.metadata.namespace)
   return exit.exitCode === 0
     ? {
-        cause: 'exits',
+        ...because('exits', failure),
         field: 'command',
         evidence: log || 'Last State: Terminated, Reason: Completed, Exit Code: 0',
         command,
-        title: sentence(
-          `The program in ${name.en} ends, and is restarted each time.`,
-          `${name.ko}의 프로그램이 끝나고 매번 재시작됩니다.`,
-        ),
-        advice: sentence(
-          'It needs a command that keeps running. Work that ends belongs in a Job.',
-          '계속 실행되는 명령이 필요합니다. 끝나는 작업은 잡으로 실행하세요.',
-        ),
       }
     : {
-        cause: 'crash-loop',
+        ...because('crash-loop', {
+          ...failure,
+          ...(link && { basis: 'manifest' }),
+          exitCode: exit.exitCode,
+          mount,
+          link,
+        }),
+        needs: failure.needs,
+        podField: link ? 'enableServiceLinks' : mount?.field,
         evidence: log || exit.message || `Last State: Terminated, Exit Code: ${exit.exitCode}`,
         command,
-        title: sentence(
-          `The program in ${name.en} keeps exiting with code ${exit.exitCode}.`,
-          `${name.ko}의 프로그램이 코드 ${exit.exitCode}(으)로 계속 종료됩니다.`,
-        ),
       }
 }
 
@@ -260,16 +230,13 @@ function stuckInit(subject: Subject): ContainerCause | undefined {
   const { survey, pod, container, status, isInit } = subject
   if (!isInit || container.restartPolicy === 'Always' || survey.since(status.state?.running?.startedAt) < stuckInitMs)
     return undefined
-  const name = subjectName(subject)
+  const failure = failureOfSubject(subject, survey.processOf(pod, container.name)?.log ?? '')
   return {
-    cause: 'stuck-init',
+    ...because('stuck-init', failure),
+    needs: failure.needs,
     field: 'command',
     evidence:
       survey.processOf(pod, container.name)?.log || [...(container.command ?? []), ...(container.args ?? [])].join(' '),
     command: kubectl(`logs ${pod.metadata.name} -c ${container.name}`, pod.metadata.namespace),
-    title: sentence(
-      `The pod waits for ${name.en}, which has not finished.`,
-      `파드가 끝나지 않는 ${name.ko}를 기다립니다.`,
-    ),
   }
 }

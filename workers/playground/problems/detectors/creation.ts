@@ -2,10 +2,12 @@
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Workload } from '../../views/workload/workload.ts'
 import type { App } from '../apps.ts'
-import { code, describeCommand, type Finding, keyFor, kubectl, sentence } from '../finding.ts'
+import { because, type Diagnosis } from '../causes/table.ts'
+import { webhookConfiguration } from '../failure-basis.ts'
+import { describeCommand, type Finding, keyFor, kubectl } from '../finding.ts'
 import { conditionOf, type Survey } from '../survey.ts'
 
-type Cause = Pick<Finding, 'cause' | 'title'> & Partial<Finding>
+type Cause = Diagnosis & Partial<Finding>
 
 export function* creationProblems(survey: Survey): Iterable<Finding> {
   for (const app of survey.apps) {
@@ -46,7 +48,6 @@ function failureOf(survey: Survey, app: App, creator: KubeObject): string | unde
 
 /** Undefined if the cause is gone, and the controller has only not retried yet. */
 function causeOf(survey: Survey, app: App, message: string): Cause | undefined {
-  const name = code(app.name)
   const resources = `${app.specField}.containers[0].resources`
   const [, verb, quota = '', detail = ''] = /(failed|exceeded) quota: ([\w.-]+)[:,] (.*)/.exec(message) ?? []
   if (verb) {
@@ -60,50 +61,30 @@ function causeOf(survey: Survey, app: App, message: string): Cause | undefined {
     return wanted
       ? {
           ...base,
-          cause: 'quota-needs-resources',
-          title: sentence(
-            `The ResourceQuota ${code(quota)} admits only pods that set ${code(wanted)}.`,
-            `${code(quota)} 리소스쿼터는 ${code(wanted)}을(를) 지정한 파드만 허용합니다.`,
-          ),
+          ...because('quota-needs-resources', { quota, resources: wanted }),
         }
       : {
           ...base,
-          cause: 'quota-exceeded',
-          title: sentence(`The ResourceQuota ${code(quota)} is used up.`, `${code(quota)} 리소스쿼터가 가득 찼습니다.`),
+          ...because('quota-exceeded', { quota }),
         }
   }
   const level = /violates PodSecurity "([^":]+)/.exec(message)?.[1]
   if (level)
     return {
-      cause: 'pod-security',
-      title: sentence(
-        `The pods of ${name} do not meet the Pod Security level ${code(level)} of their namespace.`,
-        `${name}의 파드가 네임스페이스의 파드 보안 수준 ${code(level)}을(를) 충족하지 않습니다.`,
-      ),
+      ...because('pod-security', { workload: app.name, level }),
     }
   const [, action, webhook = ''] = /(failed calling|admission) webhook "([^"]+)"/.exec(message) ?? []
   if (action) {
-    const configuration = ['Mutating', 'Validating']
-      .flatMap((type) =>
-        survey.context.list<KubeObject & { readonly webhooks?: readonly { readonly name: string }[] }>(
-          `${type}WebhookConfiguration`,
-        ),
-      )
-      .find(({ webhooks }) => webhooks?.some((one) => one.name === webhook))
+    const configuration = webhookConfiguration(survey, webhook)
     if (!configuration) return undefined
     if (action === 'failed calling')
       return {
-        cause: 'webhook-unreachable',
-        object: keyFor(configuration),
+        ...because('webhook-unreachable', { webhook, isStandIn: configuration.isStandIn }),
+        object: keyFor(configuration.object),
         field: 'webhooks',
-        title: sentence(
-          `The webhook ${code(webhook)} cannot be called, so the API server rejects new pods.`,
-          `${code(webhook)} 웹훅을 호출할 수 없어 API 서버가 새 파드를 거부합니다.`,
-        ),
       }
   }
   return {
-    cause: 'pods-rejected',
-    title: sentence(`The API server rejects the pods of ${name}.`, `API 서버가 ${name}의 파드를 거부합니다.`),
+    ...because('pods-rejected', { workload: app.name }),
   }
 }

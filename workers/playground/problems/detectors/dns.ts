@@ -4,8 +4,10 @@ import { stringAt } from '../../../apimachinery/json-value.ts'
 import { isPodReady } from '../../../apis/core/pod/conditions.ts'
 import type { Service } from '../../../apis/core/types.ts'
 import type { DnsRequest, DnsResponse } from '../../../protocols/dns.ts'
-import type { App } from '../apps.ts'
-import { code, codeList, type Finding, keyFor, kubectl, sentence } from '../finding.ts'
+import { type App, containersOf } from '../apps.ts'
+import { effectText } from '../causes/effect-text.ts'
+import { because } from '../causes/table.ts'
+import { type Finding, keyFor, kubectl } from '../finding.ts'
 import { missingObject } from '../missing-object.ts'
 import { splitAddress } from '../recent-routes.ts'
 import type { Survey } from '../survey.ts'
@@ -33,16 +35,15 @@ function brokenDns(survey: Survey, service: Service, domain: string): Finding | 
   const effects = [
     {
       object: keyFor(service),
-      text: sentence('No pod can find a Service by name.', '어떤 파드도 이름으로 서비스를 찾을 수 없습니다.'),
+      text: effectText.noDns(),
     },
   ]
   const servers = survey.selectedBy(service)
   const [server] = servers
   if (server && servers.every(({ desired }) => desired === 0) && server.object.kind === 'Deployment')
     return {
-      cause: 'dns-scaled-down',
+      ...because('dns-scaled-down', {}),
       object: keyFor(server.object),
-      title: sentence('Cluster DNS is scaled to zero.', '클러스터 DNS가 0개로 스케일되어 있습니다.'),
       evidence: 'spec.replicas: 0',
       command: kubectl(`get deployment ${server.name}`, 'kube-system'),
       effects,
@@ -51,15 +52,10 @@ function brokenDns(survey: Survey, service: Service, domain: string): Finding | 
   const [line, zones = ''] = /^\s*kubernetes +([^{\n]*[^{\s])/m.exec(stringAt(config, 'data', 'Corefile')) ?? []
   const served = zones.split(/\s+/).map((zone) => zone.replace(/\.$/, ''))
   if (!config || !line || served.includes(domain)) return undefined
-  const names = codeList(served.filter((zone) => !zone.endsWith('.arpa')))
   return {
-    cause: 'dns-zone',
+    ...because('dns-zone', { zones: served.filter((zone) => !zone.endsWith('.arpa')), domain }),
     object: keyFor(config),
     field: 'data.Corefile',
-    title: sentence(
-      `CoreDNS serves Services under ${names}, but pods ask for ${code(domain)}.`,
-      `CoreDNS는 서비스를 ${names} 아래에서 제공하지만 파드는 ${code(domain)}을(를) 찾습니다.`,
-    ),
     evidence: line,
     command: kubectl('get configmap coredns -o yaml', 'kube-system'),
     effects,
@@ -110,19 +106,15 @@ function causeOf(survey: Survey, app: App, { question, server }: Lookup, dns: Se
     ? labels.slice(0, labels.indexOf('svc')).slice(-2)
     : labels
   const object = keyFor(app.object)
-  const caller = code(app.name)
   const base = {
     object,
-    field: `${app.specField}.containers[0].env`,
+    field: `${app.specField}.${fieldNaming(app, question)}`,
     evidence: `lookup ${question} on ${server}:53: no such host`,
     command: kubectl(`logs ${app.pods[0]?.metadata.name ?? app.name}`, app.namespace),
     effects: [
       {
         object,
-        text: sentence(
-          `${caller} cannot resolve ${code(question)}.`,
-          `${caller}이(가) ${code(question)} 이름을 찾지 못합니다.`,
-        ),
+        text: effectText.cannotResolve(app.name, question),
       },
     ],
   }
@@ -131,16 +123,12 @@ function causeOf(survey: Survey, app: App, { question, server }: Lookup, dns: Se
       ? undefined
       : {
           ...base,
-          cause: 'dns-policy',
+          ...because('dns-policy', {
+            workload: app.name,
+            server,
+            setting: `dnsPolicy: ClusterFirst${app.spec.hostNetwork ? 'WithHostNet' : ''}`,
+          }),
           field: `${app.specField}.dnsPolicy`,
-          title: sentence(
-            `${caller} asks the name server ${code(server)}, which knows no Services.`,
-            `${caller}이(가) 서비스를 모르는 네임 서버 ${code(server)}에 질의합니다.`,
-          ),
-          advice: sentence(
-            `Cluster DNS needs \`dnsPolicy: ClusterFirst${app.spec.hostNetwork ? 'WithHostNet' : ''}\`.`,
-            `클러스터 DNS를 쓰려면 \`dnsPolicy: ClusterFirst${app.spec.hostNetwork ? 'WithHostNet' : ''}\` 설정이 필요합니다.`,
-          ),
         }
   const isKnownName = survey.context.list('Service').some(({ metadata }) => metadata.name === name)
   const isInCluster =
@@ -150,12 +138,24 @@ function causeOf(survey: Survey, app: App, { question, server }: Lookup, dns: Se
   if (isInCluster) return { ...base, ...missingObject(survey, { kind: 'Service', namespace, name }) }
   return {
     ...base,
-    cause: 'unknown-host',
+    ...because('unknown-host', { host: question }),
     subject: question,
     needs: { host: { name: question } },
-    title: sentence(
-      `The name ${code(question)} does not resolve here.`,
-      `여기서는 ${code(question)} 이름을 찾을 수 없습니다.`,
-    ),
   }
+}
+
+/** Relative to the pod's spec. */
+function fieldNaming({ spec }: App, host: string): string {
+  for (const { container, field } of containersOf(spec)) {
+    const values = {
+      env: container.env?.map(({ value = '' }) => value),
+      command: container.command,
+      args: container.args,
+    }
+    for (const [key, texts = []] of Object.entries(values)) {
+      const index = texts.findIndex((text) => text.split(/[^\w.-]/).includes(host))
+      if (index >= 0) return `${field}.${key}[${index}]`
+    }
+  }
+  return 'containers[0].env'
 }

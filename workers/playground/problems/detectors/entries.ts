@@ -1,12 +1,17 @@
 // Ingresses, Gateways and routes that nothing serves, or that name a backend or a certificate that does not exist.
+
 import { listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Service } from '../../../apis/core/types.ts'
 import type { Ingress } from '../../../apis/networking/types.ts'
+import type { ObjectKey } from '../../../contract/problems.ts'
 import { viewGatewayObject } from '../../projection/gateway-view.ts'
-import { code, codeList, describeCommand, type Finding, keyFor, keyText, kubectl, sentence } from '../finding.ts'
+import { effectText } from '../causes/effect-text.ts'
+import { because } from '../causes/table.ts'
+import { describeCommand, type Finding, keyFor, keyText, kubectl } from '../finding.ts'
 import { backendsOf } from '../ingress-backends.ts'
 import { missingObject } from '../missing-object.ts'
+import { isTypo } from '../similar-names.ts'
 import { ingressStandIn } from '../stand-ins.ts'
 import { conditionOf, type Survey } from '../survey.ts'
 import { certificateProblems, missingCertificates } from './certificates.ts'
@@ -34,23 +39,18 @@ export function* entryProblems(survey: Survey): Iterable<Finding> {
       if (port === 'use-annotation' || survey.rejected.has(keyText(missing))) continue
       if (!service)
         yield {
-          ...missingObject(survey, missing),
+          ...missingObject(survey, missing, { isLocal: true }),
           ...base,
           field: `${field}.name`,
           evidence: `services "${name}" not found`,
         }
       else if (service.spec.type !== 'ExternalName' && !ports.some((one) => one.port === port || one.name === port)) {
-        const has = codeList(ports.map((one) => (typeof port === 'string' && one.name) || one.port))
+        const has = ports.map((one) => (typeof port === 'string' && one.name) || one.port)
         yield {
           ...base,
-          cause: 'backend-port',
+          ...because('backend-port', { entry: base.object, service: name, port, ports: has }),
           field: `${field}.port`,
           evidence: `${name}:${port}`,
-          title: sentence(
-            `The Ingress ${code(base.object.name)} routes to port ${code(port)}, which the Service ${code(name)} does not have.`,
-            `${code(base.object.name)} 인그레스가 ${code(name)} 서비스에 없는 ${code(port)} 포트로 라우팅합니다.`,
-          ),
-          advice: sentence(`It has ${has}.`, `있는 포트: ${has}.`),
         }
       }
     }
@@ -84,33 +84,24 @@ function isServed(survey: Survey, ingress: Ingress): boolean {
 
 function unserved(survey: Survey, ingress: Ingress, all: readonly Ingress[]): Omit<Finding, 'object' | 'command'> {
   const className = classNameOf(ingress)
-  const name = code(ingress.metadata.name)
   const classes = survey.context.list('IngressClass').map(({ metadata }) => metadata.name)
+  const known = [...classes, 'nginx', 'traefik', 'haproxy']
   const unnamed = all.filter((one) => !one.spec?.ingressClassName && classNameOf(one) === className).map(keyFor)
   return {
-    cause: 'no-ingress-controller',
+    ...because('no-ingress-controller', {
+      className,
+      classes,
+      meant: known.includes(className) ? undefined : known.find((one) => isTypo(className, one)),
+    }),
     subject: className,
     field: 'spec.ingressClassName',
     missing:
       className && !classes.includes(className) ? { kind: 'IngressClass', namespace: '', name: className } : undefined,
-    title: className
-      ? sentence(
-          `No controller serves the IngressClass ${code(className)}.`,
-          `${code(className)} 인그레스클래스를 처리하는 컨트롤러가 없습니다.`,
-        )
-      : sentence(
-          'No controller serves Ingresses without a class.',
-          '클래스가 없는 인그레스를 처리하는 컨트롤러가 없습니다.',
-        ),
-    advice:
-      classes.length > 0 && !classes.includes(className)
-        ? sentence(`This cluster has ${codeList(classes)}.`, `이 클러스터의 클래스: ${codeList(classes)}.`)
-        : undefined,
     evidence: 'Address: <none>',
     effects: [
       {
         object: keyFor(ingress),
-        text: sentence(`The Ingress ${name} routes nothing.`, `${name} 인그레스가 아무것도 라우팅하지 않습니다.`),
+        text: effectText.routesNothing(ingress.metadata.name),
       },
     ],
     standIn: ingressStandIn(className, isInstalled(survey, 'k8s.io/ingress-nginx'), unnamed),
@@ -125,17 +116,12 @@ function* gatewayProblems(survey: Survey, object: KubeObject): Iterable<Finding>
     field: 'spec.gatewayClassName',
     evidence: conditionOf(object, 'Programmed')?.message ?? '',
   }
-  const name = code(object.metadata.name)
   if (!survey.get('GatewayClass', '', gateway.className))
     yield { ...base, ...missingObject(survey, { kind: 'GatewayClass', namespace: '', name: gateway.className }) }
   else if (survey.ageMs(object) > controllerMs && missingCertificates(survey, object).length === 0)
     yield {
       ...base,
-      cause: 'gateway-not-programmed',
-      title: sentence(
-        `No controller has programmed the Gateway ${name}.`,
-        `${name} 게이트웨이를 구성한 컨트롤러가 없습니다.`,
-      ),
+      ...because('gateway-not-programmed', { gateway: object.metadata.name }),
       command: describeCommand(object),
     }
 }
@@ -159,18 +145,42 @@ function* routeProblems(survey: Survey, object: KubeObject): Iterable<Finding> {
     const [inNamespace = '', target = ''] = key.split('/')
     return survey.get(kind, inNamespace, target)
       ? []
-      : { ...base, field, ...missingObject(survey, { kind, namespace: inNamespace, name: target }) }
+      : {
+          ...base,
+          field,
+          ...missingObject(survey, { kind, namespace: inNamespace, name: target }, { isLocal: kind === 'Service' }),
+        }
   })
   yield* absent.filter(({ missing }) => missing && !survey.rejected.has(keyText(missing)))
-  if (absent.length === 0 && route.problems.length > 0)
+  const wrongPorts = [...wrongRoutePorts(survey, object)]
+  yield* wrongPorts
+  if (absent.length + wrongPorts.length === 0 && route.problems.length > 0)
     yield {
       ...base,
-      cause: 'route-rejected',
+      ...because('route-rejected', { route: name }),
       field: 'spec.parentRefs',
-      title: sentence(
-        `The Gateway does not accept all of the HTTPRoute ${code(name)}.`,
-        `게이트웨이가 HTTPRoute ${code(name)}을(를) 온전히 받아들이지 않습니다.`,
-      ),
       command: kubectl(`describe httproute ${name}`, namespace),
+    }
+}
+
+function* wrongRoutePorts(survey: Survey, route: KubeObject): Iterable<Finding> {
+  const entry = keyFor(route)
+  for (const [index, rule] of listAt(route, 'spec', 'rules').entries())
+    for (const [at, backend] of listAt(rule, 'backendRefs').entries()) {
+      const {
+        kind = 'Service',
+        namespace = entry.namespace,
+        name = '',
+        port,
+      } = (backend ?? {}) as Partial<ObjectKey> & { readonly port?: number }
+      const ports = survey.get<Service>('Service', namespace, name)?.spec.ports?.map((one) => one.port)
+      if (kind === 'Service' && port && ports && !ports.includes(port))
+        yield {
+          ...because('backend-port', { entry, service: name, port, ports }),
+          object: entry,
+          field: `spec.rules[${index}].backendRefs[${at}].port`,
+          evidence: `${name}:${port}`,
+          command: describeCommand(route),
+        }
     }
 }

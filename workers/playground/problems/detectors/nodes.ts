@@ -1,20 +1,17 @@
 // Nodes that cannot run pods, and why. Their pods are effects.
 import type { Node, Pod } from '../../../apis/core/types.ts'
 import type { ProblemEffect } from '../../../contract/problems.ts'
-import { code, describeCommand, type Finding, keyFor, sentence } from '../finding.ts'
+import { because, type Diagnosis } from '../causes/table.ts'
+import { describeCommand, type Finding, keyFor } from '../finding.ts'
 import { conditionOf, type Survey } from '../survey.ts'
 import { wrongServer } from './control-plane.ts'
 import { isPinned, pinnedByVolume } from './scheduling.ts'
 
-type Cause = Pick<Finding, 'cause' | 'title'> & Partial<Finding>
+type Cause = Diagnosis & Partial<Finding>
 
 /** A node that has just joined waits for its pod network. */
 const joinMs = 60_000
-const pressures = {
-  MemoryPressure: ['memory', '메모리'],
-  DiskPressure: ['disk space', '디스크 공간'],
-  PIDPressure: ['process IDs', '프로세스 ID'],
-}
+const pressures = ['MemoryPressure', 'DiskPressure', 'PIDPressure'] as const
 
 export function* nodeProblems(survey: Survey): Iterable<Finding> {
   const pods = survey.context.list<Pod>('Pod')
@@ -31,13 +28,12 @@ export function* nodeProblems(survey: Survey): Iterable<Finding> {
     const affected = cause ? pods.filter(isAffected) : []
     if (cause)
       yield { ...base, ...cause, pods: affected, effects: affected.flatMap((pod) => pinnedEffect(survey, pod)) }
-    for (const [type, [en, ko]] of cause ? [] : Object.entries(pressures)) {
+    for (const type of cause ? [] : pressures) {
       const condition = conditionOf(node, type)
       if (condition?.status !== 'True') continue
       yield {
         ...base,
-        cause: 'node-pressure',
-        title: sentence(`${code(name)} is short of ${en}.`, `${code(name)}에 ${ko}이(가) 부족합니다.`),
+        ...because('node-pressure', { node: name, type }),
         evidence: condition.message ?? type,
         pods: pods.filter(({ spec, status }) => spec.nodeName === name && status?.reason === 'Evicted'),
       }
@@ -63,19 +59,17 @@ function causeOf(survey: Survey, node: Node): Cause | undefined {
   const { machines, renamed } = survey.context.viewState
   const machineName = renamed.get(node.metadata.name) ?? node.metadata.name
   const machine = machines.get(machineName)
-  const name = code(node.metadata.name)
+  const { name } = node.metadata
   const ready = conditionOf(node, 'Ready')
   const silence = { evidence: ready?.status === 'True' ? '' : (ready?.message ?? '') }
   if (machine?.on === false)
     return {
-      cause: 'node-off',
-      title: sentence(`${name} is powered off.`, `${name}의 전원이 꺼져 있습니다.`),
+      ...because('node-off', { node: name }),
       ...silence,
     }
   if (machine && machine.partition !== 'none')
     return {
-      cause: 'node-cut-off',
-      title: sentence(`The network of ${name} is cut.`, `${name}의 네트워크가 끊어졌습니다.`),
+      ...because('node-cut-off', { node: name }),
       ...silence,
     }
   if (ready?.status === 'True' || survey.ageMs(node) < joinMs) return undefined
@@ -87,29 +81,19 @@ function causeOf(survey: Survey, node: Node): Cause | undefined {
   const unit = stopped ?? (failure ? 'kubelet' : undefined)
   if (unit)
     return {
-      cause: 'daemon-stopped',
-      title: sentence(`${unit} is not running on ${name}.`, `${name}에서 ${unit}이(가) 실행되고 있지 않습니다.`),
+      ...because('daemon-stopped', { node: name, unit }),
       ...(failure && { evidence: failure }),
       command: `ssh ${machineName} systemctl status ${unit === 'dockerd' ? 'docker' : unit}`,
     }
   const server = wrongServer(survey, machineName, 'kubelet')
   if (server)
     return {
-      cause: 'wrong-server',
-      title: sentence(
-        `The kubelet of ${name} connects to ${code(server)}, where no API server listens.`,
-        `${name}의 kubelet이 API 서버가 없는 ${code(server)}에 접속합니다.`,
-      ),
+      ...because('wrong-server', { node: name, address: server }),
       command: `ssh ${machineName} sudo journalctl -u kubelet -n 20`,
     }
   if (/cni|NetworkPluginNotReady/i.test(ready?.message ?? ''))
     return {
-      cause: 'no-pod-network',
-      title: sentence(`${name} has no pod network.`, `${name}에 파드 네트워크가 없습니다.`),
-      advice: sentence(
-        'It needs a CNI configuration in `/etc/cni/net.d`.',
-        '`/etc/cni/net.d`에 CNI 설정이 있어야 합니다.',
-      ),
+      ...because('no-pod-network', { node: name }),
     }
-  return { cause: 'node-not-ready', title: sentence(`${name} is not ready.`, `${name}이(가) 준비되지 않았습니다.`) }
+  return because('node-not-ready', { node: name })
 }

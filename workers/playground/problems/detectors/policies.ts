@@ -1,21 +1,22 @@
 // NetworkPolicies that drop what an application needs. Blocking is a policy's job, so one denied attempt is not enough,
 // unless it was a name lookup or a rule names pods that do not exist.
+
 import { formatLabelSelector, matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
 import type { Pod, Service } from '../../../apis/core/types.ts'
 import { type Cluster, type Decision, policyDecisions } from '../../../apis/networking/network-policy/evaluate.ts'
 import type { NetworkPolicy } from '../../../apis/networking/types.ts'
-import { code, describeCommand, type Finding, keyFor, sentence } from '../finding.ts'
+import { resolveTargetPort } from '../../../cluster/explain/service-trouble.ts'
+import type { App } from '../apps.ts'
+import { because } from '../causes/table.ts'
+import { describeCommand, type Finding, keyFor } from '../finding.ts'
 import { isRepeated, latestFailures, splitAddress } from '../recent-routes.ts'
 import type { Survey } from '../survey.ts'
+import { addressesOf } from './addresses.ts'
 
 export function* policyProblems(survey: Survey): Iterable<Finding> {
   const { context } = survey
   if (context.list('NetworkPolicy').length === 0) return
-  const cluster: Cluster = {
-    podAt: (address) => survey.podAt(address),
-    policiesIn: (namespace) => context.list<NetworkPolicy>('NetworkPolicy', namespace),
-    namespaceLabels: (name) => survey.get('Namespace', '', name)?.metadata.labels,
-  }
+  const cluster = clusterOf(survey)
   for (const route of survey.routes) {
     const denied = latestFailures(route).filter(({ failure }) => failure?.type === 'policy-deny')
     if (denied.length === 0) continue
@@ -28,37 +29,78 @@ export function* policyProblems(survey: Survey): Iterable<Finding> {
     if (!decision || !policy) continue
     const unmatched = isDns ? undefined : unmatchedPeer(survey, policy, decision)
     if (!isDns && !unmatched && !isRepeated(denied)) continue
-    const [from, to] = [route.client.address, route.server].map((address) => {
+    const [from = '', to = ''] = [route.client.address, route.server].map((address) => {
       const pod = survey.podAt(address)
-      return code((pod && survey.appOf(pod)?.name) ?? splitAddress(address).ip)
+      return (pod && survey.appOf(pod)?.name) ?? splitAddress(address).ip
     })
-    const name = code(policy.metadata.name)
+    const { name } = policy.metadata
     const { ip } = splitAddress(route.target)
     yield {
-      cause: isDns ? 'policy-blocks-dns' : 'policy-blocks',
+      ...(isDns
+        ? because('policy-blocks-dns', { policy: name, from })
+        : because('policy-blocks', { policy: name, from, to, port, unmatched })),
       object: keyFor(policy),
       field: `spec.${decision.direction.toLowerCase()}`,
-      title: isDns
-        ? sentence(
-            `The NetworkPolicy ${name} keeps ${from} from reaching DNS.`,
-            `${name} 네트워크폴리시가 ${from}의 DNS 접근을 막습니다.`,
-          )
-        : sentence(
-            `The NetworkPolicy ${name} drops connections from ${from} to ${to} on port ${port}.`,
-            `${name} 네트워크폴리시가 ${from}에서 ${to}의 ${port} 포트로 가는 연결을 버립니다.`,
-          ),
-      advice: isDns
-        ? sentence('Allow egress to port 53 over UDP and TCP.', 'UDP와 TCP 53번 포트로 나가는 트래픽을 허용하세요.')
-        : unmatched === undefined
-          ? undefined
-          : sentence(
-              `It allows ${code(unmatched)}, which no pod has.`,
-              `허용된 ${code(unmatched)} 레이블을 가진 파드가 없습니다.`,
-            ),
       evidence: denied[0]?.failure?.values['reason'] ?? '',
       command: describeCommand(policy),
       services: isDns ? [] : context.list<Service>('Service').filter(({ spec }) => spec.clusterIP === ip),
     }
+  }
+}
+
+/** A stand-in never calls the Services that its variables name, so the policies are evaluated for those calls here. */
+export function* policyWarnings(survey: Survey): Iterable<Finding> {
+  if (survey.context.list('NetworkPolicy').length === 0) return
+  const dns = survey.get<Service>('Service', 'kube-system', 'kube-dns')
+  for (const app of survey.apps)
+    for (const { host, port: called, variable, isStandIn } of addressesOf(survey, app)) {
+      const service = isStandIn ? survey.serviceAt(host, app.namespace) : undefined
+      if (!service || survey.selectedBy(service).includes(app)) continue
+      const lookup = dns && denialOf(survey, app, dns, 53)
+      const denial = lookup ?? denialOf(survey, app, service, called)
+      const policy = denial?.decision.policies.at(-1)
+      if (!denial || !policy) continue
+      const common = { policy: policy.metadata.name, from: app.name, isPredicted: true } as const
+      yield {
+        ...(lookup
+          ? because('policy-blocks-dns', common)
+          : because('policy-blocks', {
+              ...common,
+              to: service.metadata.name,
+              port: denial.port,
+              unmatched: unmatchedPeer(survey, policy, denial.decision),
+            })),
+        object: keyFor(policy),
+        field: `spec.${denial.decision.direction.toLowerCase()}`,
+        evidence: `${variable}: ${host}`,
+        command: describeCommand(policy),
+      }
+    }
+}
+
+function denialOf(
+  survey: Survey,
+  caller: App,
+  service: Service,
+  called: number | undefined,
+): { decision: Decision; port: number } | undefined {
+  const server = survey.selectedBy(service)[0]?.pods[0]
+  const servicePort = service.spec.ports?.find((one) => called === undefined || one.port === called)
+  const port = server && servicePort && resolveTargetPort(server, servicePort)
+  const [source, destination] = [caller.pods[0]?.status?.podIP, server?.status?.podIP]
+  if (!source || !destination || !port) return undefined
+  const decision = policyDecisions(
+    { source, destination, port, protocol: servicePort.protocol ?? 'TCP' },
+    clusterOf(survey),
+  ).find(({ isAllowed }) => !isAllowed)
+  return decision && { decision, port }
+}
+
+function clusterOf(survey: Survey): Cluster {
+  return {
+    podAt: (address) => survey.podAt(address),
+    policiesIn: (namespace) => survey.context.list<NetworkPolicy>('NetworkPolicy', namespace),
+    namespaceLabels: (name) => survey.get('Namespace', '', name)?.metadata.labels,
   }
 }
 

@@ -1,30 +1,38 @@
 // Documents that an apply could not store. A rejection lasts until its file is applied again or the object is accepted.
+
 import { stringAt } from '../../../apimachinery/json-value.ts'
+import { parseNotSupported } from '../../../apimachinery/not-supported.ts'
 import { parseApiVersion } from '../../../apimachinery/object.ts'
 import type { CustomResourceDefinition } from '../../../apis/apiextensions/types.ts'
 import { kinds } from '../../../apis/kinds.ts'
 import type { ManifestDocument } from '../../../clients/kubectl/resource/manifest-reader.ts'
 import type { ObjectKey } from '../../../contract/problems.ts'
 import type { ManifestReport, Rejection } from '../../../protocols/manifest-report.ts'
-import { code, codeList, type Finding, keyText, sentence } from '../finding.ts'
-import { documentKey, documentsOf } from '../manifest-lines.ts'
-import { missingObject, nearest } from '../missing-object.ts'
+import { effectText } from '../causes/effect-text.ts'
+import { because, type Diagnosis } from '../causes/table.ts'
+import { webhookConfiguration } from '../failure-basis.ts'
+import { type Finding, keyText } from '../finding.ts'
+import { documentKey, documentsOf, withSyntaxLine } from '../manifest-lines.ts'
+import { missingObject } from '../missing-object.ts'
+import { rejectedField } from '../rejected-field.ts'
+import { nearest } from '../similar-names.ts'
 import { definitionName, definitionStandIn, objectStandIn, quote } from '../stand-ins.ts'
 import type { Survey } from '../survey.ts'
 
-type Cause = Pick<Finding, 'cause' | 'title'> & Partial<Finding>
+type Cause = Diagnosis & Partial<Finding>
 
 export function* rejectionProblems(survey: Survey): Iterable<Finding> {
   const reports = [...survey.context.viewState.manifests.values()]
   for (const [index, report] of reports.entries())
-    for (const rejection of report.rejections) {
-      const document = documentFor(report, rejection)
+    for (const reported of report.rejections) {
+      const document = documentFor(report, reported)
+      const rejection = document ? reported : withSyntaxLine(report, reported)
       const object = document ? documentKey(document, report.namespace) : guessedKey(report, rejection)
       if (document && isSuperseded(survey, object, report, reports.slice(index + 1))) continue
+      if (survey.duplicated.has(keyText(object))) continue
       survey.rejected.add(keyText(object))
       const cause = document ? causeOf(survey, report, rejection, document, object) : unreadable(report, rejection)
       const line = document && cause.field ? document.lineOf(cause.field) : (rejection.faultLine ?? document?.line)
-      const name = code(`${object.kind}/${object.name}`)
       yield {
         object,
         evidence: reasonIn(rejection.message),
@@ -32,7 +40,7 @@ export function* rejectionProblems(survey: Survey): Iterable<Finding> {
         ...(line !== undefined && report.file !== 'STDIN' && { source: { file: report.file, line } }),
         ...(cause.cause !== 'rejected' &&
           document && {
-            effects: [{ object, text: sentence(`${name} was not created.`, `${name}이(가) 생성되지 않았습니다.`) }],
+            effects: [{ object, text: effectText.notApplied(`${object.kind}/${object.name}`) }],
           }),
         ...cause,
       }
@@ -52,6 +60,7 @@ function applyCommand({ file, namespace }: ManifestReport): string {
 /** kubectl's errors name the object, but not its place in the file. */
 function documentFor(report: ManifestReport, rejection: Rejection): ManifestDocument | undefined {
   const { line, message } = rejection
+  if (message.startsWith('error: error parsing')) return undefined
   const documents = documentsOf(report)
   if (line !== undefined) return documents.find((document) => document.line === line)
   const [, namespace] = /namespaces "([^"]+)" not found/.exec(message) ?? []
@@ -61,11 +70,18 @@ function documentFor(report: ManifestReport, rejection: Rejection): ManifestDocu
     const inside = documents.filter((document) => documentKey(document, report.namespace).namespace === namespace)
     return inside[position] ?? inside[0]
   }
-  if (message.startsWith('error: error parsing')) return undefined
   const named = documents.filter(({ value }) => message.includes(`"${stringAt(value, 'metadata', 'name')}"`))
   const isOfKind = ({ value }: ManifestDocument): boolean =>
     new RegExp(`\\b${stringAt(value, 'kind').replace(/\W/g, '')}\\b`).test(message)
-  return named.find(isOfKind) ?? named[0] ?? documents.find(isOfKind)
+  // A decoding error names only the kind and the field.
+  const key = JSON.stringify(rejectedField(message, {}).field.split('.').at(-1))
+  const ofKind = documents.filter(isOfKind)
+  return (
+    named.find(isOfKind) ??
+    named[0] ??
+    ofKind.find(({ value }) => JSON.stringify(value).includes(`${key}:`)) ??
+    ofKind[0]
+  )
 }
 
 function isSuperseded(
@@ -96,11 +112,19 @@ function guessedKey({ file, text, namespace }: ManifestReport, rejection: Reject
   return { kind, namespace: value(/^ {1,4}namespace: *"?([\w-]+)/m) ?? namespace, name }
 }
 
-function unreadable({ file }: ManifestReport, { message, line }: Rejection): Cause {
+function unreadable({ file }: ManifestReport, { message, line, faultLine }: Rejection): Cause {
+  const isIndentation =
+    /mapping values are not allowed|did not find expected (key|'-')|entries are not allowed|indentation/.test(message)
+  const fault = message.includes('exceeds the limit')
+    ? 'limit'
+    : isIndentation
+      ? 'indentation'
+      : message.includes('yaml: line')
+        ? 'syntax'
+        : 'other'
   return {
-    cause: 'unreadable',
+    ...because('unreadable', { file, line: faultLine, fault }),
     subject: `${file} ${line ?? message}`,
-    title: sentence(`A document of ${code(file)} cannot be read.`, `${code(file)}의 문서를 읽을 수 없습니다.`),
   }
 }
 
@@ -114,35 +138,13 @@ function causeOf(
   const thenApply = (command: string | undefined): string | undefined =>
     report.file === 'STDIN' ? command : [command, applyCommand(report)].filter(Boolean).join(' && ')
   const tooEarly = (kind: string, name: string): Cause => ({
-    cause: 'applied-too-early',
+    ...because('applied-too-early', { kind, name }),
     subject: name,
-    title: sentence(
-      `Documents were applied before the ${kind} ${code(name)} existed.`,
-      `${kind} ${code(name)}이(가) 생기기 전에 문서가 적용되었습니다.`,
-    ),
-    advice: sentence(
-      'Apply the file again, and put that document first.',
-      '파일을 다시 적용하고, 그 문서를 맨 앞에 두세요.',
-    ),
   })
   if (object.kind === 'Kustomization' ? !object.name : /(^|\/)kustomization\.ya?ml$/.test(report.file))
     return {
-      cause: 'kustomization',
-      title: sentence(
-        `${code(report.file)} is a kustomization, not an object.`,
-        `${code(report.file)}은(는) 오브젝트가 아니라 kustomization입니다.`,
-      ),
-      advice: sentence('Apply its directory with `kubectl apply -k`.', '`kubectl apply -k`로 디렉터리를 적용하세요.'),
+      ...because('kustomization', { file: report.file }),
       effects: [],
-    }
-  if (object.kind === '' || object.name === '')
-    return {
-      cause: 'rejected',
-      subject: `${report.file} ${document.line}`,
-      title: sentence(
-        `A document of ${code(report.file)} has no ${code(object.kind ? 'metadata.name' : 'kind')}.`,
-        `${code(report.file)}의 문서에 ${code(object.kind ? 'metadata.name' : 'kind')}이(가) 없습니다.`,
-      ),
     }
   const [, namespace] = /namespaces "([^"]+)" not found/.exec(message) ?? []
   if (namespace) {
@@ -163,11 +165,14 @@ function causeOf(
     if (definition && served.includes(version)) return tooEarly('CustomResourceDefinition', definition.metadata.name)
     return unknownKind(group, version, object.kind, served, thenApply)
   }
-  const name = code(`${object.kind}/${object.name}`)
+  const { fault, field } = rejectedField(message, document.value)
+  const webhook = /failed calling webhook "([^"]+)"/.exec(message)?.[1]
+  const isSimulated = parseNotSupported(message) ?? (webhook && webhookConfiguration(survey, webhook)?.isStandIn)
+  const name = [object.kind, object.name].filter(Boolean).join('/') || report.file
   return {
-    cause: 'rejected',
-    title: sentence(`${name} was rejected.`, `${name}이(가) 거부되었습니다.`),
-    advice: adviceFor(message),
+    ...because('rejected', { object: name, fault: isSimulated ? 'simulated' : fault, field }),
+    field,
+    ...(!(object.kind && object.name) && { subject: `${report.file} ${document.line}` }),
   }
 }
 
@@ -178,7 +183,7 @@ function unknownKind(
   customVersions: readonly string[],
   thenApply: (command: string) => string | undefined,
 ): Cause {
-  const apiVersion = code(group ? `${group}/${version}` : version)
+  const apiVersion = group ? `${group}/${version}` : version
   const isBuiltInGroup = !group.includes('.') || kinds.some((one) => one.group === group)
   const builtIn = isBuiltInGroup ? kinds.filter((one) => one.kind === kind) : []
   const current = [
@@ -188,17 +193,9 @@ function unknownKind(
   const subject = `${group}/${version} ${kind}`
   if (current.length > 0)
     return {
-      cause: 'api-version',
+      ...because('api-version', { kind, apiVersion, served: current }),
       subject,
       field: 'apiVersion',
-      title: sentence(
-        `This cluster does not serve ${kind} in ${apiVersion}.`,
-        `이 클러스터는 ${apiVersion}의 ${kind}을(를) 제공하지 않습니다.`,
-      ),
-      advice: sentence(
-        `Use ${codeList(current)}. Its fields may differ.`,
-        `${codeList(current)}을(를) 쓰세요. 필드가 다를 수 있습니다.`,
-      ),
       command: `kubectl explain ${quote(kind.toLowerCase())}`,
     }
   if (isBuiltInGroup) {
@@ -207,42 +204,17 @@ function unknownKind(
       kinds.map((one) => one.kind),
     )
     return {
-      cause: 'unknown-kind',
+      ...because('unknown-kind', { kind, apiVersion, similar }),
       subject,
       field: 'kind',
-      title: sentence(
-        `There is no kind ${code(kind)} in ${apiVersion}.`,
-        `${apiVersion}에는 ${code(kind)} 종류가 없습니다.`,
-      ),
-      advice: similar
-        ? sentence(`Did you mean ${code(similar)}?`, `비슷한 종류로 ${code(similar)}이(가) 있습니다.`)
-        : undefined,
       command: 'kubectl api-resources',
     }
   }
   return {
-    cause: 'missing-definition',
+    ...because('missing-definition', { kind }),
     field: 'kind',
     missing: { kind: 'CustomResourceDefinition', namespace: '', name: definitionName(group, kind) },
-    title: sentence(
-      `No CustomResourceDefinition defines ${code(kind)}.`,
-      `${code(kind)}을(를) 정의하는 커스텀리소스데피니션이 없습니다.`,
-    ),
     command: `kubectl api-resources --api-group=${quote(group)}`,
     standIn: thenApply(definitionStandIn(group, version, kind)),
   }
-}
-
-function adviceFor(message: string): Finding['advice'] {
-  if (/metadata\.annotations: Too long/.test(message))
-    return sentence(
-      'It is too large for client-side apply, which copies it into an annotation. Use `kubectl apply --server-side`.',
-      '클라이언트 사이드 적용은 내용을 어노테이션에 복사하므로 너무 큽니다. `kubectl apply --server-side`를 쓰세요.',
-    )
-  if (/field is immutable|pod updates may not change|updates to statefulset spec/.test(message))
-    return sentence(
-      'That field cannot be changed. Delete the object and create it again, as `kubectl replace --force` does.',
-      '이 필드는 바꿀 수 없습니다. `kubectl replace --force`처럼 오브젝트를 삭제하고 다시 만드세요.',
-    )
-  return undefined
 }

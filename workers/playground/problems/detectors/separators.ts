@@ -1,9 +1,11 @@
 // Two objects without `---` between them. kubectl keeps the last value of each key, so the first is lost without an error.
+
 import { normalizeLines } from '../../../apimachinery/yaml-lines.ts'
 import { readManifests } from '../../../clients/kubectl/resource/manifest-reader.ts'
 import type { ObjectKey } from '../../../contract/problems.ts'
 import type { ManifestReport } from '../../../protocols/manifest-report.ts'
-import { code, type Finding, keyText, kubectl, sentence } from '../finding.ts'
+import { because } from '../causes/table.ts'
+import { type Finding, keyText, kubectl } from '../finding.ts'
 import { documentKey } from '../manifest-lines.ts'
 import { quote } from '../stand-ins.ts'
 import type { Survey } from '../survey.ts'
@@ -20,15 +22,9 @@ export function* separatorProblems(survey: Survey): Iterable<Finding> {
     for (const { object, line } of lost) {
       if (survey.get(object.kind, object.namespace, object.name) ?? survey.get(object.kind, '', object.name)) continue
       survey.rejected.add(keyText(object))
-      const name = code(`${object.kind}/${object.name}`)
       yield {
-        cause: 'missing-separator',
+        ...because('missing-separator', { object: `${object.kind}/${object.name}` }),
         object,
-        title: sentence(
-          `${name} was not created, because no \`---\` follows it.`,
-          `뒤에 \`---\` 구분선이 없어 ${name}이(가) 생성되지 않았습니다.`,
-        ),
-        advice: sentence('The next object overwrites its fields.', '다음 오브젝트가 그 필드를 덮어씁니다.'),
         evidence: '',
         ...(report.file !== 'STDIN' && { source: { file: report.file, line } }),
         command: kubectl(`get ${quote(object.kind.toLowerCase())}`, quote(object.namespace)),

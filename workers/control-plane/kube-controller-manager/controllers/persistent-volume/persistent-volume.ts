@@ -127,9 +127,8 @@ class PersistentVolumeController {
     const volume = this.#volumes.get(volumeName)
     if (volume === undefined) return this.#setClaimPhase(claim, 'Pending')
     if (volume.spec.claimRef === undefined || isMeantFor(volume, claim)) return this.#bind(volume, claim)
-    const { namespace, name } = volume.spec.claimRef
     const text = `volume ${JSON.stringify(volumeName)} already bound to a different claim.`
-    if (`${namespace}/${name}` !== keyOf(claim)) this.#recorder.event(claim, 'Warning', 'FailedBinding', text)
+    this.#recorder.event(claim, 'Warning', 'FailedBinding', text)
     await this.#setClaimPhase(claim, 'Pending')
   }
 

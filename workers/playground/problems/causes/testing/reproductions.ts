@@ -1,17 +1,275 @@
 // The least that it takes to meet each cause. The type requires one for every row of the table.
 import { metricsStandIn } from '../../stand-ins.ts'
 import type { CauseName } from '../table.ts'
+import {
+  claim,
+  deployment,
+  loop,
+  manifest,
+  nginx,
+  pod,
+  type Reproduction,
+  service,
+  shell,
+  standIn,
+  usesClaim,
+  volume,
+} from './reproduce.ts'
 
-type Reproduction = {
-  /** Runs on the simulated laptop of an empty cluster. */
-  readonly script: string
-  /** Virtual time until the evidence exists. */
-  readonly seconds: number
-}
+const rbac = 'rbac.authorization.k8s.io/v1'
+const networking = 'networking.k8s.io/v1'
+const gatewayApi = 'gateway.networking.k8s.io/v1'
 
-const autoscaled = 'kubectl create deployment web --image=nginx:1.27 && kubectl autoscale deployment web --max=3'
+const web = pod('web', nginx)
+const settings = manifest('v1', 'ConfigMap', 'settings', 'data: {level: info}')
+const autoscaled = [
+  deployment('web', nginx),
+  manifest(
+    'autoscaling/v2',
+    'HorizontalPodAutoscaler',
+    'web',
+    'spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}',
+  ),
+]
+const calls = (url: string, spec = ''): string => pod('client', loop(`wget -T 1 -qO /dev/null ${url}`), spec)
+const quota = (hard: string): string => manifest('v1', 'ResourceQuota', 'budget', `spec: {hard: {${hard}}}`)
+const policy = (spec: string): string => manifest(networking, 'NetworkPolicy', 'deny', `spec: {${spec}}`)
+const failingProbe = (type: string): string =>
+  pod('web', `${nginx}, ${type}Probe: {exec: {command: ["false"]}, periodSeconds: 5, failureThreshold: 1}`)
+const gateway = (className: string): string =>
+  manifest(
+    gatewayApi,
+    'Gateway',
+    'edge',
+    `spec: {gatewayClassName: ${className}, listeners: [{name: http, port: 80, protocol: HTTP}]}`,
+  )
+const route = (spec: string): string => manifest(gatewayApi, 'HTTPRoute', 'web', `spec: {${spec}}`)
+const acrossNodes = [pod('web', nginx, 'nodeName: worker-1'), service('web'), calls('web', 'nodeName: worker-2')]
+
+/** Run once, in the cluster that the reproductions share. */
+export const addOns = `${metricsStandIn()}
+kubectl create -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.4.1/standard-install.yaml
+helm install ngf oci://ghcr.io/nginx/charts/nginx-gateway-fabric --set nginx.service.type=NodePort --wait`
 
 export const reproductions: Readonly<Record<CauseName, Reproduction>> = {
-  'no-metrics': { script: autoscaled, seconds: 30 },
-  'no-request': { script: `${metricsStandIn()} && ${autoscaled}`, seconds: 120 },
+  unreadable: { documents: [manifest('v1', 'ConfigMap', 'a', 'data:\n  a: b\n   c: d')] },
+  'missing-separator': { documents: [`${web}\n${service('web')}`] },
+  'duplicate-object': {
+    documents: [deployment('web', nginx), deployment('web', nginx).replaceAll('app: web', 'app: api')],
+  },
+  rejected: { documents: [pod('web', nginx, 'hostnetwork: true')] },
+  kustomization: { documents: ['apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization'] },
+  'applied-too-early': {
+    documents: [manifest('v1', 'ConfigMap', 'a, namespace: later'), manifest('v1', 'Namespace', 'later')],
+  },
+  'api-version': { documents: [manifest('extensions/v1beta1', 'Ingress', 'web')] },
+  'unknown-kind': { documents: [manifest('apps/v1', 'Deploymnet', 'web')] },
+  'missing-definition': { documents: [manifest('example.com/v1', 'Widget', 'web')] },
+
+  'missing-object': { documents: [pod('web', `${nginx}, envFrom: [{secretRef: {name: absent}}]`)] },
+  'missing-key': {
+    documents: [
+      settings,
+      pod('web', `${nginx}, env: [{name: A, valueFrom: {configMapKeyRef: {name: settings, key: a}}}]`),
+    ],
+  },
+  'trailing-newline': {
+    documents: [
+      manifest('v1', 'Secret', 'db', 'data: {A: YQo=}'),
+      pod('web', `${nginx}, envFrom: [{secretRef: {name: db}}]`),
+    ],
+  },
+  'unexpanded-variable': { documents: [pod('web', `${nginx}, env: [{name: A, value: $(B)}, {name: B, value: b}]`)] },
+  'unmatched-selector': { documents: [web, policy('podSelector: {matchLabels: {app: api}}')] },
+
+  'quota-needs-resources': { documents: [quota('requests.cpu: 1'), deployment('web', nginx)] },
+  'quota-exceeded': { documents: [quota('pods: 0'), deployment('web', nginx)] },
+  'pod-security': {
+    script:
+      'kubectl label namespace $NS pod-security.kubernetes.io/enforce=restricted; kubectl create deployment web --image=nginx -n $NS',
+  },
+  'webhook-unreachable': {
+    documents: [
+      manifest(
+        'admissionregistration.k8s.io/v1',
+        'ValidatingWebhookConfiguration',
+        'gone',
+        `webhooks:
+  - name: gone.example.com
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    objectSelector: {matchLabels: {app: guarded}}
+    clientConfig: {service: {name: gone, namespace: default}}
+    rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]`,
+      ),
+    ],
+    script: 'sleep 1; kubectl create deployment guarded --image=nginx -n $NS',
+  },
+  'pods-rejected': {
+    documents: [
+      manifest('v1', 'LimitRange', 'small', 'spec: {limits: [{type: Container, max: {cpu: 10m}}]}'),
+      deployment('web', `${nginx}, resources: {limits: {cpu: 20m}}`),
+    ],
+  },
+  'api-group': {
+    documents: [manifest(rbac, 'Role', 'reader', 'rules: [{apiGroups: [""], resources: [deployments], verbs: [get]}]')],
+  },
+  forbidden: { documents: [pod('client', loop('kubectl get pods').replace('busybox', 'bitnami/kubectl'))] },
+
+  'insufficient-resources': { documents: [pod('web', `${nginx}, resources: {requests: {cpu: 32}}`)] },
+  'node-selector': { documents: [pod('web', nginx, 'nodeSelector: {pool: batch}')] },
+  'placement-rule': {
+    documents: [
+      pod(
+        'web',
+        nginx,
+        'topologySpreadConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule}]',
+      ),
+    ],
+  },
+  taint: {
+    aloneSeconds: 10,
+    script: 'kubectl taint node worker-1 worker-2 a=b:NoSchedule; kubectl run web --image=nginx',
+  },
+  cordoned: { aloneSeconds: 10, script: 'kubectl cordon worker-1 worker-2; kubectl run web --image=nginx' },
+  'no-scheduler': { documents: [pod('web', nginx, 'schedulerName: other')] },
+  unschedulable: {
+    documents: [pod('web', `${nginx}, resources: {requests: {cpu: 32}}`, 'nodeSelector: {a: b, c: d}')],
+  },
+
+  'no-volume': { documents: [claim('data', 'storageClassName: ""')] },
+  'lost-volume': {
+    documents: [volume('lost'), claim('data', 'storageClassName: lost')],
+    script: `sleep 2; kubectl delete pv lost --wait=false; kubectl patch pv lost -p '{"metadata":{"finalizers":null}}'`,
+  },
+  'provisioning-failed': { documents: [claim('data').replace('Once', 'Many'), usesClaim('web', 'data')] },
+  'no-provisioner': {
+    documents: [
+      manifest('storage.k8s.io/v1', 'StorageClass', 'fast', 'provisioner: example.com/disk'),
+      claim('data', 'storageClassName: fast'),
+    ],
+  },
+  'shared-claim': { documents: [claim('data'), usesClaim('one', 'data'), usesClaim('two', 'data')] },
+  'unmounted-claim': {
+    documents: [claim('data'), pod('web', nginx, 'volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]')],
+  },
+
+  'invalid-image': { documents: [pod('web', 'image: NGINX')] },
+  'image-not-present': { documents: [pod('web', 'image: httpd, imagePullPolicy: Never')] },
+  'image-pull': { documents: [pod('web', 'image: nginx:none')] },
+  'container-config': { documents: [pod('web', nginx, 'securityContext: {runAsNonRoot: true}')] },
+  'set-up-failed': {
+    documents: [
+      pod(
+        'web',
+        `${nginx}, volumeMounts: [{name: a, mountPath: /a}]`,
+        'volumes: [{name: a, hostPath: {path: /absent, type: Directory}}]',
+      ),
+    ],
+  },
+  'start-error': { documents: [pod('web', `${nginx}, command: [/absent]`)] },
+  'crash-loop': { documents: [pod('web', shell('exit 1'))] },
+  exits: { documents: [pod('web', shell('true'))] },
+  'out-of-memory': { documents: [pod('web', `${nginx}, resources: {limits: {memory: 128m}}`)] },
+  'post-start-hook': { documents: [pod('web', `${nginx}, lifecycle: {postStart: {exec: {command: ["false"]}}}`)] },
+  'stuck-init': { documents: [pod('web', nginx, `initContainers: [{name: wait, ${shell('sleep 9999')}}]`)] },
+  'port-conflict': { documents: [pod('web', `${standIn}}, {name: second, ${standIn}`)] },
+  'job-failed': {
+    documents: [
+      manifest(
+        'batch/v1',
+        'Job',
+        'once',
+        `spec: {backoffLimit: 0, template: {spec: {restartPolicy: Never, containers: [{name: a, ${shell('exit 1')}}]}}}`,
+      ),
+    ],
+  },
+  'pod-failed': { documents: [pod('web', shell('exit 1'), 'restartPolicy: Never')] },
+  'pod-ended': { documents: [pod('web', nginx, 'activeDeadlineSeconds: 5')] },
+
+  'probe-port': { documents: [pod('web', `${nginx}, readinessProbe: {httpGet: {port: 81}}`)] },
+  'probe-path': { documents: [pod('web', `${nginx}, readinessProbe: {httpGet: {port: 80, path: /absent}}`)] },
+  'readiness-probe': { documents: [failingProbe('readiness')] },
+  'liveness-probe': { documents: [failingProbe('liveness')] },
+  'startup-probe': { documents: [failingProbe('startup')] },
+
+  selector: { documents: [web, service('wbe')] },
+  'wrong-workload': {
+    documents: [web, service('web'), pod('api', standIn), service('api').replace('app: api', 'app: web')],
+  },
+  'stray-endpoint': {
+    documents: [web, service('web'), pod('debug', shell('sleep 9999')).replace('app: debug', 'app: web')],
+  },
+  'port-name': { documents: [web, service('web', 'port: 80, targetPort: http')] },
+  'target-port': { documents: [web, service('web', 'port: 81')] },
+  'port-protocol': { documents: [pod('web', standIn), service('web', 'port: 80, protocol: UDP')] },
+  'governing-service': {
+    documents: [`${deployment('web', nginx).replace('Deployment', 'StatefulSet')}\n  serviceName: absent`],
+  },
+  'no-load-balancer': { documents: [web, `${service('web')}\n  type: LoadBalancer`] },
+  'no-address': {
+    aloneSeconds: 65,
+    topology: 'cloud',
+    documents: [web, `${service('web')}\n  type: LoadBalancer\n  loadBalancerClass: example.com/other`],
+  },
+  'no-ingress-controller': {
+    documents: [
+      manifest(networking, 'Ingress', 'web', 'spec: {ingressClassName: alb, rules: [{host: a.example.com}]}'),
+    ],
+  },
+  'backend-port': { documents: [web, service('web'), route('rules: [{backendRefs: [{name: web, port: 81}]}]')] },
+  'gateway-not-programmed': {
+    documents: [
+      manifest(gatewayApi, 'GatewayClass', 'other', 'spec: {controllerName: example.com/other}'),
+      gateway('other'),
+    ],
+  },
+  'route-rejected': { documents: [gateway('nginx'), route('parentRefs: [{name: edge, sectionName: https}]')] },
+
+  'service-port': { documents: [web, service('web'), calls('web:81')] },
+  'localhost-address': { documents: [pod('web', `${standIn}, env: [{name: DB_HOST, value: localhost}]`)] },
+  'unmatched-host': { documents: [pod('web', `${standIn}, env: [{name: TRACING_HOST, value: jaeger}]`)] },
+  'unknown-host': { documents: [calls('db.corp.internal')] },
+  'dns-policy': { documents: [web, service('web'), calls('web', 'dnsPolicy: Default')] },
+  'scaled-to-zero': { documents: [`${deployment('web', nginx)}\n  replicas: 0`, service('web'), calls('web')] },
+  'server-error': {
+    documents: [
+      pod('web', 'image: example/shop:1, env: [{name: DATA_FILE, value: /absent}]'),
+      service('web', 'port: 80, targetPort: 8080'),
+      calls('web'),
+    ],
+  },
+  'policy-blocks': { documents: [web, service('web'), calls('web'), policy('podSelector: {}')] },
+  'policy-blocks-dns': { documents: [calls('web'), policy('podSelector: {}, policyTypes: [Egress]')] },
+
+  'no-metrics': { aloneSeconds: 30, documents: autoscaled },
+  'no-request': { documents: autoscaled },
+
+  'component-down': { aloneSeconds: 25, script: 'ssh control-plane rm /etc/kubernetes/manifests/kube-scheduler.yaml' },
+  'wrong-server': { aloneSeconds: 1, script: 'sed -i s/6443/8443/ ~/.kube/config; kubectl get nodes' },
+  'node-off': { aloneSeconds: 1, fault: { type: 'power', machine: 'worker-1', on: false } },
+  'node-cut-off': { aloneSeconds: 1, fault: { type: 'partition', machine: 'worker-1', direction: 'both', cut: true } },
+  'daemon-stopped': { aloneSeconds: 65, script: 'ssh worker-1 systemctl stop kubelet' },
+  'no-pod-network': { aloneSeconds: 65, script: "ssh worker-1 'rm /etc/cni/net.d/*'" },
+  'node-not-ready': { aloneSeconds: 70, documents: [manifest('v1', 'Node', 'ghost')] },
+  'node-pressure': {
+    aloneSeconds: 30,
+    script: `ssh worker-1 'echo "evictionHard: {nodefs.available: 99%}" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'`,
+  },
+  firewall: {
+    aloneSeconds: 40,
+    documents: acrossNodes,
+    script: 'ssh worker-1 iptables -I FORWARD -p tcp --dport 80 -j DROP',
+  },
+  'forwarding-off': {
+    aloneSeconds: 30,
+    documents: acrossNodes,
+    script: 'sleep 15; ssh worker-1 sysctl -w net.ipv4.ip_forward=0',
+  },
+  'dns-scaled-down': { aloneSeconds: 1, script: 'kubectl scale deployment coredns -n kube-system --replicas=0' },
+  'dns-zone': {
+    aloneSeconds: 1,
+    script:
+      'kubectl get configmap coredns -n kube-system -o yaml | sed s/cluster.local/other.local/ | kubectl replace -f -',
+  },
 }

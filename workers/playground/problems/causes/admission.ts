@@ -1,0 +1,63 @@
+import type { ObjectKey } from '../../../contract/problems.ts'
+import { defineCause } from './cause.ts'
+import { code, koreanKind } from './wording.ts'
+
+export const admissionCauses = {
+  'quota-needs-resources': defineCause<{ quota: string; resources: string }>({
+    summary: 'A ResourceQuota requires requests or limits that a pod does not set.',
+    basis: 'manifest',
+    title: ({ quota, resources }) => ({
+      en: `The ResourceQuota ${code(quota)} admits only pods that set ${code(resources)}.`,
+      ko: `${code(quota)} 리소스쿼터는 ${code(resources)} 값을 지정한 파드만 허용합니다.`,
+    }),
+  }),
+  'quota-exceeded': defineCause<{ quota: string }>({
+    summary: 'A ResourceQuota has no room for another pod.',
+    basis: 'manifest',
+    title: ({ quota }) => ({
+      en: `The ResourceQuota ${code(quota)} is used up.`,
+      ko: `${code(quota)} 리소스쿼터가 가득 찼습니다.`,
+    }),
+  }),
+  'pod-security': defineCause<{ workload: string; level: string }>({
+    summary: "Pods violate their namespace's Pod Security level.",
+    basis: 'manifest',
+    title: ({ workload, level }) => ({
+      en: `The pods of ${code(workload)} do not meet the Pod Security level ${code(level)} of their namespace.`,
+      ko: `${code(workload)}의 파드가 네임스페이스의 ${code(level)} 파드 보안 수준을 충족하지 않습니다.`,
+    }),
+  }),
+  'webhook-unreachable': defineCause<{ webhook: string; isStandIn: boolean }>({
+    summary: 'An admission webhook for pods cannot be called.',
+    basis: ({ isStandIn }) => (isStandIn ? 'simulation' : 'manifest'),
+    title: ({ webhook }) => ({
+      en: `The webhook ${code(webhook)} cannot be called, so the API server rejects new pods.`,
+      ko: `${code(webhook)} 웹훅을 호출할 수 없어 API 서버가 새 파드를 거부합니다.`,
+    }),
+  }),
+  'pods-rejected': defineCause<{ workload: string }>({
+    summary: "The API server rejects a workload's pods for another reason, such as a LimitRange.",
+    basis: 'manifest',
+    title: ({ workload }) => ({
+      en: `The API server rejects the pods of ${code(workload)}.`,
+      ko: `API 서버가 ${code(workload)}의 파드를 거부합니다.`,
+    }),
+  }),
+  'api-group': defineCause<{ role: ObjectKey; resource: string; group: string }>({
+    summary: 'A role lists a resource under the wrong API group.',
+    basis: 'manifest',
+    title: ({ role, resource }) => ({
+      en: `The ${role.kind} ${code(role.name)} lists ${code(resource)} under the core API group, so it grants nothing for them.`,
+      ko: `${code(role.name)} ${koreanKind(role.kind, 'subject')} ${code(resource)} 리소스를 코어 API 그룹에 적어 권한을 주지 못합니다.`,
+    }),
+    advice: ({ group }) => ({ en: `They are in ${code(group)}.`, ko: `올바른 그룹은 ${code(group)}입니다.` }),
+  }),
+  forbidden: defineCause<{ account: string; action: string; isStandIn: boolean }>({
+    summary: "A service account's requests are denied.",
+    basis: ({ isStandIn }) => (isStandIn ? 'simulation' : 'manifest'),
+    title: ({ account, action }) => ({
+      en: `The service account ${code(account)} may not ${code(action)}.`,
+      ko: `서비스 어카운트 ${code(account)}에 ${code(action)} 권한이 없습니다.`,
+    }),
+  }),
+}

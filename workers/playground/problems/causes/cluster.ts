@@ -1,0 +1,124 @@
+import { defineCause } from './cause.ts'
+import { code, codeList } from './wording.ts'
+
+const consequences = {
+  etcd: { en: 'This member stores and confirms nothing.', ko: '이 멤버는 아무것도 저장하거나 확정하지 않습니다.' },
+  'kube-apiserver': {
+    en: 'Nothing can be read or changed through it.',
+    ko: '이 API 서버로는 아무것도 읽거나 바꿀 수 없습니다.',
+  },
+  'kube-controller-manager': {
+    en: 'Without one, no pod is created or replaced, and no status is updated.',
+    ko: '컨트롤러 매니저가 없으면 파드가 생성되거나 교체되지 않고 상태도 갱신되지 않습니다.',
+  },
+  'kube-scheduler': {
+    en: 'Without one, new pods get no node.',
+    ko: '스케줄러가 없으면 새 파드에 노드가 배정되지 않습니다.',
+  },
+}
+
+type ControlPlaneComponent = keyof typeof consequences
+
+const pressures = {
+  MemoryPressure: { en: 'memory', ko: '메모리가' },
+  DiskPressure: { en: 'disk space', ko: '디스크 공간이' },
+  PIDPressure: { en: 'process IDs', ko: '프로세스 ID가' },
+}
+
+export const clusterCauses = {
+  'component-down': defineCause<{ component: ControlPlaneComponent; node: string }>({
+    summary: 'A control plane component is not running.',
+    basis: 'cluster',
+    title: ({ component, node }) => ({
+      en: `${component} is not running on ${code(node)}.`,
+      ko: `${code(node)}에서 ${component} 컴포넌트가 실행되고 있지 않습니다.`,
+    }),
+    advice: ({ component }) => consequences[component],
+  }),
+  'wrong-server': defineCause<{ node?: string; address: string }>({
+    summary: 'kubectl or a kubelet connects to the wrong port of the API server.',
+    basis: 'cluster',
+    title: ({ node, address }) =>
+      node
+        ? {
+            en: `The kubelet of ${code(node)} connects to ${code(address)}, where no API server listens.`,
+            ko: `${code(node)}의 kubelet이 API 서버가 없는 ${code(address)}에 접속합니다.`,
+          }
+        : {
+            en: `kubectl connects to ${code(address)}, where no API server listens.`,
+            ko: `kubectl이 API 서버가 없는 ${code(address)}에 접속합니다.`,
+          },
+  }),
+  'node-off': defineCause<{ node: string }>({
+    summary: 'A node is powered off.',
+    basis: 'cluster',
+    title: ({ node }) => ({ en: `${code(node)} is powered off.`, ko: `${code(node)}의 전원이 꺼져 있습니다.` }),
+  }),
+  'node-cut-off': defineCause<{ node: string }>({
+    summary: "A node's network is cut.",
+    basis: 'cluster',
+    title: ({ node }) => ({
+      en: `The network of ${code(node)} is cut.`,
+      ko: `${code(node)}의 네트워크가 끊어졌습니다.`,
+    }),
+  }),
+  'daemon-stopped': defineCause<{ node: string; unit: string }>({
+    summary: "A node's kubelet or container runtime is not running.",
+    basis: 'cluster',
+    title: ({ node, unit }) => ({
+      en: `${unit} is not running on ${code(node)}.`,
+      ko: `${code(node)}에서 ${unit} 데몬이 실행되고 있지 않습니다.`,
+    }),
+  }),
+  'no-pod-network': defineCause<{ node: string }>({
+    summary: 'A node has no CNI configuration.',
+    basis: 'cluster',
+    title: ({ node }) => ({ en: `${code(node)} has no pod network.`, ko: `${code(node)}에 파드 네트워크가 없습니다.` }),
+    advice: () => ({
+      en: 'It needs a CNI configuration in `/etc/cni/net.d`.',
+      ko: '`/etc/cni/net.d`에 CNI 설정이 있어야 합니다.',
+    }),
+  }),
+  'node-not-ready': defineCause<{ node: string }>({
+    summary: 'A node is not ready for another reason.',
+    basis: 'cluster',
+    title: ({ node }) => ({ en: `${code(node)} is not ready.`, ko: `${code(node)} 노드가 준비되지 않았습니다.` }),
+  }),
+  'node-pressure': defineCause<{ node: string; type: keyof typeof pressures }>({
+    summary: 'A node is short of memory, disk space or process IDs.',
+    basis: 'cluster',
+    title: ({ node, type }) => ({
+      en: `${code(node)} is short of ${pressures[type].en}.`,
+      ko: `${code(node)}에 ${pressures[type].ko} 부족합니다.`,
+    }),
+  }),
+  firewall: defineCause<{ node: string; chain: string }>({
+    summary: "A node's firewall rule drops packets.",
+    basis: 'cluster',
+    title: ({ node, chain }) => ({
+      en: `A firewall rule in the chain ${code(chain)} of ${code(node)} drops packets.`,
+      ko: `${code(node)}의 ${code(chain)} 체인에 있는 방화벽 규칙이 패킷을 버립니다.`,
+    }),
+  }),
+  'forwarding-off': defineCause<{ node: string }>({
+    summary: 'IP forwarding is off on a node.',
+    basis: 'cluster',
+    title: ({ node }) => ({
+      en: `${code(node)} does not forward packets.`,
+      ko: `${code(node)} 노드가 패킷을 전달하지 않습니다.`,
+    }),
+  }),
+  'dns-scaled-down': defineCause({
+    summary: 'Cluster DNS has no replicas.',
+    basis: 'manifest',
+    title: () => ({ en: 'Cluster DNS is scaled to zero.', ko: '클러스터 DNS가 0개로 스케일되어 있습니다.' }),
+  }),
+  'dns-zone': defineCause<{ zones: readonly string[]; domain: string }>({
+    summary: 'CoreDNS serves another domain than pods ask for.',
+    basis: 'manifest',
+    title: ({ zones, domain }) => ({
+      en: `CoreDNS serves Services under ${codeList(zones)}, but pods ask for ${code(domain)}.`,
+      ko: `CoreDNS는 서비스를 ${codeList(zones)} 아래에서 제공하지만 파드는 ${code(domain)} 도메인을 찾습니다.`,
+    }),
+  }),
+}

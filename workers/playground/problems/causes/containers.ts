@@ -1,0 +1,227 @@
+import type { Basis, Sentence } from '../../../contract/problems.ts'
+import { defineCause } from './cause.ts'
+import { type ContainerName, code, containerName } from './wording.ts'
+
+/** Why a `file` below the mount at `path` cannot be run. */
+export type MountFault = { readonly type: 'hidden' | 'mode'; readonly file: string; readonly path: string }
+
+export type PullFault = keyof typeof pullAdvice
+
+const pullAdvice = {
+  repository: {
+    en: 'The registry has no such repository, or it is private. Check the spelling, or push the image if you built it.',
+    ko: '레지스트리에 그런 리포지터리가 없거나 비공개입니다. 철자를 확인하고, 직접 빌드한 이미지라면 푸시하세요.',
+  },
+  tag: { en: 'The registry has no such tag.', ko: '레지스트리에 그런 태그가 없습니다.' },
+  credentials: {
+    en: 'The registry needs credentials, which `imagePullSecrets` supplies.',
+    ko: '레지스트리에 인증 정보가 필요합니다. `imagePullSecrets`로 제공하세요.',
+  },
+}
+
+const mountAdvice = {
+  hidden: {
+    en: 'If the file is in the image, mount the volume elsewhere, or mount single files with `subPath`.',
+    ko: '이미지에 있는 파일이라면 볼륨을 다른 곳에 마운트하거나 `subPath` 필드로 파일만 마운트하세요.',
+  },
+  mode: { en: 'Set `defaultMode: 0755` on the volume.', ko: '볼륨에 `defaultMode: 0755` 설정을 추가하세요.' },
+}
+
+function mountTitle(container: ContainerName, { type, file, path }: MountFault): Sentence {
+  const name = containerName(container)
+  return type === 'mode'
+    ? {
+        en: `The file ${code(file)} of ${name.en} is mounted without permission to execute it.`,
+        ko: `${name.ko}의 ${code(file)} 파일이 실행 권한 없이 마운트되어 있습니다.`,
+      }
+    : {
+        en: `The volume at ${code(path)} of ${name.en} hides the image's files there, and has no ${code(file)}.`,
+        ko: `${name.ko}의 ${code(path)} 경로에 마운트한 볼륨이 이미지의 파일을 가리고, 볼륨에는 ${code(file)} 파일이 없습니다.`,
+      }
+}
+
+export const containerCauses = {
+  'invalid-image': defineCause<{ image: string }>({
+    summary: "An image's name is malformed.",
+    basis: 'manifest',
+    title: ({ image }) => ({
+      en: `${code(image)} is not a valid image name.`,
+      ko: `${code(image)} 값은 올바른 이미지 이름이 아닙니다.`,
+    }),
+    advice: ({ image }) =>
+      /[${]/.test(image)
+        ? { en: 'It contains a variable that nothing has replaced.', ko: '치환되지 않은 변수가 들어 있습니다.' }
+        : undefined,
+  }),
+  'image-not-present': defineCause<{ image: string }>({
+    summary: 'An image is not on the node, and its pull policy is `Never`.',
+    basis: 'cluster',
+    title: ({ image }) => ({
+      en: `The image ${code(image)} is not on the node, and its pull policy is \`Never\`.`,
+      ko: `${code(image)} 이미지가 노드에 없고 풀 정책은 \`Never\`입니다.`,
+    }),
+  }),
+  'image-pull': defineCause<{ image: string; lacks: PullFault | undefined; isMisspelled: boolean }>({
+    summary: 'An image cannot be pulled.',
+    basis: ({ lacks, isMisspelled }) => (lacks === 'tag' || isMisspelled ? 'manifest' : 'cluster'),
+    title: ({ image }) => ({
+      en: `The image ${code(image)} cannot be pulled.`,
+      ko: `${code(image)} 이미지를 가져올 수 없습니다.`,
+    }),
+    advice: ({ lacks }) => lacks && pullAdvice[lacks],
+  }),
+  'container-config': defineCause<{ container: ContainerName; isRoot: boolean }>({
+    summary:
+      'The kubelet cannot create a container, for example because `runAsNonRoot` meets an image that runs as root.',
+    basis: 'manifest',
+    title: ({ container, isRoot }) =>
+      isRoot
+        ? {
+            en: `The image of ${containerName(container).en} runs as root, which \`runAsNonRoot\` forbids.`,
+            ko: `${containerName(container).ko}의 이미지는 root로 실행되지만 \`runAsNonRoot\` 설정이 이를 금지합니다.`,
+          }
+        : {
+            en: `The kubelet cannot create ${containerName(container).en}.`,
+            ko: `kubelet이 ${containerName(container).ko}를 만들 수 없습니다.`,
+          },
+    advice: ({ isRoot }) =>
+      isRoot
+        ? {
+            en: 'Set `runAsUser`, or use an image with another user.',
+            ko: '`runAsUser` 값을 지정하거나 다른 사용자로 실행되는 이미지를 쓰세요.',
+          }
+        : undefined,
+  }),
+  'set-up-failed': defineCause<{ workload: string; isSandbox: boolean; basis: Basis }>({
+    summary: "A pod's volume cannot be mounted, or its sandbox cannot be created.",
+    basis: ({ basis }) => basis,
+    title: ({ workload, isSandbox }) =>
+      isSandbox
+        ? {
+            en: `The sandbox of a pod of ${code(workload)} cannot be created.`,
+            ko: `${code(workload)} 파드의 샌드박스를 만들 수 없습니다.`,
+          }
+        : {
+            en: `A volume of ${code(workload)} cannot be mounted.`,
+            ko: `${code(workload)}의 볼륨을 마운트할 수 없습니다.`,
+          },
+  }),
+  'start-error': defineCause<{ container: ContainerName; basis: Basis; mount: MountFault | undefined }>({
+    summary: "A container's command does not exist, is hidden by a mount, or is not executable.",
+    basis: ({ basis }) => basis,
+    title: ({ container, mount }) =>
+      mount
+        ? mountTitle(container, mount)
+        : {
+            en: `The command of ${containerName(container).en} cannot be started.`,
+            ko: `${containerName(container).ko}의 명령을 시작할 수 없습니다.`,
+          },
+    advice: ({ mount }) => mount && mountAdvice[mount.type],
+  }),
+  'crash-loop': defineCause<{
+    container: ContainerName
+    basis: Basis
+    exitCode: number
+    mount: MountFault | undefined
+    link: { service: string; variable: string } | undefined
+  }>({
+    summary: 'A program keeps exiting with an error.',
+    basis: ({ basis }) => basis,
+    title: ({ container, exitCode, mount, link }) => {
+      if (link)
+        return {
+          en: `The program in ${containerName(container).en} fails on ${code(link.variable)}, which Kubernetes sets to the address of the Service ${code(link.service)}.`,
+          ko: `쿠버네티스가 ${code(link.service)} 서비스의 주소로 설정한 ${code(link.variable)} 변수 때문에 ${containerName(container).ko}의 프로그램이 실패합니다.`,
+        }
+      return mount
+        ? mountTitle(container, mount)
+        : {
+            en: `The program in ${containerName(container).en} keeps exiting with code ${exitCode}.`,
+            ko: `${containerName(container).ko}의 프로그램이 ${exitCode}번 코드로 계속 종료됩니다.`,
+          }
+    },
+    advice: ({ mount, link }) =>
+      link
+        ? {
+            en: 'Set that variable yourself, or set `enableServiceLinks: false`.',
+            ko: '그 변수를 직접 지정하거나 `enableServiceLinks: false` 설정을 쓰세요.',
+          }
+        : mount && mountAdvice[mount.type],
+  }),
+  exits: defineCause<{ container: ContainerName; basis: Basis }>({
+    summary: 'A program ends successfully in a pod that always restarts it.',
+    basis: ({ basis }) => basis,
+    title: ({ container }) => ({
+      en: `The program in ${containerName(container).en} ends, and is restarted each time.`,
+      ko: `${containerName(container).ko}의 프로그램이 끝나고 매번 재시작됩니다.`,
+    }),
+    advice: () => ({
+      en: 'It needs a command that keeps running. Work that ends belongs in a Job.',
+      ko: '계속 실행되는 명령이 필요합니다. 끝나는 작업은 잡으로 실행하세요.',
+    }),
+  }),
+  'out-of-memory': defineCause<{ container: ContainerName; limit: string | undefined }>({
+    summary: "A container exceeds its memory limit or the node's memory.",
+    basis: ({ limit }) => (limit ? 'manifest' : 'cluster'),
+    title: ({ container, limit }) =>
+      limit
+        ? {
+            en: `The memory limit of ${code(limit)} is too low for ${containerName(container).en}.`,
+            ko: `${containerName(container).ko}의 메모리 제한 ${code(limit)} 값이 너무 낮습니다.`,
+          }
+        : {
+            en: `The node runs out of memory and kills ${containerName(container).en}.`,
+            ko: `노드의 메모리가 부족해 ${containerName(container).ko}가 종료됩니다.`,
+          },
+    advice: ({ limit }) =>
+      /^(\d+m|\d{1,5})$/.test(limit ?? '')
+        ? {
+            en: 'A plain number is in bytes, and `m` is a thousandth of a byte. For mebibytes, write `Mi`.',
+            ko: '단위가 없으면 바이트이고 `m`은 1,000분의 1바이트입니다. 메비바이트는 `Mi`로 쓰세요.',
+          }
+        : undefined,
+  }),
+  'post-start-hook': defineCause<{ container: ContainerName; basis: Basis }>({
+    summary: 'A `postStart` hook fails.',
+    basis: ({ basis }) => basis,
+    title: ({ container }) => ({
+      en: `The postStart hook of ${containerName(container).en} fails, so the kubelet stops it.`,
+      ko: `${containerName(container).ko}의 postStart 훅이 실패해 kubelet이 컨테이너를 중지합니다.`,
+    }),
+  }),
+  'stuck-init': defineCause<{ container: ContainerName; basis: Basis }>({
+    summary: 'An init container has run for 90 seconds.',
+    basis: ({ basis }) => basis,
+    title: ({ container }) => ({
+      en: `The pod waits for ${containerName(container).en}, which has not finished.`,
+      ko: `파드가 끝나지 않는 ${containerName(container).ko}를 기다립니다.`,
+    }),
+  }),
+  'port-conflict': defineCause<{ workload: string; port: number }>({
+    summary: 'Two containers of a pod declare the same port.',
+    basis: 'manifest',
+    isWarning: true,
+    title: ({ workload, port }) => ({
+      en: `Two containers of ${code(workload)} declare port ${code(port)}, and only one can listen on it.`,
+      ko: `${code(workload)}의 두 컨테이너가 ${code(port)} 포트를 선언하지만 하나만 수신할 수 있습니다.`,
+    }),
+  }),
+  'job-failed': defineCause<{ job: string; basis: Basis }>({
+    summary: 'A Job has given up.',
+    basis: ({ basis }) => basis,
+    title: ({ job }) => ({ en: `The Job ${code(job)} has failed.`, ko: `${code(job)} 잡이 실패했습니다.` }),
+  }),
+  'pod-failed': defineCause<{ pod: string; basis: Basis }>({
+    summary: 'A pod without a controller has failed.',
+    basis: ({ basis }) => basis,
+    title: ({ pod }) => ({ en: `The pod ${code(pod)} has failed.`, ko: `${code(pod)} 파드가 실패했습니다.` }),
+  }),
+  'pod-ended': defineCause<{ workload: string; reason: string }>({
+    summary: 'The kubelet evicted or refused a pod, or its deadline passed.',
+    basis: ({ reason }) => (/^(OutOf|SysctlForbidden)/.test(reason) ? 'cluster' : 'manifest'),
+    title: ({ workload, reason }) => ({
+      en: `The kubelet ended a pod of ${code(workload)} (${code(reason)}).`,
+      ko: `kubelet이 ${code(workload)}의 파드를 종료했습니다(${code(reason)}).`,
+    }),
+  }),
+}

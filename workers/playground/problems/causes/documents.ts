@@ -1,0 +1,165 @@
+import type { Sentence } from '../../../contract/problems.ts'
+import { defineCause } from './cause.ts'
+import { code, codeList, didYouMean, koreanKind } from './wording.ts'
+
+export type RejectedFault =
+  | 'unknown'
+  | 'required'
+  | 'immutable'
+  | 'selector'
+  | 'unquoted'
+  | 'too-large'
+  | 'simulated'
+  | 'other'
+
+const rejectionAdvice: Partial<Record<RejectedFault, Sentence>> = {
+  unknown: { en: 'Check its spelling and its indentation.', ko: '철자와 들여쓰기를 확인하세요.' },
+  unquoted: { en: 'It must be a string: put the value in quotes.', ko: '문자열이어야 합니다. 값을 따옴표로 감싸세요.' },
+  immutable: {
+    en: 'Restore its previous value. A different value needs a new object.',
+    ko: '이전 값으로 되돌리세요. 다른 값을 쓰려면 오브젝트를 새로 만들어야 합니다.',
+  },
+  'too-large': {
+    en: 'It is too large for client-side apply, which copies it into an annotation. Use `kubectl apply --server-side`.',
+    ko: '클라이언트 사이드 적용은 내용을 어노테이션에 복사하므로 너무 큽니다. `kubectl apply --server-side`를 쓰세요.',
+  },
+}
+
+export const documentCauses = {
+  unreadable: defineCause<{
+    file: string
+    line: number | undefined
+    fault: 'indentation' | 'syntax' | 'limit' | 'other'
+  }>({
+    summary: 'A document is not valid YAML or JSON, or exceeds a limit.',
+    basis: 'manifest',
+    title: ({ file, line, fault }) => {
+      if (fault === 'limit')
+        return {
+          en: `${code(file)} exceeds a limit of this simulation.`,
+          ko: `${code(file)} 파일이 이 시뮬레이션의 한도를 넘습니다.`,
+        }
+      return fault === 'other' || line === undefined
+        ? { en: `A document of ${code(file)} cannot be read.`, ko: `${code(file)}의 문서를 읽을 수 없습니다.` }
+        : {
+            en: `${code(file)} has a syntax error near line ${line}.`,
+            ko: `${code(file)}의 ${line}번째 줄 근처에 문법 오류가 있습니다.`,
+          }
+    },
+    advice: ({ fault }) =>
+      fault === 'indentation'
+        ? {
+            en: 'Check the indentation there: fields of the same level must start in the same column.',
+            ko: '그 부분의 들여쓰기를 확인하세요. 같은 수준의 필드는 같은 열에서 시작해야 합니다.',
+          }
+        : undefined,
+  }),
+  'missing-separator': defineCause<{ object: string }>({
+    summary: 'Two objects have no `---` between them.',
+    basis: 'manifest',
+    title: ({ object }) => ({
+      en: `${code(object)} was not created, because no \`---\` follows it.`,
+      ko: `뒤에 \`---\` 구분선이 없어 ${code(object)} 오브젝트가 생성되지 않았습니다.`,
+    }),
+    advice: () => ({ en: 'The next object overwrites its fields.', ko: '다음 오브젝트가 그 필드를 덮어씁니다.' }),
+  }),
+  'duplicate-object': defineCause<{ object: string; first: string; isSameFile: boolean }>({
+    summary: 'Two different documents define the same object. Across files, this is a warning.',
+    basis: 'manifest',
+    isWarning: ({ isSameFile }) => !isSameFile,
+    title: ({ object }) => ({
+      en: `${code(object)} is defined twice.`,
+      ko: `${code(object)} 오브젝트가 두 번 정의되어 있습니다.`,
+    }),
+    advice: ({ first }) => ({
+      en: `The first is at ${code(first)}. Rename one of them, or merge them.`,
+      ko: `첫 번째 정의는 ${code(first)}에 있습니다. 하나의 이름을 바꾸거나 둘을 합치세요.`,
+    }),
+  }),
+  rejected: defineCause<{ object: string; fault: RejectedFault; field: string }>({
+    summary: 'A document has an unknown, missing, invalid or immutable field, or is denied.',
+    basis: ({ fault }) => (fault === 'simulated' ? 'simulation' : 'manifest'),
+    title: ({ object, fault, field }) => {
+      if (fault === 'unknown')
+        return {
+          en: `${code(object)} has the unknown field ${code(field)}.`,
+          ko: `${code(object)}에 알 수 없는 ${code(field)} 필드가 있습니다.`,
+        }
+      if (fault === 'required')
+        return {
+          en: `${code(object)} lacks the field ${code(field)}.`,
+          ko: `${code(object)}에 ${code(field)} 필드가 없습니다.`,
+        }
+      if (fault === 'immutable')
+        return {
+          en: `The field ${code(field)} of ${code(object)} cannot be changed in this way.`,
+          ko: `${code(object)}의 ${code(field)} 필드는 이렇게 바꿀 수 없습니다.`,
+        }
+      if (fault === 'selector')
+        return {
+          en: `The selector of ${code(object)} does not match the labels of its template.`,
+          ko: `${code(object)}의 셀렉터가 템플릿의 레이블과 맞지 않습니다.`,
+        }
+      return field
+        ? {
+            en: `The field ${code(field)} of ${code(object)} is invalid.`,
+            ko: `${code(object)}의 ${code(field)} 필드가 올바르지 않습니다.`,
+          }
+        : { en: `${code(object)} was rejected.`, ko: `${code(object)} 문서가 거부되었습니다.` }
+    },
+    advice: ({ fault }) => rejectionAdvice[fault],
+  }),
+  kustomization: defineCause<{ file: string }>({
+    summary: 'A kustomization was applied as if it were an object.',
+    basis: 'manifest',
+    title: ({ file }) => ({
+      en: `${code(file)} is a kustomization, not an object.`,
+      ko: `${code(file)} 파일은 오브젝트가 아니라 kustomization입니다.`,
+    }),
+    advice: () => ({
+      en: 'Apply its directory with `kubectl apply -k`.',
+      ko: '`kubectl apply -k`로 디렉터리를 적용하세요.',
+    }),
+  }),
+  'applied-too-early': defineCause<{ kind: string; name: string }>({
+    summary: 'A document comes before its Namespace or CustomResourceDefinition.',
+    basis: 'manifest',
+    title: ({ kind, name }) => ({
+      en: `Documents were applied before the ${kind} ${code(name)} existed.`,
+      ko: `${code(name)} ${koreanKind(kind, 'subject')} 생기기 전에 문서가 적용되었습니다.`,
+    }),
+    advice: () => ({
+      en: 'Apply the file again, and put that document first.',
+      ko: '파일을 다시 적용하고, 그 문서를 맨 앞에 두세요.',
+    }),
+  }),
+  'api-version': defineCause<{ kind: string; apiVersion: string; served: readonly string[] }>({
+    summary: 'The kind is not served in that API version.',
+    basis: 'manifest',
+    title: ({ kind, apiVersion }) => ({
+      en: `This cluster does not serve ${kind} in ${code(apiVersion)}.`,
+      ko: `이 클러스터는 ${code(apiVersion)}의 ${kind} 종류를 제공하지 않습니다.`,
+    }),
+    advice: ({ served }) => ({
+      en: `Use ${codeList(served)}. Its fields may differ.`,
+      ko: `${codeList(served)} 버전을 쓰세요. 필드가 다를 수 있습니다.`,
+    }),
+  }),
+  'unknown-kind': defineCause<{ kind: string; apiVersion: string; similar: string | undefined }>({
+    summary: 'A built-in API group has no such kind.',
+    basis: 'manifest',
+    title: ({ kind, apiVersion }) => ({
+      en: `There is no kind ${code(kind)} in ${code(apiVersion)}.`,
+      ko: `${code(apiVersion)}에는 ${code(kind)} 종류가 없습니다.`,
+    }),
+    advice: ({ similar }) => didYouMean(similar),
+  }),
+  'missing-definition': defineCause<{ kind: string }>({
+    summary: 'No CustomResourceDefinition defines the kind.',
+    basis: 'cluster',
+    title: ({ kind }) => ({
+      en: `No CustomResourceDefinition defines ${code(kind)}.`,
+      ko: `${code(kind)} 종류를 정의하는 커스텀리소스데피니션이 없습니다.`,
+    }),
+  }),
+}

@@ -1,0 +1,79 @@
+import type { Basis, Sentence } from '../../../contract/problems.ts'
+import { type Cause, defineCause } from './cause.ts'
+import { availablePorts, type ContainerName, code, codeList, containerName } from './wording.ts'
+
+const korean = { readiness: '준비성', liveness: '활성', startup: '스타트업' }
+
+export type ProbeType = keyof typeof korean
+
+function probeName(container: ContainerName, type: ProbeType): Sentence {
+  const name = containerName(container)
+  return { en: `The ${type} probe of ${name.en}`, ko: `${name.ko}의 ${korean[type]} 프로브` }
+}
+
+function restartedBy(type: ProbeType): Cause<{ container: ContainerName; basis: Basis; isRefused: boolean }> {
+  return {
+    summary: `A ${type} probe fails, so the container keeps restarting.`,
+    basis: ({ basis }) => basis,
+    title: ({ container }) => ({
+      en: `${probeName(container, type).en} fails, so the kubelet keeps restarting it.`,
+      ko: `${probeName(container, type).ko}가 실패해 kubelet이 계속 재시작합니다.`,
+    }),
+    advice: ({ isRefused }) =>
+      isRefused
+        ? {
+            en: 'Nothing listened on that port in time. A slow server needs a startup probe that allows for its start.',
+            ko: '제시간에 그 포트가 열리지 않았습니다. 느린 서버에는 시작 시간을 기다려 주는 스타트업 프로브가 필요합니다.',
+          }
+        : undefined,
+  }
+}
+
+export const probeCauses = {
+  'probe-port': defineCause<{
+    container: ContainerName
+    type: ProbeType
+    port: string | number
+    ports: readonly (string | number)[]
+    isGuessed?: true
+  }>({
+    summary: 'A probe uses a port that the container does not have.',
+    basis: 'manifest',
+    title: ({ container, type, port, ports, isGuessed }) => {
+      const { en, ko } = probeName(container, type)
+      if (typeof port === 'string')
+        return {
+          en: `${en} uses a port named ${code(port)}, which the container does not have.`,
+          ko: `${ko}가 컨테이너에 없는 ${code(port)} 이름의 포트를 씁니다.`,
+        }
+      return isGuessed
+        ? {
+            en: `${en} uses the undeclared port ${code(port)}, but another probe makes the same request on ${codeList(ports)}.`,
+            ko: `${ko}는 선언되지 않은 ${code(port)} 포트를 쓰지만 다른 프로브는 같은 요청을 ${codeList(ports)} 포트로 보냅니다.`,
+          }
+        : {
+            en: `${en} uses port ${code(port)}, but the program listens on ${codeList(ports)}.`,
+            ko: `${ko}는 ${code(port)} 포트를 쓰지만 프로그램은 ${codeList(ports)} 포트에서 수신합니다.`,
+          }
+    },
+    advice: ({ port, ports }) => (typeof port === 'string' ? availablePorts(ports) : undefined),
+  }),
+  'probe-path': defineCause<{ container: ContainerName; basis: Basis; type: ProbeType; path: string; status: string }>({
+    summary: 'A probe asks for a path that the server does not serve.',
+    basis: ({ basis }) => basis,
+    title: ({ container, type, path, status }) => ({
+      en: `${probeName(container, type).en} asks for ${code(path)} and gets ${status}.`,
+      ko: `${probeName(container, type).ko}가 ${code(path)} 경로를 요청하고 ${status} 응답을 받습니다.`,
+    }),
+  }),
+  'readiness-probe': defineCause<{ container: ContainerName; basis: Basis }>({
+    summary: 'A readiness probe keeps failing.',
+    basis: ({ basis }) => basis,
+    title: ({ container }) => ({
+      en: `The readiness probe of ${containerName(container).en} keeps failing.`,
+      ko: `${containerName(container).ko}의 준비성 프로브가 계속 실패합니다.`,
+    }),
+  }),
+  'liveness-probe': restartedBy('liveness'),
+  'startup-probe': restartedBy('startup'),
+}

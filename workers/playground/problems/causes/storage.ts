@@ -1,0 +1,90 @@
+import type { Sentence } from '../../../contract/problems.ts'
+import type { VolumeMismatch } from '../../../contract/view-models/storage.ts'
+import { defineCause } from './cause.ts'
+import { code, codeList } from './wording.ts'
+
+const mismatches: Readonly<Record<VolumeMismatch, Sentence>> = {
+  taken: { en: 'is bound to another claim', ko: '다른 클레임에 바인딩되어 있습니다' },
+  released: {
+    en: 'is Released, and still reserved for a deleted claim: remove its `claimRef`',
+    ko: 'Released 상태이며 삭제된 클레임에 예약되어 있습니다. `claimRef`를 제거하세요',
+  },
+  class: { en: 'has another class', ko: '클래스가 다릅니다' },
+  size: { en: 'is too small', ko: '용량이 부족합니다' },
+  'access-mode': { en: 'lacks the access mode', ko: '접근 모드가 맞지 않습니다' },
+  'volume-mode': { en: 'has another volume mode', ko: '볼륨 모드가 다릅니다' },
+  labels: { en: 'does not match the selector', ko: '셀렉터와 맞지 않습니다' },
+}
+
+export const storageCauses = {
+  'no-volume': defineCause<{
+    claim: string
+    named?: string
+    closest: { name: string; mismatch: VolumeMismatch } | undefined
+  }>({
+    summary: 'No PersistentVolume suits a claim, or the one that it names is not available.',
+    basis: ({ named, closest }) => (closest && (named || closest.mismatch !== 'taken') ? 'manifest' : 'cluster'),
+    title: ({ claim, named }) =>
+      named
+        ? {
+            en: `The claim ${code(claim)} cannot be bound to the volume ${code(named)}.`,
+            ko: `${code(claim)} 클레임을 ${code(named)} 볼륨에 바인딩할 수 없습니다.`,
+          }
+        : {
+            en: `No PersistentVolume suits the claim ${code(claim)}.`,
+            ko: `${code(claim)} 클레임에 맞는 퍼시스턴트볼륨이 없습니다.`,
+          },
+    advice: ({ closest }) =>
+      closest && {
+        en: `The volume ${code(closest.name)} ${mismatches[closest.mismatch].en}.`,
+        ko: `${code(closest.name)} 볼륨은 ${mismatches[closest.mismatch].ko}.`,
+      },
+  }),
+  'lost-volume': defineCause<{ claim: string }>({
+    summary: 'The volume of a bound claim was deleted.',
+    basis: 'cluster',
+    title: ({ claim }) => ({
+      en: `The volume of the claim ${code(claim)} is gone.`,
+      ko: `${code(claim)} 클레임의 볼륨이 사라졌습니다.`,
+    }),
+  }),
+  'provisioning-failed': defineCause<{ claim: string }>({
+    summary: 'The provisioner refuses a claim, for example for its access mode.',
+    basis: 'cluster',
+    title: ({ claim }) => ({
+      en: `No volume can be provisioned for the claim ${code(claim)}.`,
+      ko: `${code(claim)} 클레임의 볼륨을 프로비저닝할 수 없습니다.`,
+    }),
+  }),
+  'no-provisioner': defineCause<{ provisioner: string; className: string }>({
+    summary: 'The provisioner of a StorageClass is not installed.',
+    basis: 'cluster',
+    title: ({ provisioner, className }) => ({
+      en: `The provisioner ${code(provisioner)} of the StorageClass ${code(className)} is not installed.`,
+      ko: `${code(className)} 스토리지클래스의 ${code(provisioner)} 프로비저너가 설치되어 있지 않습니다.`,
+    }),
+  }),
+  'shared-claim': defineCause<{ claim: string; workloads: readonly string[]; isBlocking: boolean }>({
+    summary:
+      'Pods that may run on different nodes share a `ReadWriteOnce` claim. It is a warning until one cannot start.',
+    basis: 'manifest',
+    isWarning: ({ isBlocking }) => !isBlocking,
+    title: ({ claim, workloads }) => ({
+      en: `Several pods of ${codeList(workloads)} share the claim ${code(claim)}, which only one node can mount.`,
+      ko: `${codeList(workloads)}의 여러 파드가 한 노드에서만 마운트할 수 있는 ${code(claim)} 클레임을 함께 씁니다.`,
+    }),
+    advice: () => ({
+      en: 'Give each pod its own claim, or use `ReadWriteMany`.',
+      ko: '파드마다 클레임을 따로 두거나 `ReadWriteMany` 모드를 쓰세요.',
+    }),
+  }),
+  'unmounted-claim': defineCause<{ claim: string; workload: string }>({
+    summary: 'A pod has a claim that no container mounts.',
+    basis: 'manifest',
+    isWarning: true,
+    title: ({ claim, workload }) => ({
+      en: `No container of ${code(workload)} mounts the claim ${code(claim)}, so it stores nothing there.`,
+      ko: `${code(workload)}의 어떤 컨테이너도 ${code(claim)} 클레임을 마운트하지 않아 그곳에 아무것도 저장하지 않습니다.`,
+    }),
+  }),
+}

@@ -1,0 +1,64 @@
+// A program that fails shows a fault of the manifest only if everything that it ran, read and called was real.
+
+import { listAt, stringAt } from '../../apimachinery/json-value.ts'
+import { parseNotSupported } from '../../apimachinery/not-supported.ts'
+import type { KubeObject } from '../../apimachinery/object.ts'
+import type { Container, Pod, Service } from '../../apis/core/types.ts'
+import type { Basis, Problem } from '../../contract/problems.ts'
+import { type ConfigMap, namedHosts } from '../views/app/named-hosts.ts'
+import { referencesOf } from './pod-references.ts'
+import { isStandInObject, mayRunPods, type Survey } from './survey.ts'
+
+type FailureBasis = { readonly basis: Basis; readonly needs?: Problem['needs'] }
+
+export function failureBasis(survey: Survey, pod: Pod, container: Container, evidence: string): FailureBasis {
+  const namespace = pod.metadata.namespace ?? ''
+  if (parseNotSupported(evidence) || readsStandIn(survey, pod, evidence)) return { basis: 'simulation' }
+  const words = [...(container.command ?? []), ...(container.args ?? [])]
+  const isScript = words.some((word) => /(^|[/.])(ba|a)?sh$/.test(word))
+  const hosts = namedHosts({ ...pod.spec, initContainers: [], containers: [container] }, (name) =>
+    survey.get<ConfigMap>('ConfigMap', namespace, name),
+  ).filter(
+    ({ host, source }) => source === 'args' || evidence.includes(host) || words.some((word) => word.includes(source)),
+  )
+  for (const { host } of hosts) {
+    const service = survey.serviceAt(host, namespace)
+    const name = service ? service.spec.externalName : /\.[a-z]+$/.test(host) && !host.includes('.svc') && host
+    if (name) return { basis: 'cluster', needs: { host: { name } } }
+    if (service && isServedByStandIn(survey, service)) return { basis: 'simulation' }
+  }
+  return { basis: isScript && survey.isStandIn(pod, container) ? 'simulation' : 'manifest' }
+}
+
+/** Also true if it has no workload, because an operator's pods do not exist here. */
+function isServedByStandIn(survey: Survey, service: Service): boolean {
+  const apps = survey.selectedBy(service)
+  if (apps.length === 0) return survey.operands(service.metadata.namespace ?? '').some(mayRunPods)
+  return apps.some(({ pods }) => pods.some((pod) => survey.isGuessed(pod)))
+}
+
+export function webhookConfiguration(
+  survey: Survey,
+  name: string,
+): { object: KubeObject; isStandIn: boolean } | undefined {
+  for (const object of ['Mutating', 'Validating'].flatMap((type) =>
+    survey.context.list(`${type}WebhookConfiguration`),
+  )) {
+    const webhook = listAt(object, 'webhooks').find((one) => stringAt(one, 'name') === name)
+    if (!webhook) continue
+    const target = (key: string): string => stringAt(webhook, 'clientConfig', 'service', key)
+    const service = survey.get<Service>('Service', target('namespace'), target('name'))
+    return { object, isStandIn: service !== undefined && isServedByStandIn(survey, service) }
+  }
+  return undefined
+}
+
+/** A made-up ConfigMap or Secret has only the keys that are named, and placeholders as their values. */
+function readsStandIn(survey: Survey, { spec, metadata }: Pod, evidence: string): boolean {
+  return referencesOf(spec).some(
+    ({ kind, name, key, field }) =>
+      (kind === 'ConfigMap' || kind === 'Secret') &&
+      isStandInObject(survey.get(kind, metadata.namespace ?? '', name)) &&
+      (key === undefined || field.startsWith('volumes') || evidence.includes('stand-in')),
+  )
+}

@@ -1,0 +1,41 @@
+// Reads the field at fault from the API server's error, which kubectl passes on only as text.
+import { jsonTypeOf } from '../../apimachinery/json-type.ts'
+import type { RejectedFault } from './causes/documents.ts'
+
+export function rejectedField(
+  message: string,
+  document: unknown,
+): { readonly fault: RejectedFault; readonly field: string } {
+  // The error of a rejected patch escapes its quotes.
+  const unknown = /unknown field \\?"([^"\\]+)/.exec(message)?.[1]
+  if (unknown) return { fault: 'unknown', field: unknown }
+  const [, found, path, type] =
+    /cannot unmarshal (\w+).*? into Go struct field \w*\.(\S+) of type (\S+)/.exec(message) ?? []
+  if (found && path) {
+    const isUnquoted = type === 'string' && (found === 'number' || found === 'bool')
+    return {
+      fault: isUnquoted ? 'unquoted' : 'other',
+      field: withIndexes(document, path.split('.'), found)?.slice(1) ?? path,
+    }
+  }
+  const unset = /(apiVersion|kind) not set/.exec(message)?.[1]
+  if (unset || message.includes('name may not be empty')) return { fault: 'required', field: unset ?? 'metadata.name' }
+  const [, field = '', detail = ''] = /is invalid:[\s*[]*(?!patch:)([a-z][^\s:]*): (.*)/.exec(message) ?? []
+  if (message.includes('metadata.annotations: Too long')) return { fault: 'too-large', field: '' }
+  if (detail.includes('does not match template')) return { fault: 'selector', field }
+  if (/is immutable|may not change|updates to statefulset spec/.test(detail)) return { fault: 'immutable', field }
+  return { fault: /^Required value(,|$)/.test(detail) ? 'required' : 'other', field }
+}
+
+/** Go leaves out list indexes and map keys: `env.value` becomes `.env[2].value`, where the value is of the type `found`. */
+function withIndexes(value: unknown, path: readonly string[], found: string): string | undefined {
+  if (path.length === 0 && jsonTypeOf(value) === found) return ''
+  if (typeof value !== 'object' || value === null) return undefined
+  const isList = Array.isArray(value)
+  for (const [key, child] of Object.entries(value)) {
+    if (!isList && path.length > 0 && key !== path[0]) continue
+    const rest = withIndexes(child, isList ? path : path.slice(1), found)
+    if (rest !== undefined) return (isList ? `[${key}]` : `.${key}`) + rest
+  }
+  return undefined
+}
