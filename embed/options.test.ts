@@ -1,7 +1,16 @@
 import { expect, test } from 'vitest'
 import { optionsOf } from './options.ts'
 
-const noPlayer = { from: '', to: '', isLooping: false, hasCaptions: false, manifest: '', poster: '', isPlayer: false }
+const noPlayer = {
+  from: '',
+  to: '',
+  isLooping: false,
+  hasCaptions: false,
+  hasConsole: true,
+  manifest: '',
+  poster: '',
+  isPlayer: false,
+}
 
 test('an address without wishes gives the diagram, in the reader’s language, once it is seen', () => {
   expect(optionsOf('', ['ko-KR'])).toEqual({
