@@ -37,11 +37,12 @@ export function getRequest(
   { url, address, path }: HttpTarget,
   headers: readonly HTTPHeader[],
   userAgent: string,
+  mayBeApi = true,
 ): { readonly protocol: Get['name']; readonly request: Get['request'] } {
   const all: Record<string, string> = { 'user-agent': userAgent, accept: '*/*' }
   for (const { name, value } of headers) all[name.toLowerCase()] = value
   const request = { method: 'GET', path, headers: all } as const
-  if (url.startsWith('https:') && apiPort.test(address)) return { protocol: 'kube-api', request }
+  if (mayBeApi && url.startsWith('https:') && apiPort.test(address)) return { protocol: 'kube-api', request }
   return {
     protocol: 'http',
     request: { ...request, body: '', ...(url.startsWith('https:') && { handshake: anyServer }) },

@@ -39,5 +39,11 @@ function httpProbe(
     const timeoutNote = code === 'timeout' ? ' (Client.Timeout exceeded while awaiting headers)' : ''
     done(failure(`Get "${target.url}": ${message}${timeoutNote}`))
   }
-  return () => host.network.ask<Get>(protocol, target.address, request, onResponse, failed, { timeoutMs })
+  // The protocol is a guess from the port, but webhooks and adapters serve plain HTTPS there too.
+  const retryAsHttp = (error: NetworkError) => {
+    if (error.code !== 'reset' || protocol === 'http' || container.name === 'kube-apiserver') return failed(error)
+    const plain = getRequest(target, action.httpHeaders ?? [], 'kube-probe/1.36', false)
+    host.network.ask<Get>(plain.protocol, target.address, plain.request, onResponse, failed, { timeoutMs })
+  }
+  return () => host.network.ask<Get>(protocol, target.address, request, onResponse, retryAsHttp, { timeoutMs })
 }
