@@ -15,5 +15,5 @@ jobs:
         with:
           node-version: 22
       - run: npm ci
-      # For a chart: helm template ./chart | npx --no wheelhouse check - --stand-ins --rehearse
+      # The directory can also be a chart or a kustomization. With a ClusterDescription, pass its file instead of --stand-ins.
       - run: npx --no wheelhouse check k8s/ --recursive --stand-ins --rehearse

@@ -2,7 +2,7 @@
 export type Schema = {
   readonly type?: string | readonly string[]
   readonly title?: string
-  readonly enum?: readonly string[]
+  readonly enum?: readonly (string | boolean)[]
   readonly pattern?: string
   readonly minimum?: number
   readonly maximum?: number

@@ -26,6 +26,19 @@ const object = (more) => ({
 })
 const keys = list('Its only keys. Default: whichever keys are read.', text('a key', '^[\\w.-]+$'))
 
+const storageClass = {
+  ...object(),
+  properties: {
+    name,
+    type: {
+      enum: ['disk', 'shared', 'local'],
+      description:
+        'A disk attaches to one node at a time, and a local volume pins its pod. Default: guessed from the name.',
+    },
+    default: { enum: [true, false], description: 'Whether claims without a class get this one.' },
+  },
+}
+
 const nodePool = mapping(['name'], {
   name: text('a name', `^${word}$`),
   count: count(200, 'The number of nodes. Default: 3.'),
@@ -64,7 +77,7 @@ export const clusterDescriptionSchema = {
     metadata: { type: 'object', properties: { name } },
     nodePools: list('The worker nodes. They replace the default ones.', nodePool),
     namespaces: list('Namespaces that exist already.', name),
-    storageClasses: list('StorageClasses that provision volumes.', name),
+    storageClasses: list('StorageClasses that provision volumes.', storageClass),
     ingressClasses: list('IngressClasses that a controller serves.', name),
     gatewayClasses: list('GatewayClasses that a controller serves.', name),
     priorityClasses: list('PriorityClasses that exist already.', name),

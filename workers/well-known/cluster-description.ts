@@ -15,7 +15,14 @@ export type NodePool = {
   readonly resources?: Readonly<Record<string, number | string>>
 }
 
-export type ListedObject = { readonly name: string; readonly namespace?: string; readonly keys?: readonly string[] }
+export type ListedObject = {
+  readonly name: string
+  readonly namespace?: string
+  readonly keys?: readonly string[]
+  /** This and `default` are for a StorageClass. */
+  readonly type?: 'disk' | 'shared' | 'local'
+  readonly default?: boolean
+}
 export type Acceptance = { readonly cause: string; readonly object?: string; readonly reason: string }
 
 /** The field that lists the objects of each kind. */

@@ -7,6 +7,7 @@ import { nearest } from '../problems/similar-names.ts'
 import { objectStandIn } from '../problems/stand-ins.ts'
 import { type DescribedCluster, entriesOf, entryFor, type Requirement, requirementOf } from './described-cluster.ts'
 import { objectText } from './object-text.ts'
+import { describedClassCommand } from './storage-classes.ts'
 
 type Policy = {
   readonly described: DescribedCluster | undefined
@@ -47,7 +48,9 @@ function judge(finding: Problem, { described, assumes, needsNodes }: Policy): { 
   // The description overrules the guess that a similar name was meant.
   if (entry && (basis !== 'manifest' || missing || needs?.host)) {
     const isCertificate = /^(Ingress|Gateway)$/.test(finding.object.kind)
-    const standIn = missing && !isCertificate && entry.keys && objectStandIn(missing, entry.keys)
+    const standIn = entry.type
+      ? describedClassCommand(entry)
+      : missing && !isCertificate && entry.keys && objectStandIn(missing, entry.keys)
     const file = code(described.file)
     const advice = {
       en: `${file} says that your cluster has it.`,

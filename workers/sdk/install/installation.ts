@@ -12,6 +12,7 @@ import { describedCluster } from '../../playground/check/described-cluster.ts'
 import { draftCluster } from '../../playground/check/draft-cluster.ts'
 import { lacksPools, planPools, poolsFor } from '../../playground/check/node-pools.ts'
 import { objectText } from '../../playground/check/object-text.ts'
+import { defaultClassFor, describedClassCommand } from '../../playground/check/storage-classes.ts'
 import { keyText } from '../../playground/problems/finding.ts'
 import { quote } from '../../playground/problems/stand-ins.ts'
 import type { LiveRun } from '../../playground/rehearsal/settle.ts'
@@ -85,6 +86,14 @@ export class Installation {
     this.#options = { ...options, standIns: options.standIns ?? described !== undefined }
     if (described?.nodePools && lacksPools(context, described.nodePools))
       await this.#setUp(described.nodePools, 'replace')
+    const defaultClass = this.#options.standIns && defaultClassFor(context, objects, described)
+    if (defaultClass) await runOnLaptop(this.#run, describedClassCommand(defaultClass))
+    if (defaultClass && defaultClass.name === 'stand-in')
+      this.#warnings.push({
+        image: '',
+        message:
+          'Claims without a class are assumed to get network storage. A ClusterDescription can name your default class.',
+      })
     if (namespace !== 'default') await runOnLaptop(this.#run, `kubectl create namespace ${namespace} --save-config`)
 
     onProgress?.(`Installing ${objects.length} ${objects.length === 1 ? 'document' : 'documents'}`)

@@ -1,5 +1,5 @@
 // Traces a line of rendered output back to the template or resource file that the user can edit. Neither tool keeps line numbers,
-// so the line is the only one there with the same text or the same key, and otherwise the start of the document.
+// so the line is the one there with the same text or the same key, and otherwise the start of the document.
 import { stringAt } from '../../apimachinery/json-value.ts'
 import { type ManifestFile, readManifests } from '../../clients/kubectl/resource/manifest-reader.ts'
 import type { DirectorySource } from '../api.ts'
@@ -30,7 +30,15 @@ export function originalLine(
     lines.filter((one) => one.text.split(':')[0] === wanted.split(':')[0]),
   ]
   const entry = Object.keys(source.files).find((path) => /^(Chart\.yaml|kustomization(\.ya?ml)?)$/i.test(path)) ?? ''
-  const found = matches.find(({ length }) => length === 1)?.[0] ?? lines[0] ?? { path: entry, line: 1 }
+  // If a template has a key as often as its output does, the two are in the same order.
+  const header = rendered.findLast((one) => one.startsWith('# Source: '))
+  let current = ''
+  const repeats = text.split('\n').flatMap((one, index) => {
+    if (one.startsWith('# Source: ')) current = one
+    return current === header && normalize(one).split(':')[0] === wanted.split(':')[0] ? index + 1 : []
+  })
+  const inOrder = matches[1]?.length === repeats.length ? matches[1][repeats.indexOf(line)] : undefined
+  const found = inOrder ?? matches.find(({ length }) => length === 1)?.[0] ?? lines[0] ?? { path: entry, line: 1 }
   return { file: joinPath(source.directory, found.path), line: found.line }
 }
 

@@ -56,5 +56,7 @@ async function copyDirectory(run: LiveRun, source: DirectorySource, name: string
     ...set.map((one) => `--set ${quote(one)}`),
   ]
   const helm = `helm template ${quote(release)} . -n ${namespace} --include-crds ${flags.join(' ')}`
-  return `cd ~/${name}${root} && ${tool === 'helm' ? helm : 'kubectl kustomize .'}`
+  // As in an install, the chart sees the cluster's API versions. Only without a server can it look up a kind that has no CRD here.
+  const render = tool === 'helm' ? `{ ${helm} --dry-run=server 2>/dev/null || ${helm}; }` : 'kubectl kustomize .'
+  return `cd ~/${name}${root} && ${render}`
 }
