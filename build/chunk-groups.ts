@@ -53,7 +53,7 @@ const workload = anyOf('workers', [
   'playground/explain/causes/causes',
   'playground/traffic/traffic-generator',
   'playground/views/query-view',
-  'playground/walkthrough/walkthrough-player',
+  'playground/story/story-player',
   'runtime/containerd/core/image-programs',
 ])
 

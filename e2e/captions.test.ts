@@ -178,7 +178,7 @@ it.each([
       await run(`kubectl create deployment ${name} --image=nginx && kubectl expose deployment ${name} --port=80`, 500)
     await wait(10_000)
     for (const [kind, types] of [
-      ['pod', 'diagram apiserver workload scheduler node'],
+      ['pod', 'diagram apiserver workload scheduler node diagram'],
       ['rollout', 'diagram workload'],
       ['request', 'diagram'],
       ['request', 'diagram'],

@@ -33,5 +33,7 @@ test('a message opened while time stands: the request, who may send it by which 
 
   // What happened is told in sentences, on the diagram and to those who listen.
   await expect(diagram(page).getByRole('region', { name: 'Caption' })).toBeVisible()
-  await expect(page.getByRole('log', { name: 'Recent activity' })).toContainText(/reports web-\S+ as Ready/)
+  await expect(page.getByRole('log', { name: 'Recent activity' })).toContainText(
+    'Deployment web has 3 of 3 pods Ready.',
+  )
 })

@@ -91,7 +91,7 @@ test('a rolling update, a request, a deleted pod and a node failure each have a 
   for (const [name, count, title] of [
     ['Rolling update', 12, 'The rollout is complete'],
     ['Request to a Service', undefined, 'The pod responds'],
-    ['Deleted pod', 9, 'A controller creates a replacement'],
+    ['Deleted pod', 10, 'A controller creates a replacement'],
   ] as const) {
     await start(name)
     const list = page.getByRole('list', { name })
@@ -170,7 +170,7 @@ test('a walkthrough passes through its views and returns to the diagram, unless 
   await page.setViewportSize({ width: 1366, height: 650 })
   await visit(page)
   await chooseMenuItem(page, 'Views', 'Let walkthroughs switch views')
-  await exec(page, 'kubectl create deployment web --image=nginx; kubectl rollout status deploy/web')
+  await exec(page, 'kubectl create deployment web --image=nginx; kubectl rollout status deploy/web; sleep 3')
   await page.getByRole('tab', { name: 'Steps' }).click()
   const view = page.locator('[data-view]')
   const go = async (title: string) => {
@@ -188,6 +188,7 @@ test('a walkthrough passes through its views and returns to the diagram, unless 
     await expect(view).toHaveAttribute('data-view', name)
     await expect(view.locator('[data-spotlit]', { hasText: spotlit })).toBeInViewport()
   }
+  await go('The desired state is reached')
   await press(page, 'Resume')
   await expect(view).toHaveCount(0)
 

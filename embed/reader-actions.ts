@@ -81,7 +81,6 @@ async function runStep(step: ScriptStep): Promise<void> {
     for (const { message } of await commands.apply(step.text, file, false)) print(`${message}\n`)
     return
   }
-  if (!step.caption) await commands.moveWalkthrough({ type: 'pace-next-command' })
   const stop = onNewTerminalOutput(({ text }) => print(text))
   // Output arrives with frames, which may be later than the exit code.
   await commands

@@ -49,6 +49,8 @@ const slowUnitTests = [
   'e2e/released/format-2-runs.test.ts',
   'e2e/released/released.test.ts',
   'e2e/released/surface-0.3.0.test.ts',
+  'e2e/stories/actions.test.ts',
+  'e2e/stories/stories.property.test.ts',
   'workers/clients/kubectl/examples/examples.test.ts',
   'workers/control-plane/kube-apiserver/hostile-text.test.ts',
   'workers/playground/problems/causes/table.test.ts',

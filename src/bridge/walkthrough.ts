@@ -83,7 +83,7 @@ export async function resumeCluster(): Promise<void> {
 export async function revealSteps<T>(action: Promise<T>): Promise<T> {
   const known = new Set(useWalkthrough.getState().view.lists.map(({ id }) => id))
   const stop = useWalkthrough.subscribe(({ view }) => {
-    if (view.lists.every(({ id }) => known.has(id))) return
+    if (view.lists.every(({ id, kind }) => known.has(id) || kind === 'change' || kind === 'event')) return
     stop()
     // Read only now: a pause just before the action takes a frame to be reported.
     const { speed, playing } = usePlayback.getState()

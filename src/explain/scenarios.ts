@@ -30,7 +30,7 @@ export async function startScenario(kind: ScenarioKind, command?: string): Promi
   useScenario.setState({ command: typeof action === 'string' ? action : '', hasFailed: false }, true)
   if (typeof action !== 'string') return commands.chaos(action)
   await commands.closeTerminal(terminal)
-  await commands.moveWalkthrough({ type: 'pace-next-command' })
+  await commands.moveWalkthrough({ type: 'expect', kind })
   const exitCode = await commands.exec(action, terminal).catch(() => 1)
   if (exitCode !== 0 && useScenario.getState().command === action) useScenario.setState({ hasFailed: true })
 }

@@ -12,7 +12,7 @@ import { StepButtons } from './step-buttons.tsx'
 import './step-list.css'
 
 const problem =
-  /^(warning|unschedulable|no-endpoints|\w+-failed|hop-(?!(rule|dnat|snat|route|tunnel|bridge|policy-allow)$).*)$/
+  /^(warning|unschedulable|no-endpoints|forbidden|rejected|oom-killed|back-off|eviction-refused|drain-blocked|(pod|workload|rollout)-waiting|\w+-failed|hop-(?!(rule|dnat|snat|route|tunnel|bridge|policy-allow)$).*)$/
 
 /** The numbered steps of the current walkthrough. Choosing one shows the cluster at that moment. */
 export function StepList({ isEmbedded = false }: { readonly isEmbedded?: boolean }): ReactNode {
@@ -51,7 +51,7 @@ export function StepList({ isEmbedded = false }: { readonly isEmbedded?: boolean
           const isCurrent = index === current.index
           return (
             <li
-              key={`${key} ${record} ${values['direction']}`}
+              key={`${key} ${record} ${atMs} ${values['direction']}`}
               ref={isCurrent ? scrollIntoList : undefined}
               className={classNames(index > current.index && 'is-ahead', problem.test(key) && 'is-problem')}
               aria-current={isCurrent ? 'step' : undefined}

@@ -34,7 +34,7 @@ export function StepPacing({ sentence, isEmbedded }: Props): ReactNode {
   const isLast = current?.isDone === true && index === current.steps.length - 1
   // In a lesson, the caption has no Next to wait for.
   const hasNext = useLesson(({ mode }) => mode === 'none') && !isEmbedded
-  const isFirstEver = isHeld && hasNext && !isTyped && readLocal(seenKey) === undefined
+  const isFirstEver = isHeld && hasNext && !isTyped && current?.kind !== 'change' && readLocal(seenKey) === undefined
   const waitsForNext = !isLast && isPlaying && (isFirstEver || manualId === id)
   const holdMs = waitsForNext ? Number.POSITIVE_INFINITY : readingTimeMs(sentence)
 

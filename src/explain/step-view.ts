@@ -30,8 +30,8 @@ const phases: Readonly<Record<WalkthroughKind | 'unowned-deletion', readonly Pha
     ['workload', 'create-replica-set', 'scale-up', 'create-job', 'create-pod'],
     ['scheduler', 'unschedulable', 'schedule'],
     ['node', 'kubelet', 'pull', 'image-present', 'init', 'start'],
-    ['pod', 'warning'],
-    ['diagram', 'removed'],
+    ['pod', 'warning', 'exited', 'oom-killed', 'probe-failed'],
+    ['diagram', 'removed', 'preempt', 'endpoint-added', 'service-ready', 'service-empty', 'workload-ready'],
   ],
   rollout: [['workload', 'new-replica-set', 'scale-up', 'scale-down', 'rollout-complete']],
   deletion: [
@@ -45,6 +45,8 @@ const phases: Readonly<Record<WalkthroughKind | 'unowned-deletion', readonly Pha
   request: [['service', 'no-endpoints', 'hop-no-listener', 'hop-policy-deny']],
   'pod-request': [],
   lookup: [],
+  change: [],
+  event: [],
   'node-failure': [
     ['node', 'heartbeats-stop'],
     ['diagram', 'endpoint-removed', 'evict'],
@@ -66,15 +68,20 @@ export function viewOfStep({ kind, subject, steps, index }: Walkthrough, objects
   const order = phases[isUnowned ? 'unowned-deletion' : kind]
   const reached = passed.map((one) => order.findLastIndex(([, ...keys]) => keys.includes(keyOf(one, objects))))
   const [type = 'diagram'] = order[Math.max(...reached)] ?? []
-  const isOutcome = kind === 'rollout' || type === 'service' || step.key === 'warning' || step.key === 'unschedulable'
+  const isOutcome = kind === 'rollout' || type === 'service' || /^(warning|unschedulable|\w+-waiting)$/.test(step.key)
   const about = (view: ViewType, object: Parameters<typeof viewName>[1] | undefined): StepView =>
     object ? { name: viewName(view, object), isOutcome } : diagram
 
-  if (step.key === 'unschedulable') {
-    const claim = String(step.values['claim'] ?? '')
+  // The diagram does not draw claims.
+  const namedClaim = named.find(
+    (object) => object.kind === 'PersistentVolumeClaim' && object.name === step.values['claim'],
+  )
+  if (namedClaim && kind === 'change') return about('storage', namedClaim)
+  if (step.key === 'unschedulable' || (step.key === 'pod-waiting' && step.values['why'] === 'unschedulable')) {
+    const claim = String(passed.findLast(({ key }) => key === 'unschedulable')?.values['claim'] ?? '')
     return claim && pod ? about('storage', { namespace: pod.namespace, name: claim }) : about('scheduler', pod)
   }
-  switch (type) {
+  switch (step.key === 'workload-waiting' && kind === 'pod' ? 'workload' : type) {
     case 'apiserver':
       return { name: type, isOutcome }
     case 'workload':

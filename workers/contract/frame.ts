@@ -12,6 +12,8 @@ export type Frame = {
   readonly nowMs: number
   /** The virtual time that the simulation has reached. It is later than `nowMs` while the past is shown. */
   readonly headMs: number
+  /** The picture is behind only because a story is playing. An input acts at `headMs`, and does not branch. */
+  readonly isTrailing?: boolean
   /** The start of the retained history. */
   readonly recordedFromMs: number
   /** The target of a forward seek, to which the simulation runs at full speed. */

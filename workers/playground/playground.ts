@@ -30,6 +30,7 @@ import type { CompletionSource } from '../os/shell/completion.ts'
 import type { TraceListener } from '../simulation/trace.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
 import type { OutsideHandlers } from './outside-client.ts'
+import { AwaitedInputs, isAction } from './playback/awaited-inputs.ts'
 import { type Surroundings, Timekeeper } from './playback/timekeeper.ts'
 import { columnsOf } from './projection/columns-of.ts'
 import { Projector } from './projection/projector.ts'
@@ -38,9 +39,10 @@ import { openRun } from './saved/open-run.ts'
 import type { Run } from './saved/run.ts'
 import type { RunDriver } from './saved/run-driver.ts'
 import type { RunSaver } from './saved/run-saver.ts'
+import type { StoryPlayer } from './story/story-player.ts'
 import type { FlowLog } from './traffic/flow-log.ts'
+
 import type { ViewContext } from './views/view-context.ts'
-import type { WalkthroughPlayer } from './walkthrough/walkthrough-player.ts'
 
 export class Playground implements ClusterApi {
   /** How `start` opens its run. A standby replaces it. */
@@ -56,9 +58,8 @@ export class Playground implements ClusterApi {
   #saver: RunSaver | undefined
   #savedInputCount = 0
   #time: Timekeeper | undefined
-  #player: WalkthroughPlayer | undefined
-  /** The latest command, until it exits. */
-  #command: Promise<unknown> | undefined
+  #player: StoryPlayer | undefined
+  readonly #awaited = new AwaitedInputs()
 
   constructor(surroundings: Surroundings) {
     this.#surroundings = surroundings
@@ -72,12 +73,13 @@ export class Playground implements ClusterApi {
     const time = new Timekeeper(this.#surroundings, unused, this.#projector, pace, onFrame)
     this.#time = time
     time.pacer.hasTraffic = () => this.trafficFlows.some((flow) => flow.isRunningAt(time.shownMs))
+    time.isAwaited = () => this.#awaited.hasAny(this.#speed === 'story')
     this.#begun.settle()
     // The laptop's programs are a third of the code: they are loaded while the cluster boots.
     const laptop = import('./laptop.ts')
     const reporter = import('../cluster/explain/report-machines.ts')
     // Its chunk also has what the first workload needs: see build/chunk-groups.ts.
-    if (recording.inputs.length > 0) import('./walkthrough/walkthrough-player.ts').catch(() => undefined)
+    if (recording.inputs.length > 0) import('./story/story-player.ts').catch(() => undefined)
     const driver: RunDriver = {
       createCluster: (startMs) => {
         const cluster = (startMs === 0 && unused) || this.#createCluster(recording, startMs)
@@ -212,13 +214,7 @@ export class Playground implements ClusterApi {
   async exec(typed: string, terminal?: TerminalId, isVerbatim = false): Promise<number> {
     const previous = this.inputs.findLast((input) => input.type === 'exec' && (input.terminal ?? 0) === (terminal ?? 0))
     const line = isVerbatim ? typed : expandHistory(typed, previous?.type === 'exec' ? previous.line : undefined)
-    const command = this.#act({ type: 'exec', line, ...(terminal ? { terminal } : {}) }) as Promise<number>
-    const onExit = (): void => {
-      if (this.#command === command) this.#command = undefined
-    }
-    this.#command = command
-    command.then(onExit, onExit)
-    return command
+    return this.#act({ type: 'exec', line, ...(terminal ? { terminal } : {}) }) as Promise<number>
   }
 
   async interrupt(terminal?: TerminalId): Promise<void> {
@@ -309,17 +305,11 @@ export class Playground implements ClusterApi {
     return (await this.#loadPlayer()).move(move)
   }
 
-  async #loadPlayer(): Promise<WalkthroughPlayer> {
+  async #loadPlayer(): Promise<StoryPlayer> {
     if (this.#player) return this.#player
-    const { WalkthroughPlayer } = await import('./walkthrough/walkthrough-player.ts')
+    const { StoryPlayer } = await import('./story/story-player.ts')
     const { cluster, projector, time } = this.#running()
-    this.#player ??= new WalkthroughPlayer(
-      cluster.simulation.trace,
-      projector,
-      time,
-      () => this.#command !== undefined,
-      () => this.inputs,
-    )
+    this.#player ??= new StoryPlayer(cluster.simulation.trace, projector, time, () => this.inputs)
     return this.#player
   }
 
@@ -409,7 +399,14 @@ export class Playground implements ClusterApi {
     return time.inTurn(async () => {
       if (time.isInPast) throw new Error('the past cannot be changed: continue from here first')
       const { cluster } = this.#opened()
+      if (isAction(input)) {
+        time.showPresent()
+        // If its code cannot be loaded, the command still runs, without a story.
+        const player = this.#speed === 'story' ? await this.#loadPlayer().catch(() => undefined) : this.#player
+        player?.beforeAction(input)
+      }
       const handle = this.#opened().submit(input, handlers)
+      this.#awaited.add(input, handle)
       try {
         // Finish everything that is due in this instant, as a replay does.
         await cluster.simulation.agenda.settle()
@@ -435,7 +432,7 @@ function namesIn(projector: Projector): CompletionSource {
   return {
     names: (plural, namespace) => {
       const kind = projector.kinds.withPlural(plural)
-      return [...projector.objects.values()]
+      return [...projector.live.values()]
         .filter(
           ({ object }) => object.kind === kind?.kind && (namespace === '' || object.metadata.namespace === namespace),
         )

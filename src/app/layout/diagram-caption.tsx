@@ -47,7 +47,12 @@ export function DiagramCaption(): ReactNode {
   const steps = isPicture ? (
     <Caption isEmbedded />
   ) : (
-    <Caption idle={booted && idle} sinceMs={stepStartMs} onFirstLesson={openFirstLesson} />
+    <Caption
+      idle={booted && idle}
+      yieldsToIdle={hasBareMachines && !isLesson}
+      sinceMs={stepStartMs}
+      onFirstLesson={openFirstLesson}
+    />
   )
   const outcome = useOutcome()
   const caption =

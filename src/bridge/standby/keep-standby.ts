@@ -37,7 +37,7 @@ export function keepStandby(minReplayMs: number): () => void {
     const isLive = connection.phase === 'live' || connection.phase === 'restored'
     if (isStopped || isRuledOut || !isLive || document.hidden || usePlayback.getState().isAhead) return
     const { stepStartMs } = useLesson.getState()
-    const pastMs = nowMs < headMs ? nowMs : undefined
+    const pastMs = usePlayback.getState().isPast ? nowMs : undefined
     const atMs = standbyTarget({ run: snapshot(), pastMs, stepStartMs, standbyMs: standby?.atMs }, minReplayMs)
     if (atMs === undefined) return release()
     if (atMs === standby?.atMs || atMs >= headMs) return

@@ -4,6 +4,7 @@ import { keepRun, pause } from '../../bridge/commands.ts'
 import { type Excess, excessOf } from '../../state/cluster/cluster-size.ts'
 import { onFrame } from '../../state/cluster/cluster-store.ts'
 import { useConnection } from '../../state/cluster/connection.ts'
+import { usePlayback } from '../../state/time/playback.ts'
 
 export const useSizeWarning = create<{ readonly excess: Excess | undefined }>(() => ({ excess: undefined }))
 
@@ -13,7 +14,7 @@ export function guardClusterSize(): void {
   onFrame((cluster) => {
     const { phase } = useConnection.getState().connection
     const isOpen = phase === 'live' || phase === 'restored'
-    if (isOpen && cluster.nowMs < cluster.headMs) return
+    if (isOpen && usePlayback.getState().isPast) return
     const excess = isOpen ? excessOf(cluster) : undefined
     if (hasWarned === (excess !== undefined)) return
     hasWarned = !hasWarned

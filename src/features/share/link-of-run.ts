@@ -3,12 +3,13 @@ import { currentCluster } from '../../state/cluster/cluster-store.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
 import { currentPageView } from '../../state/storage/page-view.ts'
 import { useSession } from '../../state/storage/session.ts'
+import { usePlayback } from '../../state/time/playback.ts'
 import { packRun, type SharedRun } from './run-link.ts'
 
 /** A link to the current run, at the moment that is shown. */
 export async function linkOfRun(hasView: boolean): Promise<{ readonly link: string; readonly run: SharedRun }> {
-  const { nowMs, headMs } = currentCluster()
-  const view = { ...(hasView && currentPageView()), ...(nowMs < headMs && { atMs: nowMs }) }
+  const { nowMs } = currentCluster()
+  const view = { ...(hasView && currentPageView()), ...(usePlayback.getState().isPast && { atMs: nowMs }) }
   const run = { recording: await recording(), view, name: useSession.getState().name }
   const page = location.href.replace(useLesson.getState().isTalk ? /[?#].*$/ : /#.*$/, '')
   return { link: `${page}${await packRun(run)}`, run }

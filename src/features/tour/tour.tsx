@@ -30,7 +30,8 @@ export function Tour({ onDeploy, onFirstLesson }: Props): ReactNode {
   useEffect(
     () =>
       useWalkthrough.subscribe(({ view }, before) => {
-        if (view.lists.at(-1)?.id !== before.view.lists.at(-1)?.id) endTour()
+        const latest = view.lists.at(-1)
+        if (latest?.id !== before.view.lists.at(-1)?.id && latest?.kind !== 'event') endTour()
       }),
     [],
   )

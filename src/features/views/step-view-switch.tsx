@@ -21,6 +21,8 @@ export function StepViewSwitch(): null {
         }
         return
       }
+      // Only the named walkthroughs take the user out of a view.
+      if (current.kind === 'event' || (current.kind === 'change' && shown !== homeView && shown !== last.name)) return
       // A user who has left this walkthrough's view is not taken back to it.
       if (current.id === last.list && (current.index === last.index || shown !== last.name)) return
       const { name, isOutcome } = viewOfStep(current, currentCluster().objects)

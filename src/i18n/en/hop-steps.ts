@@ -1,10 +1,7 @@
 // What a kernel does with the first packet of a traced request.
-import type { Fact } from '../../../workers/contract/causes.ts'
 import type { HopStepKey } from '../../../workers/contract/walkthrough.ts'
+import { type Step, step } from '../step.ts'
 
-type Step = { readonly title: string; readonly text: (v: Fact['values']) => string }
-
-const step = (title: string, text: Step['text']): Step => ({ title, text })
 const waits = 'The client gets no response.'
 
 export const hopSteps: Readonly<Record<HopStepKey, Step>> = {

@@ -1,20 +1,19 @@
-import type { Fact } from '../../../workers/contract/causes.ts'
 import type { Topic } from '../../../workers/contract/lesson.ts'
 import type { WalkthroughStepKey } from '../../../workers/contract/walkthrough.ts'
+import { pick, type Step, step } from '../step.ts'
+import { actSteps } from './act-steps.ts'
 import { plainError } from './errors.ts'
 import { hopSteps } from './hop-steps.ts'
-
-type Step = { readonly title: string; readonly text: (v: Fact['values']) => string }
-
-const step = (title: string, text: Step['text']): Step => ({ title, text })
-const count = (n: unknown, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`
+import { resultSteps } from './result-steps.ts'
+import { actor, andMore, count } from './step-phrases.ts'
 
 const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
-  send: step(
-    'kubectl sends the request',
-    (v) =>
-      `kubectl asks the API server to ${v['method'] === 'POST' ? 'create' : 'apply your changes to'} ${v['kind']} ${v['name']}.`,
-  ),
+  ...actSteps,
+  ...resultSteps,
+  send: step('kubectl sends the request', (v) => {
+    const change = `${v['value'] ? 'set' : 'change'} ${v['fields']} of`
+    return `${actor(v)} asks the API server to ${v['method'] === 'POST' ? 'create' : change} ${v['kind']} ${v['name']}${v['value'] ? ` to ${v['value']}` : ''}.`
+  }),
   admit: step(
     'The API server checks it',
     () => 'The API server checks who you are and what you may do, then runs admission and validation.',
@@ -27,17 +26,21 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
     'A controller creates a ReplicaSet',
     (v) => `The ${v['ownerKind']} controller notices and creates a ReplicaSet for ${count(v['to'], 'replica')}.`,
   ),
-  'create-job': step('A controller creates a Job', (v) => `The ${v['ownerKind']} controller creates Job ${v['name']}.`),
+  'create-job': step(
+    'A controller creates a Job',
+    (v) => `The schedule “${v['schedule']}” is due, so the CronJob controller creates Job ${v['name']}.`,
+  ),
   'create-pod': step(
     'A controller creates the pod',
-    (v) => `The ${v['ownerKind']} controller finds too few pods and creates ${v['name']}. It is Pending.`,
+    (v) =>
+      `The ${v['ownerKind']} controller finds ${pick(v['ownerKind'], { DaemonSet: 'a node without its pod', Job: 'work to do' }, 'too few pods')} and creates ${v['name']}${andMore(v) ? `, the first of ${v['count']}` : ''}. It is Pending.`,
   ),
   schedule: step('The scheduler filters and scores', (v) =>
     v['feasible'] === 1
       ? `The scheduler filters the nodes: only ${v['node']} fits, so no scoring is needed.`
       : `The scheduler filters the nodes (${v['feasible']} of ${v['evaluated']} fit), scores them, and picks ${v['node']}.`,
   ),
-  unschedulable: step('No node fits', (v) => `The pod stays Pending. The scheduler reports: ${v['message']}`),
+  unschedulable: step('No node fits', (v) => `The scheduler finds no node for the pod: ${v['message']}`),
   bind: step(
     'The scheduler binds the pod',
     (v) => `The scheduler binds the pod to ${v['node']} through the API server. It never contacts the node.`,
@@ -66,7 +69,10 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
     'The pod is Ready',
     (v) => `The kubelet reports ${v['name']} as Ready. It can now receive traffic at ${v['ip']}.`,
   ),
-  finished: step('The pod has finished', (v) => `Pod ${v['name']} ends in the phase ${v['phase']}.`),
+  finished: step(
+    'The pod has finished',
+    (v) => `Pod ${v['name']} has ended in the phase ${v['phase']}, and is not restarted.`,
+  ),
   warning: step('A warning is reported', (v) => `Warning for ${v['name']}: ${plainError(v['message'])}`),
 
   'new-replica-set': step(
@@ -82,7 +88,7 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   'scale-down': step(
     'The old ReplicaSet scales down',
     (v) =>
-      `${v['strategy'] === 'Recreate' ? 'With Recreate, old pods stop first:' : 'Enough pods are available, so'} the old ReplicaSet scales down from ${v['from']} to ${v['to']}.`,
+      `${v['strategy'] === 'Recreate' ? 'With Recreate, old pods stop first:' : v['isUnavailable'] ? 'It has pods that are not available, so' : 'Enough pods are available, so'} the old ReplicaSet scales down from ${v['from']} to ${v['to']}.`,
   ),
   repeat: step('The same steps repeat', () => 'This continues until every replica runs the new version.'),
   'rollout-complete': step(
@@ -93,7 +99,7 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
 
   'send-delete': step(
     'kubectl asks to delete the pod',
-    (v) => `kubectl asks the API server to ${v['method'] === 'POST' ? 'evict' : 'delete'} pod ${v['name']}.`,
+    (v) => `${actor(v)} asks the API server to ${v['method'] === 'POST' ? 'evict' : 'delete'} pod ${v['name']}.`,
   ),
   terminating: step(
     'The pod is Terminating',
@@ -101,7 +107,8 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   ),
   'endpoint-removed': step(
     'The Service stops using a pod',
-    (v) => `Pod ${v['name']} is no longer a ready endpoint of Service ${v['service']}.`,
+    (v) =>
+      `Pod ${v['name']} is no longer a ready endpoint of Service ${v['service']}${v['isUnselected'] ? ', whose selector does not match it' : ''}.`,
   ),
   stop: step(
     'The old container stops',
@@ -212,6 +219,12 @@ const without = {
     unschedulable: () => 'The pod stays Pending, because no node can take it.',
   },
   replicasets: {
+    shrink: (v) => `A controller notices, and asks for ${count(v['to'], 'pod')}.`,
+    'delete-pod': (v) => `A controller deletes ${v['name']}${andMore(v)}.`,
+    collect: (v) =>
+      `The cluster deletes ${v['kind'] === 'Pod' ? v['name'] : 'what belonged to it'} too, because its owner was deleted.`,
+    release: (v) => `The labels of ${v['name']} no longer match, so its controller releases it.`,
+    adopt: (v) => `The labels of ${v['name']} match, so a controller adopts it.`,
     'create-replica-set': (v) => `A controller notices, and asks for ${count(v['to'], 'pod')}.`,
     'create-pod': (v) => `A controller finds too few pods and creates ${v['name']}.`,
     replace: (v) => `A controller finds a pod missing and creates a new one, ${v['name']}.`,
@@ -232,11 +245,17 @@ export const steps = {
     'pod-request': 'Request to a pod',
     lookup: 'Name lookup',
     'node-failure': 'Node failure',
+    change: 'Your action',
+    event: 'In the cluster',
   },
   caption: 'Caption',
   next: 'Next',
   back: 'Back',
   resume: 'Resume',
+  skip: 'Skip',
+  skipHint: 'Skip these steps, and show the cluster as it is now',
+  behind: 'Replay',
+  behindHint: 'The picture is behind the cluster. Your next command acts in the present.',
   hold: 'Hold',
   holdHint: 'Stay on this step',
   autoPlay: 'Autoplay',
@@ -250,7 +269,6 @@ export const steps = {
   why: 'Why?',
   glossary: 'Open the glossary',
   empty: 'Apply a manifest or choose a walkthrough. Each step that the cluster takes is listed here.',
-  finished: (title: string) => `${title}. Finished; press Back to review the steps.`,
   failed: 'The command failed.',
   powerOn: (node: string) => `Power on ${node}`,
   retry: 'Run it in the terminal to see why',

@@ -1,9 +1,7 @@
 import type { hopSteps as english } from '../en/hop-steps.ts'
+import { step } from '../step.ts'
 import { josa } from './josa.ts'
 
-type Step = (typeof english)['hop-rule']
-
-const step = (title: string, text: Step['text']): Step => ({ title, text })
 const waits = '클라이언트는 응답을 받지 못합니다.'
 
 export const hopSteps: typeof english = {

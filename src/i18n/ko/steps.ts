@@ -1,20 +1,21 @@
 import type { steps as english } from '../en/steps.ts'
+import { step } from '../step.ts'
+import { actSteps } from './act-steps.ts'
 import { plainError } from './errors.ts'
 import { hopSteps } from './hop-steps.ts'
 import { josa } from './josa.ts'
 import { kindName } from './kind-name.ts'
-
-type Step = (typeof english)['sentences']['send']
-
-const step = (title: string, text: Step['text']): Step => ({ title, text })
+import { resultSteps } from './result-steps.ts'
+import { actor, object, pods } from './step-phrases.ts'
 
 export const steps: typeof english = {
   sentences: {
-    send: step(
-      'kubectl이 요청 전송',
-      (v) =>
-        `kubectl이 API 서버에 ${v['name']} ${kindName(v['kind'])} ${v['method'] === 'POST' ? '생성을' : '변경을'} 요청합니다.`,
-    ),
+    ...actSteps,
+    ...resultSteps,
+    send: step('kubectl이 요청 전송', (v) => {
+      const change = `의 ${v['fields']} 값을 ${v['value'] ? josa`${v['value']}로 ` : ''}바꾸도록`
+      return josa`${actor(v)}가 API 서버에 ${object(v)}${v['method'] === 'POST' ? ' 생성을' : change} 요청합니다.`
+    }),
     admit: step(
       'API 서버가 요청 검사',
       () => 'API 서버가 요청자의 신원과 권한을 확인한 뒤 어드미션과 유효성 검사를 수행합니다.',
@@ -29,19 +30,19 @@ export const steps: typeof english = {
     ),
     'create-job': step(
       '컨트롤러가 잡 생성',
-      (v) => `${kindName(v['ownerKind'])} 컨트롤러가 ${v['name']} 잡을 만듭니다.`,
+      (v) => `“${v['schedule']}” 일정이 되어 크론잡 컨트롤러가 ${v['name']} 잡을 만듭니다.`,
     ),
     'create-pod': step(
       '컨트롤러가 파드 생성',
       (v) =>
-        josa`파드가 부족하므로 ${kindName(v['ownerKind'])} 컨트롤러가 ${v['name']}를 만듭니다. 아직 Pending 상태입니다.`,
+        josa`파드가 부족하므로 ${kindName(v['ownerKind'])} 컨트롤러가 ${pods(v)}를 만듭니다. 아직 Pending 상태입니다.`,
     ),
     schedule: step('스케줄러가 필터링과 점수 계산', (v) =>
       v['feasible'] === 1
         ? `스케줄러의 필터를 ${v['node']} 노드만 통과해 점수를 매길 필요가 없습니다.`
         : josa`스케줄러가 노드를 필터링하고(${v['evaluated']}개 중 ${v['feasible']}개 통과) 점수를 매겨 ${v['node']}를 고릅니다.`,
     ),
-    unschedulable: step('알맞은 노드 없음', (v) => `파드가 Pending 상태에 머뭅니다. 스케줄러 메시지: ${v['message']}`),
+    unschedulable: step('알맞은 노드 없음', (v) => `스케줄러가 파드에 맞는 노드를 찾지 못합니다. ${v['message']}`),
     bind: step(
       '스케줄러가 파드 바인딩',
       (v) => `스케줄러가 API 서버를 통해 파드를 ${v['node']}에 바인딩합니다. 노드와 직접 통신하지는 않습니다.`,
@@ -64,7 +65,7 @@ export const steps: typeof english = {
       '파드 준비 완료',
       (v) => josa`kubelet이 ${v['name']}를 Ready로 보고합니다. 이제 ${v['ip']}에서 트래픽을 받을 수 있습니다.`,
     ),
-    finished: step('파드 종료', (v) => `${v['name']} 파드가 ${v['phase']} 상태로 끝났습니다.`),
+    finished: step('파드 종료', (v) => `${v['name']} 파드가 ${v['phase']} 상태로 끝났으며 재시작되지 않습니다.`),
     warning: step('경고 발생', (v) => `${v['name']} 경고: ${plainError(v['message'])}`),
 
     'new-replica-set': step(
@@ -79,7 +80,7 @@ export const steps: typeof english = {
     'scale-down': step(
       '이전 레플리카셋 축소',
       (v) =>
-        `${v['strategy'] === 'Recreate' ? 'Recreate 전략이므로 먼저' : '사용 가능한 파드가 충분하므로'} 이전 레플리카셋을 ${v['from']}개에서 ${v['to']}개로 줄입니다.`,
+        `${v['strategy'] === 'Recreate' ? 'Recreate 전략이므로 먼저' : v['isUnavailable'] ? '사용할 수 없는 파드가 있어' : '사용 가능한 파드가 충분하므로'} 이전 레플리카셋을 ${v['from']}개에서 ${v['to']}개로 줄입니다.`,
     ),
     repeat: step('같은 과정 반복', () => '모든 레플리카가 새 버전이 될 때까지 이 과정을 반복합니다.'),
     'rollout-complete': step(
@@ -89,7 +90,8 @@ export const steps: typeof english = {
 
     'send-delete': step(
       'kubectl이 파드 삭제 요청',
-      (v) => `kubectl이 API 서버에 ${v['name']} 파드 ${v['method'] === 'POST' ? '축출을' : '삭제를'} 요청합니다.`,
+      (v) =>
+        josa`${actor(v)}가 API 서버에 ${v['name']} 파드 ${v['method'] === 'POST' ? '축출을' : '삭제를'} 요청합니다.`,
     ),
     terminating: step(
       '파드 종료 시작',
@@ -97,7 +99,8 @@ export const steps: typeof english = {
     ),
     'endpoint-removed': step(
       '서비스에서 파드 제외',
-      (v) => `${v['name']} 파드가 ${v['service']} 서비스의 준비된 엔드포인트에서 빠집니다.`,
+      (v) =>
+        `${v['isUnselected'] ? '셀렉터와 맞지 않아 ' : ''}${v['name']} 파드가 ${v['service']} 서비스의 준비된 엔드포인트에서 빠집니다.`,
     ),
     stop: step(
       '기존 컨테이너 중지',
@@ -204,6 +207,11 @@ export const steps: typeof english = {
       unschedulable: () => '받아 줄 노드가 없어 파드가 Pending 상태에 머뭅니다.',
     },
     replicasets: {
+      shrink: (v) => `컨트롤러가 이를 감지하고 파드 ${v['to']}개를 요청합니다.`,
+      'delete-pod': (v) => `컨트롤러가 ${pods(v)}를 삭제합니다.`,
+      collect: (v) => `소유자가 삭제되어 ${v['kind'] === 'Pod' ? `${v['name']} 파드` : '딸린 오브젝트'}도 삭제됩니다.`,
+      release: (v) => `${v['name']}의 레이블이 달라져 컨트롤러가 소유권을 내려놓습니다.`,
+      adopt: (v) => `${v['name']}의 레이블이 일치해 컨트롤러가 소유자가 됩니다.`,
       'create-replica-set': (v) => `컨트롤러가 이를 감지하고 파드 ${v['to']}개를 요청합니다.`,
       'create-pod': (v) => `파드가 부족하므로 컨트롤러가 ${v['name']} 파드를 만듭니다.`,
       replace: (v) => `파드가 하나 없어져 컨트롤러가 ${v['name']} 파드를 새로 만듭니다.`,
@@ -220,11 +228,17 @@ export const steps: typeof english = {
     'pod-request': '파드 요청',
     lookup: '이름 조회',
     'node-failure': '노드 장애',
+    change: '내 작업',
+    event: '클러스터에서 일어난 일',
   },
   caption: '자막',
   next: '다음',
   back: '이전',
   resume: '계속 실행',
+  skip: '건너뛰기',
+  skipHint: '단계를 건너뛰고 클러스터의 현재 상태를 봅니다',
+  behind: '다시 보기',
+  behindHint: '그림이 클러스터보다 늦습니다. 다음 명령은 현재 상태에 적용됩니다.',
   hold: '멈춤',
   holdHint: '이 단계에 머뭅니다',
   autoPlay: '자동 진행',
@@ -238,7 +252,6 @@ export const steps: typeof english = {
   why: '왜?',
   glossary: '용어집 열기',
   empty: '매니페스트를 적용하거나 아래에서 주제를 고르세요. 클러스터가 거치는 단계가 여기에 차례로 표시됩니다.',
-  finished: (title) => `${title}. 완료되었습니다. 이전을 눌러 다시 볼 수 있습니다.`,
   failed: '명령이 실패했습니다.',
   powerOn: (node) => `${node} 전원 켜기`,
   retry: '터미널에서 실행해 원인 보기',

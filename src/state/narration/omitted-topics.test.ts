@@ -1,10 +1,9 @@
 import { expect, it } from 'vitest'
-import type { Fact } from '../../../workers/contract/causes.ts'
 import type { Captions } from '../../../workers/contract/lesson.ts'
 import type { WalkthroughStepKey } from '../../../workers/contract/walkthrough.ts'
 import { steps as en } from '../../i18n/en/steps.ts'
 import { steps as ko } from '../../i18n/ko/steps.ts'
-import { isOmittedEvent, stepSentence } from './omitted-topics.ts'
+import { stepSentence } from './omitted-topics.ts'
 
 const captions: Captions = { isShown: true, omitted: ['probes', 'replicasets', 'taints'] }
 const values = { ownerKind: 'ReplicaSet', message: '1 node(s) had untolerated taint(s)' }
@@ -17,6 +16,11 @@ const keys: readonly WalkthroughStepKey[] = [
   'scale-down',
   'unschedulable',
   'taint',
+  'shrink',
+  'delete-pod',
+  'collect',
+  'release',
+  'adopt',
 ]
 
 it.each(keys)('words the step %s without an omitted topic, in both languages', (key) => {
@@ -25,14 +29,4 @@ it.each(keys)('words the step %s without an omitted topic, in both languages', (
     expect(stepSentence({ key, values }, text, undefined)).toMatch(terms)
     expect(stepSentence({ key, values }, text, captions)).not.toMatch(terms)
   }
-})
-
-it.each<[Fact, boolean]>([
-  [{ key: 'unschedulable', values }, true],
-  [{ key: 'scale', values: { kind: 'Deployment', replicaSet: 'shop-1' } }, true],
-  [{ key: 'created', values: { kind: 'ReplicaSet' } }, true],
-  [{ key: 'created', values: { kind: 'Pod' } }, false],
-])('omits the event %j: %s', (fact, isOmitted) => {
-  expect(isOmittedEvent(fact, captions)).toBe(isOmitted)
-  expect(isOmittedEvent(fact, undefined)).toBe(false)
 })

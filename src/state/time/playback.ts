@@ -10,8 +10,10 @@ export type Playback = {
   readonly rate: number
   readonly seed: number
   readonly booted: boolean
-  /** What is shown is not the newest that the cluster has come to. */
+  /** The user has gone back in time, where an action branches. */
   readonly isPast: boolean
+  /** The picture is behind only because a story is playing. */
+  readonly isTrailing: boolean
   /** The cluster runs ahead as fast as can be. */
   readonly isAhead: boolean
   readonly hasTraffic: boolean
@@ -24,6 +26,7 @@ export const usePlayback = create<Playback>(() => ({
   seed: 0,
   booted: false,
   isPast: false,
+  isTrailing: false,
   isAhead: false,
   hasTraffic: false,
 }))
@@ -39,7 +42,8 @@ export function followPlayback(frame: Frame, wallMs: number): void {
     rate,
     seed,
     booted,
-    isPast: nowMs < headMs,
+    isPast: nowMs < headMs && !frame.isTrailing,
+    isTrailing: frame.isTrailing ?? false,
     isAhead: goalMs !== undefined,
     hasTraffic: frame.hasTraffic ?? false,
   }

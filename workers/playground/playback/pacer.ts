@@ -8,6 +8,26 @@ import type { Speed } from '../../contract/playback.ts'
  */
 export type Tale = { readonly arrivesAtMs: number; readonly tookMs: number; readonly screenMs: number }
 
+/** How Auto speed is to go on. */
+export type Pace = {
+  /** The virtual time that must not be passed for now. */
+  readonly limitMs: number | undefined
+  /** User-caused messages pass this much faster than their own screen time. With Infinity they slow nothing down. */
+  readonly boost: number
+  /** A story waits for its next step, so time stays fast however long that takes. */
+  readonly isUnderWay?: boolean
+}
+
+export type Director = {
+  pace(wallMs: number): Pace
+  /** Grows with each new step. */
+  readonly cueCount: number
+}
+
+const undirected: Pace = { limitMs: undefined, boost: 1 }
+/** At a fixed speed, a picture that trails the simulation gains on it by this factor. */
+const catchUpFactor = 2
+
 /** Virtual ms per real ms at Auto speed, between user-caused messages. */
 const storyQuietRate = 12
 /** The same while requests are sent: an outage of ten seconds must be long enough to see. */
@@ -20,8 +40,6 @@ const storyOverMs = 120_000
  */
 const maxCatchUpMs = 1_000
 
-/** A walkthrough holds each of its steps, so the messages between them pass this much faster. */
-const walkthroughBoost = 5
 /** The rate reported while a step is held. Zero would mean paused. */
 const heldRate = 1e-6
 
@@ -34,12 +52,12 @@ const slowestRates = { before: 0.05, after: 0.001 }
 
 export class Pacer {
   speed: Speed = 1
-  /** At Auto speed: the virtual time that a walkthrough allows for now, or undefined if none is under way. */
-  limit: (wallMs: number) => number | undefined = () => undefined
+  director: Director | undefined
+  isTrailing: () => boolean = () => false
   hasTraffic: () => boolean = () => false
   /** The virtual time around which playback slows down, at any speed. */
   momentMs: number | undefined
-  #limitMs: number | undefined
+  #pace = undirected
   #lastWallMs = 0
 
   /** Restarts the wall-clock measurement, at the start and after a pause. */
@@ -47,19 +65,41 @@ export class Pacer {
     this.#lastWallMs = wallMs
   }
 
+  /** Asks the director how to go on. That can change the time shown. */
+  direct(wallMs: number): void {
+    this.#pace = (this.speed === 'story' && this.director?.pace(wallMs)) || undirected
+  }
+
+  get slowsForMessages(): boolean {
+    return this.speed === 'story' && Number.isFinite(this.#pace.boost)
+  }
+
+  /** Nothing is being shown slowly, so the picture has no reason to trail. */
+  get isFree(): boolean {
+    return this.momentMs === undefined && this.#pace.limitMs === undefined && !this.slowsForMessages
+  }
+
+  /** How far the simulation is to run by real time `wallMs` for a command that is waited for. Call it before `target`. */
+  commandStrideMs(wallMs: number): number {
+    return this.#elapsedMs(wallMs) * (this.speed === 'story' ? 1 : Math.min(1, this.speed))
+  }
+
   /** The virtual time to reach by real time `wallMs`. */
   target(nowMs: number, wallMs: number, tale: Tale): number {
-    const elapsedMs = Math.min(Math.max(0, wallMs - this.#lastWallMs), maxCatchUpMs)
+    const elapsedMs = this.#elapsedMs(wallMs)
     this.#lastWallMs = wallMs
-    this.#limitMs = this.speed === 'story' ? this.limit(wallMs) : undefined
     const { momentMs = 0 } = this
     const target = Math.min(
       nowMs + elapsedMs * this.rate(nowMs, tale),
-      this.#limitMs ?? Number.POSITIVE_INFINITY,
+      this.#pace.limitMs ?? Number.POSITIVE_INFINITY,
       nowMs < momentMs ? momentMs : Number.POSITIVE_INFINITY,
     )
     // Never pass the arrival of the message that time is slowed for.
-    return this.speed === 'story' && nowMs < tale.arrivesAtMs ? Math.min(target, tale.arrivesAtMs) : target
+    return this.slowsForMessages && nowMs < tale.arrivesAtMs ? Math.min(target, tale.arrivesAtMs) : target
+  }
+
+  #elapsedMs(wallMs: number): number {
+    return Math.min(Math.max(0, wallMs - this.#lastWallMs), maxCatchUpMs)
   }
 
   /** The current rate, in virtual ms per real ms. */
@@ -70,18 +110,14 @@ export class Pacer {
   }
 
   #usualRate(nowMs: number, tale: Tale): number {
-    if (this.speed !== 'story') return this.speed
+    if (this.speed !== 'story') return this.speed * (this.isTrailing() ? catchUpFactor : 1)
     return Math.min(this.#autoRate(nowMs, tale), this.hasTraffic() ? trafficQuietRate : Number.POSITIVE_INFINITY)
   }
 
-  #autoRate(nowMs: number, tale: Tale): number {
-    if (this.#limitMs === undefined) return storyRate(nowMs, tale)
-    if (this.#limitMs <= nowMs) return heldRate
-    return nowMs < tale.arrivesAtMs ? walkthroughBoost * storyRate(nowMs, tale) : storyQuietRate
+  #autoRate(nowMs: number, { arrivesAtMs, tookMs, screenMs }: Tale): number {
+    const { limitMs = Number.POSITIVE_INFINITY, boost, isUnderWay } = this.#pace
+    if (limitMs <= nowMs) return heldRate
+    if (nowMs < arrivesAtMs) return Math.min(storyQuietRate, (boost * Math.max(tookMs, 0.02)) / screenMs)
+    return isUnderWay || this.isTrailing() || nowMs - arrivesAtMs < storyOverMs ? storyQuietRate : 1
   }
-}
-
-function storyRate(nowMs: number, { arrivesAtMs, tookMs, screenMs }: Tale): number {
-  if (nowMs < arrivesAtMs) return Math.min(storyQuietRate, Math.max(tookMs, 0.02) / screenMs)
-  return nowMs - arrivesAtMs < storyOverMs ? storyQuietRate : 1
 }

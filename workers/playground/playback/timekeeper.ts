@@ -2,7 +2,8 @@
 // are run and shown, never what happens.
 //
 // Operations that move time or act on the cluster run one at a time, through `inTurn`. While the past is shown, the
-// simulation stands still.
+// simulation stands still. The exception is a picture that only trails: a command that is waited for runs on in real
+// time, however slowly its story is shown, and the next action catches up instead of branching.
 import type { Cluster } from '../../cluster/cluster.ts'
 import type { Frame } from '../../contract/frame.ts'
 import type { Speed, StepGoal } from '../../contract/playback.ts'
@@ -51,6 +52,10 @@ export class Timekeeper {
   readonly pacer = new Pacer()
   /** Virtual time stands still while these are served. */
   downloads: DownloadQueue | undefined
+  /** Whether someone waits for the output of a command. */
+  isAwaited: () => boolean = () => false
+  /** Counts the moves of the time shown, except those of playing at Auto speed. */
+  jumps = 0
   readonly #surroundings: Surroundings
   #cluster: Cluster
   #projector: Projector
@@ -59,6 +64,7 @@ export class Timekeeper {
   #playing = false
   /** The past time that is shown, or undefined for the present. */
   #pastMs: number | undefined
+  #trails = false
   #goalMs: number | undefined
   /** While a format 1 run is converted: how far it is, and when that was last reported, in real time. */
   #conversion: { readonly fraction: number; readonly reportedAtMs: number } | undefined
@@ -86,6 +92,7 @@ export class Timekeeper {
     this.#projector = projector
     this.#onFrame = onFrame
     this.pacer.speed = speed
+    this.pacer.isTrailing = () => this.isTrailing
     this.#playing = playing
   }
 
@@ -93,6 +100,7 @@ export class Timekeeper {
   attach(cluster: Cluster, projector: Projector): void {
     this.#cluster = cluster
     this.#projector = projector
+    this.pacer.director = undefined
     this.#terminal.length = 0
     this.#frameNumber = 0
   }
@@ -131,8 +139,21 @@ export class Timekeeper {
     return this.#playing
   }
 
+  /** The user has gone back in time. */
   get isInPast(): boolean {
-    return this.#pastMs !== undefined
+    return this.#pastMs !== undefined && !this.#trails
+  }
+
+  get isTrailing(): boolean {
+    return this.#pastMs !== undefined && this.#trails
+  }
+
+  /** Moves the picture to a recorded time without leaving the present. Returns the time shown. */
+  trailFrom(atMs: number): number {
+    const targetMs = Math.max(atMs, this.#projector.history.fromMs)
+    if (targetMs < this.shownMs) this.#toPast(targetMs, !this.isInPast)
+    else if (this.#pastMs !== undefined) this.#goOn(this.#pastMs, targetMs)
+    return this.shownMs
   }
 
   print(output: TerminalOutput): void {
@@ -174,9 +195,10 @@ export class Timekeeper {
       const { nextMoment } = await import('./moments.ts')
       const next = this.#pastMs === undefined ? undefined : nextMoment(this.#projector.history, this.#pastMs, goal)
       let isThere = true
+      this.jumps++
       if (this.#pastMs !== undefined && next !== undefined && next <= this.headMs) this.#goOn(this.#pastMs, next)
       else {
-        this.#toLive()
+        this.showPresent()
         isThere = await this.#runToMoment(goal)
       }
       this.sendFrame()
@@ -189,21 +211,25 @@ export class Timekeeper {
     return this.inTurn(async () => {
       const { momentBefore } = await import('./moments.ts')
       const before = momentBefore(this.#projector.history, this.shownMs, goal)
-      if (before !== undefined) this.#toPast(before)
+      if (before !== undefined) this.#toPast(before, false)
+      this.jumps++
       this.sendFrame()
       return before !== undefined
     })
   }
 
-  seek(atMs: number): Promise<number> {
+  /** With `trails`, and when a picture that trails moves forward, an earlier time does not count as the past. */
+  seek(atMs: number, trails = false): Promise<number> {
     return this.inTurn(async () => {
       const wasPlaying = this.#playing
       this.#isCancelled = false
       if (atMs < this.headMs) {
-        this.#playing = false
-        this.#toPast(Math.max(atMs, this.#projector.history.fromMs))
+        const isTrailing = trails || (this.isTrailing && atMs >= this.shownMs)
+        this.#playing &&= isTrailing
+        this.jumps++
+        this.#toPast(Math.max(atMs, this.#projector.history.fromMs), isTrailing)
       } else {
-        this.#toLive()
+        this.showPresent()
         if (atMs > this.headMs) await this.runAhead(atMs)
         this.pacer.reset(this.#surroundings.nowMs())
         // Stay paused if the user paused during the seek.
@@ -229,8 +255,10 @@ export class Timekeeper {
   /** Runs in slices, with a frame now and then, until `untilMs` or until `isDone`. */
   async runTo(untilMs: number, isDone: () => boolean = () => false): Promise<void> {
     this.#conversion = undefined
+    if (this.isTrailing) this.showPresent()
     let lastFrame = this.#surroundings.nowMs()
     while (!(await this.#slice(untilMs, isDone))) {
+      this.jumps++
       if (this.#surroundings.nowMs() - lastFrame > hasteFrameMs) {
         this.#isJump = true
         this.sendFrame()
@@ -238,6 +266,7 @@ export class Timekeeper {
       }
       await this.#surroundings.pause(0)
     }
+    this.jumps++
   }
 
   /** Runs one slice. Returns false if its time ran out before `untilMs` or `isDone`. */
@@ -283,16 +312,31 @@ export class Timekeeper {
 
   async #playFrame(): Promise<void> {
     if (!this.#playing) return
-    const projector = this.#projector
-    const targetMs = this.pacer.target(this.shownMs, this.#surroundings.nowMs(), projector.tale)
-    const before = projector.tale
-    const { momentMs } = this.pacer
-    // A frame ends at a lesson's moment, and at Auto speed where a new message is sent, to be slow from there on.
+    const [projector, pacer, wallMs] = [this.#projector, this.pacer, this.#surroundings.nowMs()]
+    pacer.direct(wallMs)
+    if (this.isTrailing && pacer.isFree) this.#goOn(this.shownMs, this.headMs)
+    const answerMs = this.headMs + pacer.commandStrideMs(wallMs)
+    const targetMs = pacer.target(this.shownMs, wallMs, projector.tale)
+    const [before, momentMs, cueCount] = [projector.tale, pacer.momentMs, pacer.director?.cueCount]
+    const hasNewStep = () => pacer.speed === 'story' && pacer.director?.cueCount !== cueCount
+    // A frame ends at a lesson's moment, and at Auto speed at a new step or message, to be slow from there on.
     const hasNarrated = () =>
-      this.pacer.momentMs !== momentMs || (this.pacer.speed === 'story' && projector.tale !== before)
+      pacer.momentMs !== momentMs || hasNewStep() || (pacer.slowsForMessages && projector.tale !== before)
     if (this.#pastMs === undefined) await this.#keepUp(targetMs, hasNarrated)
     else this.#goOn(this.#pastMs, Math.min(targetMs, this.headMs), hasNarrated)
+    if (!this.isInPast && (targetMs < answerMs || hasNarrated())) await this.#answer(answerMs)
+    if (pacer.speed !== 'story') this.jumps++
+    else if (hasNewStep()) pacer.direct(wallMs)
     if (this.#unseen < mostUnseen) this.sendFrame()
+  }
+
+  /** Runs the simulation ahead of the picture, for as long as a command is waited for and no further. */
+  async #answer(untilMs: number): Promise<void> {
+    if (untilMs <= this.headMs || !this.isAwaited()) return
+    if (this.#pastMs === undefined) this.#projector.freezeShown()
+    this.#pastMs ??= this.headMs
+    this.#trails = true
+    await this.#keepUp(untilMs, () => !this.isAwaited())
   }
 
   async #keepUp(targetMs: number, isDone: () => boolean): Promise<void> {
@@ -332,15 +376,17 @@ export class Timekeeper {
     return isThere()
   }
 
-  #toPast(atMs: number): void {
-    this.#projector.showPast(atMs)
+  #toPast(atMs: number, trails: boolean): void {
+    this.#trails = trails
+    this.#projector.showPast(atMs, trails)
     this.#pastMs = atMs
     this.#isJump = true
   }
 
-  #toLive(): void {
+  showPresent(): void {
     if (this.#pastMs === undefined) return
     this.#pastMs = undefined
+    this.jumps++
     this.#projector.showLive()
     this.#isJump = true
   }
@@ -356,6 +402,7 @@ export class Timekeeper {
       number: this.#frameNumber,
       nowMs,
       headMs: this.headMs,
+      ...(this.isTrailing && { isTrailing: true }),
       recordedFromMs: this.#projector.history.fromMs,
       ...(this.#goalMs === undefined ? {} : { goalMs: this.#goalMs }),
       ...(this.#conversion && { converted: this.#conversion.fraction }),

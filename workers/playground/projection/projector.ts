@@ -29,7 +29,6 @@ import { addDifference } from './view-state-difference.ts'
 /** The limits per frame. Beyond them, only the newest are sent. */
 const maxMessages = 400
 const maxTraceLines = 300
-const hurriedRenewalMs = 30_000
 const noTale: Tale = { arrivesAtMs: Number.NEGATIVE_INFINITY, tookMs: 0, screenMs: 1 }
 
 type FrameChanges = Pick<
@@ -74,8 +73,8 @@ export class Projector {
   #mostArrivals = maxMessages
   /** The latest user-caused message. */
   #tale: Tale = noTale
-  /** The inputs whose messages Auto speed does not slow down for, each until a virtual time. */
-  readonly #hurried = new Map<number, number>()
+  /** Takes the changes of the live state while another one is shown. */
+  readonly #unshown = new Changes()
 
   constructor(trace: Trace, topology: Topology, startMs = 0) {
     this.#trace = trace
@@ -91,11 +90,6 @@ export class Projector {
   /** The arrival time and latency of the latest user-caused message. */
   get tale(): Tale {
     return this.#tale
-  }
-
-  /** Auto speed does not slow down for the messages that the input `root` causes before `untilMs`. */
-  hurry(root: number, untilMs: number): void {
-    this.#hurried.set(root, untilMs)
   }
 
   /** The arrival times of the messages in flight. */
@@ -153,10 +147,15 @@ export class Projector {
       if (known.object.kind === kind && known.group === group && isReported(known)) this.#changes.objects.add(uid)
   }
 
-  /** Switches to the view state at a past time. */
-  showPast(atMs: number): void {
+  /** Switches to the view state at a past time. With `keepsPace`, Auto speed stays fast, as after any action. */
+  showPast(atMs: number, keepsPace = false): void {
     this.#show(this.history.at(atMs))
-    this.#tale = noTale
+    this.#tale = keepsPace ? { ...noTale, arrivesAtMs: atMs } : noTale
+  }
+
+  /** Keeps showing the state as it is now, while the live one goes on. */
+  freezeShown(): void {
+    this.#shown = new ViewState(this.#live)
   }
 
   /** After a jump in time, sends only the messages that are in flight at `atMs`. */
@@ -215,6 +214,7 @@ export class Projector {
       ...(this.#noEffect.length > 0 && { noEffect: this.#noEffect.splice(0) }),
     }
     this.#changes.clear()
+    this.#unshown.clear()
     return changed
   }
 
@@ -237,13 +237,14 @@ export class Projector {
     if (root !== 0 && record.type !== 'state') this.archive.keep(record)
     this.history.add(record, this.#live)
     this.landmarks.see(record, root)
-    this.#live.see(record, this.#changes)
+    const isShown = this.#shown === this.#live
+    this.#live.see(record, isShown ? this.#changes : this.#unshown)
     const noEffect = this.#filterNoEffect(record)
     if (noEffect && this.showsNoEffect) this.#noEffect.push(noEffect)
     switch (record.type) {
       case 'message':
         if (record.part === 'request' || record.part === 'refused' || isBallot(record)) this.#addLine(record)
-        return this.#addMessage(record, root)
+        return isShown ? this.#addMessage(record, root) : undefined
       case 'state':
         return
       case 'process':
@@ -278,10 +279,7 @@ export class Projector {
     const screenMs = root === 0 ? 0 : screenMsOf(record)
     if (screenMs === 0) return
     const { sentAtMs, arrivesAtMs } = record
-    if (sentAtMs >= (this.#hurried.get(root) ?? 0))
-      this.#tale = { arrivesAtMs, tookMs: arrivesAtMs - sentAtMs, screenMs }
-    // A message that has already arrived keeps time fast. Each new one ends a frame, so renew it only occasionally.
-    else if (sentAtMs - this.#tale.arrivesAtMs > hurriedRenewalMs) this.#tale = { ...noTale, arrivesAtMs: sentAtMs }
+    this.#tale = { arrivesAtMs, tookMs: arrivesAtMs - sentAtMs, screenMs }
   }
 
   #addArrival({ sentAtMs, arrivesAtMs }: MessageRecord): void {

@@ -65,6 +65,8 @@ export function startLiveCheck(
     onFrame((cluster) => void poll(cluster)),
     onInput(() => {
       inputMs = currentCluster().nowMs
+      // A story holds the time shown, and the check must not wait for that.
+      last = { atMs: Number.NEGATIVE_INFINITY, wallMs: performance.now() }
       noteLearnerInput()
     }),
   ]

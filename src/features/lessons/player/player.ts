@@ -11,7 +11,6 @@ import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { textOf } from '../../../i18n/text.ts'
 import { useConnection } from '../../../state/cluster/connection.ts'
 import { clearLesson, isEmbedded, logOut, publishStep } from '../../../state/lessons/lesson.ts'
-import { fallSilent } from '../../../state/narration/narration.ts'
 import { endTour } from '../../../state/narration/tour.ts'
 import { usePreferences } from '../../../state/preferences.ts'
 import { newSessionId, rememberTab, useSession } from '../../../state/storage/session.ts'
@@ -136,7 +135,6 @@ export async function followSession(): Promise<void> {
   openAttempt(id, attempt)
   logOut()
   // The narrator does not run during a concealed lesson, and would keep its last sentence.
-  fallSilent()
   setAddress(
     attempt && !attempt.exam && !isImported(attempt.key)
       ? { lesson: attempt.key, ...(attempt.isTalk && { talk: '' }) }

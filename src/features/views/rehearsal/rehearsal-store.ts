@@ -10,6 +10,7 @@ import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
 import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
 import { currentCluster, onFrame } from '../../../state/cluster/cluster-store.ts'
 import { dropBranch, setWatchedRehearsal, useBranches } from '../../../state/time/branches.ts'
+import { usePlayback } from '../../../state/time/playback.ts'
 import { playClip, restorePlayback } from './play-clip.ts'
 
 type Rehearsals = {
@@ -62,8 +63,8 @@ export async function startRehearsal(namespace: string | undefined): Promise<voi
   const attempt = attempts
   useRehearsals.setState({ ...noRehearsals, namespace, isRunning: true })
   try {
-    const { nowMs, headMs } = currentCluster()
-    const base = await recording(nowMs < headMs ? nowMs : undefined)
+    const { nowMs } = currentCluster()
+    const base = await recording(usePlayback.getState().isPast ? nowMs : undefined)
     if (attempt !== attempts) return
     useRehearsals.setState({ base })
     worker = openReplayWorker()

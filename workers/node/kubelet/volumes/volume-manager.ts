@@ -148,6 +148,7 @@ export class VolumeManager {
       if (this.#mounted.get(uid) !== mounted) return
       await this.#tryMount(pod, volume)
     }
+    this.#host.trace.state({ pod: pod.metadata }, 'volumes')
     this.#planTokenRefresh(uid)
   }
 

@@ -2,6 +2,7 @@ import { type RefObject, useEffect, useRef } from 'react'
 import { useText } from '../../../../i18n/text.ts'
 import { currentCluster, onFrame, type ReadonlyMirror, shownCluster } from '../../../../state/cluster/cluster-store.ts'
 import { useSpotlight } from '../../../../state/narration/spotlight.ts'
+import { useWalkthrough } from '../../../../state/narration/walkthrough.ts'
 import { isMotionReduced, useColouring, usePreferences } from '../../../../state/preferences.ts'
 import { shownMs, usePlayback } from '../../../../state/time/playback.ts'
 import { useSelection } from '../../../../state/views/selection.ts'
@@ -12,6 +13,7 @@ import { beginDrawing, pixelRatio, visibleRect } from '../canvas-view.ts'
 import { readPalette } from '../palette.ts'
 import { type Drawn, drawMessages } from './draw-messages.ts'
 import { Sprites } from './sprites.ts'
+import { StepMessage } from './step-message.ts'
 
 /** Below this many virtual ms a real ms, there is time to read what a message says. */
 const readableRate = 0.12
@@ -40,6 +42,7 @@ export function MessageLayer({
     let holds: ReadonlyMap<string, readonly string[]> | undefined
     let paths = new Map<string, WirePath>()
     const sprites = new Sprites()
+    const stepMessage = new StepMessage()
     let frame = 0
     let timer = 0
     let isBlank = true
@@ -59,6 +62,8 @@ export function MessageLayer({
       const { playing, rate } = usePlayback.getState()
       const { keys, isDimmed } = useSpotlight.getState()
       const nowMs = shownMs()
+      const ofStep = stepMessage.at(nowMs, performance.now())
+      if (ofStep) cluster.messages = new Map([[ofStep.id, ofStep]])
       const result = drawMessages(context, layout, cluster, paths, {
         nowMs,
         rate,
@@ -68,7 +73,7 @@ export function MessageLayer({
         text,
         sprites,
         isLabelled: !playing || rate < readableRate,
-        spotlight: isDimmed ? keys : undefined,
+        spotlight: isDimmed && !ofStep ? keys : undefined,
         isMotionReduced: isMotionReduced(),
         selectedMessage: target?.type === 'message' ? target.id : -1,
       })
@@ -76,7 +81,8 @@ export function MessageLayer({
       isBlank = !result.isMoving
       // The picture is a frame behind: a message that is known may not have set out in it yet.
       const hasMore = result.isMoving || cluster.messages.size > 0
-      if (nowMs === cluster.nowMs ? playing && result.isMoving : hasMore) animate()
+      if (ofStep) soon()
+      else if (nowMs === cluster.nowMs ? playing && result.isMoving : hasMore) animate()
     }
     const soon = () => {
       frame ||= requestAnimationFrame(draw)
@@ -96,6 +102,7 @@ export function MessageLayer({
       onViewport(soon),
       useSelection.subscribe(soon),
       useSpotlight.subscribe(soon),
+      useWalkthrough.subscribe(soon),
       usePlayback.subscribe(soon),
       usePreferences.subscribe(soon),
     ]

@@ -1,46 +1,50 @@
 // Traces a request to a Service or a pod: the name lookup, each kernel's rules and routes, and the container or the hop
 // that drops it.
-import type { Pod, Service } from '../../apis/core/types.ts'
-import type { DnsRequest, DnsResponse } from '../../protocols/dns.ts'
-import type { HttpResponse } from '../../protocols/http.ts'
-import type { Hop } from '../../simulation/net/packet.ts'
-import type { End, TraceRecord } from '../../simulation/trace.ts'
-import { readyEndpoints } from './endpoint-steps.ts'
-import { StepList } from './step-list.ts'
-import type { Message, TraceContext } from './trace-context.ts'
+import type { Pod, Service } from '../../../apis/core/types.ts'
+import type { DnsRequest, DnsResponse } from '../../../protocols/dns.ts'
+import type { HttpResponse } from '../../../protocols/http.ts'
+import type { Hop } from '../../../simulation/net/packet.ts'
+import type { End, TraceRecord } from '../../../simulation/trace.ts'
+import type { Story } from '../story.ts'
+import type { Message, TraceContext } from '../trace-context.ts'
+
+type Begin = (kind: Story['kind'], subject: string) => Story
 
 /** Their probes, pulls and upstream queries follow from a user's command too, but are not that user's request. */
 const background = /^(kubelet|containerd|dockerd|coredns|calico-node|check-status|speaker)$/
 
-export function startFromMessage(id: number, context: TraceContext, message: Message): StepList | undefined {
-  if (message.protocol === 'dns') return startFromLookup(id, context, message, message)
+export function startFromMessage(begin: Begin, context: TraceContext, message: Message): Story | undefined {
+  if (message.protocol === 'dns') return startFromLookup(begin, context, message, message)
   if (message.part !== 'request' || background.test(message.from.program)) return undefined
   const address = message.hops?.find(({ type }) => type === 'dnat')?.values['from'] ?? message.to.address
   const service = serviceAt(context, address)
   const pod = podAt(context, message.to)
   if (!service && !pod) return undefined
   const subject = service?.metadata.name ?? nameOf(context, message.to)
-  const list = new StepList(id, service ? 'request' : 'pod-request', subject)
+  const story = begin(service ? 'request' : 'pod-request', subject)
   const cause = context.projector.archive.find(message.cause)
-  if (cause?.type === 'message') addLookup(list, context, cause, address)
+  if (cause?.type === 'message') addLookup(story, context, cause, address)
   const client = podAt(context, message.from)
   const serviceKey = address.startsWith(`${service?.spec.clusterIP}:`) ? 'connect' : 'connect-outside'
   const key = service ? serviceKey : client === pod ? 'connect-local' : 'connect-direct'
   const focus = focusOn(context, message.from)
   const values = { service: subject, client: nameOf(context, message.from), address }
-  list.add(key, message, values, { ...focus, objects: [...focus.objects, service?.metadata.uid ?? pod] })
-  followRequest(list, context, message, service)
-  list.see(message, undefined)
-  return list
+  story.add(key, message, values, {
+    ...focus,
+    message: context.viewOf(message),
+    objects: [...focus.objects, service?.metadata.uid ?? pod],
+  })
+  followRequest(story, context, message, service)
+  return story
 }
 
-/** A name lookup gets a list of its own only if it fails. `record` is a response, or the loss of the query `message`. */
+/** A name lookup gets a story of its own only if it fails. `record` is a response, or the loss of the query `message`. */
 export function startFromLookup(
-  id: number,
+  begin: Begin,
   context: TraceContext,
   message: Message,
   record: TraceRecord,
-): StepList | undefined {
+): Story | undefined {
   const queries = context.dnsQueries.filter(({ exchange }) => exchange === message.exchange)
   const [query] = queries
   if (!query || (record === message && message.part === 'request') || background.test(query.from.program))
@@ -54,32 +58,32 @@ export function startFromLookup(
   )
   if (response && (response.answers.length > 0 || !isLastTry)) return undefined
   const name = question.replace(/\.[^.]+\.svc\.cluster\.local$/, '')
-  const list = new StepList(id, 'lookup', name)
+  const story = begin('lookup', name)
   const client = focusOn(context, query.from)
-  list.add('dns-query', query, { client: nameOf(context, query.from), name }, client)
-  if (response) list.add('dns-failed', record, { name, code: response.rcode }, focusOn(context, message.from))
+  story.add('dns-query', query, { client: nameOf(context, query.from), name }, client)
+  if (response) story.add('dns-failed', record, { name, code: response.rcode }, focusOn(context, message.from))
   else {
     const service = serviceAt(context, `${query.hops?.[0]?.values['address'] ?? query.to.address}`)
-    for (const each of [...queries, record]) addHops(list, context, each, service)
-    if (record.type === 'lost' && !record.hops) list.add('request-failed', record, { reason: record.reason }, client)
+    for (const each of [...queries, record]) addHops(story, context, each, service)
+    if (record.type === 'lost' && !record.hops) story.add('request-failed', record, { reason: record.reason }, client)
   }
-  return list
+  return story
 }
 
-function followRequest(list: StepList, context: TraceContext, first: Message, service: Service | undefined): void {
+function followRequest(story: Story, context: TraceContext, first: Message, service: Service | undefined): void {
   const exchanges = new Set([first.exchange])
   let last = first
-  list.waitFor((record) => {
+  const follow = (record: TraceRecord): boolean => {
     if (record.type === 'lost' && record.message === last.id) {
-      if (record.hops) addHops(list, context, record, service)
-      else list.add('request-failed', record, { reason: record.reason }, { machines: [last.to.machine] })
+      if (record.hops) addHops(story, context, record, service)
+      else story.add('request-failed', record, { reason: record.reason }, { machines: [last.to.machine] })
       return true
     }
     if (record.type !== 'message' || record.protocol !== first.protocol) return false
     // A load balancer forwards the request on a connection of its own.
-    if (record.cause === last.id && service && !list.has('hop-dnat')) exchanges.add(record.exchange)
+    if (record.cause === last.id && service && !story.has('hop-dnat')) exchanges.add(record.exchange)
     if (!exchanges.has(record.exchange)) return false
-    addHops(list, context, record, service)
+    addHops(story, context, record, service)
     if (record.part === 'request') {
       last = record
       return false
@@ -89,42 +93,47 @@ function followRequest(list: StepList, context: TraceContext, first: Message, se
     const name = nameOf(context, record.from)
     const container = containerAt(context, record.from)
     if (container && record.protocol !== 'icmp')
-      list.add('deliver', record, { name, container, address: record.from.address }, server)
-    const both = { ...server, objects: [...server.objects, podAt(context, first.from), service?.metadata.uid] }
+      story.add('deliver', record, { name, container, address: record.from.address }, server)
+    const both = {
+      ...server,
+      message: context.viewOf(record),
+      objects: [...server.objects, podAt(context, first.from), service?.metadata.uid],
+    }
     if (record.part === 'response' && record.protocol === 'http') {
       const { status } = record.payload as HttpResponse
-      const isSameNode = list.kind === 'request' && record.from.machine === first.from.machine
+      const isSameNode = story.kind === 'request' && record.from.machine === first.from.machine
       const client = context.objects.get(podAt(context, first.from) ?? '') as Pod | undefined
       const isClientPending = client?.status?.phase === 'Pending'
-      list.add('respond', record, { name, status, isSameNode: +isSameNode, isClientPending: +isClientPending }, both)
-    } else if (record.part === 'response' || first.protocol === 'tcp') list.add('connected', record, { name }, both)
-    else list.add('request-failed', record, { reason: `connection ${record.part}` }, both)
+      story.add('respond', record, { name, status, isSameNode: +isSameNode, isClientPending: +isClientPending }, both)
+    } else if (record.part === 'response' || first.protocol === 'tcp') story.add('connected', record, { name }, both)
+    else story.add('request-failed', record, { reason: `connection ${record.part}` }, both)
     return true
-  })
+  }
+  if (!follow(first)) story.followers.add(follow)
 }
 
-function addHops(list: StepList, context: TraceContext, record: TraceRecord, service: Service | undefined): void {
+function addHops(story: Story, context: TraceContext, record: TraceRecord, service: Service | undefined): void {
   if (record.type !== 'message' && record.type !== 'lost') return
   for (const hop of record.hops ?? []) {
     const { type, machine } = hop
     // How a client outside the cluster reaches a node is of no interest.
-    if (type === 'route' && list.steps.at(-1)?.key === 'connect-outside') continue
+    if (type === 'route' && story.steps.at(-1)?.key === 'connect-outside') continue
     const uid = service?.metadata.uid
     const pod = podAt(context, { machine, program: '', address: hop.values[type === 'dnat' ? 'to' : 'address'] ?? '' })
     const values = { ...hop.values, node: machine, name: context.objects.get(pod ?? '')?.metadata.name ?? '' }
     const proxy = { machines: [machine], path: isFromKubeProxy(hop) ? [`${machine}/kube-proxy`] : [] }
-    if (service && !list.has('endpoints') && (type === 'rule' || type === 'rule-reject') && isFromKubeProxy(hop)) {
-      const endpoints = endpointsOf(context, service)
+    if (service && !story.has('endpoints') && (type === 'rule' || type === 'rule-reject') && isFromKubeProxy(hop)) {
+      const endpoints = context.endpointsOf(service)
       const facts = { service: service.metadata.name, count: endpoints.length }
-      if (type === 'rule') list.add('endpoints', record, facts, { objects: [uid, ...endpoints] })
+      if (type === 'rule') story.add('endpoints', record, facts, { objects: [uid, ...endpoints] })
       else if (endpoints.length === 0) {
-        list.add('no-endpoints', record, { ...values, ...facts }, { ...proxy, objects: [uid] })
+        story.add('no-endpoints', record, { ...values, ...facts }, { ...proxy, objects: [uid] })
         continue
       }
     }
     const policies = type.startsWith('policy') ? policiesIn(context, hop) : []
     const focus = policies.length > 0 ? { objects: policies } : { ...proxy, objects: [type === 'rule' ? uid : pod] }
-    list.add(`hop-${type}`, record, values, focus)
+    story.add(`hop-${type}`, record, values, focus)
   }
 }
 
@@ -144,7 +153,7 @@ function policiesIn(context: TraceContext, { values: { policy = '', pod } }: Hop
   ].map(({ metadata }) => metadata.uid)
 }
 
-function addLookup(list: StepList, context: TraceContext, response: Message, address: string): void {
+function addLookup(story: Story, context: TraceContext, response: Message, address: string): void {
   const query = context.dnsQueries.find(({ exchange }) => exchange === response.exchange)
   if (!query || response.part !== 'response') return
   if (
@@ -158,8 +167,12 @@ function addLookup(list: StepList, context: TraceContext, response: Message, add
   }
   const dns = podAt(context, response.from)
   const client = focusOn(context, response.to)
-  list.add('dns-query', query, values, { ...client, objects: [...client.objects, dns] })
-  list.add('dns-response', response, values, { objects: [dns, serviceAt(context, address)?.metadata.uid] })
+  story.add('dns-query', query, values, {
+    ...client,
+    message: context.viewOf(query),
+    objects: [...client.objects, dns],
+  })
+  story.add('dns-response', response, values, { objects: [dns, serviceAt(context, address)?.metadata.uid] })
 }
 
 /** By cluster IP, external address or node port. */
@@ -174,15 +187,6 @@ function serviceAt(context: TraceContext, address: string): Service | undefined 
         status?.loadBalancer?.ingress?.some((one) => one.ip === ip) ||
         spec?.ports?.some(({ nodePort }) => nodePort === Number(port)),
     )
-}
-
-function endpointsOf(context: TraceContext, { metadata: { name, namespace } }: Service): readonly string[] {
-  return context
-    .ofKind('EndpointSlice')
-    .filter(
-      ({ metadata }) => metadata.namespace === namespace && metadata.labels?.['kubernetes.io/service-name'] === name,
-    )
-    .flatMap(readyEndpoints)
 }
 
 function containerAt(context: TraceContext, end: End): string | undefined {

@@ -7,7 +7,7 @@ import type { NodeOutage } from '../../contract/walkthrough.ts'
 import { epochMs } from '../../simulation/process-host.ts'
 import { lastLease } from '../explain/last-lease.ts'
 import type { Projector } from '../projection/projector.ts'
-import { isReady } from './pod-steps.ts'
+import { isReady } from './object-facts.ts'
 
 /** Each countdown scans all objects. */
 const maxCountdowns = 20

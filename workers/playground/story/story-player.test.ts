@@ -4,10 +4,11 @@ import { defaultTopology, topologyOf } from '../../cluster/topology.ts'
 import { settle } from '../../simulation/testing/settle.ts'
 import { Playground } from '../playground.ts'
 
-const podSteps = 'send admit store create-replica-set create-pod schedule bind kubelet pull start ready'.split(' ')
+const podSteps =
+  'send admit store create-replica-set create-pod schedule bind kubelet pull start ready workload-ready'.split(' ')
 
 async function boot(topology = defaultTopology()) {
-  const clock = { wallMs: 0, frameMs: 0, nowMs: 0, slowestRate: 0 }
+  const clock = { wallMs: 0, frameMs: 0, nowMs: 0, headMs: 0, slowestRate: 0 }
   const playground = new Playground({
     settle,
     nowMs: () => clock.wallMs,
@@ -19,6 +20,7 @@ async function boot(topology = defaultTopology()) {
   })
   await playground.start({ version: 1, seed: 1, topology, inputs: [], untilMs: 0 }, (frame) => {
     clock.nowMs = frame.nowMs
+    clock.headMs = frame.headMs
     clock.slowestRate = Math.min(clock.slowestRate, frame.rate)
   })
   const current = async () => (await playground.walkthrough()).current ?? expect.unreachable('no step list')
@@ -60,9 +62,9 @@ describe('walkthroughs in one cluster', () => {
     expect(visited).toEqual(podSteps)
     await playground.moveWalkthrough({ type: 'back' })
     const { steps, index } = await current()
-    expect(steps[index]?.key).toBe('start')
+    expect(steps[index]?.key).toBe('ready')
     const pod = steps[4]?.spotlight.at(-1)
-    for (const step of steps.slice(4)) expect(step.spotlight).toContain(pod)
+    for (const step of steps.slice(4, -1)) expect(step.spotlight).toContain(pod)
     expect(steps[2]?.path).toEqual(['control-plane/kube-apiserver', 'control-plane/etcd'])
     expect(await wait(5_000)).toMatchObject({ keys: podSteps, isDone: true, isSpotlit: false })
   })
@@ -141,7 +143,9 @@ describe('walkthroughs in one cluster', () => {
   it('a deleted pod is replaced only if it has a controller', async () => {
     const { keys, isDone } = await cluster.run('kubectl delete $(kubectl get pods -o name | head -1)')
     expect(keys.slice(0, 2)).toEqual(['send-delete', 'terminating'])
-    expect(keys.slice(2).toSorted()).toEqual('endpoint-removed ready removed replace schedule start stop'.split(' '))
+    expect(keys.slice(2).toSorted()).toEqual(
+      'endpoint-removed ready removed replace schedule start stop workload-ready'.split(' '),
+    )
     expect(isDone).toBe(true)
     expect((await cluster.run('kubectl run solo --image=nginx:1.29', 5_000)).keys).toContain('image-present')
     expect((await cluster.run('kubectl delete pod solo', 5_000)).keys.at(-1)).toBe('not-replaced')
@@ -149,8 +153,8 @@ describe('walkthroughs in one cluster', () => {
 
   it('a stuck pod says why and never reaches Ready', async () => {
     const { keys, steps, isDone } = await cluster.run('kubectl run typo --image=ngnix', 5_000)
-    expect([keys.at(-1), isDone]).toEqual(['warning', false])
-    expect(steps.at(-1)?.values['message']).toContain('ngnix')
+    expect([...keys.slice(-2), isDone]).toEqual(['warning', 'pod-waiting', true])
+    expect(steps.at(-2)?.values['message']).toContain('ngnix')
     await cluster.run('kubectl delete pod typo', 5_000)
   })
 
@@ -158,12 +162,11 @@ describe('walkthroughs in one cluster', () => {
     const { playground, clock, current } = cluster
     const before = (await current()).id
     await playground.setSpeed('story')
-    await playground.moveWalkthrough({ type: 'pace-next-command' })
     clock.frameMs = 1_000
     await playground.play()
     void playground.exec('kubectl create deployment slow --image=httpd')
     const shown = new Set()
-    while (!shown.has('ready')) {
+    while (!shown.has('workload-ready')) {
       await settle()
       const { id, steps, index } = await current()
       if (id !== before && index >= 0) shown.add(steps[index]?.key)
@@ -173,10 +176,9 @@ describe('walkthroughs in one cluster', () => {
     expect([...shown]).toEqual(podSteps)
   })
 
-  it('Auto speed shows every step of a typed command once a lesson asks for that', async () => {
+  it('Auto speed shows every step of a typed command, each at its own time', async () => {
     const { playground, clock, current } = cluster
     const before = (await current()).id
-    await playground.moveWalkthrough({ type: 'pace-commands', isOn: true })
     clock.frameMs = 500
     await playground.play()
     void playground.exec('kubectl run typed --image=memcached')
@@ -184,12 +186,11 @@ describe('walkthroughs in one cluster', () => {
     while (!held.has('ready')) {
       await settle()
       const { id, steps, index, isHeld } = await current()
-      if (id !== before && isHeld) held.add(steps[index]?.key)
+      if (id !== before && isHeld && clock.nowMs === steps[index]?.atMs) held.add(steps[index]?.key)
     }
     await playground.pause()
-    await playground.moveWalkthrough({ type: 'pace-commands', isOn: false })
     clock.frameMs = 0
-    expect([...held]).toEqual(podSteps.filter((key) => !key.startsWith('create-')))
+    expect([...held]).toEqual(podSteps.filter((key) => !/^(create|workload)-/.test(key)))
   })
 
   it('Auto speed holds the steps of a typed command after it exits, for as long as the page asks', async () => {
@@ -209,6 +210,46 @@ describe('walkthroughs in one cluster', () => {
     clock.frameMs = 0
   })
 
+  it('a blocking command answers before its story, which then plays whole while the cluster waits', async () => {
+    const { playground, clock, current } = cluster
+    clock.frameMs = 50
+    await playground.play()
+    const fromWallMs = clock.wallMs
+    expect(await playground.exec('kubectl delete pod -l app=held')).toBe(0)
+    expect(clock.wallMs - fromWallMs).toBeLessThan(2000)
+    const answeredMs = (await playground.recording()).untilMs
+    expect(await current()).toMatchObject({ kind: 'deletion', index: 0, isHeld: true })
+    const held = new Set()
+    while (!held.has('workload-ready')) {
+      await settle()
+      const { steps, index, isHeld } = await current()
+      if (isHeld) held.add(steps[index]?.key)
+      if (clock.nowMs < answeredMs) expect(clock.headMs).toBe(answeredMs)
+    }
+    expect([...held]).toEqual((await current()).steps.map(({ key }) => key))
+    await playground.pause()
+    clock.frameMs = 0
+  })
+
+  it.each(['Skip', 'the next command'])('%s catches up with the cluster, also after Next', async (way) => {
+    const { playground, clock, current } = cluster
+    clock.frameMs = 50
+    await playground.play()
+    await playground.exec('kubectl delete pod -l app=held')
+    await playground.moveWalkthrough({ type: 'next' })
+    const { headMs } = clock
+    expect(clock.nowMs).toBeLessThan(headMs)
+    await (way === 'Skip' ? playground.moveWalkthrough({ type: 'skip' }) : playground.exec('true'))
+    expect([clock.nowMs, clock.headMs]).toEqual([headMs, headMs])
+    await playground.play()
+    while (!(await current()).isDone) {
+      await settle()
+      expect((await current()).isHeld).toBe(false)
+    }
+    await playground.pause()
+    clock.frameMs = 0
+  })
+
   it('a failed node counts down 50 s of grace and 300 s of toleration, and both waits can be skipped', async () => {
     const { playground, clock, wait } = cluster
     const outage = async () => (await playground.walkthrough()).outages[0]
@@ -222,7 +263,7 @@ describe('walkthroughs in one cluster', () => {
     await playground.moveWalkthrough({ type: 'skip-wait', node: 'worker-1' })
     expect((await wait(0)).keys.at(-1)).toBe('evict')
     expect((await wait(15_000)).keys.join(' ')).toBe(
-      'node-off heartbeats-stop not-ready endpoint-removed taint evict replace schedule start ready',
+      'node-off heartbeats-stop not-ready endpoint-removed taint evict replace schedule start ready workload-ready',
     )
     expect(await outage()).toEqual({ node: 'worker-1', actual: 'off', reported: 'NotReady' })
   })
@@ -286,6 +327,7 @@ it('Auto speed slows down for a command that only reads if a lesson follows it, 
   const slowestRate = async (line: string) => {
     clock.slowestRate = Number.POSITIVE_INFINITY
     expect(await playground.exec(line)).toBe(0)
+    for (const untilWallMs = clock.wallMs + 200; clock.wallMs < untilWallMs; ) await settle()
     return clock.slowestRate
   }
   expect(await slowestRate('kubectl get nodes')).toBeGreaterThanOrEqual(1)

@@ -1,17 +1,14 @@
 // Recognizes an input that applies or restarts several workloads. A walkthrough follows one pod, which says little about a
-// whole application, and Auto speed would take minutes to show each of its requests.
+// whole application, so the map and its caption show the outcome instead.
 import { stringAt } from '../../apimachinery/json-value.ts'
 import type { AppliedApplication } from '../../contract/walkthrough.ts'
 import type { KubeApiRequest } from '../../protocols/kube-api.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
-import { standInLabel } from '../stand-in-label.ts'
 
 type Input = Extract<TraceRecord, { type: 'input' }>
 
 const minWorkloads = 2
-/** Long enough for kubectl to send its next request. */
-const lookaheadMs = 5
 const applyingCommand =
   /\b(kubectl|k)\s[^\n;|]*\b(apply|create)\b[^\n;|]*\s(-f|-k|--filename|--kustomize)|\bhelm\s[^\n;|]*\b(install|upgrade)\b/
 const restartCommand = /\b(kubectl|k)\s[^\n;|]*\brollout\s+restart\b/
@@ -25,7 +22,6 @@ export class ApplicationDetector {
   readonly #workloads = new Set<string>()
   readonly #namespaces = new Set<string>()
   #declared: number | undefined
-  #writes = 0
 
   /** Undefined unless `input` applies manifests or restarts workloads. `text` gives the file of an Apply from the editor. */
   static of(input: Input, text: () => string): ApplicationDetector | undefined {
@@ -45,24 +41,11 @@ export class ApplicationDetector {
   see({ method, path, body }: KubeApiRequest): void {
     this.#declared ??= this.#text().match(workloadDocument)?.length ?? 0
     const isWrite = method !== 'GET' && method !== 'DELETE' && !path.includes('dryRun=')
-    if (isWrite) this.#writes++
     const [, namespace, plural, name = stringAt(body, 'metadata', 'name')] = workloadPath.exec(path) ?? []
     // A workload that is unchanged is only read.
     if (!namespace || isInfrastructureNamespace(namespace) || !(isWrite || this.#input.input === 'apply')) return
     this.#workloads.add(`${namespace}/${plural}/${name}`)
     this.#namespaces.add(namespace)
-  }
-
-  /**
-   * For how long after the latest request Auto speed is not to slow down. A command's files are not known in advance, so
-   * from its second write on, it is hurried to the next one.
-   */
-  get hurryMs(): number {
-    // Adding a stand-in is set-up, and not something to watch.
-    if (this.#input.input === 'exec' && String(this.#input.detail).includes(standInLabel))
-      return Number.POSITIVE_INFINITY
-    if (Math.max(this.#declared ?? 0, this.#workloads.size) >= minWorkloads) return Number.POSITIVE_INFINITY
-    return this.#input.input === 'exec' && this.#writes > 1 ? lookaheadMs : 0
   }
 
   get application(): AppliedApplication | undefined {

@@ -1,0 +1,25 @@
+import { readFileSync } from 'node:fs'
+import { beforeAll, expect, it } from 'vitest'
+import { falseClaims } from './claims.ts'
+import { type NarratedRun, narratedRun, sentencesOf } from './narrated-run.ts'
+
+const actions = readFileSync('e2e/stories/actions.txt', 'utf8')
+  .split(/^\$ /m)
+  .slice(1)
+  .map((block) => block.trim().split('\n  '))
+
+let run: NarratedRun
+beforeAll(async () => {
+  run = await narratedRun(1)
+}, 120_000)
+
+it.each(actions)('explains %s', async (line, ...phrases) => {
+  const { book } = run.narrator
+  const seen = book.cues.at(-1)?.number ?? 0
+  await run.act({ type: 'exec', line }, 1000 * Number(/# (\d+) s$/.exec(line)?.[1] ?? 25))
+  const steps = book.cues.filter(({ number }) => number > seen).flatMap(({ story, index }) => story.steps[index] ?? [])
+  const inOrder = phrases.map((phrase) => phrase.replaceAll('.', '\\.')).join('[^]*')
+  expect(steps.map((step) => sentencesOf(step).en).join('\n')).toMatch(new RegExp(`${inOrder}.*$`))
+  expect(steps.at(-1)?.isResult).toBe(true)
+  expect(steps.flatMap((step) => falseClaims(step, run.projector, step.atMs))).toEqual([])
+})

@@ -1,0 +1,46 @@
+// A cluster with a narrator of its own, whose stories tests can read whole.
+import { settle } from '../../cli/settle.ts'
+import { steps as english } from '../../src/i18n/en/steps.ts'
+import { steps as korean } from '../../src/i18n/ko/steps.ts'
+import { type TopologyKind, topologyOf } from '../../workers/cluster/topology.ts'
+import type { WalkthroughStep } from '../../workers/contract/walkthrough.ts'
+import { Playground } from '../../workers/playground/playground.ts'
+import { Projector } from '../../workers/playground/projection/projector.ts'
+import type { Input } from '../../workers/playground/recorder.ts'
+import { Narrator } from '../../workers/playground/story/narrator.ts'
+
+export type NarratedRun = {
+  readonly narrator: Narrator
+  readonly projector: Projector
+  readonly nowMs: () => number
+  /** Submits the input, and runs for `ms`. */
+  readonly act: (input: Input | undefined, ms: number) => Promise<void>
+}
+
+export async function narratedRun(seed: number, kind: TopologyKind = 'single'): Promise<NarratedRun> {
+  const topology = topologyOf(2, kind)
+  let projector!: Projector
+  let nowMs = 0
+  const playground = new Playground({
+    settle,
+    nowMs: () => 0,
+    pause: settle,
+    fail: (error) => {
+      throw error
+    },
+    onCluster: ({ simulation }) => (projector = new Projector(simulation.trace, topology)),
+  })
+  await playground.start({ version: 1, seed, topology, inputs: [], untilMs: 0 }, (frame) => (nowMs = frame.headMs))
+  const narrator = new Narrator(projector, () => playground.inputs)
+  playground.watchTrace((record) => narrator.see(record))
+  const act: NarratedRun['act'] = async (input, ms) => {
+    if (input) await playground.submit(input)
+    await playground.runUntil(nowMs + ms)
+    narrator.advance(nowMs)
+  }
+  return { narrator, projector, nowMs: () => nowMs, act }
+}
+
+export function sentencesOf({ key, values }: WalkthroughStep): { en: string; ko: string } {
+  return { en: english.sentences[key].text(values), ko: korean.sentences[key].text(values) }
+}

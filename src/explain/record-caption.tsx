@@ -1,0 +1,37 @@
+import { CircleHelp } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { CauseStep } from '../../workers/contract/causes.ts'
+import { describeRecord } from '../bridge/commands.ts'
+import { useFrameQuery } from '../bridge/use-frame-query.ts'
+import { useLazyText } from '../i18n/lazy-text.ts'
+import { currentCluster } from '../state/cluster/cluster-store.ts'
+import { sentenceOf } from '../state/narration/visible-steps.ts'
+import { usePreferences } from '../state/preferences.ts'
+import { askWhy } from '../state/views/selection.ts'
+import { IconButton } from '../ui/icon-button.tsx'
+
+/** An older record does not explain the time shown. */
+const recentMs = 1500
+
+async function latestRecord(): Promise<CauseStep | undefined> {
+  const { trace, nowMs } = currentCluster()
+  const line = trace.findLast(({ atMs }) => atMs <= nowMs)
+  return line && nowMs - line.atMs < recentMs ? describeRecord(line.id) : undefined
+}
+
+/** For stepping by message or decision: the record that was stepped to, as **Why?** words it. */
+export function RecordCaption({ idle }: { readonly idle: ReactNode }): ReactNode {
+  const text = useLazyText('steps')
+  const facts = useLazyText('facts')
+  const depth = usePreferences((preferences) => preferences.depth)
+  const record = useFrameQuery(latestRecord, 100)
+  if (!text || !facts || !record) return idle
+  return (
+    <section className="caption is-idle" aria-label={text.caption}>
+      <p className="caption-text" role="status">
+        {sentenceOf(record, depth, facts)}
+      </p>
+      <IconButton label={text.why} icon={<CircleHelp />} onClick={() => askWhy(record.id)} />
+    </section>
+  )
+}

@@ -1,0 +1,108 @@
+// What happens to a pod on its node, which the API shows only later or never: pulls, starts, exits, probes and volumes.
+import { stringAt } from '../../../apimachinery/json-value.ts'
+import { controllerOf, type KubeObject } from '../../../apimachinery/object.ts'
+import { isSidecar } from '../../../apis/core/pod/conditions.ts'
+import type { Event, Pod } from '../../../apis/core/types.ts'
+import type { Fact } from '../../../contract/causes.ts'
+import type { WalkthroughStepKey } from '../../../contract/walkthrough.ts'
+import type { ContainerReport } from '../../../protocols/container-report.ts'
+import { containersOf, isReady, isTerminating, numberAt } from '../object-facts.ts'
+import { configUse } from '../results/configuration.ts'
+import type { Story } from '../story.ts'
+import type { RecordOf, TraceContext } from '../trace-context.ts'
+import { isInteractive } from './writes.ts'
+
+const maxWarnings = 2
+/** Other steps and results report these from typed facts. */
+const coveredWarnings =
+  /^(FailedScheduling|Unhealthy|BackOff|NodeNotReady|Evicted|BackoffLimitExceeded|DeadlineExceeded|FailedComputeMetricsReplicas|FailedGetResourceMetric|FailedToUpdateEndpoint\w*)$/
+
+export function narrateRuntime(story: Story, context: TraceContext, record: RecordOf<'runtime'>, pod: Pod): void {
+  const { machine: node, container, change, detail } = record
+  const { uid, name } = record.pod
+  const { starting, stopping, failing } = story.followed
+  if (change !== 'exited' && uid !== starting && uid !== failing && !story.subjects.has(uid)) return
+  if (isInteractive(pod)) return
+  const runtime = `${node}/containerd`
+  const add = (key: WalkthroughStepKey, values: Fact['values'] = {}, path = [`${node}/kubelet`, runtime]): void => {
+    if (!story.wants(key)) return
+    const message = /^(start|init|stop|restart)$/.test(key)
+      ? context.viewOf(context.requestBehind(record, 'cri'))
+      : undefined
+    story.add(key, record, { name, node, container, ...values }, { path, objects: [uid], machines: [node], message })
+  }
+  const spec = containersOf(pod).find((each) => each.name === container)
+  const isInit = spec !== undefined && !pod.spec.containers.includes(spec)
+  const image = stringAt(detail, 'image')
+  if (uid === starting && story.kind === 'pod' && !story.has('pull', 'image-present')) {
+    if (change === 'pulling') add('pull', { image }, [runtime, 'registry/registry'])
+    if (change === 'created') add('image-present', { image }, [runtime])
+  }
+  if (change === 'started') {
+    const hasRun = story.steps.some(({ values }) => values['container'] === container && values['name'] === name)
+    if (hasRun && uid === failing) add('restart')
+    else if (uid === starting || story.subjects.has(uid)) add(isInit ? 'init' : 'start')
+  }
+  if (change !== 'exited' || !spec) return
+  if (isTerminating(pod)) return uid === stopping ? add('stop') : undefined
+  const exitCode = numberAt(detail, 'exitCode')
+  const isExpected = isInit
+    ? exitCode === 0 || isSidecar(spec)
+    : exitCode === 0 && controllerOf(pod)?.kind === 'Job' && uid !== starting
+  if (isExpected || context.failures.has(node) || !story.follows('failing', uid)) return
+  story.addWorkload(context.workloadOf(pod))
+  if (stringAt(detail, 'reason') === 'OOMKilled')
+    add('oom-killed', { limit: stringAt(spec, 'resources', 'limits', 'memory') }, [runtime])
+  else if (!story.has('probe-failed', 'redefined')) add('exited', { exitCode }, [runtime])
+}
+
+/** The kubelet's reports. `record.id` is that of the record before, since a report has none. */
+export function narrateKubelet(story: Story, context: TraceContext, record: RecordOf<'state'>, pod: Pod): void {
+  const { uid = '', name } = pod.metadata
+  const node = pod.spec.nodeName ?? ''
+  const focus = { path: [`${node}/kubelet`], objects: [uid], machines: [node] }
+  if (isTerminating(pod)) return
+  if (record.source.endsWith('/volumes')) {
+    const source = [...story.subjects.values()].find(
+      ({ before, after }) => before && configUse(pod, after).isMounted,
+    )?.after
+    if (source && context.objects.has(source.metadata.uid ?? ''))
+      story.once('refresh-volume', record, { name, node }, focus)
+    return
+  }
+  const { container, event } = record.state as ContainerReport
+  const spec = containersOf(pod).find((each) => each.name === container)
+  const add = (key: WalkthroughStepKey, values: Fact['values']): void => {
+    if (!story.wants(key) || !story.follows('failing', uid)) return
+    story.addWorkload(context.workloadOf(pod))
+    story.add(key, record, { name, node, container, ...values }, focus)
+  }
+  if (event.type === 'back-off') add('back-off', { seconds: Math.round(event.waitMs / 1000) })
+  const before = story.subjects.get(uid)?.before as Pod | undefined
+  if (
+    event.type === 'stop' &&
+    before &&
+    containersOf(before).find((each) => each.name === container)?.image !== spec?.image
+  )
+    add('redefined', {})
+  if (event.type !== 'probe' || event.hasPassed) return
+  const probe = event.kind.toLowerCase()
+  // A readiness probe that fails while its container starts is routine.
+  if (event.streak === numberAt(spec, `${probe}Probe`, 'failureThreshold') && (probe !== 'readiness' || isReady(pod)))
+    add('probe-failed', { probe, count: event.streak })
+}
+
+/** A Warning event says why an object is stuck. One for each reason is enough. */
+export function narrateWarning(story: Story, context: TraceContext, write: RecordOf<'write'>, about: KubeObject): void {
+  const { reason = '', message = '' } = write.object as Partial<Event>
+  const { uid = '', name } = about.metadata
+  if (/^Failed(Mount|AttachVolume|CreatePodSandBox)$/.test(reason))
+    context.warnings.set(uid, message.replace(/^.*: /, ''))
+  const isRelevant = context
+    .lineage(about)
+    .some(({ metadata }) => story.subjects.has(metadata.uid ?? '') || story.workloads.has(metadata.uid ?? ''))
+  if (!isRelevant || about.kind === 'Node' || coveredWarnings.test(reason) || story.count('warning') >= maxWarnings)
+    return
+  if (!story.steps.some(({ values }) => values['reason'] === reason))
+    story.add('warning', write, { name, reason, message }, { objects: [uid] })
+}

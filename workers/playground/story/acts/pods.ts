@@ -1,0 +1,190 @@
+// A pod's life in the API: who creates, schedules and deletes it, and what its kubelet reports.
+import { stringAt } from '../../../apimachinery/json-value.ts'
+import { controllerOf } from '../../../apimachinery/object.ts'
+import { isPodTerminal } from '../../../apis/core/pod/conditions.ts'
+import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
+import type { Pod } from '../../../apis/core/types.ts'
+import type { SchedulingView } from '../../../contract/scheduling.ts'
+import type { WalkthroughStepKey } from '../../../contract/walkthrough.ts'
+import { isInfrastructureNamespace } from '../../infrastructure-namespaces.ts'
+import { condition, isReady, isTerminating, isWorkload, numberAt, replicasOf } from '../object-facts.ts'
+import { movablePods } from '../results/nodes.ts'
+import type { Story } from '../story.ts'
+import type { Change, RecordOf, TraceContext } from '../trace-context.ts'
+import { addRolloutMove, isCurrentRevision } from './controllers.ts'
+import { isInteractive, startsDeletion } from './writes.ts'
+
+/** By the reason of the condition DisruptionTarget. */
+const disruptions: Readonly<Record<string, WalkthroughStepKey>> = {
+  EvictionByEvictionAPI: 'evicted',
+  DeletionByTaintManager: 'taint-evict',
+  PreemptionByScheduler: 'preempt',
+  DeletionByPodGC: 'collect-pod',
+}
+
+export function narratePod(story: Story, context: TraceContext, change: Change<Pod>): void {
+  const { write, before, after: pod } = change
+  if (isInteractive(pod)) return
+  if (!before) return narrateCreation(story, context, change)
+  if (startsDeletion(change)) narrateDeletion(story, context, change)
+  if (write.verb !== 'deleted') return isTerminating(pod) ? undefined : narrateStatus(story, context, change, before)
+  if (story.followed.starting === write.ref.uid) delete story.followed.starting
+  if (story.followed.stopping !== write.ref.uid || story.has('purge')) return
+  const { path = [], message } = context.focusOn(change)
+  if (!controllerOf(pod)) story.once('not-replaced', write, { name: write.ref.name }, { path, message })
+  else if (story.kind === 'deletion') story.once('removed', write, { name: write.ref.name }, { path, message })
+}
+
+function narrateCreation(story: Story, context: TraceContext, change: Change<Pod>): void {
+  const { write, after: pod, actor } = change
+  const owner = context.ownerOf(pod)
+  const { name, uid } = write.ref
+  story.addWorkload(context.workloadOf(pod))
+  if (owner?.kind === 'Node')
+    return story.once('mirror-pod', write, { name, node: owner.metadata.name }, context.focusOn(change))
+  const isRetry = owner?.kind === 'Job' && numberAt(owner, 'status', 'failed') > 0 && story.has('exited', 'oom-killed')
+  if (story.kind === 'rollout' || !(isRetry || story.follows('starting', uid))) return
+  if (!owner || !isWorkload(owner) || actor !== 'kube-controller-manager') return
+  const lost = story.deletedPods.size > 0 || story.has('release')
+  const decision = context.decisions.get(owner.metadata.uid ?? '')?.detail
+  const values = {
+    name,
+    owner: owner.metadata.name,
+    ownerKind: owner.kind ?? '',
+    count: numberAt(decision, 'create') || 1,
+  }
+  const key = isRetry ? 'retry-pod' : lost ? 'replace' : 'create-pod'
+  story.once(key, write, values, context.focusOn(change, owner.metadata.uid))
+}
+
+function narrateDeletion(story: Story, context: TraceContext, change: Change<Pod>): void {
+  const { write, after: pod, actor, origin } = change
+  const { name, uid } = write.ref
+  story.deletedPods.add(name)
+  const disruption = disruptions[condition(pod, 'DisruptionTarget')?.reason ?? '']
+  if (!disruption && (story.kind === 'rollout' || isPodTerminal(pod))) return
+  const isUsers = ({ metadata }: Pod): boolean => !isInfrastructureNamespace(metadata.namespace ?? '')
+  // A drain follows one of the user's own pods, if there is one.
+  if (disruption === 'evicted' && !isUsers(pod) && movablePods(context, pod.spec.nodeName ?? '').some(isUsers)) return
+  if (context.ownerOf(pod) && (isUsers(pod) || !story.followed.stopping)) story.addWorkload(context.workloadOf(pod))
+  if (controllerOf(pod)?.kind === 'Node' || !story.follows('stopping', uid)) return
+  const node = pod.spec.nodeName ?? ''
+  const owner = context.ownerOf(pod)
+  const values = { name, node, actor, owner: owner?.metadata.name ?? '', ownerKind: controllerOf(pod)?.kind ?? '' }
+  const focus = context.focusOn(change)
+  if (story.subjects.has(uid)) {
+    const seconds = pod.metadata.deletionGracePeriodSeconds ?? 0
+    if (write.verb !== 'deleted' && story.kind === 'deletion')
+      story.add('terminating', write, { name, seconds }, { path: origin?.path.slice(-1) ?? [], objects: [uid] })
+  } else if (disruption === 'taint-evict' && context.failures.has(node) && !isReady(context.find('Node', node))) {
+    story.add('evict', write, values, focus)
+    if (['', 'StatefulSet'].includes(values.ownerKind)) story.add('stranded', write, values, { objects: [uid] })
+  } else if (disruption) story.add(disruption, write, values, { ...focus, machines: [node] })
+  else if (
+    owner &&
+    actor === 'kube-controller-manager' &&
+    story.steps.at(-1)?.record !== write.id &&
+    !story.has('purge')
+  ) {
+    const decision = context.decisions.get(owner.metadata.uid ?? '')?.detail
+    const counts = { count: numberAt(decision, 'delete') || 1, wanted: replicasOf(owner) }
+    story.add(
+      'delete-pod',
+      write,
+      { ...values, ...counts, why: deletionReason(context, pod) },
+      context.focusOn(change, owner.metadata.uid),
+    )
+  }
+}
+
+/** '' where the objects do not show it. */
+function deletionReason(context: TraceContext, pod: Pod): '' | 'surplus' | 'outdated' | 'job-stopped' {
+  const owner = context.ownerOf(pod)
+  const label = (key: string): string => pod.metadata.labels?.[key] ?? ''
+  switch (owner?.kind) {
+    case 'ReplicaSet':
+    case 'ReplicationController':
+      return 'surplus'
+    case 'StatefulSet': {
+      const index = Number(label('apps.kubernetes.io/pod-index')) - numberAt(owner, 'spec', 'ordinals', 'start')
+      return index < 0 || index >= replicasOf(owner) ? 'surplus' : 'outdated'
+    }
+    case 'DaemonSet': {
+      const generation = owner.metadata.annotations?.['deprecated.daemonset.template.generation']
+      return generation && generation !== label('pod-template-generation') ? 'outdated' : ''
+    }
+    case 'Job':
+      return numberAt(owner, 'spec', 'suspend') || condition(owner, 'FailureTarget') ? 'job-stopped' : ''
+    default:
+      return ''
+  }
+}
+
+function narrateStatus(story: Story, context: TraceContext, change: Change<Pod>, before: Pod): void {
+  const { write, after: pod, actor } = change
+  const { name, uid } = write.ref
+  const node = pod.spec.nodeName ?? ''
+  const add = (key: WalkthroughStepKey, machines: readonly string[] = []): void => {
+    const values = { name, node, ip: pod.status?.podIP ?? '', message: pod.status?.message ?? '' }
+    if (story.wants(key)) story.add(key, write, values, { ...context.focusOn(change), machines })
+  }
+  if (pod.status?.reason === 'Evicted' && before.status?.reason !== 'Evicted') {
+    story.addWorkload(context.workloadOf(pod))
+    add('kubelet-evict', [node])
+  } else if (isReady(pod) && !isReady(before)) {
+    const owner = context.ownerOf(pod)
+    story.addWorkload(context.workloadOf(pod))
+    if (story.kind === 'rollout') {
+      const isNew = owner?.kind === 'ReplicaSet' && !story.has('repeat') && isCurrentRevision(context, owner)
+      if (isNew && story.followed.failing !== uid) addRolloutMove(story, context, change, 'new-pod-ready', { name })
+    }
+    // A pod that runs to completion serves no traffic, and one that has crashed is Ready only until it crashes again.
+    else if (
+      pod.spec.restartPolicy === 'Always' &&
+      story.follows('starting', uid) &&
+      !story.has('exited', 'oom-killed')
+    )
+      add('ready')
+  } else if (story.kind === 'pod' && story.followed.starting === uid) {
+    if (!before.spec.nodeName && node !== '') add('bind', [node])
+    // The kubelet's first status update shows that its watch delivered the pod.
+    else if (actor === 'kubelet' && !isPodTerminal(pod) && !story.has('kubelet', 'pull', 'image-present'))
+      story.add(
+        'kubelet',
+        write,
+        { name, node },
+        { path: change.origin?.path.toReversed() ?? [], objects: [uid], machines: [node] },
+      )
+  }
+}
+
+export function narrateScheduling(story: Story, context: TraceContext, record: RecordOf<'decision'>, pod: Pod): void {
+  const { chosen, evaluated, feasible, message } = record.detail as SchedulingView
+  const { uid = '', name, namespace } = pod.metadata
+  const key = chosen === '' ? 'unschedulable' : 'schedule'
+  if (!story.wants(key) || isInteractive(pod)) return
+  const isNew = story.workloads.has(context.workloadOf(pod).metadata.uid ?? '')
+  if (chosen === '' ? !isNew : story.kind === 'rollout' || !story.follows('starting', uid)) return
+  story.addWorkload(context.workloadOf(pod))
+  const claim = claimsOf(pod).find((each) => {
+    const found = context.find('PersistentVolumeClaim', each, namespace)
+    return found && stringAt(found, 'status', 'phase') !== 'Bound'
+  })
+  const waitsForClaim = claim !== undefined && /unbound|persistent volumes/.test(message)
+  const values = {
+    name,
+    node: chosen,
+    evaluated,
+    feasible,
+    message: withoutPreemption(message),
+    ...(waitsForClaim && { claim }),
+  }
+  story.add(key, record, values, { path: [record.source], objects: [uid], machines: chosen === '' ? [] : [chosen] })
+}
+
+/** The scheduler's message goes on to list the nodes again, for preemption. */
+function withoutPreemption(message: string): string {
+  return message
+    .replace(/^0\/\d+ nodes are available: /, '')
+    .replace(/ (no new claims to deallocate|preemption:).*/s, '')
+}

@@ -1,0 +1,81 @@
+// The action's requests that change nothing: refused, unanswered, or dry runs.
+import { stringAt } from '../../../apimachinery/json-value.ts'
+import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
+import type { Pod } from '../../../apis/core/types.ts'
+import type { PodDisruptionBudget } from '../../../apis/policy/types.ts'
+import type { WalkthroughStepKey } from '../../../contract/walkthrough.ts'
+import type { KubeApiRequest, KubeApiResponse } from '../../../protocols/kube-api.ts'
+import { parseRequestPath } from '../../request-path.ts'
+import { isBlockedEviction } from '../../views/blocked-eviction.ts'
+import { numberAt } from '../object-facts.ts'
+import type { Story } from '../story.ts'
+import type { Message, TraceContext } from '../trace-context.ts'
+
+/** `deniedUser` is set if the authorizer has turned this request down. */
+export type Exchange = { readonly request: Message; readonly response: Message; readonly deniedUser: string }
+
+const maxMessageLength = 140
+
+export function narrateResponse(story: Story, context: TraceContext, exchange: Exchange): void {
+  const { request, response, deniedUser } = exchange
+  const sent = request.payload as KubeApiRequest
+  const { verb, resource, subresource, namespace, isResource, ...target } = parseRequestPath(sent)
+  const path = [request.from, request.to].map((end) => context.projector.names.of(end))
+  const actor = request.from.program
+  if (response.part === 'refused')
+    return story.once(
+      'unreachable',
+      response,
+      { actor, address: request.to.address },
+      { machines: [request.to.machine] },
+    )
+  const { status, body } = response.payload as KubeApiResponse
+  const key = keyOf(sent, status, deniedUser)
+  if (!key || (!isResource && status !== 401)) return
+  const name = target.name || stringAt(sent.body, 'metadata', 'name')
+  const focus = { path: path.toReversed(), message: context.viewOf(response) }
+  if (isBlockedEviction(response)) {
+    const pod = context.find<Pod>('Pod', name, namespace)
+    const budget = context
+      .ofKind<PodDisruptionBudget>('PodDisruptionBudget', namespace)
+      .find(({ spec }) => matchesLabelSelector(spec?.selector, pod?.metadata.labels))
+    const [needed, healthy] = [
+      numberAt(budget, 'status', 'desiredHealthy'),
+      numberAt(budget, 'status', 'currentHealthy'),
+    ]
+    const values = { name, budget: budget?.metadata.name ?? '', needed, healthy }
+    const node = context.find('Node', pod?.spec.nodeName ?? '')
+    if (node && !story.main) story.addSubject(node, node, true)
+    if (story.refusal?.key !== 'eviction-refused') story.refusal = { key: 'eviction-refused', values }
+    return story.once('eviction-refused', response, values, { ...focus, objects: [pod?.metadata.uid] })
+  }
+  const what = subresource ? `${resource}/${subresource}` : resource
+  const values = { actor, verb, resource: what, name, namespace, status, user: deniedUser, message: reasonIn(body) }
+  // kubectl reads an object that it is about to create, and repeats an update that met a conflict.
+  if ((status === 404 && sent.method === 'GET') || stringAt(body, 'reason') === 'Conflict') {
+    story.refusal ??= { key, values }
+    return
+  }
+  // The garbage collector was faster.
+  if (status === 404 && story.has('collect')) return
+  story.subject ||= name || resource
+  if (story.steps.length === 0 && isResource)
+    story.add('request', request, values, { path, message: context.viewOf(request) })
+  story.once(key, response, values, focus)
+}
+
+function keyOf({ method, path }: KubeApiRequest, status: number, deniedUser: string): WalkthroughStepKey | undefined {
+  if (status < 400) return status > 0 && method !== 'GET' && path.includes('dryRun=') ? 'dry-run' : undefined
+  if (status === 403 && deniedUser) return 'forbidden'
+  if (status === 401) return 'unauthenticated'
+  if (status === 404) return method === 'GET' || !path.includes('/eviction') ? 'rejected' : undefined
+  // The errors of logs and exec are those of a container, and the terminal shows them.
+  return method === 'GET' || /\/(exec|attach|portforward)\b/.test(path) ? undefined : 'rejected'
+}
+
+/** Without the opening that only repeats the request. */
+function reasonIn(status: unknown): string {
+  const [line = ''] = stringAt(status, 'message').split('\n')
+  const reason = line.replace(/^\S+ "[^"]*" is (forbidden|invalid): /, '').replace(/Invalid value: \S*\{.*\}: /, '')
+  return reason.length > maxMessageLength ? `${reason.slice(0, maxMessageLength)}…` : reason
+}

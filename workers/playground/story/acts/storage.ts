@@ -1,0 +1,41 @@
+// Claims and volumes: provisioning, binding and reclaiming.
+import { stringAt } from '../../../apimachinery/json-value.ts'
+import type { Story } from '../story.ts'
+import type { Change, TraceContext } from '../trace-context.ts'
+import { startsDeletion } from './writes.ts'
+
+export function narrateClaim(story: Story, context: TraceContext, change: Change): void {
+  const { write, before, after, actor } = change
+  const values = {
+    claim: write.ref.name,
+    namespace: write.ref.namespace,
+    volume: stringAt(after, 'spec', 'volumeName'),
+  }
+  if (!before && actor === 'kube-controller-manager') story.once('create-claim', write, values, context.focusOn(change))
+  else if (enters(change, 'Bound')) story.once('bind-claim', write, values, context.focusOn(change))
+}
+
+export function narrateVolume(story: Story, context: TraceContext, change: Change): void {
+  const { write, before, after, actor } = change
+  const [claim, namespace] = [
+    stringAt(after, 'spec', 'claimRef', 'name'),
+    stringAt(after, 'spec', 'claimRef', 'namespace'),
+  ]
+  const policy = stringAt(after, 'spec', 'persistentVolumeReclaimPolicy')
+  const values = {
+    claim,
+    namespace,
+    actor,
+    policy,
+    volume: write.ref.name,
+    size: stringAt(after, 'spec', 'capacity', 'storage'),
+  }
+  if (claim === '') return
+  if (!before) story.once('provision', write, values, context.focusOn(change))
+  else if (enters(change, 'Released')) story.once('release-volume', write, values, context.focusOn(change))
+  else if (startsDeletion(change) && policy === 'Delete') story.once('reclaim', write, values, context.focusOn(change))
+}
+
+function enters({ before, after }: Change, phase: string): boolean {
+  return stringAt(after, 'status', 'phase') === phase && stringAt(before, 'status', 'phase') !== phase
+}

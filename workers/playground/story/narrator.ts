@@ -1,0 +1,309 @@
+// Derives a story for each action from the trace. It is a fold over the records, and only observes the simulation.
+//
+// Every record names its cause, and so leads back to an input. The narrator hands each record to that input's story,
+// the acts in `acts/` word it, and `endings.ts` adds the result. What no input caused can begin a story of its own.
+import { stringAt } from '../../apimachinery/json-value.ts'
+import type { KubeObject } from '../../apimachinery/object.ts'
+import type { Event, Pod } from '../../apis/core/types.ts'
+import type { Recording } from '../../contract/recording.ts'
+import type { AppliedApplication } from '../../contract/walkthrough.ts'
+import type { KubeApiRequest } from '../../protocols/kube-api.ts'
+import type { TraceRecord } from '../../simulation/trace.ts'
+import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
+import { isComponent, isOneShot } from '../projection/end-names.ts'
+import type { Projector } from '../projection/projector.ts'
+import { standInLabel } from '../stand-in-label.ts'
+import { narrateKubelet, narrateRuntime, narrateWarning } from './acts/containers.ts'
+import { narrateFailure, narrateLink, narrateProcess, trackMachines } from './acts/machines.ts'
+import { narrateChange } from './acts/narrate-change.ts'
+import { narrateScheduling } from './acts/pods.ts'
+import { narrateResponse } from './acts/refusals.ts'
+import { startFromLookup, startFromMessage } from './acts/requests.ts'
+import { ApplicationDetector } from './application-detector.ts'
+import type { Result } from './results/result.ts'
+import type { Story } from './story.ts'
+import { StoryBook } from './story-book.ts'
+import { type Message, type RecordOf, TraceContext } from './trace-context.ts'
+
+type Action = {
+  readonly input: RecordOf<'input'>
+  /** Undefined for an application, which the map shows, and for a stand-in, which is set-up. */
+  story: Story | undefined
+  readonly detector: ApplicationDetector | undefined
+  lookupsLeft: number
+  /** Set if the authorizer has denied its client's latest request. */
+  deniedUser: string
+  /** Its client's API requests that have no response yet, by exchange. */
+  readonly requests: Map<number, Message>
+}
+
+const maxActions = 50
+/** Finding a message's Service scans all Services, so a load generator gets only this many attempts. */
+const maxLookups = 50
+/** An application's pods may crash until what they call is up. The map reports that. */
+const applicationStartMs = 300_000
+const requestProtocols: ReadonlySet<string> = new Set(['dns', 'http', 'icmp', 'tcp', 'udp'])
+const clients: ReadonlySet<string> = new Set(['kubectl', 'helm'])
+const writingCommand =
+  /^\s*(kubectl|k)\s+((-n|--namespace)[ =]\S+\s+)?(apply|create(?! token)|run|delete|set|scale|patch|replace|rollout (restart|undo|pause|resume)|drain|expose|label|annotate|taint|(un)?cordon|autoscale)\s(?!.*(--dry-run=client|--help|-h$))/
+
+/** Whether the user expects this input to change an object. */
+export function isMeantToWrite({ input, detail }: RecordOf<'input'>): boolean {
+  return input === 'apply' || (input === 'exec' && writingCommand.test(String(detail)))
+}
+
+export class Narrator {
+  readonly book: StoryBook
+  lastInput: RecordOf<'input'> | undefined
+  application: AppliedApplication | undefined
+  readonly #context: TraceContext
+  readonly #inputs: () => Recording['inputs']
+  /** By the record ID of each recent input. */
+  readonly #actions = new Map<number, Action>()
+  /** The stories that have followers. */
+  readonly #following = new Set<Story>()
+  #lastRecord = 0
+  #applicationUntilMs = 0
+
+  constructor(projector: Projector, inputs: () => Recording['inputs']) {
+    this.#inputs = inputs
+    this.#context = new TraceContext(projector)
+    this.book = new StoryBook(this.#context, (story) => this.#withoutEffect(story))
+    const { history } = projector
+    for (const record of history.between(history.fromMs, Number.POSITIVE_INFINITY)) this.see(record)
+  }
+
+  /** Time has passed without a record. */
+  advance(nowMs: number): void {
+    this.book.endings.advance(nowMs, this.#lastRecord)
+  }
+
+  see(record: TraceRecord): void {
+    if (record.atMs >= this.book.endings.nextMs) this.advance(record.atMs)
+    this.#lastRecord = record.id || this.#lastRecord
+    if (this.#following.size > 0) this.#follow(record)
+    switch (record.type) {
+      case 'message':
+        if (record.protocol === 'kube-api') this.#seeApiMessage(record)
+        else if (requestProtocols.has(record.protocol)) this.#seePacket(record)
+        return
+      case 'lost':
+        return this.#seePacket(record)
+      case 'write':
+        return this.#seeWrite(record)
+      case 'decision':
+        return this.#seeDecision(record)
+      case 'runtime':
+        return this.#seePod(record, record.pod.uid, narrateRuntime)
+      case 'state':
+        if (record.source.endsWith('/kubelet/container') || record.source.endsWith('/kubelet/volumes'))
+          this.#seePod({ ...record, id: this.#lastRecord }, stringAt(record.state, 'pod', 'uid'), narrateKubelet)
+        return
+      case 'input':
+        this.#addAction(record)
+        return this.#seeMachine(record)
+      case 'machine':
+      case 'process':
+        return this.#seeMachine(record)
+      case 'link':
+      case 'topology':
+        return
+    }
+  }
+
+  #follow(record: TraceRecord): void {
+    for (const story of this.#following) {
+      for (const follower of story.followers) if (follower(record)) story.followers.delete(follower)
+      if (story.followers.size > 0) continue
+      this.#following.delete(story)
+      if (story.kind.endsWith('request')) story.conclude('ended')
+    }
+  }
+
+  #addAction(input: RecordOf<'input'>): void {
+    this.lastInput = input
+    const detector = ApplicationDetector.of(input, () => {
+      const applied = this.#inputs().findLast(({ type, atMs }) => type === 'apply' && atMs <= input.atMs)
+      return applied?.type === 'apply' ? applied.text : ''
+    })
+    const isTyped = input.input === 'exec' || input.input === 'stdin'
+    const isSetUp = isTyped && String(input.detail).includes(standInLabel)
+    const story = isSetUp ? undefined : this.book.draft(input, input.id, 'change')
+    if (story && isMeantToWrite(input)) this.book.endings.touch(story, input.atMs)
+    this.#actions.set(input.id, {
+      input,
+      story,
+      detector,
+      lookupsLeft: isTyped ? maxLookups : 0,
+      deniedUser: '',
+      requests: new Map(),
+    })
+    const [oldest = 0] = this.#actions.keys()
+    if (this.#actions.size > maxActions) this.#actions.delete(oldest)
+  }
+
+  #actionOf(record: TraceRecord): Action | undefined {
+    return record.type === 'state' ? undefined : this.#actions.get(this.#context.projector.rootOf(record.id))
+  }
+
+  /** The story for something that the action's client does. A later command of a script gets a new one. */
+  #ownStory(action: Action, record: TraceRecord): Story | undefined {
+    const { story } = action
+    if (story?.state === 'ended' && story.steps.length > 0)
+      action.story = this.book.draft(record, story.input, 'change')
+    return action.story
+  }
+
+  #withoutEffect(story: Story): Result | undefined {
+    const action = this.#actions.get(story.input)
+    if (!action || action.input !== this.lastInput || !isMeantToWrite(action.input) || action.story !== story)
+      return undefined
+    const focus = { path: ['laptop/kubectl'] }
+    story.subject = 'kubectl'
+    if (action.requests.size > 0) return { key: 'unanswered', values: {}, focus }
+    return { ...(story.refusal ?? { key: 'no-change', values: {} }), focus }
+  }
+
+  /** The story that a consequence belongs to, or else the draft of a new one. */
+  #storyFor(record: TraceRecord, object?: KubeObject): Story | undefined {
+    if (!this.lastInput) return undefined
+    const action = this.#actionOf(record)
+    const caused =
+      action?.story && (action.story.state !== 'ended' || action.story.steps.length === 0) ? action.story : undefined
+    const concerned = object && this.book.about(object)
+    const story = concerned && concerned.id > (caused?.id ?? 0) ? concerned : caused
+    const namespace = object?.metadata.namespace ?? ''
+    if (
+      isInfrastructureNamespace(namespace) &&
+      !concerned &&
+      story?.subjects.get(story.main)?.after.metadata.namespace !== namespace
+    )
+      return undefined
+    if (story) return story
+    if (!object)
+      return (
+        this.book.stories.findLast(
+          ({ state, subjects, workloads }) => state === 'open' && subjects.size + workloads.size === 0,
+        ) ?? this.book.draft(record, 0, 'event')
+      )
+    return record.atMs < this.#applicationUntilMs ? undefined : this.book.draft(record, 0, 'event')
+  }
+
+  #seeWrite(write: RecordOf<'write'>): void {
+    const context = this.#context
+    if (write.ref.kind === 'Lease') return
+    if (write.ref.kind === 'Event') {
+      const { type, involvedObject } = write.object as Partial<Event>
+      const about = type === 'Warning' && write.verb === 'created' && context.objects.get(involvedObject?.uid ?? '')
+      const story = about && this.#storyFor(write, about)
+      if (story) narrateWarning(story, context, write, about)
+      return
+    }
+    const change = context.apply(write)
+    const cause = change.origin?.request ?? write
+    const action = this.#actionOf(cause)
+    const isOwn = change.origin !== undefined && isFromClient(change.origin.request, action)
+    const story = isOwn ? action && this.#ownStory(action, write) : this.#storyFor(cause, change.after)
+    if (isOwn) this.book.takeOver(story, write.ref.uid, write)
+    if (story) narrateChange(story, context, change, isOwn)
+    if (story?.steps.length) this.book.endings.touch(story, write.atMs)
+    if (story?.followers.size) this.#following.add(story)
+    this.#verifyCaption(write)
+  }
+
+  #verifyCaption({ atMs }: TraceRecord): void {
+    const shown = this.book.cues.at(-1)?.story
+    if (shown) this.book.endings.verify(shown, atMs)
+  }
+
+  #seePod<R extends TraceRecord>(
+    record: R,
+    uid: string,
+    act: (story: Story, context: TraceContext, record: R, pod: Pod) => void,
+  ): void {
+    const pod = this.#context.pod(uid)
+    const story = pod && this.#storyFor(record, pod)
+    if (story) act(story, this.#context, record, pod)
+  }
+
+  #seeDecision(record: RecordOf<'decision'>): void {
+    const { decision, about, detail } = record
+    if (about && this.#context.objects.has(about.uid)) this.#context.decisions.set(about.uid, record)
+    if (decision === 'schedule' && about) this.#seePod(record, about.uid, narrateScheduling)
+    const action = decision === 'authorize' && this.#actionOf(record)
+    if (action) action.deniedUser = stringAt(detail, 'user')
+  }
+
+  #seeMachine(record: RecordOf<'machine' | 'process' | 'input'>): void {
+    if (record.type === 'process' && (!isComponent(record.program) || isOneShot(record.program))) return
+    const context = this.#context
+    const failure = trackMachines(context, record)
+    const node = failure && context.find('Node', failure.node)
+    const action = this.#actionOf(record)
+    const story = failure?.isFailed && action ? this.#ownStory(action, record) : this.#storyFor(record, node)
+    if (story && failure) narrateFailure(story, context, record, failure)
+    if (story?.steps.length && node) this.book.takeOver(story, node.metadata.uid ?? '', record)
+    if (story && record.type === 'process') narrateProcess(story, context, record)
+    if (story) narrateLink(story, record)
+    if (failure || record.type === 'process') this.#verifyCaption(record)
+  }
+
+  #seeApiMessage(message: Message): void {
+    const { part, exchange } = message
+    if (part === 'request') this.#context.addRequest(message)
+    else if (part !== 'response' && part !== 'refused') return
+    const action = this.#actionOf(message)
+    if (!action) return
+    if (part === 'request') {
+      if (!isFromClient(message, action)) return
+      action.requests.set(exchange, message)
+      action.deniedUser = ''
+      return this.#detectApplication(action, message)
+    }
+    const request = action.requests.get(exchange)
+    if (!request) return
+    action.requests.delete(exchange)
+    const story = this.#ownStory(action, message)
+    if (story) narrateResponse(story, this.#context, { request, response: message, deniedUser: action.deniedUser })
+  }
+
+  #detectApplication(action: Action, request: Message): void {
+    action.detector?.see(request.payload as KubeApiRequest)
+    const application = action.detector?.application
+    if (!application) return
+    this.application = application
+    this.#applicationUntilMs = request.atMs + applicationStartMs
+    // A command's first workload has started a story.
+    if (action.story) this.book.remove(action.story)
+    action.story = undefined
+  }
+
+  #seePacket(record: Message | RecordOf<'lost'>): void {
+    const context = this.#context
+    if (record.type === 'message' && record.protocol === 'dns' && record.part === 'request') context.addDnsQuery(record)
+    const action = this.#actionOf(record)
+    // What the pods of a new workload send is not the user's request.
+    if (action?.story?.kind !== 'change' || action.story.workloads.size > 0 || action.lookupsLeft <= 0) return
+    const start = this.book.stories.some(({ input }) => input === action.input.id) ? record : action.input
+    const begin = (kind: Story['kind'], subject: string): Story =>
+      Object.assign(this.book.draft(start, action.input.id, kind), { subject })
+    const lostQuery = record.type === 'lost' && context.dnsQueries.find((query) => query.id === record.message)
+    if (record.type === 'message') action.lookupsLeft--
+    const story =
+      record.type === 'message'
+        ? startFromMessage(begin, context, record)
+        : lostQuery && startFromLookup(begin, context, lostQuery, record)
+    if (!story) return
+    action.lookupsLeft = 0
+    // What came before only prepared the request.
+    action.story.conclude('ended')
+    this.book.endings.forget(action.story)
+    action.story = this.book.draft({ ...record, id: record.id + 1 }, action.input.id, 'change')
+    if (story.followers.size > 0) this.#following.add(story)
+    else story.conclude('ended')
+  }
+}
+
+function isFromClient({ from }: Message, action: Action | undefined): boolean {
+  return clients.has(from.program) || (action?.input.input === 'request' && from.machine === 'laptop')
+}

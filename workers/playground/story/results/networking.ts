@@ -1,0 +1,68 @@
+// Where a Service or an Ingress leads, and which pods a NetworkPolicy selects.
+import { fromLabels, matchesLabelSelector, matchesSelector } from '../../../apimachinery/label-selector.ts'
+import type { Pod, Service } from '../../../apis/core/types.ts'
+import type { Ingress, NetworkPolicy } from '../../../apis/networking/types.ts'
+import { externalAddressOf } from '../acts/services.ts'
+import { isActive, isReady, labelPairs, nameOf, shortList } from '../object-facts.ts'
+import type { TraceContext } from '../trace-context.ts'
+import { patience, type Result } from './result.ts'
+
+export function serviceResult(object: Service, context: TraceContext): Result {
+  const { metadata, spec } = object
+  const service = metadata.name
+  if (spec.type === 'ExternalName')
+    return { key: 'service-alias', values: { service, target: spec.externalName ?? '' } }
+  const endpoints = context.endpointsOf(object)
+  const selector = shortList(labelPairs(spec.selector))
+  const matching = context
+    .ofKind<Pod>('Pod', metadata.namespace)
+    .filter(
+      (pod) =>
+        selector !== '' && isActive(pod) && matchesSelector(fromLabels(spec.selector ?? {}), pod.metadata.labels),
+    )
+  const ready = matching.filter(isReady).length
+  if (endpoints.length === 0)
+    return {
+      key: 'service-empty',
+      values: { service, selector, matching: matching.length, ready },
+      patienceMs: ready < matching.length ? patience.short : patience.none,
+    }
+  const [port] = spec.ports ?? []
+  const isPending = spec.type === 'LoadBalancer' && externalAddressOf(object) === ''
+  const address = spec.clusterIP === 'None' ? '' : `${externalAddressOf(object) || spec.clusterIP}:${port?.port}`
+  return {
+    key: 'service-ready',
+    values: {
+      service,
+      count: endpoints.length,
+      address,
+      nodePort: port?.nodePort ?? 0,
+      targetPort: port?.targetPort ?? '',
+      isPending: +isPending,
+    },
+    focus: { objects: [metadata.uid, ...endpoints.slice(0, 12)] },
+    ...((isPending || ready < matching.length) && { patienceMs: patience.short }),
+  }
+}
+
+export function ingressResult(ingress: Ingress, context: TraceContext): Result {
+  const address = externalAddressOf(ingress)
+  const values = { ...nameOf(ingress), address, classes: context.ofKind('IngressClass').length }
+  return { key: 'ingress', values, ...(address === '' && { patienceMs: patience.none }) }
+}
+
+export function networkPolicyResult(policy: NetworkPolicy, context: TraceContext): Result {
+  const { metadata, spec } = policy
+  const pods = context
+    .ofKind<Pod>('Pod', metadata.namespace)
+    .filter((pod) => isActive(pod) && matchesLabelSelector(spec?.podSelector ?? {}, pod.metadata.labels))
+  const types = spec?.policyTypes ?? []
+  const rules =
+    (types.includes('Ingress') ? (spec?.ingress?.length ?? 0) : 0) +
+    (types.includes('Egress') ? (spec?.egress?.length ?? 0) : 0)
+  return {
+    key: 'network-policy',
+    values: { ...nameOf(policy), count: pods.length, direction: types.length > 1 ? 'both' : (types[0] ?? ''), rules },
+    focus: { objects: [metadata.uid, ...pods.slice(0, 12).map((pod) => pod.metadata.uid)] },
+  }
+}

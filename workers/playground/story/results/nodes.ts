@@ -1,0 +1,41 @@
+// What a cordon, a drain, a taint or a failure has left on a node.
+import type { Node, Pod } from '../../../apis/core/types.ts'
+import { taintsOf } from '../acts/writes.ts'
+import { isActive, isNodeAgent, isReady } from '../object-facts.ts'
+import type { Story } from '../story.ts'
+import type { TraceContext } from '../trace-context.ts'
+import { patience, type Result } from './result.ts'
+
+export function movablePods(context: TraceContext, node: string): Pod[] {
+  return context.ofKind<Pod>('Pod').filter((pod) => pod.spec.nodeName === node && isActive(pod) && !isNodeAgent(pod))
+}
+
+export function nodeResult(object: Node, context: TraceContext, story: Story): Result | undefined {
+  const { name: node, uid = '' } = object.metadata
+  const pods = movablePods(context, node)
+  const result = (key: Result['key'], values: Result['values'] = {}, patienceMs?: number): Result => ({
+    key,
+    values: { node, ...values },
+    focus: { machines: [node] },
+    ...(patienceMs !== undefined && { patienceMs }),
+  })
+  if (story.has('node-off', 'node-partitioned', 'node-kubelet-down', 'node-restored', 'register', 'machine')) {
+    if (!context.failures.has(node))
+      return isReady(object) ? result('node-in-service') : result('node-unready', {}, patience.long)
+    const isReachable = (id: string): boolean => !context.failures.get(id.replace(/\/.*/, ''))?.has('partitioned')
+    if (!context.instancesOf('kube-apiserver').some(isReachable)) return result('no-control-plane')
+    if (story.has('evict')) return undefined
+    const isOver = story.kind !== 'node-failure' || (story.has('taint') && pods.length === 0)
+    return result('node-down', { pods: pods.length }, isOver ? undefined : patience.eviction)
+  }
+  const refused = story.refusal?.key === 'eviction-refused' ? story.refusal.values : undefined
+  if (refused && pods.some(({ metadata }) => metadata.name === refused['name']))
+    return result('drain-blocked', { name: refused['name'] ?? '', budget: refused['budget'] ?? '' }, patience.short)
+  const counts = { pods: pods.length, evicted: story.deletedPods.size }
+  if (object.spec?.unschedulable && story.has('evicted')) return result('drained', counts)
+  if (object.spec?.unschedulable && story.has('cordon')) return result('cordoned')
+  const { before, after } = story.subjects.get(uid) ?? {}
+  const added = taintsOf(after).find((taint) => !taintsOf(before).includes(taint) && taintsOf(object).includes(taint))
+  if (added) return result('tainted', { effect: added.replace(/.*:/, ''), pods: pods.length })
+  return story.workloads.size > 0 ? undefined : result('no-pod-moves')
+}

@@ -1,0 +1,78 @@
+// Objects that change no pod by themselves, but decide what later requests and controllers may do.
+import { at, listAt, stringAt } from '../../../apimachinery/json-value.ts'
+import type { KubeObject } from '../../../apimachinery/object.ts'
+import type { RoleBinding } from '../../../apis/rbac/types.ts'
+import { condition, nameOf, numberAt, shortList } from '../object-facts.ts'
+import type { TraceContext } from '../trace-context.ts'
+import { patience, type Result } from './result.ts'
+
+export function roleResult(role: KubeObject, context: TraceContext): Result {
+  const bindings = [
+    ...context.ofKind<RoleBinding>('RoleBinding', role.metadata.namespace),
+    ...context.ofKind<RoleBinding>('ClusterRoleBinding'),
+  ]
+  const count = bindings.filter(
+    ({ roleRef }) => roleRef.kind === role.kind && roleRef.name === role.metadata.name,
+  ).length
+  return { key: 'role', values: { ...nameOf(role), count } }
+}
+
+export function bindingResult(
+  { metadata: { namespace }, roleRef, subjects = [] }: RoleBinding,
+  context: TraceContext,
+): Result {
+  const role = context.find(roleRef.kind, roleRef.name, roleRef.kind === 'Role' ? namespace : undefined)
+  const who = shortList(subjects.map(({ kind, name }) => `${kind} ${name}`))
+  return {
+    key: 'binding',
+    values: { who, role: `${roleRef.kind} ${roleRef.name}`, namespace: namespace ?? '', exists: role ? 1 : 0 },
+  }
+}
+
+export function budgetResult(budget: KubeObject): Result {
+  const status = (field: string): number => numberAt(budget, 'status', field)
+  const values = {
+    ...nameOf(budget),
+    healthy: status('currentHealthy'),
+    needed: status('desiredHealthy'),
+    allowed: status('disruptionsAllowed'),
+  }
+  return { key: 'budget', values }
+}
+
+export function quotaResult(quota: KubeObject): Result {
+  const usage = Object.keys(at(quota, 'status', 'hard') ?? {}).map(
+    (key) => `${key} ${stringAt(quota, 'status', 'used', key) || '?'}/${stringAt(quota, 'status', 'hard', key)}`,
+  )
+  return { key: 'quota', values: { ...nameOf(quota), usage: shortList(usage) } }
+}
+
+export function autoscalerResult(autoscaler: KubeObject, context: TraceContext): Result {
+  const [kind = '', name = ''] = ['kind', 'name'].map((field) => stringAt(autoscaler, 'spec', 'scaleTargetRef', field))
+  const target = context.find(kind, name, autoscaler.metadata.namespace)
+  const values = {
+    kind,
+    name,
+    min: numberAt(autoscaler, 'spec', 'minReplicas'),
+    max: numberAt(autoscaler, 'spec', 'maxReplicas'),
+  }
+  const focus = { objects: [target?.metadata.uid] }
+  if (condition(autoscaler, 'ScalingActive')) return { key: 'autoscaler', values, focus }
+  const failure = condition(autoscaler, 'ScalingActive', 'False') ?? condition(autoscaler, 'AbleToScale', 'False')
+  const hasNoMetrics =
+    failure?.reason === 'FailedGetResourceMetric' && !context.find('APIService', 'v1beta1.metrics.k8s.io')
+  const message = (failure?.message ?? '').replace(/^.*: /, '')
+  return {
+    key: 'autoscaler-waiting',
+    values: { ...values, hasNoMetrics: +hasNoMetrics, message },
+    focus,
+    patienceMs: failure ? patience.none : patience.long,
+  }
+}
+
+export function signingResult(request: KubeObject): Result {
+  const state = at(request, 'status', 'certificate')
+    ? 'Issued'
+    : stringAt(listAt(request, 'status', 'conditions').at(-1), 'type')
+  return { key: 'signing', values: { ...nameOf(request), state } }
+}

@@ -1,0 +1,15 @@
+import type { Fact } from '../../../contract/causes.ts'
+import type { WalkthroughStepKey } from '../../../contract/walkthrough.ts'
+import type { Focus } from '../story.ts'
+
+/** What is true of an object now. It is a pure function of the cluster's state, so it can be asked again later. */
+export type Result = {
+  readonly key: WalkthroughStepKey
+  readonly values: Fact['values']
+  readonly focus?: Focus
+  /** Set if the object waits for something: the story goes on for this long after its last activity before it says so. */
+  readonly patienceMs?: number
+}
+
+/** In virtual time. */
+export const patience = { none: 0, short: 5000, long: 45_000, volumeSync: 65_000, eviction: 400_000 } as const

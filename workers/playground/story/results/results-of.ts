@@ -1,0 +1,110 @@
+// The results of a story: where the objects that it is about stand now.
+import { stringAt } from '../../../apimachinery/json-value.ts'
+import type { KubeObject } from '../../../apimachinery/object.ts'
+import { builtInKind, isTerminating, nameOf, shortList } from '../object-facts.ts'
+import type { Story } from '../story.ts'
+import type { TraceContext } from '../trace-context.ts'
+import { configResult, podsUsing } from './configuration.ts'
+import { ingressResult, networkPolicyResult, serviceResult } from './networking.ts'
+import { nodeResult } from './nodes.ts'
+import { autoscalerResult, bindingResult, budgetResult, quotaResult, roleResult, signingResult } from './policies.ts'
+import { patience, type Result } from './result.ts'
+import { claimResult, podUsingClaim, volumeResult } from './storage.ts'
+import { cronJobResult, jobResult, podResult, workloadResult } from './workloads.ts'
+
+const resultsByKind: Readonly<
+  Record<string, (object: never, context: TraceContext, story: Story) => Result | undefined>
+> = {
+  Pod: podResult,
+  Deployment: workloadResult,
+  ReplicaSet: workloadResult,
+  ReplicationController: workloadResult,
+  StatefulSet: workloadResult,
+  DaemonSet: workloadResult,
+  Job: jobResult,
+  CronJob: cronJobResult,
+  Node: nodeResult,
+  Service: serviceResult,
+  Ingress: ingressResult,
+  NetworkPolicy: networkPolicyResult,
+  ConfigMap: configResult,
+  Secret: configResult,
+  PersistentVolumeClaim: claimResult,
+  PersistentVolume: volumeResult,
+  Role: roleResult,
+  ClusterRole: roleResult,
+  RoleBinding: bindingResult,
+  ClusterRoleBinding: bindingResult,
+  PodDisruptionBudget: budgetResult,
+  ResourceQuota: quotaResult,
+  HorizontalPodAutoscaler: autoscalerResult,
+  CertificateSigningRequest: signingResult,
+}
+
+/** The main subject's result is the last. */
+export function resultsOf(story: Story, context: TraceContext): Result[] {
+  const others = new Set([...story.workloads, ...story.subjects.keys()])
+  others.delete(story.main)
+  const stopping = context.pod(story.followed.stopping)
+  // A pod on a failed node stays Terminating, which its eviction has said.
+  if (stopping && !story.has('evict') && story.followed.stopping !== story.main) others.add(stopping.metadata.uid ?? '')
+  return [...others, story.main].flatMap((uid) => {
+    const result = resultOf(uid, context, story)
+    return result ? { focus: { objects: [uid] }, ...result } : []
+  })
+}
+
+function resultOf(uid: string, context: TraceContext, story: Story): Result | undefined {
+  const object = context.objects.get(uid)
+  if (!object) return uid === story.main ? removalResult(context, story) : undefined
+  if (isTerminating(object)) return terminationResult(object, context)
+  const kind = builtInKind(object)
+  const ofKind = resultsByKind[kind]
+  if (ofKind) return ofKind(object as never, context, story)
+  if (uid !== story.main || story.workloads.size > 0) return undefined
+  const level = kind === 'Namespace' ? stringAt(object, 'metadata', 'labels', 'pod-security.kubernetes.io/enforce') : ''
+  const values = { ...nameOf(object), isCustom: +(kind === ''), isNew: +!story.subjects.get(uid)?.before, level }
+  return { key: 'stored', values, focus: { path: context.instancesOf('etcd').slice(0, 1), objects: [uid] } }
+}
+
+function terminationResult(object: KubeObject, context: TraceContext): Result {
+  const { finalizers = [], deletionGracePeriodSeconds = 0, uid } = object.metadata
+  const user = podUsingClaim(context, object)
+  const node = stringAt(object, 'spec', 'nodeName')
+  const isAutomatic = finalizers.every((name) => name === 'foregroundDeletion')
+  return {
+    key: 'still-terminating',
+    values: {
+      ...nameOf(object),
+      finalizers: shortList(finalizers),
+      pod: user?.metadata.name ?? '',
+      failedNode: context.failures.has(node) ? node : '',
+    },
+    focus: { objects: [uid, user?.metadata.uid] },
+    patienceMs:
+      1000 * deletionGracePeriodSeconds + (isAutomatic || isTerminating(user) ? patience.long : patience.short),
+  }
+}
+
+function removalResult(context: TraceContext, story: Story): Result | undefined {
+  const object = story.subjects.get(story.main)?.after
+  if (!object) return undefined
+  const { kind, name } = nameOf(object)
+  const removed = [...story.subjects.keys()].filter((uid) => !context.objects.has(uid)).length
+  const isBack = context.find(kind, name, object.metadata.namespace) !== undefined
+  if (kind === 'Pod' && (isBack || story.workloads.size > 0 || (removed === 1 && story.has('not-replaced'))))
+    return undefined
+  if (isBack) return story.workloads.size > 0 ? undefined : { key: 'recreated', values: { kind, name } }
+  const pods = kind === 'Pod' ? 0 : story.deletedPods.size
+  return {
+    key: 'gone',
+    values: {
+      kind,
+      name,
+      others: removed - 1,
+      pods,
+      isOrphaning: +story.has('orphan'),
+      users: podsUsing(context, object).length,
+    },
+  }
+}

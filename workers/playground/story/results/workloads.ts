@@ -1,0 +1,169 @@
+// Where a pod or a workload stands, and what holds it up.
+import { at, stringAt } from '../../../apimachinery/json-value.ts'
+import { controllerOf, type KubeObject } from '../../../apimachinery/object.ts'
+import { isPodTerminal } from '../../../apis/core/pod/conditions.ts'
+import type { Pod } from '../../../apis/core/types.ts'
+import type { Obstacle } from '../../../contract/walkthrough.ts'
+import { hasNewTemplate, isInteractive } from '../acts/writes.ts'
+import { condition, isActive, isReady, isTerminating, nameOf, numberAt, replicasOf } from '../object-facts.ts'
+import type { Story } from '../story.ts'
+import type { TraceContext } from '../trace-context.ts'
+import { patience, type Result } from './result.ts'
+
+type Holdup = { readonly why: Obstacle; readonly detail: string; readonly patienceMs: number; readonly pod?: Pod }
+
+export function podResult(pod: Pod, context: TraceContext, story: Story): Result {
+  const values = { name: pod.metadata.name, node: pod.spec.nodeName ?? '' }
+  if (isPodTerminal(pod)) return { key: 'finished', values: { ...values, phase: pod.status?.phase ?? '' } }
+  if (!isReady(pod) || context.failures.has(values.node))
+    return waiting('pod-waiting', pod, values, holdupOf(pod, context))
+  const focus = { objects: [pod.metadata.uid], machines: [values.node] }
+  if (
+    story.steps.findLast(({ key }) => key !== 'endpoint-added')?.key === 'ready' &&
+    story.followed.starting === pod.metadata.uid
+  )
+    return { key: 'ready', values: { ...values, ip: pod.status?.podIP ?? '' } }
+  const restarts = (pod.status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0)
+  const isReleased = +(story.has('release') && !controllerOf(pod))
+  const willFinish =
+    pod.spec.restartPolicy !== 'Always' && !isInteractive(pod) && story.followed.starting === pod.metadata.uid
+  return {
+    key: 'pod-running',
+    values: { ...values, restarts, isReleased },
+    focus,
+    ...(willFinish && { patienceMs: patience.short }),
+  }
+}
+
+export function workloadResult(workload: KubeObject, context: TraceContext, story: Story): Result {
+  const { kind, metadata } = workload
+  const status = (field: string): number => numberAt(workload, 'status', field)
+  const pods = context.podsOf(workload).filter(isActive)
+  const isDaemonSet = kind === 'DaemonSet'
+  const desired = isDaemonSet ? status('desiredNumberScheduled') : replicasOf(workload)
+  const values = { ...nameOf(workload), ready: pods.filter(isReady).length, desired }
+  const stuck = (holdup: Holdup): Result =>
+    waiting(
+      story.kind === 'rollout' && story.main === metadata.uid ? 'rollout-waiting' : 'workload-waiting',
+      workload,
+      values,
+      holdup,
+    )
+  if (
+    status('observedGeneration') < (metadata.generation ?? 0) &&
+    context.instancesOf('kube-controller-manager').length === 0
+  )
+    return stuck({ why: 'no-controller', detail: '', patienceMs: patience.none })
+  if (at(workload, 'spec', 'paused') && story.subjects.has(metadata.uid ?? '')) return { key: 'paused', values }
+  const holdup = firstHoldup(pods, context)
+  if (holdup) return stuck(holdup)
+  const failure = condition(workload, 'ReplicaFailure')
+  if (failure) return stuck({ why: 'refused', detail: '', patienceMs: patience.none })
+  const leaving = pods.length < desired ? context.podsOf(workload).find(isTerminating) : undefined
+  if (leaving)
+    return stuck({
+      why: 'predecessor',
+      detail: '',
+      pod: leaving,
+      patienceMs: story.has('stranded') ? patience.none : patience.long,
+    })
+  if (pods.length < desired) return stuck({ why: 'missing', detail: '', patienceMs: patience.long })
+  const isRolled = isDaemonSet || kind === 'Deployment' || kind === 'StatefulSet'
+  const updated = status(isDaemonSet ? 'updatedNumberScheduled' : 'updatedReplicas')
+  const isRollout = story.kind === 'rollout' && story.main === metadata.uid
+  if (
+    isRolled &&
+    (updated < desired || pods.length > desired || (isRollout && status('availableReplicas') < desired))
+  ) {
+    const strategy = at(workload, 'spec', 'updateStrategy')
+    const limit =
+      stringAt(strategy, 'type') === 'OnDelete'
+        ? 'OnDelete'
+        : numberAt(strategy, 'rollingUpdate', 'partition')
+          ? 'partition'
+          : ''
+    return {
+      key: 'partly-updated',
+      values: { ...values, updated, total: pods.length, limit },
+      patienceMs: limit ? patience.short : patience.long,
+    }
+  }
+  if (isRollout) return { key: 'rollout-complete', values }
+  const subject = story.subjects.get(metadata.uid ?? '')
+  const isEdited = subject !== undefined && hasNewTemplate(subject.before, subject.after)
+  if (
+    subject?.before &&
+    !story.workloads.has(metadata.uid ?? '') &&
+    desired > 0 &&
+    replicasOf(subject.before) === replicasOf(workload) &&
+    !(isRolled && isEdited)
+  )
+    return { key: 'pods-unchanged', values: { ...values, isEdited: +isEdited } }
+  return { key: 'workload-ready', values }
+}
+
+export function jobResult(job: KubeObject, context: TraceContext): Result {
+  const [succeeded, failed] = [numberAt(job, 'status', 'succeeded'), numberAt(job, 'status', 'failed')]
+  const values = { ...nameOf(job), succeeded, failed, limit: numberAt(job, 'spec', 'backoffLimit') }
+  const failure = condition(job, 'Failed')
+  if (failure) return { key: 'job-failed', values: { ...values, reason: failure.reason ?? '' } }
+  if (condition(job, 'Complete')) return { key: 'job-complete', values }
+  if (at(job, 'spec', 'suspend')) return { key: 'suspended', values }
+  // Without the count, which would outdate the result at each attempt.
+  if (failed > 0) return { key: 'job-retrying', values: { ...nameOf(job), limit: values.limit }, patienceMs: 15_000 }
+  const pods = context.podsOf(job).filter(isActive)
+  const holdup = firstHoldup(pods, context)
+  if (holdup) return waiting('pod-waiting', job, values, holdup)
+  return { key: 'job-running', values: { ...values, active: pods.length }, patienceMs: patience.long }
+}
+
+export function cronJobResult(cronJob: KubeObject, _: TraceContext, story: Story): Result | undefined {
+  if (at(cronJob, 'spec', 'suspend')) return { key: 'suspended', values: nameOf(cronJob) }
+  if (story.has('create-job')) return undefined
+  const values = { ...nameOf(cronJob), schedule: stringAt(cronJob, 'spec', 'schedule') }
+  return { key: 'cron-waiting', values, patienceMs: patience.none }
+}
+
+function waiting(key: Result['key'], object: KubeObject, values: Result['values'], holdup: Holdup): Result {
+  const { why, detail, pod, patienceMs } = holdup
+  const focus = { objects: [...new Set([object.metadata.uid, pod?.metadata.uid])] }
+  return { key, values: { ...values, why, detail, pod: pod?.metadata.name ?? '' }, focus, patienceMs }
+}
+
+/** While any pod is only starting, the others' trouble is not the result yet. */
+function firstHoldup(pods: readonly Pod[], context: TraceContext): Holdup | undefined {
+  const holdups = pods.filter((pod) => !isReady(pod)).map((pod) => holdupOf(pod, context))
+  const worst = holdups.find(({ why }) => why !== 'starting') ?? holdups[0]
+  return worst && holdups.some(({ why }) => why === 'starting') ? { ...worst, patienceMs: patience.long } : worst
+}
+
+function holdupOf(pod: Pod, context: TraceContext): Holdup {
+  const held = (why: Obstacle, patienceMs: number, detail = ''): Holdup => ({ why, detail, patienceMs, pod })
+  const { spec, status } = pod
+  if (!spec.nodeName) {
+    const unscheduled = condition(pod, 'PodScheduled', 'False')
+    if (spec.schedulingGates?.length) return held('gated', patience.none)
+    if (unscheduled) return held('unschedulable', status?.nominatedNodeName ? patience.long : patience.short)
+    return context.decisions.has(pod.metadata.uid ?? '')
+      ? held('starting', patience.long)
+      : held('unscheduled', patience.short, spec.schedulerName)
+  }
+  if (context.failures.has(spec.nodeName)) return held('node-down', patience.short, spec.nodeName)
+  const inits = status?.initContainerStatuses ?? []
+  for (const container of [...inits, ...(status?.containerStatuses ?? [])]) {
+    const { state, lastState, ready, name } = container
+    const { reason = '', message = '' } = state?.waiting ?? {}
+    if (ready) continue
+    if (/Image/.test(reason)) return held('image', patience.none, container.image)
+    if (/^Create/.test(reason)) return held('config', patience.none, message)
+    const ended = state?.terminated ?? lastState?.terminated
+    if (ended && !state?.running && container.restartCount > 0 && spec.restartPolicy !== 'Never')
+      return held(ended.reason === 'OOMKilled' ? 'out-of-memory' : 'crashing', patience.short, name)
+    if (state?.running) return held(inits.includes(container) ? 'init' : 'probe', patience.long, name)
+    if (state?.terminated) return held('exited', patience.long, name)
+  }
+  const warning = context.warnings.get(pod.metadata.uid ?? '')
+  return warning && !condition(pod, 'PodReadyToStartContainers')
+    ? held('config', patience.short, warning)
+    : held('starting', patience.long)
+}

@@ -1,0 +1,88 @@
+// The recent stories, which of them a record belongs to, and the order in which their steps are shown.
+import type { KubeObject } from '../../apimachinery/object.ts'
+import type { WalkthroughKind } from '../../contract/walkthrough.ts'
+import type { TraceRecord } from '../../simulation/trace.ts'
+import { Endings } from './endings.ts'
+import { configUse } from './results/configuration.ts'
+import type { Result } from './results/result.ts'
+import { Story } from './story.ts'
+import type { TraceContext } from './trace-context.ts'
+
+/** A step that gets the caption. `number` counts up. */
+export type Cue = { readonly number: number; readonly story: Story; readonly index: number; readonly atMs: number }
+
+const maxStories = 20
+/** Stories that nobody typed never push the user's out of the list. */
+const maxUnprompted = 5
+/** The result of the user's latest action keeps the caption for this long. */
+const undisturbedMs = 4000
+
+export class StoryBook {
+  /** Those that have a step, oldest first. */
+  stories: readonly Story[] = []
+  cues: Cue[] = []
+  readonly endings: Endings
+  readonly #context: TraceContext
+  #cueCount = 0
+
+  constructor(context: TraceContext, fallback: (story: Story) => Result | undefined) {
+    this.#context = context
+    this.endings = new Endings(context, fallback)
+  }
+
+  /** It is listed from its first step on. */
+  draft(start: Pick<TraceRecord, 'id' | 'atMs'>, input: number, kind: WalkthroughKind): Story {
+    return new Story(start, input, kind, this.#onStep)
+  }
+
+  /** The newest unfinished story about the object or one of its owners. A timer's record names no cause, so it is placed by this. */
+  about(object: KubeObject): Story | undefined {
+    const uids = this.#context.lineage(object).map(({ metadata }) => metadata.uid ?? '')
+    const pod = object.kind === 'Pod' ? this.#context.pod(uids[0]) : undefined
+    return this.stories.findLast(({ state, subjects, workloads, main }) => {
+      if (state === 'ended') return false
+      if (uids.some((uid) => subjects.has(uid) || workloads.has(uid))) return true
+      const subject = subjects.get(main)?.after
+      return pod !== undefined && subject !== undefined && Object.values(configUse(pod, subject)).includes(true)
+    })
+  }
+
+  /** Ends the other stories whose main subject a later action has written. */
+  takeOver(story: Story | undefined, uid: string, at: TraceRecord): void {
+    for (const other of this.stories) {
+      if (other === story || other.state === 'ended' || (other.main ? other.main !== uid : !other.workloads.has(uid)))
+        continue
+      if (other.state === 'open') other.append('superseded', at, { name: other.subject }, {})
+      if (!other.staleFromMs.has(other.steps.length - 1)) other.staleFromMs.set(other.steps.length - 1, at.atMs)
+      if (other.kind === 'node-failure') for (const workload of other.workloads) story?.workloads.add(workload)
+      other.conclude('ended')
+      this.endings.forget(other)
+    }
+  }
+
+  remove(story: Story): void {
+    story.conclude('ended')
+    this.stories = this.stories.filter((each) => each !== story)
+    this.cues = this.cues.filter((cue) => cue.story !== story)
+    this.endings.forget(story)
+  }
+
+  readonly #onStep = (story: Story): void => {
+    const index = story.steps.length - 1
+    const { atMs = 0, key } = story.steps[index] ?? {}
+    story.state = 'open'
+    this.endings.touch(story, atMs)
+    if (!this.stories.includes(story)) this.#list(story)
+    const latest = this.stories.findLast(({ input }) => input !== 0) ?? story
+    const isFree =
+      latest.state !== 'open' && (story.input === 0 || atMs > (latest.steps.at(-1)?.atMs ?? 0) + undisturbedMs)
+    if (key !== 'superseded' && (story === latest || isFree))
+      this.cues.push({ number: ++this.#cueCount, story, index, atMs })
+  }
+
+  #list(story: Story): void {
+    this.stories = [...this.stories, story]
+    const alike = this.stories.filter(({ input }) => (input === 0) === (story.input === 0))
+    if (alike[0] && alike.length > (story.input === 0 ? maxUnprompted : maxStories)) this.remove(alike[0])
+  }
+}

@@ -1,0 +1,144 @@
+// Which step is shown, and at Auto speed how the picture gets from one to the next: each is held long enough to read.
+// It paces only the picture. The timekeeper lets the simulation run ahead while a command is waited for.
+import type { Director, Pace } from '../playback/pacer.ts'
+import type { Timekeeper } from '../playback/timekeeper.ts'
+import type { Narrator } from './narrator.ts'
+import type { Story } from './story.ts'
+import type { Cue } from './story-book.ts'
+
+export type Position = Omit<Cue, 'number'>
+
+/** In wall-clock time. */
+const wallMsFor = {
+  /** Unless the page sets it from the caption. */
+  hold: 2800,
+  /** Messages are slowed for this long between two steps, however many there are. */
+  transition: 2000,
+  /** The same for an action that has no steps, such as a write to etcd. */
+  messages: 8000,
+}
+/** Each step is held, so the messages between them pass this much faster. */
+const transitionBoost = 5
+const unslowed = Number.POSITIVE_INFINITY
+
+export class StoryPacing implements Director {
+  readonly #narrator: Narrator
+  readonly #time: Timekeeper
+  /** Several steps can share an instant: while its time is shown, this position is kept instead of derived. */
+  #pinned: Position | undefined
+  #hold: { readonly fromWallMs: number; ms: number } | undefined
+  /** The number of the last cue that the picture has passed. */
+  #passed = 0
+  #jumps = -1
+  /** The stories that began up to this record were skipped. A replay still holds their steps. */
+  #skippedThrough = 0
+  /** What messages are slowed for. `untilWallMs` is set by the first frame. */
+  #slowed: { readonly type: 'transition' | 'messages'; untilWallMs?: number } | undefined
+
+  constructor(narrator: Narrator, time: Timekeeper) {
+    this.#narrator = narrator
+    this.#time = time
+    this.#sync()
+  }
+
+  get cueCount(): number {
+    return this.#narrator.book.cues.at(-1)?.number ?? 0
+  }
+
+  get isPinned(): boolean {
+    return this.#pinned !== undefined
+  }
+
+  get isHeld(): boolean {
+    return this.#hold !== undefined && this.#time.isPlaying && this.#time.pacer.speed === 'story'
+  }
+
+  position(): Position | undefined {
+    this.#sync()
+    // A step that has yet to be held is not passed.
+    const limit = (this.#time.isPlaying && this.#next()?.number) || Number.POSITIVE_INFINITY
+    return (
+      this.#pinned ??
+      this.#narrator.book.cues.findLast(({ number, atMs }) => number < limit && atMs <= this.#time.shownMs)
+    )
+  }
+
+  isPaced({ id }: Story): boolean {
+    return this.#time.pacer.speed === 'story' && (this.#time.isInPast || id > this.#skippedThrough)
+  }
+
+  /** The time of this step is shown. */
+  pin(position: Position): void {
+    this.#sync()
+    const cue = this.#narrator.book.cues.find(
+      ({ story, index }) => story === position.story && index === position.index,
+    )
+    this.#passed = cue?.number ?? this.#passed
+    this.#pinned = position
+    this.#hold = undefined
+    this.#slowed = { type: 'transition' }
+    this.#skippedThrough = Math.min(this.#skippedThrough, position.story.id - 1)
+  }
+
+  /** Makes this the next step that is held. */
+  beginWith(story: Story, index = 0): void {
+    this.skipThrough(story.id - 1)
+    const cue = this.#narrator.book.cues.find((each) => each.story === story && each.index === index)
+    if (cue) this.#passed = cue.number - 1
+  }
+
+  holdFor(ms: number): boolean {
+    if (this.#hold) this.#hold.ms = ms
+    return this.#hold !== undefined
+  }
+
+  /** Stops holding the stories that began up to this record. */
+  skipThrough(record: number, showsMessages = false): void {
+    this.#sync()
+    this.#skippedThrough = record
+    this.#pinned = this.#hold = undefined
+    this.#slowed = showsMessages ? { type: 'messages' } : undefined
+  }
+
+  pace(wallMs: number): Pace {
+    this.#sync()
+    const { shownMs } = this.#time
+    if (this.#hold && wallMs < this.#hold.fromWallMs + this.#hold.ms) return { limitMs: shownMs, boost: 1 }
+    const next = this.#next()
+    // A step can turn out to have happened earlier: a request is known to matter only once it has caused a write.
+    if (next && (next.atMs <= shownMs || (next.index === 0 && this.#time.isTrailing))) {
+      this.#pinned = { ...next, atMs: this.#time.trailFrom(next.atMs) }
+      this.#passed = next.number
+      this.#hold = { fromWallMs: wallMs, ms: wallMsFor.hold }
+      this.#slowed = { type: 'transition' }
+      return { limitMs: this.#pinned.atMs, boost: 1 }
+    }
+    const { story, index = 0 } = this.position() ?? {}
+    const isUnderWay = story !== undefined && this.isPaced(story) && !story.steps[index]?.isResult
+    const slowed = this.#slowed
+    if (slowed) slowed.untilWallMs ??= wallMs + wallMsFor[slowed.type]
+    const isSlowed =
+      wallMs < (slowed?.untilWallMs ?? 0) && this.#narrator.application?.id !== this.#narrator.lastInput?.id
+    const hasMessages = slowed?.type === 'messages' && !isUnderWay
+    const boost = isSlowed && (isUnderWay || hasMessages) ? (hasMessages && !next ? 1 : transitionBoost) : unslowed
+    // The next review may add a result, whose time must not be passed either.
+    const limitMs = next?.atMs ?? (isUnderWay ? this.#narrator.book.endings.nextMs : undefined)
+    return { limitMs, boost, isUnderWay }
+  }
+
+  #next(): Cue | undefined {
+    return this.#narrator.book.cues.find(({ number, story }) => number > this.#passed && this.isPaced(story))
+  }
+
+  /** After time has moved in any other way than by playing at Auto speed, the position follows from the time shown. */
+  #sync(): void {
+    const { shownMs, headMs, jumps, isInPast } = this.#time
+    this.#narrator.advance(headMs)
+    if (this.#pinned?.atMs !== shownMs) this.#pinned = this.#hold = undefined
+    if (jumps === this.#jumps) return
+    this.#jumps = jumps
+    if (this.#pinned) return
+    this.#passed = this.#narrator.book.cues.findLast(({ atMs }) => atMs <= shownMs)?.number ?? 0
+    if (isInPast) this.#slowed = { type: 'messages' }
+  }
+}

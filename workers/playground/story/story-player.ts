@@ -1,0 +1,264 @@
+// What the page sees of the stories, and the user's moves between their steps.
+import { mayChange } from '../../../lesson/command-effect.ts'
+import type { Recording } from '../../contract/recording.ts'
+import type { ScenarioKind, WalkthroughMove, WalkthroughView } from '../../contract/walkthrough.ts'
+import type { Trace, TraceRecord } from '../../simulation/trace.ts'
+import type { Timekeeper } from '../playback/timekeeper.ts'
+import type { Projector } from '../projection/projector.ts'
+import type { Input } from '../recorder.ts'
+import { isMeantToWrite, Narrator } from './narrator.ts'
+import { nodeOutages } from './node-outages.ts'
+import { isReady } from './object-facts.ts'
+import type { Story } from './story.ts'
+import { type Position, StoryPacing } from './story-pacing.ts'
+
+// These durations are in virtual time.
+/** How long a step keeps the spotlight while the next one is outstanding. */
+const spotlightMs = 10_000
+/** Step back returns to a finished story for this long. */
+const recentMs = 30_000
+/** A command has its first step by then. */
+const startupMs = 2000
+/** A client pod has sent its request by then. */
+const preparationMs = 15_000
+/** A countdown is an estimate: timestamps in the API are whole seconds, and tainting is rate limited. */
+const countdownSlackMs = 15_000
+/** An open story has its next step or its result by then. */
+const nextStepMs = 430_000
+
+export class StoryPlayer {
+  readonly #trace: Trace
+  readonly #projector: Projector
+  readonly #time: Timekeeper
+  readonly #narrator: Narrator
+  readonly #pacing: StoryPacing
+  #slowsReads = false
+  /** The walkthrough that the next command is meant to show, and then that command's input. */
+  #requested: ScenarioKind | undefined
+  #requestedInput = 0
+  #moves: Promise<unknown> = Promise.resolve()
+
+  constructor(trace: Trace, projector: Projector, time: Timekeeper, inputs: () => Recording['inputs']) {
+    this.#trace = trace
+    this.#projector = projector
+    this.#time = time
+    this.#narrator = new Narrator(projector, inputs)
+    this.#pacing = new StoryPacing(this.#narrator, time)
+    trace.subscribe((record) => this.#narrator.see(record))
+    time.pacer.director = this.#pacing
+  }
+
+  /** The user acts in the present, and has turned away from the stories so far. */
+  beforeAction(input: Input): void {
+    const line = input.type === 'exec' ? input.line : input.type === 'stdin' ? input.text : undefined
+    this.#pacing.skipThrough(this.#trace.count, line === undefined || this.#slowsReads || mayChange(line))
+    const kind = this.#requested
+    this.#requested = undefined
+    if (!kind) return
+    this.#requestedInput = this.#trace.count + 1
+    if (kind === 'request') this.#skipPreparation(kind).catch(() => undefined)
+  }
+
+  view(): WalkthroughView {
+    const { shownMs, isInPast } = this.#time
+    const position = this.#position()
+    const { application, book } = this.#narrator
+    const isLatest = application !== undefined && book.stories.every(({ input }) => input < application.id)
+    const isSuperseded = isLatest && !this.#pacing.isPinned && !isInPast
+    return {
+      ...(isLatest && { application }),
+      lists: book.stories.map(({ id, kind, subject }) => ({ id, kind, subject })),
+      ...(position && !isSuperseded && { current: this.#current(position) }),
+      isStarting: this.#isStarting(),
+      outages: nodeOutages(this.#projector, shownMs),
+    }
+  }
+
+  #current(position: Position): NonNullable<WalkthroughView['current']> {
+    const { story, index, atMs } = position
+    const { id, kind, subject, steps, input } = story
+    const { isPinned, isHeld } = this.#pacing
+    const { shownMs } = this.#time
+    const { lastInput } = this.#narrator
+    const isUnderWay = this.#isUnderWay(position)
+    const staleFromMs = Math.min(story.staleFromMs.get(index) ?? Infinity, steps[index + 1]?.atMs ?? Infinity)
+    return {
+      id,
+      kind,
+      subject,
+      steps: [...steps],
+      index,
+      isDone: story.state !== 'open',
+      isActive: isPinned || isUnderWay,
+      isStale: !isPinned && !isUnderWay && shownMs >= staleFromMs,
+      isSpotlit: isPinned || (isUnderWay && shownMs - atMs < spotlightMs && this.#pacing.isPaced(story) && input !== 0),
+      isHeld,
+      isPaced: this.#pacing.isPaced(story),
+      isTyped: input !== this.#requestedInput && !(input === lastInput?.id && /^(apply|chaos)$/.test(lastInput.input)),
+    }
+  }
+
+  /** Before the first step of all, the index is -1. */
+  #position(): Position | undefined {
+    const position = this.#pacing.position()
+    const [first] = this.#narrator.book.stories
+    return position ?? (first && { story: first, index: -1, atMs: 0 })
+  }
+
+  /** Moves are queued, so that each press of Next counts. */
+  move(move: WalkthroughMove): Promise<boolean> {
+    const result = this.#moves.then(() => this.#perform(move))
+    this.#moves = result.catch(() => undefined)
+    return result
+  }
+
+  /** Resolves when the moves requested so far are done. */
+  get moves(): Promise<unknown> {
+    return this.#moves
+  }
+
+  async #perform(move: WalkthroughMove): Promise<boolean> {
+    switch (move.type) {
+      case 'expect':
+        this.#requested = move.kind
+        return true
+      case 'pace-commands':
+        this.#slowsReads = move.isOn
+        return true
+      case 'hold': {
+        const position = this.#position()
+        return position?.story.id === move.list && position.index === move.index && this.#pacing.holdFor(move.ms)
+      }
+      case 'skip':
+        return this.#time.inTurn(async () => {
+          this.#time.showPresent()
+          this.#pacing.skipThrough(this.#trace.count)
+          this.#time.sendFrame()
+          return true
+        })
+      case 'skip-wait':
+        return this.#skipWait(move.node)
+      case 'go':
+        await this.#pause()
+        return this.#show(
+          this.#narrator.book.stories.find(({ id }) => id === move.list),
+          move.index,
+        )
+      case 'next':
+      case 'back':
+        await this.#pause()
+        if (!move.orMessage || this.#applies(move.type)) return move.type === 'next' ? this.#next() : this.#back()
+        return move.type === 'next' ? this.#time.step({ type: 'message' }) : this.#time.stepBack({ type: 'message' })
+    }
+  }
+
+  /** Also waits for an input that was sent just before. */
+  #pause(): Promise<void> {
+    return this.#time.isPlaying ? this.#time.pause() : this.#time.inTurn(async () => undefined)
+  }
+
+  #back(): Promise<boolean> {
+    const { story, index = 0 } = this.#position() ?? {}
+    return this.#show(story, index - 1)
+  }
+
+  async #next(): Promise<boolean> {
+    if (this.#isStarting()) {
+      await this.#runUntil(this.#time.headMs + startupMs, () => this.#ofLastInput() !== undefined)
+      return this.#show(this.#ofLastInput(), 0)
+    }
+    const { story, index = 0 } = this.#position() ?? {}
+    if (!story) return false
+    const later = this.#after(story)
+    if (later && index === story.steps.length - 1) return this.#show(later, 0)
+    const isKnown = (): boolean => story.state !== 'open' || story.steps.length > index + 1
+    if (isKnown()) return this.#show(story, index + 1)
+    await this.#runUntil(this.#time.headMs + nextStepMs, isKnown)
+    // The step that is shown may have turned out to be the result.
+    await this.#show(story, Math.min(index + 1, story.steps.length - 1), true)
+    return story.steps.length > index + 1
+  }
+
+  #after(story: Story): Story | undefined {
+    return this.#narrator.book.stories.find(({ id, input }) => id > story.id && input !== 0)
+  }
+
+  #applies(direction: 'next' | 'back'): boolean {
+    const position = this.#position()
+    if (direction === 'next' && this.#isStarting()) return true
+    if (!position) return false
+    const { story, index, atMs } = position
+    if (direction === 'back') return index > 0 && (this.#isUnderWay(position) || this.#time.shownMs - atMs < recentMs)
+    return this.#isUnderWay(position) || index < story.steps.length - 1 || this.#after(story) !== undefined
+  }
+
+  /** Skips what comes before a request, such as starting its client pod. */
+  async #skipPreparation(kind: ScenarioKind): Promise<void> {
+    const find = (): Story | undefined =>
+      this.#narrator.book.stories.find((story) => story.input === this.#requestedInput && story.kind === kind)
+    await this.#runUntil(this.#time.headMs + preparationMs, () => find() !== undefined)
+    const story = find()
+    if (story) this.#pacing.beginWith(story)
+  }
+
+  /** A step that is reached by going forward is not the past: the next command does not branch from it. */
+  async #show(story: Story | undefined, index: number, trails = this.#time.isTrailing): Promise<boolean> {
+    const step = story?.steps[index]
+    if (!story || !step || step.atMs < this.#projector.history.fromMs) return false
+    this.#pacing.pin({ story, index, atMs: await this.#time.seek(step.atMs, trails) })
+    return true
+  }
+
+  async #skipWait(node: string): Promise<boolean> {
+    const next = nodeOutages(this.#projector, this.#time.shownMs).find((outage) => outage.node === node)?.next
+    if (!next) return false
+    const story = this.#narrator.book.stories.findLast(
+      ({ kind, subject }) => kind === 'node-failure' && subject === node,
+    )
+    const stepKey = next.type === 'not-ready' ? 'not-ready' : 'evict'
+    const recorded = story?.steps.findIndex(({ key, atMs }) => key === stepKey && atMs > this.#time.shownMs) ?? -1
+    if (recorded >= 0) return this.#show(story, recorded)
+    await this.#runUntil(next.atMs + countdownSlackMs, (record) => {
+      if (record.type !== 'write') return false
+      if (next.type === 'not-ready')
+        return record.ref.kind === 'Node' && record.ref.name === node && !isReady(record.object)
+      // Pods that are due together are evicted within milliseconds, so stop at the one that the story follows.
+      return story?.steps.at(-1)?.record === record.id && story.has('evict')
+    })
+    const reached = story?.steps.findIndex(({ key, atMs }) => key === stepKey && atMs === this.#time.shownMs) ?? -1
+    if (story && reached >= 0) this.#pacing.beginWith(story, reached)
+    return true
+  }
+
+  /** Runs ahead, with the usual progress display and Cancel button, to the end of the instant in which `isDone`. */
+  async #runUntil(limitMs: number, isDone: (record: TraceRecord) => boolean): Promise<void> {
+    const unsubscribe = this.#trace.subscribe((record) => {
+      if (isDone(record)) void this.#time.cancel()
+    })
+    try {
+      await this.#time.seek(limitMs)
+      this.#narrator.advance(this.#time.headMs)
+    } finally {
+      unsubscribe()
+    }
+  }
+
+  /** More steps follow, and no other story has taken their place. */
+  #isUnderWay({ story, index }: Position): boolean {
+    const [step, next] = [story.steps[index], story.steps[index + 1]]
+    if (!step || step.isResult) return false
+    const isCued = this.#narrator.book.cues.some((cue) => cue.story === story && cue.index === index + 1)
+    return !next || isCued || this.#time.shownMs < next.atMs
+  }
+
+  #ofLastInput(): Story | undefined {
+    return this.#narrator.book.stories.find(({ input }) => input === this.#narrator.lastInput?.id)
+  }
+
+  /** The last input is about to start a story, as after Apply while paused. */
+  #isStarting(): boolean {
+    const { lastInput: input, application } = this.#narrator
+    if (!input || this.#time.isInPast || this.#ofLastInput() || application?.id === input.id) return false
+    return isMeantToWrite(input) && this.#time.headMs < input.atMs + startupMs
+  }
+}

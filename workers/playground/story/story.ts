@@ -1,0 +1,155 @@
+// One story while it is being derived. Steps are only ever appended, in time order, so their numbers are stable.
+import type { KubeObject } from '../../apimachinery/object.ts'
+import type { Fact } from '../../contract/causes.ts'
+import type { MessageView } from '../../contract/views.ts'
+import type { WalkthroughKind, WalkthroughStep, WalkthroughStepKey } from '../../contract/walkthrough.ts'
+import type { TraceRecord } from '../../simulation/trace.ts'
+
+/** Sees each later record, for an act that spans several. Returns true when it has nothing more to wait for. */
+type Follower = (record: TraceRecord) => boolean
+type Moment = Pick<TraceRecord, 'id' | 'atMs'>
+
+export type Focus = {
+  /** Component IDs, in the order in which information flows. */
+  readonly path?: readonly string[]
+  readonly objects?: readonly (string | undefined)[]
+  readonly machines?: readonly string[]
+  readonly message?: MessageView | undefined
+}
+
+/** An object that the action itself wrote: as it was before, and as the action left it. */
+export type Subject = { readonly before: KubeObject | undefined; readonly after: KubeObject }
+
+/** What nobody typed is worth a story only for these acts, and is reported with no others but a restart. */
+const notable: ReadonlySet<WalkthroughStepKey> = new Set<WalkthroughStepKey>([
+  'exited',
+  'oom-killed',
+  'probe-failed',
+  'back-off',
+  'autoscale',
+  'create-job',
+  'preempt',
+  'taint-evict',
+  'kubelet-evict',
+  'component-stopped',
+  'component-started',
+])
+const maxSubjects = 20
+const maxWorkloads = 8
+/** Leaves room for the longest walkthrough. The result is added in any case. */
+const maxSteps = 18
+
+export class Story {
+  readonly id: number
+  /** The record of the input that caused it, or 0. */
+  readonly input: number
+  kind: WalkthroughKind
+  /** The name in its title. */
+  subject = ''
+  readonly steps: WalkthroughStep[] = []
+  /** A story that is `waiting` has a result, and continues if that changes. */
+  state: 'open' | 'waiting' | 'ended' = 'open'
+  /** By UID. */
+  readonly subjects = new Map<string, Subject>()
+  /** The UID of the subject whose result ends the story. */
+  main = ''
+  /** The UIDs of the top-level owners whose pods it has touched. A pod without an owner is its own. */
+  readonly workloads = new Set<string>()
+  /** One pod stands for all that start, stop or fail. */
+  readonly followed: { starting?: string; stopping?: string; failing?: string } = {}
+  readonly followers = new Set<Follower>()
+  /** The latest request of the action that the API server turned down. */
+  refusal: { readonly key: WalkthroughStepKey; readonly values: Fact['values'] } | undefined
+  /** The names of the pods that were deleted. */
+  readonly deletedPods = new Set<string>()
+  /** By the index of a result: the time from which it no longer holds. */
+  readonly staleFromMs = new Map<number, number>()
+  /** The time of its latest step or write. */
+  activeAtMs: number
+  readonly #onStep: (story: Story) => void
+
+  constructor(start: Moment, input: number, kind: WalkthroughKind, onStep: (story: Story) => void) {
+    this.id = start.id
+    this.activeAtMs = start.atMs
+    this.input = input
+    this.kind = kind
+    this.#onStep = onStep
+  }
+
+  count(...keys: readonly WalkthroughStepKey[]): number {
+    let count = 0
+    for (const { key } of this.steps) if (keys.includes(key)) count++
+    return count
+  }
+
+  has(...keys: readonly WalkthroughStepKey[]): boolean {
+    return this.count(...keys) > 0
+  }
+
+  /** Whether `once` would add the step. */
+  wants(key: WalkthroughStepKey): boolean {
+    return this.#admits(key) && !this.has(key)
+  }
+
+  /** Whether this is the pod that stands for the others. The first one to ask is. */
+  follows(role: keyof Story['followed'], uid: string): boolean {
+    return (this.followed[role] ??= uid) === uid
+  }
+
+  addSubject(before: KubeObject | undefined, after: KubeObject, isMain: boolean): void {
+    const { uid = '', name } = after.metadata
+    const known = this.subjects.get(uid)
+    if (known || isMain || this.subjects.size < maxSubjects)
+      this.subjects.set(uid, { before: known ? known.before : before, after })
+    if (!isMain) return
+    this.main = uid
+    this.subject = name
+  }
+
+  addWorkload({ metadata: { uid = '', name } }: KubeObject): void {
+    if (this.workloads.size < maxWorkloads) this.workloads.add(uid)
+    this.subject ||= name
+  }
+
+  once(key: WalkthroughStepKey, at: Moment, values: Fact['values'], focus: Focus): void {
+    if (!this.has(key)) this.add(key, at, values, focus)
+  }
+
+  add(key: WalkthroughStepKey, at: Moment, values: Fact['values'], focus: Focus): void {
+    if (this.#admits(key)) this.append(key, at, values, focus)
+  }
+
+  /** Unlike `add`, it never leaves the step out. */
+  append(key: WalkthroughStepKey, at: Moment, values: Fact['values'], focus: Focus): void {
+    const { path = [], objects = [], machines = [], message } = focus
+    this.steps.push({
+      key,
+      values,
+      record: at.id,
+      atMs: Math.max(at.atMs, this.steps.at(-1)?.atMs ?? 0),
+      path,
+      spotlight: [
+        ...path.map((id) => (id.startsWith('pod:') ? `object:${id.slice(4)}` : `component:${id}`)),
+        ...objects.flatMap((uid) => (uid ? `object:${uid}` : [])),
+        ...machines.map((name) => `machine:${name}`),
+      ],
+      ...(message && { message }),
+    })
+    this.#onStep(this)
+  }
+
+  /** Marks the latest step as the result. */
+  conclude(state: 'waiting' | 'ended'): void {
+    const last = this.steps.pop()
+    if (last) this.steps.push({ ...last, isResult: true })
+    this.state = state
+    this.followers.clear()
+  }
+
+  #admits(key: WalkthroughStepKey): boolean {
+    return (
+      this.steps.length < maxSteps &&
+      (this.input !== 0 || notable.has(key) || (key === 'restart' && this.steps.length > 0))
+    )
+  }
+}

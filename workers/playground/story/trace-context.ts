@@ -1,0 +1,173 @@
+// What the cluster looked like at the record being read, and who caused that record.
+import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
+import type { Pod, Service } from '../../apis/core/types.ts'
+import type { MessageView } from '../../contract/views.ts'
+import type { NodeOutage } from '../../contract/walkthrough.ts'
+import type { KubeApiRequest } from '../../protocols/kube-api.ts'
+import type { MessageRecord, TraceRecord } from '../../simulation/trace.ts'
+import { messageView } from '../projection/message-view.ts'
+import type { Projector } from '../projection/projector.ts'
+import { parseRequestPath } from '../request-path.ts'
+import { builtInKind, isWorkload, readyEndpoints } from './object-facts.ts'
+import type { Focus } from './story.ts'
+
+export type RecordOf<Type extends TraceRecord['type']> = Extract<TraceRecord, { type: Type }>
+export type Message = TraceRecord & MessageRecord
+/** The request as its client sent it, and the components that it passed: client, any load balancer, API server. */
+export type Origin = { readonly request: Message; readonly path: readonly string[] }
+
+export type Change<T extends KubeObject = KubeObject> = {
+  readonly write: RecordOf<'write'>
+  readonly before: T | undefined
+  /** Of a deleted object, its last state. */
+  readonly after: T
+  /** Undefined for what the API server writes by itself. */
+  readonly origin: Origin | undefined
+  /** The program that sent the request. */
+  readonly actor: string
+}
+
+/** Enough for admission webhooks and a Raft round between a request and its write. */
+const maxHops = 40
+/** CronJob → Job → Pod is the longest built-in chain. The bound also ends ownership cycles. */
+const maxOwners = 4
+const maxRequests = 200
+const maxDnsQueries = 40
+
+export class TraceContext {
+  readonly objects = new Map<string, KubeObject>()
+  readonly projector: Projector
+  /** Recent DNS queries, oldest first. One that passes several machines has a message for each. */
+  readonly dnsQueries: Message[] = []
+  /** The IDs of the components that run. */
+  readonly running = new Set<string>()
+  /** The machines whose kubelet cannot report, each with all reasons. */
+  readonly failures = new Map<string, Set<NodeOutage['actual']>>()
+  /** The latest decision about each object, by UID. */
+  readonly decisions = new Map<string, RecordOf<'decision'>>()
+  /** Why each pod's volumes or sandbox last failed, by UID. Its status does not say. */
+  readonly warnings = new Map<string, string>()
+  readonly #byKind = new Map<string, Map<string, KubeObject>>()
+  /** Recent API requests that change something, oldest first. */
+  readonly #requests: Message[] = []
+
+  constructor(projector: Projector) {
+    this.projector = projector
+    const { objects, components } = projector.history.at(projector.history.fromMs)
+    for (const [uid, { object }] of objects) this.#store(uid, object, false)
+    for (const { id, alive } of components.values()) if (alive) this.running.add(id)
+  }
+
+  apply(write: RecordOf<'write'>): Change {
+    const [before, after] = [this.objects.get(write.ref.uid), write.object as KubeObject]
+    this.#store(write.ref.uid, after, write.verb === 'deleted')
+    const origin = this.#originOf(write)
+    return { write, before, after, origin, actor: origin?.request.from.program ?? 'kube-apiserver' }
+  }
+
+  #store(uid: string, object: KubeObject, isGone: boolean): void {
+    const kind = builtInKind(object)
+    const ofKind = this.#byKind.get(kind) ?? new Map<string, KubeObject>()
+    this.#byKind.set(kind, ofKind)
+    if (isGone) for (const map of [this.objects, ofKind, this.decisions, this.warnings]) map.delete(uid)
+    else for (const map of [this.objects, ofKind]) map.set(uid, object)
+  }
+
+  addRequest(request: Message): void {
+    if ((request.payload as KubeApiRequest).method === 'GET') return
+    if (this.#requests.push(request) > maxRequests) this.#requests.shift()
+  }
+
+  addDnsQuery(query: Message): void {
+    if (this.dnsQueries.push(query) > maxDnsQueries) this.dnsQueries.shift()
+  }
+
+  ofKind<T extends KubeObject>(kind: string, namespace?: string): T[] {
+    const all = [...(this.#byKind.get(kind)?.values() ?? [])] as T[]
+    return namespace === undefined ? all : all.filter(({ metadata }) => metadata.namespace === namespace)
+  }
+
+  find<T extends KubeObject>(kind: string, name: string, namespace?: string): T | undefined {
+    return this.ofKind<T>(kind, namespace).find(({ metadata }) => metadata.name === name)
+  }
+
+  pod(uid: string | undefined): Pod | undefined {
+    return this.objects.get(uid ?? '') as Pod | undefined
+  }
+
+  ownerOf(object: KubeObject): KubeObject | undefined {
+    return this.objects.get(controllerOf(object)?.uid ?? '')
+  }
+
+  /** The object, and then its owners that still exist. */
+  lineage(object: KubeObject): KubeObject[] {
+    const lineage = [object]
+    for (let owner = this.ownerOf(object); owner && lineage.length <= maxOwners; owner = this.ownerOf(owner))
+      lineage.push(owner)
+    return lineage
+  }
+
+  /** The highest owner that keeps a number of pods, or else the object itself. */
+  workloadOf(object: KubeObject): KubeObject {
+    return this.lineage(object).findLast((each) => each.kind !== 'CronJob' && isWorkload(each)) ?? object
+  }
+
+  podsOf(owner: KubeObject): Pod[] {
+    return this.ofKind<Pod>('Pod', owner.metadata.namespace).filter((pod) => this.lineage(pod).includes(owner))
+  }
+
+  /** The ready ones, as in {@link readyEndpoints}. */
+  endpointsOf({ metadata: { name, namespace } }: Service): readonly string[] {
+    return this.ofKind('EndpointSlice', namespace)
+      .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
+      .flatMap(readyEndpoints)
+  }
+
+  /** The IDs of the running components of this name. */
+  instancesOf(program: string): string[] {
+    return [...this.running].filter((id) => id.endsWith(`/${program}`))
+  }
+
+  /** The nearest request of a protocol among the causes of a record. */
+  requestBehind({ cause }: TraceRecord, protocol: string): Message | undefined {
+    let record = this.projector.archive.find(cause)
+    for (let hops = 0; record && hops < maxHops; hops++) {
+      if (record.type === 'message' && record.protocol === protocol && record.part === 'request') return record
+      record = this.projector.archive.find(record.cause)
+    }
+    return undefined
+  }
+
+  viewOf(message: Message | undefined): MessageView | undefined {
+    return message && messageView(message, this.projector.rootOf(message.id), this.projector.names)
+  }
+
+  /** The actor of a change, its request, and after any `others` the object. */
+  focusOn({ origin, write }: Change, ...others: readonly (string | undefined)[]): Focus {
+    const { kind, name, uid } = write.ref
+    const subject = kind === 'Node' ? { machines: [name], objects: others } : { objects: [...others, uid] }
+    return { path: origin?.path ?? [], message: this.viewOf(origin?.request), ...subject }
+  }
+
+  #originOf(write: RecordOf<'write'>): Origin | undefined {
+    // Raft commits in batches, so with several etcd members the cause of a write can be another request.
+    const cause = this.requestBehind(write, 'kube-api')
+    const request =
+      cause && this.#isFor(cause, write) ? cause : this.#requests.findLast((each) => this.#isFor(each, write))
+    if (!request) return undefined
+    const { archive, names } = this.projector
+    const path = [names.of(request.from), names.of(request.to)]
+    const first = request.from.program === 'haproxy' ? archive.find(request.cause) : undefined
+    return first?.type === 'message' ? { request: first, path: [names.of(first.from), ...path] } : { request, path }
+  }
+
+  #isFor(message: Message, { ref, verb }: RecordOf<'write'>): boolean {
+    const request = message.payload as KubeApiRequest
+    const { resource, namespace, name } = parseRequestPath(request)
+    // `/namespaces/NAME/finalize` reads like a collection in that namespace.
+    if (ref.kind === 'Namespace' && namespace === ref.name) return resource === 'finalize' || resource === 'status'
+    const plural = this.projector.kinds.of(ref.group, ref.kind)?.plural
+    if ((plural !== resource && plural !== `${resource}.${ref.group}`) || namespace !== ref.namespace) return false
+    return name === '' ? (request.method === 'POST') === (verb === 'created') : name === ref.name
+  }
+}
