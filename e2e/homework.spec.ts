@@ -124,11 +124,11 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   await button(page, 'Continue verifying').click()
   await expect(page.locator('.homework-progress')).toContainText('Verification finished', { timeout: 180_000 })
   await expect(rows.locator('.homework-verdict')).toHaveText(['Verified', 'Edited score', /^Earlier release/])
-  await expect(rows.locator('.homework-score')).toHaveText(['1/3', '1/3', '–at least 1'])
+  await expect(rows.locator('.homework-score')).toHaveText(['1/7', '1/7', '–at least 1'])
   await expect(page.getByRole('region', { name: 'Most common mistakes' })).toContainText(/That is another tier.*3 of 3/)
   await page.getByLabel('CSV separator').selectOption(';')
   expect((await download(page, 'Save for a grade book')).buffer.toString()).toContain(
-    ';A07;1;2;3;verified\r\nEdited;;1;3;3;edited\r\nOld;;;3;3;earlier release\r\n',
+    ';A07;1;2;7;verified\r\nEdited;;1;3;7;edited\r\nOld;;;3;7;earlier release\r\n',
   )
   await button(page, /^=학생.*3\. Label/).click()
   await expect(page.locator('.homework-step')).toContainText(/Abandoned attempt 1.*tier=db.*That is another tier/)

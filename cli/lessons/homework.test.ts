@@ -78,6 +78,10 @@ describe('a hand-in', () => {
       expect(readHandIn('a.json', bytes)).toEqual(file)
   })
 
+  it.each(['2026-03-02T15:00:00+05:30', '2026-03-02 09:30:00.000Z'])('has the time %s in UTC', (savedAt) => {
+    expect(read({ ...file, savedAt }).savedAt).toBe('2026-03-02T09:30:00.000Z')
+  })
+
   const withWork = (change: object) => ({ ...file, lessons: [{ ...work, ...change }] })
   it.each([
     [[], 'it is not a hand-in'],

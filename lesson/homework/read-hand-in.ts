@@ -40,11 +40,7 @@ function readFields(name: string, file: JsonField): HandIn {
   const student = cleanName(text(file.get('student'), homeworkLimits.nameLength))
   if (student === '') file.get('student').fail('is empty', '비어 있습니다')
   const studentId = file.get('studentId').optional((one) => cleanName(text(one, homeworkLimits.nameLength)))
-  const savedAt = text(file.get('savedAt'), 30)
-  if (!/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z$/.test(savedAt) || Number.isNaN(Date.parse(savedAt)))
-    file
-      .get('savedAt')
-      .fail('must be a time such as 2026-03-02T09:30:00Z', '2026-03-02T09:30:00Z 형식의 시각이어야 합니다')
+  const savedAt = readTime(file.get('savedAt'))
   const assignment = file.get('assignment').optional(readLink)
   const fields = list(file.get('lessons'), homeworkLimits.items + maxTasks)
   if (!assignment && fields.length !== 1)
@@ -76,6 +72,14 @@ function readJson(name: string, bytes: Uint8Array): unknown {
     if (!/\.json$/i.test(name) && !start.includes(handInFormat)) throw new HandInError(name, 'wrong-format')
     throw new HandInError(name, content === undefined ? 'not-text' : 'not-json', error)
   }
+}
+
+/** In UTC. A site that stores an embedded lesson's hand-in may write the time back with an offset. */
+function readTime(field: JsonField): string {
+  const time = text(field, 40).replace(' ', 'T')
+  if (!/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/.test(time) || Number.isNaN(Date.parse(time)))
+    field.fail('must be a time such as 2026-03-02T09:30:00Z', '2026-03-02T09:30:00Z 형식의 시각이어야 합니다')
+  return time.endsWith('Z') ? time : new Date(time).toISOString()
 }
 
 function readLink(field: JsonField): Assignment {
