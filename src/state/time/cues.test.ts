@@ -30,3 +30,15 @@ test.each([
 ])('output %s', (_, text, expected) => {
   expect(outputOf({ atMs: 0, command: '', caption: '', output: [{ atMs: 0, text }] })).toBe(expected)
 })
+
+test('input is a command only at the prompt of an inner shell', () => {
+  const ssh = exec(1, 'ssh worker-1')
+  const command = { type: 'stdin', atMs: 3, text: 'read a\n' } as const
+  const answer = { type: 'stdin', atMs: 4, text: 'secret\n' } as const
+  const events = [ssh, { type: 'prompt', atMs: 2 } as const, command, answer]
+  const cues = cuesOf(
+    [ssh, command, answer],
+    events.map((event) => ({ ...print(event.atMs, ''), event })),
+  )
+  expect(cues.map((cue) => cue.command)).toEqual(['ssh worker-1', 'read a'])
+})

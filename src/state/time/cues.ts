@@ -27,7 +27,9 @@ export function cuesOf(inputs: readonly RecordedInput[], printed: readonly Termi
     const add = (command: string, output: Cue['output'] = []): void =>
       void cues.push({ atMs, command, caption: comments.splice(0).join(' ').trim(), output })
     if (type === 'apply' && !input.dryRun) add(applyCommand(input.file))
-    else if (type === 'chaos' || type === 'machine') add('')
+    else if (type === 'chaos' || type === 'machine' || (type === 'request' && input.request.method !== 'GET')) add('')
+    else if (type === 'stdin' && outputs.has(`${atMs} ${input.text}`))
+      add(input.text.trim(), outputs.get(`${atMs} ${input.text}`))
     else if (type === 'exec') {
       const lines = input.line.trim().split('\n')
       while (lines[0]?.startsWith('#')) comments.push(lines.shift()?.replace(/^#+\s*/, '') ?? '')
@@ -42,6 +44,7 @@ export function cuesOf(inputs: readonly RecordedInput[], printed: readonly Termi
 function outputsByCommand(printed: readonly TerminalOutput[]): Map<string, Cue['output']> {
   const outputs = new Map<string, Cue['output']>()
   const queues = new Map<number, Cue['output'][number][][]>()
+  const atPrompt = new Set<number>()
   for (const { terminal = 0, atMs = 0, text, event } of printed) {
     const queue = queues.get(terminal) ?? []
     queues.set(terminal, queue)
@@ -49,8 +52,14 @@ function outputsByCommand(printed: readonly TerminalOutput[]): Map<string, Cue['
       const output: Cue['output'][number][] = []
       queue.push(output)
       outputs.set(`${atMs} ${event.line}`, output)
+    } else if (event?.type === 'stdin' && atPrompt.has(terminal)) {
+      // A command for an inner shell, as behind ssh. Other input, such as a password, is never shown.
+      queue[0] = []
+      outputs.set(`${atMs} ${event.text}`, queue[0])
     } else if (event?.type === 'exit') queue.shift()
     else if (!event) queue[0]?.push({ atMs, text })
+    if (event?.type === 'prompt') atPrompt.add(terminal)
+    else if (event) atPrompt.delete(terminal)
   }
   return outputs
 }
