@@ -6,7 +6,7 @@ import { lessonList } from '../cli/lessons/lesson-list.ts'
 import { createCluster } from '../cli/node-sdk.ts'
 import { invoke } from '../cli/testing/invoke.ts'
 import manifest from '../package.json' with { type: 'json' }
-import { commandLines } from './package/code-blocks.ts'
+import { codeBlocks, commandLines } from './package/code-blocks.ts'
 
 const pages = [
   ...readdirSync('.'),
@@ -33,6 +33,21 @@ it.each(['README.md', 'docs/user-guide.md', 'docs/building-images.md'])(
     for (const line of lines) {
       const { exitCode, stderr } = await cluster.exec(line)
       expect(exitCode, `${line}\n${stderr}`).toBe(0)
+    }
+  },
+)
+
+it.each(pages.filter((page) => codeBlocks(page, 'console terminal').length > 0))(
+  'the terminal commands of %s print what the page shows',
+  async (page) => {
+    const cluster = await createCluster()
+    onTestFinished(() => cluster.close())
+    const steps = codeBlocks(page, 'console terminal').join('').split(/^\$ /m).slice(1)
+    expect(steps).not.toEqual([])
+    for (const step of steps) {
+      const [line = '', ...output] = step.split('\n')
+      const { stdout, stderr } = await cluster.exec(line)
+      expect((stdout + stderr).trim(), line).toBe(output.join('\n').trim())
     }
   },
 )
