@@ -21,6 +21,7 @@ import { measureReopen } from './bench/reopen-bench.ts'
 import { measureRewind } from './bench/rewind-bench.ts'
 import { measureScheduler } from './bench/scheduler-bench.ts'
 import { measureSizes } from './bench/size-bench.ts'
+import { measureStories } from './bench/story-bench.ts'
 import { measureViews } from './bench/views-bench.ts'
 import { measureVisit } from './bench/visit-bench.ts'
 import { measureWidgetPicture } from './bench/widget-picture-bench.ts'
@@ -38,6 +39,7 @@ const sources: readonly Source[] = [
   measureCluster,
   measureCold,
   measureProblems,
+  measureStories,
   measureReopen,
   measureRewind,
   measureLessons,

@@ -45,6 +45,7 @@ const slowUnitTests = [
   'e2e/add-ons.test.ts',
   'e2e/article.test.ts',
   'e2e/components.test.ts',
+  'e2e/docs.test.ts',
   'e2e/kubeadm.test.ts',
   'e2e/released/format-2-runs.test.ts',
   'e2e/released/released.test.ts',

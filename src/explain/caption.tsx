@@ -9,8 +9,10 @@ import { useWalkthrough } from '../state/narration/walkthrough.ts'
 import { usePlayback } from '../state/time/playback.ts'
 import { useStepKind } from '../state/time/step-goal.ts'
 import { showPanel } from '../state/workspace.ts'
+import { classNames } from '../ui/class-names.ts'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { SkipWait } from './node-outage.tsx'
+import { lengthOf } from './reading-time.ts'
 import { SkipStory } from './skip-story.tsx'
 import { StepButtons } from './step-buttons.tsx'
 import { StepPacing } from './step-pacing.tsx'
@@ -24,6 +26,8 @@ const TourEnd = lazy(async () => ({ default: (await import('./tour-end.tsx')).To
 const RecordCaption = lazy(async () => ({ default: (await import('./record-caption.tsx')).RecordCaption }))
 
 const lingerMs = 6000
+/** The letters that fit beside the buttons on a small laptop. */
+const twoLines = 108
 
 type Props = {
   /** In the widget, which has no panels or dialogs to link to. */
@@ -139,7 +143,7 @@ function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingFo
 
 function Sentence({ children, isEmbedded }: { readonly children: string; readonly isEmbedded: boolean }): ReactNode {
   return (
-    <p className="caption-text">
+    <p className={classNames('caption-text', lengthOf(children) > twoLines && 'is-long')}>
       <LazyBoundary fallback={children}>
         <GlossaryText isEmbedded={isEmbedded}>{children}</GlossaryText>
       </LazyBoundary>

@@ -24,6 +24,8 @@ export type Frame = {
   readonly isJump?: boolean
   /** The current playback rate, in virtual ms per real ms. 0 while paused. */
   readonly rate: number
+  /** Time stands still at a story's step, although the cluster is not paused. */
+  readonly isHeld?: boolean
   /** Generated traffic is being sent. */
   readonly hasTraffic?: boolean
   /** Time passes in real time, and for a while no pod has changed and nothing has followed from the user's actions. */

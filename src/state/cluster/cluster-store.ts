@@ -66,9 +66,11 @@ export function followCluster(frame: Frame, wallMs: number = performance.now()):
   if (frame.number === 1 || frame.noEffect) reportNoEffect(frame.noEffect ?? [], frame.number === 1)
   const isNewSecond = Math.floor(frame.nowMs / 1000) !== Math.floor(mirror.nowMs / 1000)
   isRefreshDue = !frame.isRoutine || mirror.flights.length > 0 || (isNewSecond && !document.hidden)
+  const reachesStep = frame.isHeld && (frame.rate !== mirror.rate || frame.nowMs !== mirror.nowMs)
   followPlayback(frame, wallMs)
   foldFrame(mirror, withoutMutedMessages(frame))
-  if (frame.rate === 0 || frame.isJump || (frame.isRoutine && (isRefreshDue || stopShowing))) showAtOnce()
+  if (frame.rate === 0 || frame.isJump || reachesStep || (frame.isRoutine && (isRefreshDue || stopShowing)))
+    showAtOnce()
   else if (isRefreshDue) stopShowing ??= onShownTime(showInTurn)
   for (const listener of listeners) listener(mirror)
 }

@@ -160,7 +160,7 @@ function foldBerths(mirror: Mirror, frame: Frame): void {
     const fromPlace = left[index] ?? -1
     // A pod seen for the first time when it is bound already was pending for less than a frame: it still flies.
     const wasSeenPending = fromPlace >= 0 || (frame.number > 1 && (mirror.objects.get(uid)?.owner ?? '') !== '')
-    if (hold === '' || !wasSeenPending || frame.rate > fastestFlight || frame.isJump) continue
+    if (hold === '' || !wasSeenPending || frame.rate > fastestFlight || frame.isJump || frame.isHeld) continue
     flights.push({
       uid,
       machine: hold,

@@ -41,7 +41,7 @@ const storyOverMs = 120_000
 const maxCatchUpMs = 1_000
 
 /** The rate reported while a step is held. Zero would mean paused. */
-const heldRate = 1e-6
+export const heldRate = 1e-6
 
 /**
  * Near a lesson's moment, virtual time moves at most its distance from the moment in this much real time. It therefore

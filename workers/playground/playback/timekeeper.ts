@@ -10,7 +10,7 @@ import type { Speed, StepGoal } from '../../contract/playback.ts'
 import type { TerminalOutput } from '../../contract/terminal.ts'
 import type { DownloadQueue } from '../downloads/download-queue.ts'
 import type { Projector } from '../projection/projector.ts'
-import { Pacer } from './pacer.ts'
+import { heldRate, Pacer } from './pacer.ts'
 
 /** What the JavaScript runtime provides: the wall clock, and ways to yield to its event loop. */
 export type Surroundings = {
@@ -398,6 +398,7 @@ export class Timekeeper {
     const nowMs = this.shownMs
     if (this.#goalMs !== undefined) this.#projector.dropMessages()
     else if (this.#isJump) this.#projector.sendInFlight(nowMs)
+    const rate = this.#playing ? this.pacer.rate(nowMs, this.#projector.tale) : 0
     const frame: Frame = {
       number: this.#frameNumber,
       nowMs,
@@ -407,7 +408,8 @@ export class Timekeeper {
       ...(this.#goalMs === undefined ? {} : { goalMs: this.#goalMs }),
       ...(this.#conversion && { converted: this.#conversion.fraction }),
       ...(this.#isJump ? { isJump: true } : {}),
-      rate: this.#playing ? this.pacer.rate(nowMs, this.#projector.tale) : 0,
+      rate,
+      ...(rate === heldRate && { isHeld: true }),
       ...(this.pacer.hasTraffic() && { hasTraffic: true }),
       playing: this.#playing,
       speed: this.pacer.speed,
@@ -419,6 +421,8 @@ export class Timekeeper {
     const longestMs = quietFrameMs[frame.rate === 1 ? 'realTime' : 'faster']
     this.#quietFrames = isQuiet(frame) ? this.#quietFrames + 1 : 0
     this.#gapMs = this.#quietFrames > graceFrames ? Math.min(longestMs, this.#gapMs * gapGrowth) : frameMs
+    // Nothing moves while a step is held, unless a command runs.
+    if (frame.isHeld && !this.isAwaited() && frame.terminal.length === 0) this.#gapMs = quietFrameMs.faster
     if (this.#gapMs === frameMs) this.#wake?.()
     this.#isJump = false
     const isRoutine = frame.rate === 1 && !frame.isJump && this.#quietFrames > graceFrames

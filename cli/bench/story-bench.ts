@@ -1,0 +1,58 @@
+// What stories cost: the narrator's share of starting 1,000 pods, and how long a command takes to answer at Auto speed.
+import type { Browser } from 'playwright'
+import { topologyOf } from '../../workers/cluster/topology.ts'
+import { Playground } from '../../workers/playground/playground.ts'
+import { settle } from '../settle.ts'
+import { address, inBrowser, viewport } from './in-browser.ts'
+import { cpuMsOf, type Measure } from './measure.ts'
+
+const rounds = 9
+
+export async function* measureStories(only: string | undefined): AsyncGenerator<Measure> {
+  if (only !== undefined && only !== 'stories') return
+  yield await narratorShare()
+  yield* inBrowser('dist', answerTime)
+}
+
+/** A narrator that is loaded late reads the same records from the history, so its work can be timed alone. */
+async function narratorShare(): Promise<Measure> {
+  const fail = (error: unknown): never => {
+    throw error
+  }
+  const playground = new Playground({ settle, nowMs: () => 0, pause: settle, fail })
+  await playground.start({ version: 1, seed: 1, topology: topologyOf(12), inputs: [], untilMs: 0 }, () => undefined)
+  await import('../../workers/playground/story/story-player.ts')
+  const startMs = await cpuMsOf(async () => {
+    let isDone = false
+    const line =
+      'kubectl create deployment web --image=nginx --replicas=1000; kubectl rollout status deploy/web; sleep 3'
+    const { result } = await playground.submit({ type: 'exec', line })
+    void result.then(() => (isDone = true))
+    await playground.runUntil(900_000, () => isDone)
+  })
+  const narratorMs = await cpuMsOf(() => playground.walkthrough())
+  if ((await playground.walkthrough()).current?.steps.at(-1)?.values['ready'] !== 1000)
+    throw new Error('the story does not end on 1,000 ready pods')
+  return { name: 'stories: against starting 1,000 pods', value: (100 * narratorMs) / startMs, unit: '%', goal: 3 }
+}
+
+async function* answerTime(browser: Browser): AsyncGenerator<Measure> {
+  const page = await browser.newPage({ viewport, serviceWorkers: 'block' })
+  await page.goto(`${address}?seed=1`)
+  await page.locator('.time-track').waitFor({ timeout: 120_000 })
+  const times = { story: [] as number[], 1: [] as number[] }
+  for (let round = 0; round < rounds; round++)
+    for (const speed of [1, 'story'] as const) {
+      await page.evaluate((value) => window.wheelhouse?.setSpeed(value), speed)
+      await page.waitForTimeout(1500)
+      const run = async (name: string): Promise<number> => {
+        const fromMs = performance.now()
+        if (await window.wheelhouse?.exec(`kubectl run ${name} --image=nginx`)) throw new Error('kubectl run failed')
+        return performance.now() - fromMs
+      }
+      times[speed].push(await page.evaluate(run, `pod-${speed}-${round}`))
+    }
+  const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[rounds >> 1] ?? 0
+  yield { name: 'stories: kubectl run at Auto speed', value: median(times.story), unit: 'ms', goal: null }
+  yield { name: 'stories: kubectl run, Auto / 1×', value: median(times.story) / median(times[1]), unit: '×', goal: 2 }
+}
