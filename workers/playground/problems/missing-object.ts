@@ -8,7 +8,7 @@ import type { Candidate } from './causes/references.ts'
 import { because, type Diagnosis } from './causes/table.ts'
 import { type Finding, kubectl } from './finding.ts'
 import { keysOf, referencesOf } from './pod-references.ts'
-import { isTypo, isVariant, nearest } from './similar-names.ts'
+import { isTypo, isVariant, nearest, sharesWord } from './similar-names.ts'
 import { isStandInObject, mayRunPods, type Survey } from './survey.ts'
 
 type Wanted = {
@@ -16,6 +16,8 @@ type Wanted = {
   readonly isSuitable?: (object: KubeObject) => boolean
   /** The keys that are read from it. */
   readonly keys?: readonly string[]
+  /** Whether all of its keys become variables. */
+  readonly isEnvironment?: boolean
   /** The name that the detector knows to be meant. */
   readonly meant?: string | undefined
   /** Whether it is normally defined together with what refers to it, as the target of an autoscaler is. */
@@ -61,7 +63,7 @@ function mayGenerate(operand: KubeObject, kind: string, name: string): boolean {
 function candidateFor(
   survey: Survey,
   { kind, namespace, name }: ObjectKey,
-  { isSuitable = () => true, keys = [], meant }: Wanted,
+  { isSuitable = () => true, keys = [], meant, isEnvironment }: Wanted,
 ): Candidate | undefined {
   if (meant) return { type: 'similar', name: meant, isEvident: true }
   const all = survey.context.list(kind).filter(isSuitable)
@@ -87,8 +89,13 @@ function candidateFor(
   const variants = local.filter((one) => !isStandInObject(one) && isVariant(name, one.metadata.name))
   const unused = referredKinds.includes(kind) ? local.filter((one) => isUnused(survey, one)) : []
   const hasData = kind === 'ConfigMap' || kind === 'Secret'
+  const hasVariables = (one: KubeObject): boolean =>
+    sharesWord(name, one.metadata.name) && keysOf(one).some((key) => /^[A-Z][A-Z0-9_]*$/.test(key))
   // Configuration is often read through the API, so an unused ConfigMap or Secret must also fit by its name or its keys.
-  const fitting = unused.filter((one) => !hasData || (keys.length > 0 ? hasKeys(one) : variants.includes(one)))
+  const fitting = unused.filter(
+    (one) =>
+      !hasData || (keys.length > 0 ? hasKeys(one) : variants.includes(one) || (isEnvironment && hasVariables(one))),
+  )
   const similar = nearest(
     name,
     local.map(({ metadata }) => metadata.name),

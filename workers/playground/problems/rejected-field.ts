@@ -1,5 +1,7 @@
 // Reads the field at fault from the API server's error, which kubectl passes on only as text.
 import { jsonTypeOf } from '../../apimachinery/json-type.ts'
+import { isObject, stringAt } from '../../apimachinery/json-value.ts'
+import { base64Error } from '../../apis/base64.ts'
 import type { RejectedFault } from './causes/documents.ts'
 
 export function rejectedField(
@@ -18,6 +20,11 @@ export function rejectedField(
       field: withIndexes(document, path.split('.'), found)?.slice(1) ?? path,
     }
   }
+  if (message.includes('illegal base64')) {
+    const data = isObject(document) && isObject(document['data']) ? document['data'] : {}
+    const key = Object.keys(data).find((one) => base64Error(stringAt(data, one)))
+    if (key) return { fault: 'base64', field: `data.${key}` }
+  }
   const unset = /(apiVersion|kind) not set/.exec(message)?.[1]
   if (unset || message.includes('name may not be empty')) return { fault: 'required', field: unset ?? 'metadata.name' }
   const [, field = '', detail = ''] = /is invalid:[\s*[]*(?!patch:)([a-z][^\s:]*): (.*)/.exec(message) ?? []
@@ -25,6 +32,19 @@ export function rejectedField(
   if (detail.includes('does not match template')) return { fault: 'selector', field }
   if (/is immutable|may not change|updates to statefulset spec/.test(detail)) return { fault: 'immutable', field }
   return { fault: /^Required value(,|$)/.test(detail) ? 'required' : 'other', field }
+}
+
+export function hasRejectedField(message: string, document: unknown): boolean {
+  const { fault, field } = rejectedField(message, document)
+  const value = field
+    .split(/[.[\]]+/)
+    .filter(Boolean)
+    .reduce<unknown>(
+      (parent, key) => (Array.isArray(parent) ? parent[Number(key)] : isObject(parent) ? parent[key] : undefined),
+      document,
+    )
+  if (field === '' || value === undefined) return false
+  return fault === 'unknown' || fault === 'base64' || message.includes(`cannot unmarshal ${jsonTypeOf(value)}`)
 }
 
 /** Go leaves out list indexes and map keys: `env.value` becomes `.env[2].value`, where the value is of the type `found`. */

@@ -49,3 +49,7 @@ export function isTypo(one: string, other: string): boolean {
 export function isVariant(one: string, other: string): boolean {
   return stemOf(one) === stemOf(other) || `-${one}-`.includes(`-${other}-`) || `-${other}-`.includes(`-${one}-`)
 }
+
+export function sharesWord(one: string, other: string): boolean {
+  return wordsOf(one).some((word) => !genericWords.test(word) && wordsOf(other).includes(word))
+}

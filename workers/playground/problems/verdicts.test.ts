@@ -162,6 +162,46 @@ const cases: Readonly<Record<string, Case>> = {
     documents: [pod('web', 'image: wordpress:6', 'securityContext: {runAsNonRoot: true}')],
     says: /^manifest container-config.*runs as root.*@ securityContext/,
   },
+  'renamed-variables': {
+    documents: [manifest('v1', 'Secret', 'queue-login', 'stringData: {USER: a}'), readsSecret('queue-credentials')],
+    says: /^manifest missing-object.*`queue-login`/,
+  },
+  'host-in-a-config-map': {
+    documents: [
+      ...store,
+      manifest('v1', 'ConfigMap', 'hosts', 'data: {DB_HOST: shopdb}'),
+      pod('web', `${standIn}, envFrom: [{configMapRef: {name: hosts}}]`),
+    ],
+    says: /^manifest missing-object.*@ data/,
+  },
+  'awaited-port': {
+    documents: [
+      ...store,
+      pod('web', nginx, `initContainers: [{name: wait, ${shell('until nc -z shop-db 81; do sleep 2; done')}}]`),
+    ],
+    says: /^manifest service-port.*@ initContainers/,
+  },
+  'one-wrong-port-of-two': {
+    documents: [
+      pod('web', standIn.replace('}]', '}, {containerPort: 90}]')),
+      service('web', 'name: a, port: 80}, {name: b, port: 90, targetPort: 91'),
+    ],
+    says: /^manifest target-port.*`91`/,
+  },
+  'not-base64': {
+    documents: [
+      manifest('v1', 'Secret', 'good', 'data: {a: YQ==}'),
+      manifest('v1', 'Secret', 'bad', 'data: {a: pass-word}'),
+    ],
+    says: /`data.a` of `Secret\/bad`.*stringData.*@ data/,
+  },
+  'class-after-its-claim': {
+    documents: [
+      claim('data', 'storageClassName: late'),
+      manifest('storage.k8s.io/v1', 'StorageClass', 'late', 'provisioner: example.com/disk'),
+    ],
+    says: /^cluster no-provisioner/,
+  },
   'identical-duplicate': { documents: [scripts, scripts] },
   'wrong-sub-path': {
     documents: [scripts, mountsScripts(nginx, 'mountPath: /a, subPath: start.sh')],

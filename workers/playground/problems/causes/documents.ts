@@ -8,12 +8,17 @@ export type RejectedFault =
   | 'immutable'
   | 'selector'
   | 'unquoted'
+  | 'base64'
   | 'too-large'
   | 'simulated'
   | 'other'
 
 const rejectionAdvice: Partial<Record<RejectedFault, Sentence>> = {
   unknown: { en: 'Check its spelling and its indentation.', ko: '철자와 들여쓰기를 확인하세요.' },
+  base64: {
+    en: 'Encode it in base64, or move it to `stringData`.',
+    ko: 'base64로 인코딩하거나 `stringData` 필드로 옮기세요.',
+  },
   unquoted: { en: 'It must be a string: put the value in quotes.', ko: '문자열이어야 합니다. 값을 따옴표로 감싸세요.' },
   immutable: {
     en: 'Restore its previous value. A different value needs a new object.',
@@ -36,8 +41,8 @@ export const documentCauses = {
     title: ({ file, line, fault }) => {
       if (fault === 'limit')
         return {
-          en: `${code(file)} exceeds a limit of this simulation.`,
-          ko: `${code(file)} 파일이 이 시뮬레이션의 한도를 넘습니다.`,
+          en: `${code(file)} is too large to read.`,
+          ko: `${code(file)} 파일이 너무 커서 읽을 수 없습니다.`,
         }
       return fault === 'other' || line === undefined
         ? { en: `A document of ${code(file)} cannot be read.`, ko: `${code(file)}의 문서를 읽을 수 없습니다.` }

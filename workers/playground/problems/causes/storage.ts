@@ -1,7 +1,7 @@
 import type { Sentence } from '../../../contract/problems.ts'
 import type { VolumeMismatch } from '../../../contract/view-models/storage.ts'
 import { defineCause } from './cause.ts'
-import { code, codeList } from './wording.ts'
+import { code, codeList, didYouMean } from './wording.ts'
 
 const mismatches: Readonly<Record<VolumeMismatch, Sentence>> = {
   taken: { en: 'is bound to another claim', ko: '다른 클레임에 바인딩되어 있습니다' },
@@ -20,10 +20,12 @@ export const storageCauses = {
   'no-volume': defineCause<{
     claim: string
     named?: string
+    unused?: string | undefined
     closest: { name: string; mismatch: VolumeMismatch } | undefined
   }>({
     summary: 'No PersistentVolume suits a claim, or the one that it names is not available.',
-    basis: ({ named, closest }) => (closest && (named || closest.mismatch !== 'taken') ? 'manifest' : 'cluster'),
+    basis: ({ named, closest, unused }) =>
+      unused || (closest && (named || closest.mismatch !== 'taken')) ? 'manifest' : 'cluster',
     title: ({ claim, named }) =>
       named
         ? {
@@ -34,11 +36,13 @@ export const storageCauses = {
             en: `No PersistentVolume suits the claim ${code(claim)}.`,
             ko: `${code(claim)} 클레임에 맞는 퍼시스턴트볼륨이 없습니다.`,
           },
-    advice: ({ closest }) =>
-      closest && {
-        en: `The volume ${code(closest.name)} ${mismatches[closest.mismatch].en}.`,
-        ko: `${code(closest.name)} 볼륨은 ${mismatches[closest.mismatch].ko}.`,
-      },
+    advice: ({ closest, unused }) =>
+      closest
+        ? {
+            en: `The volume ${code(closest.name)} ${mismatches[closest.mismatch].en}.`,
+            ko: `${code(closest.name)} 볼륨은 ${mismatches[closest.mismatch].ko}.`,
+          }
+        : didYouMean(unused),
   }),
   'lost-volume': defineCause<{ claim: string }>({
     summary: 'The volume of a bound claim was deleted.',

@@ -8,7 +8,7 @@ import { because } from '../causes/table.ts'
 import { describeCommand, type Finding, keyFor, keyText } from '../finding.ts'
 import { missingObject } from '../missing-object.ts'
 import { isTypo, stemOf } from '../similar-names.ts'
-import type { Survey } from '../survey.ts'
+import { isStandInObject, type Survey } from '../survey.ts'
 import { missingServicePort } from './connections.ts'
 
 type Address = {
@@ -17,6 +17,8 @@ type Address = {
   readonly port: number | undefined
   /** Relative to the pod's spec. */
   readonly field: string
+  /** The ConfigMap entry that has the value. */
+  readonly origin: Pick<Finding, 'object' | 'field'> | undefined
   readonly isStandIn: boolean
   /** The kind of data store that the variable, the host or the URL's scheme names. */
   readonly engine: RegExp | undefined
@@ -25,13 +27,21 @@ type Address = {
 const graceMs = 5000
 const minTypoLength = 6
 const addressVariable = /(HOST(NAME)?|URL|URI|ADDR(ESS)?|ENDPOINT|SERVERS?|DSN|CONN(ECTION)?_?STR(ING)?)$/i
-const engines = [/postgres|^PG/i, /mysql|mariadb/i, /mongo/i, /redis|valkey/i, /rabbit|amqp/i, /memcache/i]
+const engines = [
+  /postgres|^PG|:5432 /i,
+  /mysql|mariadb|:3306 /i,
+  /mongo|:27017 /i,
+  /redis|valkey|:6379 /i,
+  /rabbit|amqp|:5672 /i,
+  /memcache/i,
+]
 const databaseVariable = /(^|_)(DB|DATABASE|DATASOURCE)_/i
 const databaseName = /postgres|mysql|mariadb|mongo|database|[-/ ](db|store)( |$)/
 
 export function* addressProblems(survey: Survey): Iterable<Finding> {
   for (const app of survey.apps) {
     if (!app.isWanted || survey.ageMs(app.object) < graceMs) continue
+    yield* awaitedPorts(survey, app)
     for (const address of addressesOf(survey, app)) {
       const cause = causeOf(survey, app, address)
       if (!cause) continue
@@ -40,10 +50,36 @@ export function* addressProblems(survey: Survey): Iterable<Finding> {
       yield {
         ...cause,
         evidence: `${variable}: ${host}${port ? `:${port}` : ''}`,
-        effects: cause.missing || cause.services ? [{ object: keyFor(app.object), text }] : [],
+        effects: [{ object: keyFor(app.object), text }],
       }
     }
   }
+}
+
+/** An init container that waits for a wrong port hangs in its first attempt, so no repeated failure shows it. */
+function* awaitedPorts(survey: Survey, app: App): Iterable<Finding> {
+  for (const [index, { command = [], args = [] }] of app.spec.initContainers?.entries() ?? [])
+    for (const [evidence, host = '', port] of [...command, ...args]
+      .join(' ')
+      .matchAll(/\bnc(?: -\w+(?: \d+)?)* ([a-z][\w.-]*) (\d+)/g)) {
+      const service = survey.serviceAt(host, app.namespace)
+      const cause = service && isProxied(service) && missingServicePort(service, Number(port))
+      const pods = app.pods.filter(({ status }) => status?.initContainerStatuses?.[index]?.state?.running)
+      if (cause && pods.length > 0)
+        yield {
+          ...cause,
+          subject: keyText(cause.object),
+          object: keyFor(app.object),
+          field: `${app.specField}.initContainers[${index}].${args.length > 0 ? 'args' : 'command'}`,
+          evidence,
+          pods,
+        }
+    }
+}
+
+/** Without a cluster IP, any port can be reached. */
+function isProxied({ spec }: Service): boolean {
+  return spec.type !== 'ExternalName' && spec.clusterIP !== 'None'
 }
 
 export function* addressesOf(survey: Survey, { spec, namespace, pods: [pod] }: App): Iterable<Address> {
@@ -52,19 +88,30 @@ export function* addressesOf(survey: Survey, { spec, namespace, pods: [pod] }: A
     for (const [variable, value] of variables) {
       if (!addressVariable.test(variable)) continue
       const index = container.env?.findIndex(({ name }) => name === variable) ?? -1
+      const reference = container.env?.[index]?.valueFrom?.configMapKeyRef
+      const key = reference?.key ?? variable
+      const configMap = (index < 0 ? (container.envFrom?.map(({ configMapRef }) => configMapRef) ?? []) : [reference])
+        .map((one) => survey.get<ConfigMap>('ConfigMap', namespace, one?.name ?? ''))
+        .findLast((one) => one?.data?.[key] !== undefined)
+      if (isStandInObject(configMap)) continue
       const isStandIn = pod !== undefined && survey.processOf(pod, container.name)?.guessesPorts === true
       for (const host of hostsInVariable(variable, value.replace('127.0.0.1', 'localhost'))) {
         if (spec.hostAliases?.some(({ hostnames }) => hostnames?.includes(host))) continue
         // What precedes `@` is a user and a password.
-        const [, port = variable.endsWith('_HOST') ? variables.get(variable.replace(/HOST$/, 'PORT')) : undefined] =
-          new RegExp(`(?<![\\w.-])${host}:(\\d+)`).exec(value.slice(value.lastIndexOf('@') + 1)) ?? []
+        const [
+          ,
+          port = /_HOST(NAME)?$/.test(variable) ? variables.get(variable.replace(/HOST(NAME)?$/, 'PORT')) : undefined,
+        ] = new RegExp(`(?<![\\w.-])${host}:(\\d+)`).exec(value.slice(value.lastIndexOf('@') + 1)) ?? []
         yield {
           variable,
           host,
           port: Number(port) || undefined,
           field: `${field}.${index < 0 ? 'envFrom' : `env[${index}].value`}`,
+          origin: configMap && { object: keyFor(configMap), field: `data.${key}` },
           isStandIn,
-          engine: engines.find((one) => one.test(`${variable} ${host} ${/^[\w:+]+:\/\//.exec(value)?.[0] ?? ''}`)),
+          engine: engines.find((one) =>
+            one.test(`${variable} ${host}:${port ?? ''} ${/^[\w:+]+:\/\//.exec(value)?.[0] ?? ''}`),
+          ),
         }
       }
     }
@@ -73,7 +120,7 @@ export function* addressesOf(survey: Survey, { spec, namespace, pods: [pod] }: A
 
 function causeOf(survey: Survey, app: App, address: Address): Omit<Finding, 'evidence'> | undefined {
   const { variable, host, port, field, isStandIn, engine } = address
-  const place = { object: keyFor(app.object), field: `${app.specField}.${field}` }
+  const place = { object: keyFor(app.object), field: `${app.specField}.${field}`, ...address.origin }
   const own = { ...place, subject: `${keyText(place.object)} ${variable}`, command: describeCommand(app.object) }
   if (host === 'localhost') {
     const isAlone =
@@ -92,9 +139,8 @@ function causeOf(survey: Survey, app: App, address: Address): Omit<Finding, 'evi
   if (!name) return undefined
   const service = survey.get<Service>('Service', namespace, name)
   if (service) {
-    // Without a cluster IP, any port can be reached. A workload's own address is often only advertised.
-    const isProxied = service.spec.type !== 'ExternalName' && service.spec.clusterIP !== 'None'
-    return isStandIn && port && isProxied && !survey.selectedBy(service).includes(app)
+    // A workload's own address is often only advertised.
+    return isStandIn && port && isProxied(service) && !survey.selectedBy(service).includes(app)
       ? missingServicePort(service, port)
       : undefined
   }

@@ -82,7 +82,12 @@ function origin(
 }
 
 function causeOf(survey: Survey, claim: PersistentVolumeClaim, model: StorageModel): Cause | undefined {
-  const { state, storageClass, candidates } = model
+  const { storageClass, candidates } = model
+  // The Event of a claim that was created before its class is out of date.
+  const state =
+    model.state === 'provisioning-failed' && /^storageclass\S* "[^"]+" not found/.test(model.message)
+      ? 'provisioning'
+      : model.state
   const name = claim.metadata.name
   const className = storageClass?.name ?? ''
   const [closest] = candidates
@@ -113,6 +118,10 @@ function causeOf(survey: Survey, claim: PersistentVolumeClaim, model: StorageMod
           claim: name,
           named: claim.spec.volumeName ?? '',
           closest: namedVolume(survey, claim),
+          unused: survey.context
+            .list<PersistentVolume>('PersistentVolume')
+            .find(({ metadata, status }) => status?.phase === 'Available' && metadata.name !== claim.spec.volumeName)
+            ?.metadata.name,
         }),
         claimField: 'spec.volumeName',
       }

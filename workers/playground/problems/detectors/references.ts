@@ -59,7 +59,7 @@ export function* referenceProblems(survey: Survey): Iterable<Finding> {
     )
     yield {
       ...base,
-      ...missingObject(survey, target, { keys: wanted }),
+      ...missingObject(survey, target, { keys: wanted, isEnvironment: use.field.includes('.envFrom') }),
       needs: wanted.length > 0 ? { keys: [...new Set(wanted)] } : undefined,
       standIn: objectStandIn(target, wanted),
     }

@@ -14,7 +14,7 @@ import { webhookConfiguration } from '../failure-basis.ts'
 import { type Finding, keyText } from '../finding.ts'
 import { documentKey, documentsOf, withSyntaxLine } from '../manifest-lines.ts'
 import { missingObject } from '../missing-object.ts'
-import { rejectedField } from '../rejected-field.ts'
+import { hasRejectedField, rejectedField } from '../rejected-field.ts'
 import { nearest } from '../similar-names.ts'
 import { definitionName, definitionStandIn, objectStandIn, quote } from '../stand-ins.ts'
 import type { Survey } from '../survey.ts'
@@ -73,15 +73,9 @@ function documentFor(report: ManifestReport, rejection: Rejection): ManifestDocu
   const named = documents.filter(({ value }) => message.includes(`"${stringAt(value, 'metadata', 'name')}"`))
   const isOfKind = ({ value }: ManifestDocument): boolean =>
     new RegExp(`\\b${stringAt(value, 'kind').replace(/\W/g, '')}\\b`).test(message)
-  // A decoding error names only the kind and the field.
-  const key = JSON.stringify(rejectedField(message, {}).field.split('.').at(-1))
+  // A decoding error names only the kind, and perhaps the field.
   const ofKind = documents.filter(isOfKind)
-  return (
-    named.find(isOfKind) ??
-    named[0] ??
-    ofKind.find(({ value }) => JSON.stringify(value).includes(`${key}:`)) ??
-    ofKind[0]
-  )
+  return named.find(isOfKind) ?? named[0] ?? ofKind.find(({ value }) => hasRejectedField(message, value)) ?? ofKind[0]
 }
 
 function isSuperseded(

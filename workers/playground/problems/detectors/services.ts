@@ -148,8 +148,14 @@ function undeclaredPort(
   if (service.spec.clusterIP === 'None') return undefined
   const numbersOf = ({ spec }: Pod): number[] =>
     containersOf(spec).flatMap(({ container }) => container.ports?.map(({ containerPort }) => containerPort) ?? [])
+  const isTargeted = (pod: Pod, declared: number): boolean =>
+    service.spec.ports?.some((one) => resolveTargetPort(pod, one) === declared) === true
+  // Side ports often go undeclared, so one match is enough, unless the pod declares this very port and nothing leads there.
   const declaresTarget = (pod: Pod): boolean =>
-    service.spec.ports?.some((one) => numbersOf(pod).includes(resolveTargetPort(pod, one) ?? 0)) === true
+    numbersOf(pod).includes(resolveTargetPort(pod, port) ?? 0) ||
+    (numbersOf(pod).includes(port.port)
+      ? isTargeted(pod, port.port)
+      : numbersOf(pod).some((one) => isTargeted(pod, one)))
   const number = port.targetPort ?? port.port
   // A probe, an argument or a variable with that number suggests that the program does listen there.
   const isConfigured = ({ spec }: Pod): boolean =>
