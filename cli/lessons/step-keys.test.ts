@@ -102,6 +102,13 @@ it('reports a moment that the solution does not cause', async () => {
   ])
 }, 120_000)
 
+it('warns of an unknown cause in expect', async () => {
+  const lesson = read([{ expect: { problems: ['node-off', 'crashloop'] } }])
+  expect((await testLesson(lesson, nodePlatform)).warnings).toEqual([
+    'step 1: expect.problems has the unknown cause "crashloop"; did you mean "crash-loop"?',
+  ])
+})
+
 it('disproves a wrong answer and a false claim, and starts a compared step from before the last', async () => {
   const lesson = read(
     [

@@ -134,7 +134,14 @@ export class Installation {
       notChecked: notChecked.map(plain),
       accepted: accepted.map((one) => ({ ...plain(one), reason: one.reason })),
       standIns: standIns.map(plain),
-      warnings: [...warnings.map(({ text, ...rest }) => ({ ...rest, message: text.en })), ...this.#warnings],
+      warnings: [
+        ...warnings.map(({ image, text, source }) => ({
+          image,
+          message: text.en,
+          ...(source && { source: this.#originalPlace(source) }),
+        })),
+        ...this.#warnings,
+      ],
       errors: [...this.#failures]
         .filter(([file]) => !explained.has(file))
         .map(([file, message]) => (message.startsWith(`${file} `) ? message : `${file}: ${message}`)),
@@ -290,13 +297,20 @@ export class Installation {
     )
   }
 
+  #originalPlace(place: NonNullable<Problem['source']>): NonNullable<Problem['source']> {
+    const manifest = this.#manifests.get(place.file)
+    return manifest && 'tool' in manifest.source
+      ? originalLine(manifest.source, manifest.text, manifest.parsed, place.line)
+      : place
+  }
+
   #inOriginal(problem: Problem): Problem {
     const manifest = problem.source && this.#manifests.get(problem.source.file)
     if (!problem.source || !manifest || !('tool' in manifest.source)) return problem
-    const { file, source, text, parsed } = manifest
+    const { file, source } = manifest
     return {
       ...problem,
-      source: originalLine(source, text, parsed, problem.source.line),
+      source: this.#originalPlace(problem.source),
       command: problem.command.replace(
         `kubectl apply -f ${quote(file)}`,
         () => `${renderCommand(source)} | kubectl apply -f -`,
