@@ -8,7 +8,7 @@ import { loadSession } from '../../features/sessions/session-store.ts'
 import { unpackRun } from '../../features/share/run-link.ts'
 import { examKey } from '../../state/lessons/lesson.ts'
 import { readLocal } from '../../state/storage/local-json.ts'
-import { readPageView } from '../../state/storage/page-view.ts'
+import { readPageView } from '../../state/storage/read-page-view.ts'
 import { type LeftRun, newSessionId, setRunNotice } from '../../state/storage/session.ts'
 import { restoreBranches } from '../../state/time/branches.ts'
 

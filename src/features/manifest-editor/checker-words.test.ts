@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { en } from '../../i18n/en.ts'
+import { editorChecksText } from '../../i18n/bundled/editor-checks.ts'
 import { inWords } from './checker-words.ts'
 
-const { checks } = en.editor
+const checks = editorChecksText.en
 const say = (message: string, line = '') => inWords(message, line, checks)
 
 it('says in plain words what the checker found', () => {

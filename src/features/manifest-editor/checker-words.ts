@@ -1,8 +1,9 @@
 // What the YAML checker says, in the reader's words. Its messages are its interface here; one that is not known is shown
 // as it is.
-import type { Messages } from '../../i18n/text.ts'
+import type { editorChecksText } from '../../i18n/bundled/editor-checks.ts'
+import type { Translated } from '../../i18n/text.ts'
 
-export type Checks = Messages['editor']['checks']
+export type Checks = Translated<typeof editorChecksText.en>
 
 /** `line` is the text that the message is about. */
 export function inWords(message: string, line: string, checks: Checks): string {

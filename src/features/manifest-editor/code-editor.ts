@@ -1,7 +1,8 @@
 // The text area: a Monaco editor that shows the file in sight and keeps step with the files, the last Apply and the page's
 // theme. Loaded when the editor is first needed.
 
-import type { Messages } from '../../i18n/text.ts'
+import { editorChecksText } from '../../i18n/bundled/editor-checks.ts'
+import { type Messages, textOf } from '../../i18n/text.ts'
 import { openOverlay } from '../../state/workspace.ts'
 import { applyActiveFile, useApplied } from './apply-results.ts'
 import { type Checks, inWords } from './checker-words.ts'
@@ -57,7 +58,7 @@ export function createCodeEditor(host: HTMLElement): CodeEditor {
   }
   const readProblems = () => {
     const model = editor.getModel()
-    if (model !== null && text !== undefined) reword(model, text.checks)
+    if (model !== null && text !== undefined) reword(model, textOf(editorChecksText))
     const markers = model === null ? [] : monaco.editor.getModelMarkers({ resource: model.uri })
     listProblems(markers.map(problemOf))
   }

@@ -1,6 +1,7 @@
 import { Wrench } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Mistake } from '../../../workers/contract/documents.ts'
+import { editorMistakesText } from '../../i18n/bundled/editor-mistakes.ts'
 import { useText } from '../../i18n/text.ts'
 import { Button } from '../../ui/button.tsx'
 import { type Applied, clearApplied } from './apply-results.ts'
@@ -14,7 +15,7 @@ type Props = {
 
 /** The likely causes of a failed Apply, each at its first line, and a button that corrects those it can. */
 export function MistakeList({ fileId, applied, goTo }: Props): ReactNode {
-  const text = useText('editor')
+  const text = useText(editorMistakesText)
   const mistakes = applied.results.flatMap((result) => result.mistakes ?? [])
   if (mistakes.length === 0) return null
   const firsts = mistakes.filter((one) => mistakes.find(({ cause }) => cause === one.cause) === one)

@@ -1,7 +1,7 @@
 // Reads a session's file, a saved picture of a run, or the recording that `wheelhouse serve` writes.
 import { limits } from '../../../recording/limits.ts'
 import { NotARecording, readRecording } from '../../bridge/read-recording.ts'
-import { readPageView } from '../../state/storage/page-view.ts'
+import { readPageView } from '../../state/storage/read-page-view.ts'
 import { type SessionFile, sessionFormat } from './session-file.ts'
 
 /** Throws NotARecording for anything else. `name` is the file's. */

@@ -2,7 +2,8 @@
 // anything from outside: an older version may have written it.
 import type { Recording } from '../../../workers/contract/recording.ts'
 import { readDraft, updateStoredDraft } from '../../state/lessons/lesson-drafts.ts'
-import { type PageView, readPageView } from '../../state/storage/page-view.ts'
+import type { PageView } from '../../state/storage/page-view.ts'
+import { readPageView } from '../../state/storage/read-page-view.ts'
 import { lastSession, readSessionHead, rememberLast, type SessionHead } from '../../state/storage/session.ts'
 import type { Branch, SavedBranches, WatchedRehearsal } from '../../state/time/branches.ts'
 

@@ -5,7 +5,8 @@ import { topologyOf } from '../../../recording/topologies.ts'
 import type { RecordedChoice, Recording } from '../../../workers/contract/recording.ts'
 import type { Topology } from '../../../workers/contract/topology.ts'
 import { NotARecording, readRecording } from '../../bridge/read-recording.ts'
-import { type PageView, readPageView } from '../../state/storage/page-view.ts'
+import type { PageView } from '../../state/storage/page-view.ts'
+import { readPageView } from '../../state/storage/read-page-view.ts'
 
 /** A run with how it is looked at. */
 export type SharedRun = {

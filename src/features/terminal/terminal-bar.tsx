@@ -1,6 +1,7 @@
 import { CircleStop, Eraser, Maximize2, Minimize2, Plus, Search, X } from 'lucide-react'
 import * as Tabs from 'radix-ui/tabs'
 import { type ReactNode, useEffect, useRef } from 'react'
+import { terminalText } from '../../i18n/bundled/terminal.ts'
 import { useText } from '../../i18n/text.ts'
 import { runInTerminal } from '../../state/input/command-request.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
@@ -19,7 +20,7 @@ type Props = { readonly active: TerminalTab; readonly isMaximized: boolean; read
 
 /** The row of tabs, first commands to try, and the tools of the active tab. */
 export function TerminalBar({ active, isMaximized, onToggleSize }: Props): ReactNode {
-  const text = useText('terminal')
+  const text = useText(terminalText)
   const tabs = useTerminal((state) => state.tabs)
   const isInLesson = useLesson((lesson) => lesson.mode !== 'none')
   const list = useRef<HTMLDivElement>(null)

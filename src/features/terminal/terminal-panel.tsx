@@ -10,6 +10,7 @@ import {
   useState,
 } from 'react'
 import { createPortal } from 'react-dom'
+import { terminalText } from '../../i18n/bundled/terminal.ts'
 import { useText } from '../../i18n/text.ts'
 import { takeCommands, useCommandRequests } from '../../state/input/command-request.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
@@ -32,7 +33,7 @@ const TerminalEditor = lazy(async () => ({ default: (await import('./editor/term
 
 /** Tabs with a shell each. */
 export function TerminalPanel(): ReactNode {
-  const text = useText('terminal')
+  const text = useText(terminalText)
   const tab = useTerminal(activeTab)
   const screen = tab && screenOf(tab.id)
   useEffect(() => {
@@ -46,7 +47,7 @@ export function TerminalPanel(): ReactNode {
 type Props = { readonly tab: TerminalTab; readonly screen: TerminalScreen }
 
 function Panel({ tab, screen }: Props): ReactNode {
-  const text = useText('terminal')
+  const text = useText(terminalText)
   const panel = useRef<HTMLDivElement>(null)
   const isPaused = usePlayback((playback) => !playback.playing)
   const waiting = useCommandRequests((state) => state.waiting)
@@ -123,7 +124,7 @@ function Panel({ tab, screen }: Props): ReactNode {
 }
 
 function Body({ tab: { id, file, running }, screen }: Props): ReactNode {
-  const text = useText('terminal')
+  const text = useText(terminalText)
   const host = useRef<HTMLDivElement>(null)
   const { isSearching, bells, focusRequests } = useTerminal()
   const isTerminalRead = usePreferences((preferences) => preferences.isTerminalRead)
@@ -167,7 +168,7 @@ const keys = [
 function KeyRow({ screen }: Pick<Props, 'screen'>): ReactNode {
   return (
     <fieldset className="terminal-keys">
-      <legend className="sr-only">{useText('terminal').keys}</legend>
+      <legend className="sr-only">{useText(terminalText).keys}</legend>
       {keys.map(([name, bytes]) => (
         <Button
           key={name}

@@ -1,5 +1,6 @@
 import { ArrowDown, ArrowUp, X } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
+import { terminalText } from '../../i18n/bundled/terminal.ts'
 import { useText } from '../../i18n/text.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import type { TerminalScreen } from './terminal-screen.ts'
@@ -13,7 +14,7 @@ export function TerminalSearch({
   readonly screen: TerminalScreen
   readonly closeLabel: string
 }) {
-  const text = useText('terminal')
+  const text = useText(terminalText)
   const field = useRef<HTMLInputElement>(null)
   const [isMissing, setIsMissing] = useState(false)
   useEffect(() => field.current?.focus(), [])

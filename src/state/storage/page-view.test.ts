@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { useWorkspace } from '../workspace.ts'
-import { currentPageView, readPageView, showPageView } from './page-view.ts'
+import { currentPageView, showPageView } from './page-view.ts'
+import { readPageView } from './read-page-view.ts'
 
 test('what lies together on the diagram travels with the view, and only what is known gets through', () => {
   showPageView(readPageView({ grouping: 'zone' }))

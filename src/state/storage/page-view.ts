@@ -3,7 +3,7 @@
 import type { Target } from '../../../workers/contract/target.ts'
 import { select, targetKey, useSelection } from '../views/selection.ts'
 import { homeView, openView, useShownView } from '../views/shown-view.ts'
-import { changeWorkspace, type Grouping, isGrouping, useWorkspace } from '../workspace.ts'
+import { changeWorkspace, type Grouping, useWorkspace } from '../workspace.ts'
 
 export type PageView = {
   /** The point of the chart in the middle, and how large it is drawn; absent: all of it is in sight. */
@@ -86,34 +86,4 @@ function targetOfKey(key: string): Target | undefined {
     default:
       return undefined
   }
-}
-
-const longest = { name: 120, text: 1_000_000, key: 300 }
-
-/** Whatever comes from outside, only what is a view gets through. */
-export function readPageView(value: unknown): PageView {
-  if (typeof value !== 'object' || value === null) return {}
-  const { camera, grouping, file, right, bottom, marker, atMs, view } = value as Readonly<Record<string, unknown>>
-  const place = readCamera(camera)
-  const { name, text } = (typeof file === 'object' && file !== null ? file : {}) as Readonly<Record<string, unknown>>
-  return {
-    ...(place && { camera: place }),
-    ...(isGrouping(grouping) && { grouping }),
-    ...(isText(name, longest.name) && isText(text, longest.text) && { file: { name, text } }),
-    ...(isText(view, 600) && { view }),
-    ...(isText(right, 40) && { right }),
-    ...(isText(bottom, 40) && { bottom }),
-    ...(isText(marker, longest.key) && { marker }),
-    ...(typeof atMs === 'number' && atMs >= 0 && Number.isFinite(atMs) && { atMs }),
-  }
-}
-
-function readCamera(value: unknown): CameraView | undefined {
-  const { x, y, zoom } = (typeof value === 'object' && value !== null ? value : {}) as Readonly<Record<string, unknown>>
-  const isPlace = (one: unknown): one is number => typeof one === 'number' && Math.abs(one) < 1e7
-  return isPlace(x) && isPlace(y) && typeof zoom === 'number' && zoom >= 0.01 && zoom <= 10 ? { x, y, zoom } : undefined
-}
-
-function isText(value: unknown, most: number): value is string {
-  return typeof value === 'string' && value.length <= most
 }

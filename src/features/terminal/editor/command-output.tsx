@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef } from 'react'
+import { terminalText } from '../../../i18n/bundled/terminal.ts'
 import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import type { CommandOutput, EditorBuffer } from './editor-buffer.ts'
@@ -8,7 +9,7 @@ type Props = { readonly buffer: EditorBuffer; readonly output: CommandOutput }
 
 /** What `:!cmd` prints, below the text. It has the keyboard until it is dismissed. */
 export function CommandOutputPane({ buffer, output: { line, text, code } }: Props): ReactNode {
-  const { vimKeys } = useText('terminal')
+  const { vimKeys } = useText(terminalText)
   const log = useRef<HTMLPreElement>(null)
   const isRunning = code === undefined
   useLayoutEffect(() => {

@@ -1,5 +1,6 @@
 // What vi and nano share: a CodeMirror view of one file, its options, and a status line. A buffer lives outside React, so
 // its text, mode and undo history survive switching tabs.
+
 import { history, standardKeymap } from '@codemirror/commands'
 import { yamlLanguage } from '@codemirror/lang-yaml'
 import { HighlightStyle, indentService, indentUnit, syntaxHighlighting } from '@codemirror/language'
@@ -14,7 +15,8 @@ import {
 } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { currentText } from '../../../i18n/text.ts'
+import { terminalText } from '../../../i18n/bundled/terminal.ts'
+import { textOf } from '../../../i18n/text.ts'
 import type { EditedFile } from '../edited-file.ts'
 import { loadDraft, storeDraft } from './drafts.ts'
 import { relativeNumbers } from './relative-numbers.ts'
@@ -120,7 +122,7 @@ export class EditorBuffer {
         // Carriage returns in the file are kept; those from a Windows clipboard are not.
         EditorState.lineSeparator.of('\n'),
         EditorView.clipboardInputFilter.of((text) => text.replaceAll('\r\n', '\n')),
-        EditorView.contentAttributes.of({ 'aria-label': currentText().terminal.editing(file.path), tabindex: '0' }),
+        EditorView.contentAttributes.of({ 'aria-label': textOf(terminalText).editing(file.path), tabindex: '0' }),
         EditorView.updateListener.of(({ docChanged, state }) => {
           const { head } = state.selection.main
           const line = state.doc.lineAt(head)
@@ -133,7 +135,7 @@ export class EditorBuffer {
     })
     if (draft !== undefined) {
       this.setText(draft)
-      this.report(currentText().terminal.editRecovered)
+      this.report(textOf(terminalText).editRecovered)
     }
     this.goTo(file.request.line ?? 1)
   }

@@ -1,9 +1,11 @@
 // nano's keys and prompts, with the messages of GNU nano.
+
 import * as commands from '@codemirror/commands'
 import { SearchCursor } from '@codemirror/search'
 import { type Extension, StateEffect, StateField } from '@codemirror/state'
 import { Decoration, EditorView, keymap } from '@codemirror/view'
-import { currentText } from '../../../i18n/text.ts'
+import { terminalText } from '../../../i18n/bundled/terminal.ts'
+import { textOf } from '../../../i18n/text.ts'
 import type { EditedFile } from '../edited-file.ts'
 import { EditorBuffer } from './editor-buffer.ts'
 
@@ -44,7 +46,7 @@ class Nano {
   extension(): Extension {
     const buffer = this.#buffer
     const bindings: Readonly<Record<string, (view: EditorView) => unknown>> = {
-      'Ctrl-g F1': () => buffer.report(currentText().terminal.nanoHelp),
+      'Ctrl-g F1': () => buffer.report(textOf(terminalText).nanoHelp),
       'Ctrl-x F2': () => this.#exit(),
       'Ctrl-o F3': () => this.#writeOut(false),
       'Ctrl-s Mod-s': () => (buffer.file.path === '' ? this.#writeOut(false) : this.#write(buffer.file.path, false)),

@@ -1,11 +1,12 @@
 import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef } from 'react'
+import { terminalText } from '../../../i18n/bundled/terminal.ts'
 import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
 import type { Question } from './editor-buffer.ts'
 
 /** A prompt of nano: a line of text, or a choice made with one letter. */
 export function QuestionLine({ question: { label, answers, answer } }: { readonly question: Question }): ReactNode {
-  const text = useText('terminal')
+  const text = useText(terminalText)
   const field = useRef<HTMLInputElement>(null)
   const choices = typeof answers === 'string' ? [] : answers
   useLayoutEffect(() => {

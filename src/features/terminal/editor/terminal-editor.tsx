@@ -1,6 +1,7 @@
 import { runScopeHandlers } from '@codemirror/view'
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
+import { terminalText } from '../../../i18n/bundled/terminal.ts'
 import { useText } from '../../../i18n/text.ts'
 import { usePreferences } from '../../../state/preferences.ts'
 import { Button } from '../../../ui/button.tsx'
@@ -27,7 +28,7 @@ function bufferOf(file: EditedFile, host: string): EditorBuffer {
 
 /** The screen of vi, nano and kubectl edit. `host` names the machine or pod that has the file. */
 export function TerminalEditor({ file, host }: { readonly file: EditedFile; readonly host: string }): ReactNode {
-  const text = useText('terminal')
+  const text = useText(terminalText)
   const buffer = bufferOf(file, host)
   const { isModified, position, mode, message, isError, question, output } = useStore(buffer.status)
   const hasOutput = output !== undefined
@@ -103,7 +104,7 @@ export function TerminalEditor({ file, host }: { readonly file: EditedFile; read
 }
 
 function VimKeys({ buffer }: { readonly buffer: EditorBuffer }): ReactNode {
-  const { vimKeys } = useText('terminal')
+  const { vimKeys } = useText(terminalText)
   return (
     <>
       <KeyButton keys="i" label={vimKeys.insert} onClick={() => runVimCommand(buffer, 'startinsert')} />
@@ -128,7 +129,7 @@ const nanoShortcuts = [
 ] as const
 
 function NanoKeys({ buffer: { view } }: { readonly buffer: EditorBuffer }): ReactNode {
-  const { nanoKeys } = useText('terminal')
+  const { nanoKeys } = useText(terminalText)
   const press = (key: string): void => {
     view.focus()
     runScopeHandlers(view, new KeyboardEvent('keydown', { key, ctrlKey: true }), 'editor')

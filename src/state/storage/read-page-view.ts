@@ -1,0 +1,32 @@
+import { isGrouping } from '../workspace.ts'
+import type { CameraView, PageView } from './page-view.ts'
+
+const longest = { name: 120, text: 1_000_000, key: 300 }
+
+/** Whatever comes from outside, only what is a view gets through. */
+export function readPageView(value: unknown): PageView {
+  if (typeof value !== 'object' || value === null) return {}
+  const { camera, grouping, file, right, bottom, marker, atMs, view } = value as Readonly<Record<string, unknown>>
+  const place = readCamera(camera)
+  const { name, text } = (typeof file === 'object' && file !== null ? file : {}) as Readonly<Record<string, unknown>>
+  return {
+    ...(place && { camera: place }),
+    ...(isGrouping(grouping) && { grouping }),
+    ...(isText(name, longest.name) && isText(text, longest.text) && { file: { name, text } }),
+    ...(isText(view, 600) && { view }),
+    ...(isText(right, 40) && { right }),
+    ...(isText(bottom, 40) && { bottom }),
+    ...(isText(marker, longest.key) && { marker }),
+    ...(typeof atMs === 'number' && atMs >= 0 && Number.isFinite(atMs) && { atMs }),
+  }
+}
+
+function readCamera(value: unknown): CameraView | undefined {
+  const { x, y, zoom } = (typeof value === 'object' && value !== null ? value : {}) as Readonly<Record<string, unknown>>
+  const isPlace = (one: unknown): one is number => typeof one === 'number' && Math.abs(one) < 1e7
+  return isPlace(x) && isPlace(y) && typeof zoom === 'number' && zoom >= 0.01 && zoom <= 10 ? { x, y, zoom } : undefined
+}
+
+function isText(value: unknown, most: number): value is string {
+  return typeof value === 'string' && value.length <= most
+}
