@@ -62,3 +62,32 @@ test('files that are dropped together are applied together, the namespace first'
   const problems = page.getByRole('region', { name: 'Problems (1)' })
   await expect(problems.getByRole('button', { name: 'Line 2 of typo.yaml' })).toBeVisible()
 })
+
+test('a description of the cluster sets up nodes, limits stand-ins and accepts a finding', async ({
+  page,
+  troubles: _,
+}) => {
+  const description = `apiVersion: wheelhouse/v1
+kind: ClusterDescription
+nodePools: [{name: general, count: 3, zones: [a, b, c]}]
+storageClasses: [gp2]
+secrets: [db-credentials]
+ingressClasses: [alb]
+accept: [{cause: missing-definition, reason: Monitoring comes later}]
+---
+`
+  await visit(page)
+  await replaceText(page, description + manifest)
+  await apply(page)
+  await page.getByRole('region', { name: 'Outcome' }).getByRole('button', { name: 'Show problems' }).click()
+  await expect(page.getByRole('region', { name: 'Not checked (2)' })).toContainText('db-credentials')
+  await expect(page.getByRole('region', { name: 'Problems (1)' })).toContainText('does not list gp3')
+  await page.getByText('Accepted (1)').click()
+  await expect(page.getByText('Monitoring comes later', { exact: true }).and(page.locator('q'))).toBeVisible()
+  await page.getByText(/^Coverage: /).click()
+  expect(await violationsOf(page)).toEqual([])
+  await page.getByRole('button', { name: 'Replace the workers with them' }).click()
+  await expect(page.getByText(/^The node pools of/)).toBeHidden({ timeout: 60_000 })
+  await page.getByRole('button', { name: 'Describe my cluster' }).click()
+  await expect(page.locator('.editor')).toContainText(/\[gp2,\sgp3\]/)
+})

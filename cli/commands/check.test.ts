@@ -130,10 +130,12 @@ it('installs a chart with its hooks in order, a large CRD and an encrypted Secre
 })
 
 it('passes an HTTPS probe on the port of a webhook, and a shared claim without a class', async () => {
-  const container = 'image: acme/webhook:1\nreadinessProbe: {httpGet: {port: 10250, scheme: HTTPS}}\nvolumeMounts: [{name: a, mountPath: /a}]'
+  const container =
+    'image: acme/webhook:1\nreadinessProbe: {httpGet: {port: 10250, scheme: HTTPS}}\nvolumeMounts: [{name: a, mountPath: /a}]'
   const directory = temporaryDirectory({
     'app.yaml': `${deployment('hook', container)}      volumes: [{name: a, persistentVolumeClaim: {claimName: a}}]\n`,
-    'claim.yaml': 'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: a}\nspec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}',
+    'claim.yaml':
+      'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: a}\nspec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}',
   })
   expect((await invoke('check --nodes 1 --stand-ins', [directory])).stdout).toMatch(/No problems found.*1 of 1 ready/s)
 })
