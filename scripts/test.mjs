@@ -35,6 +35,7 @@ const allCores = '--maxWorkers=100%'
 
 /** The files of the `node` project that `unit` leaves to `unit-full`. */
 const slowUnitTests = [
+  'cli/commands/check.test.ts',
   'cli/compatibility/compatibility.test.ts',
   'cli/conformance/conformance.test.ts',
   'cli/lessons/built-in-rest.test.ts',

@@ -46,7 +46,7 @@ function coverageText({ files, skipped, workloads, images }: Report['coverage'],
   return `Coverage:\n${indent([
     `Files: ${files.length} read, ${skipped.filter(({ object }) => !object).length} skipped`,
     ...skipped.map(({ file, object, reason }) => `  Skipped ${object ? `${object} in ` : ''}${file}: ${reason}`),
-    `Workloads: ${ready.length} of ${ready.length + notReady.length} ready`,
+    `Workloads: ${ready.length} of ${ready.length + notReady.length + idle.length} ready`,
     ...named('Not ready', notReady),
     ...named('Ran no pod', idle),
     `Images: ${images.modeled.length} modeled, ${images.described.length} described, ${images.guessed.length} guessed`,

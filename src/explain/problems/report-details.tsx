@@ -16,7 +16,7 @@ export function ReportDetails({ report, canAct }: Props): ReactNode {
   const { notChecked, accepted, warnings, coverage, description } = report
   const text = useText(problemText)
   const hasEditor = useOpenFiles(({ hasWorkspace }) => hasWorkspace)
-  const { ready, notReady } = coverage.workloads
+  const { ready, notReady, idle } = coverage.workloads
   return (
     <>
       {description?.needsNodes && <NodeSetup file={description.file} canAct={canAct} />}
@@ -43,7 +43,7 @@ export function ReportDetails({ report, canAct }: Props): ReactNode {
         </details>
       )}
       <details className="report-section">
-        <summary>{text.coverage(ready.length, ready.length + notReady.length)}</summary>
+        <summary>{text.coverage(ready.length, ready.length + notReady.length + idle.length, idle.length)}</summary>
         <CoverageList coverage={coverage} />
         {canAct && hasEditor && (
           <Button size="small" onClick={() => void describeCluster(text.draftComment)}>

@@ -19,7 +19,8 @@ const en = {
   notChecked: (number: number) => `Not checked (${number})`,
   accepted: (number: number) => `Accepted (${number})`,
   basis: { manifest: 'Basis: the manifest', cluster: 'Basis: this cluster', simulation: 'Basis: the simulation' },
-  coverage: (ready: number, all: number) => `Coverage: ${ready} of ${count(all, 'workload')} ready`,
+  coverage: (ready: number, all: number, idle: number) =>
+    `Coverage: ${ready} of ${count(all, 'workload')} ready${idle > 0 ? `, ${idle} idle` : ''}`,
   files: 'Applied files',
   notReady: 'Workloads that are not ready',
   idle: 'Workloads that ran no pod',
@@ -65,7 +66,8 @@ const ko: Translated<typeof en> = {
   notChecked: (number) => `검사하지 못함 (${number})`,
   accepted: (number) => `허용됨 (${number})`,
   basis: { manifest: '판단 기준: 매니페스트', cluster: '판단 기준: 이 클러스터', simulation: '판단 기준: 시뮬레이션' },
-  coverage: (ready, all) => `검사 범위: 워크로드 ${all}개 중 ${ready}개 준비됨`,
+  coverage: (ready, all, idle) =>
+    `검사 범위: 워크로드 ${all}개 중 ${ready}개 준비됨${idle > 0 ? `, ${idle}개 유휴` : ''}`,
   files: '적용한 파일',
   notReady: '준비되지 않은 워크로드',
   idle: '파드를 실행하지 않은 워크로드',

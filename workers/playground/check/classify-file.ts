@@ -1,7 +1,6 @@
 // Decides whether a file is applied. In doubt it is, because skipping a broken manifest would pass the check.
 import { isObject, type JsonObject, listAt, stringAt } from '../../apimachinery/json-value.ts'
-import { isEmptyList } from '../../clients/kubectl/apply/install-documents.ts'
-import type { ManifestFile } from '../../clients/kubectl/resource/manifest-reader.ts'
+import { isEmptyList, type ManifestFile } from '../../clients/kubectl/resource/manifest-reader.ts'
 
 /** Configuration that looks like an object, but that no API server takes. */
 const toolGroups =

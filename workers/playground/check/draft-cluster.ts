@@ -9,6 +9,7 @@ import { standInLabel } from '../stand-in-label.ts'
 import type { ViewContext } from '../views/view-context.ts'
 import { describedCluster, entryFor, type Requirement, requirementOf } from './described-cluster.ts'
 import { poolsFor, poolsOf } from './node-pools.ts'
+import { accepts } from './sort-findings.ts'
 
 const acceptExample = `# accept:
 #   - cause: missing-key
@@ -23,7 +24,8 @@ export function draftCluster(
   findings: readonly Problem[],
   addedPools?: readonly NodePool[],
 ): string {
-  const lacking = findings.filter(({ basis }) => basis === 'cluster')
+  const accepted = describedCluster(context)?.value.accept ?? []
+  const lacking = findings.filter((one) => one.basis === 'cluster' && !accepted.some((entry) => accepts(entry, one)))
   const pools =
     addedPools ??
     poolsFor(

@@ -1,6 +1,7 @@
 // Turns a source into the text of a manifest. URLs, charts and kustomizations go through the simulated laptop's own tools.
 import { zipSync } from 'fflate'
 import { bytesToBase64 } from '../../apimachinery/base64.ts'
+import { parseNotSupported } from '../../apimachinery/not-supported.ts'
 import { fromUtf8, utf8Bytes } from '../../apimachinery/utf8.ts'
 import { decodeFile } from '../../lib/decode-file.ts'
 import { absolutePath } from '../../os/fs/path.ts'
@@ -30,7 +31,7 @@ export async function readSource(run: LiveRun, source: Source, namespace: string
     .replace(/\s+Use --debug flag.*/s, '')
     .replace(new RegExp(`/home/user/${name}(/_)*`, 'g'), '.')
     .trim()
-  if ('url' in source || !message.includes('in this simulation')) throw new Error(message)
+  if ('url' in source || !parseNotSupported(message)) throw new Error(message)
   throw new Error(`${message}\nRun "${renderCommand(source)}" yourself, and check its output.`)
 }
 

@@ -6,7 +6,7 @@ import type { DocumentResult } from '../../../contract/documents.ts'
 import { hookWeight, installPhases, isDeletedOnSuccess } from '../../../well-known/install-hooks.ts'
 import type { Client } from '../client.ts'
 import { sendDelete } from '../deletion.ts'
-import type { ManifestDocument } from '../resource/manifest-reader.ts'
+import { isEmptyList, type ManifestDocument } from '../resource/manifest-reader.ts'
 import { getObject, type Info, infoFromManifest } from '../resource/selection.ts'
 
 type Applier = {
@@ -97,11 +97,6 @@ async function succeeds(client: Client, { resource, namespace, name }: Info): Pr
     if (states.includes('Succeeded') || states.includes('Complete')) return true
   }
   return false
-}
-
-export function isEmptyList(value: JsonObject): boolean {
-  const { items } = value
-  return stringAt(value, 'kind').endsWith('List') && (items === null || (Array.isArray(items) && items.length === 0))
 }
 
 function prepare(document: ManifestDocument): ManifestDocument {

@@ -2,7 +2,7 @@
 
 import { jsonFindings } from '../../../apimachinery/json-findings.ts'
 import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
-import { isObject, type JsonObject } from '../../../apimachinery/json-value.ts'
+import { isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { overLimit, yamlLimits } from '../../../apimachinery/yaml-limits.ts'
 import { normalizeLines } from '../../../apimachinery/yaml-lines.ts'
 import {
@@ -72,6 +72,11 @@ function readPart(
   const wrong = others.map(({ index, line, value }) => ({ index, line, message: notAnObject(value) }))
   const all = [...errors, ...wrong].sort((a, b) => a.index - b.index)
   return { documents: manifests, errors: all }
+}
+
+export function isEmptyList(value: JsonObject): boolean {
+  const { items } = value
+  return stringAt(value, 'kind').endsWith('List') && (items === null || (Array.isArray(items) && items.length === 0))
 }
 
 const cutOff = 'unexpected EOF'
