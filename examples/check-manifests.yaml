@@ -1,5 +1,5 @@
 # A GitHub Actions workflow. Copy it to .github/workflows in a project that has wheelhouse as a dev dependency and its
-# manifests in k8s/. The job fails if they have a problem, or if a rollout, a drain or a node failure does not complete.
+# manifests in k8s/. The job fails if they have a problem, or if a rollout, a drain or a node failure is stuck.
 name: Check manifests
 on:
   pull_request:

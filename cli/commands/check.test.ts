@@ -59,7 +59,7 @@ it('prints the file, the line and a command, and names a file without objects', 
   expect(code).toBe(1)
 })
 
-it('exits with 1 if only a rehearsal does not complete', async () => {
+it('exits with 1 if only a rehearsal is stuck', async () => {
   const pod = 'apiVersion: v1\nkind: Pod\nmetadata: {name: bare}\nspec: {containers: [{name: app, image: nginx}]}\n'
   const { code, stdout } = await invoke('check --nodes 1 --rehearse', [temporaryDirectory({ 'pod.yaml': pod })])
   expect(stdout).toMatch(/No problems found.*Rehearsal drain: stuck \(FAILED\).*This is a simulation/s)
