@@ -152,3 +152,48 @@ test('a link presents a Killercoda scenario from another site, and runs its comm
   await press(page, 'PageDown', 2)
   await expect(talk(page).locator('.command-rows > .is-output')).toHaveText('42', { timeout: 60_000 })
 })
+
+test('a talk jumps to a step, runs one command at a time, keeps its own position and holds keys for the terminal', async ({
+  page,
+  context,
+  troubles: _,
+}) => {
+  test.setTimeout(400_000)
+  const [step, run] = [numberOf('statefulsets', 1, 'problem'), numberOf('statefulsets', 1, 'run')]
+  const commands = talk(page).locator('.command-rows > .is-command')
+  await page.goto('?lesson=statefulsets&talk')
+  await expectSlide(page, 1)
+  await press(page, 'PageDown')
+  await expect(page.locator('.talk-band')).toHaveJSProperty('offsetHeight', 1080)
+  await press(page, 'o')
+  expect(await violationsOf(page)).toEqual([])
+  await press(page, 'ArrowDown')
+  await press(page, 'Enter')
+  await expectSlide(page, step)
+  await expect(page.locator('.view-stage')).toBeVisible()
+  await press(page, 'PageDown', run - step)
+  await expectSlide(page, run)
+  await expect(commands).toHaveText([/^kubectl delete pod carts-1/])
+
+  const other = await context.newPage()
+  await other.goto('?lesson=first-pod&talk')
+  await expectSlide(other, 1)
+  await other.close()
+  await page.reload()
+  await expectSlide(page, run)
+  await press(page, 'PageDown', 2)
+  await expectSlide(page, run + 2, /^ready$/)
+  await expect(commands).toHaveText([/get cart:42$/])
+  await expect(talk(page)).not.toHaveAttribute('data-unmet')
+
+  await press(page, 'Home')
+  await expectSlide(page, 1)
+  const [desk] = await Promise.all([context.waitForEvent('page'), press(page, 'p')])
+  await desk.getByRole('button', { name: 'Go to a step' }).click()
+  await desk.getByRole('button', { name: 'Lose a server' }).click()
+  await expectSlide(page, step)
+  await page.keyboard.type('techo b q $((6 * 7))\nexpr 900 + 87\n')
+  await expect(page.locator('.xterm-rows')).toContainText(/b q 42.*987/, { timeout: 90_000 })
+  await press(page, 'Escape')
+  await expectSlide(page, step)
+})

@@ -117,3 +117,34 @@ test('errors are kubectl’s, and one of three suggestions runs at a click', asy
   await run(page, 'kubectl get pod nobody')
   await expect(rows).toContainText('Error from server (NotFound): pods "nobody" not found')
 })
+
+test.describe('keys reach the terminal', () => {
+  // A service worker would bypass the routes that delay the code.
+  test.use({ serviceWorkers: 'block' })
+
+  test('while it loads, and while the run replays', async ({ page, context, troubles: _ }) => {
+    const delay = async (url: RegExp): Promise<() => void> => {
+      let release = (): void => undefined
+      const released = new Promise<void>((resolve) => {
+        release = resolve
+      })
+      await context.route(url, (route) => released.then(() => route.continue()))
+      return release
+    }
+    const rows = page.locator('.xterm-rows')
+    const loadTerminal = await delay(/terminal-panel.*\.js/)
+    await visit(page)
+    await page.keyboard.type('techo f? $((6 * 7))\n')
+    await expect(rows).toHaveCount(0)
+    loadTerminal()
+    await expect(rows).toContainText('f? 42')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+
+    const loadWorker = await delay(/cluster\.worker.*\.js/)
+    await page.reload({ waitUntil: 'commit' })
+    await page.locator('.xterm').click()
+    await page.keyboard.type('expr 900 + 87\nexpr 600 + 54\n')
+    loadWorker()
+    await expect(rows).toContainText(/987.*654/, { timeout: 60_000 })
+  })
+})

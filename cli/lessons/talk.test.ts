@@ -29,6 +29,14 @@ describe.each(['en', 'ko'] as const)('in %s, the talk of every built-in teaching
     expect(faults).toEqual([])
   })
 
+  it('runs each solution whole and in order', () => {
+    for (const { lesson, slides } of talks)
+      for (const [index, { solution = '', type }] of lesson.pages.entries()) {
+        const scripts = slides.flatMap(({ page, run }) => (page === index && run ? run.script : []))
+        if (type === 'step') expect(scripts.join('\n'), lesson.id).toBe(solution.trimEnd())
+      }
+  })
+
   it('names no button that the stage lacks', () => {
     const texts = talks.flatMap(({ slides }) => slides.map(({ text }) => text))
     expect(texts.filter((text) => /\*\*(Apply|Skip the wait|적용|빨리 감기)\*\*/.test(text))).toEqual([])
@@ -46,11 +54,11 @@ describe.each(['en', 'ko'] as const)('in %s, the talk of every built-in teaching
       }
   })
 
-  it('asks each prediction before the run, answers it afterward, and ends with the recap', () => {
+  it('asks each prediction before the last run, answers it afterward, and ends with the recap', () => {
     for (const { lesson, slides } of talks) {
       for (const [index, { prediction, verify }] of lesson.pages.entries()) {
         const order = slides.filter(
-          ({ page, type, quiz }) => page === index && (type === 'run' || (quiz && quiz === prediction)),
+          ({ page, run, quiz }) => page === index && (run?.isLast || (quiz && quiz === prediction)),
         )
         const expected = prediction ? ['question', 'run', 'answer'] : ['run']
         if (verify)

@@ -90,7 +90,7 @@ function apply(lesson: Lesson, state: LessonState, run: Run, event: LessonEvent)
       )
     }
     case 'show-me':
-      return canRewind(state, page) ? showMe(lesson, state, run) : only(state)
+      return canRewind(state, page) ? showMe(lesson, state, run, event.script) : only(state)
     case 'play-model-answer': {
       if (!canRewind(state, page)) return only(state)
       const modelAnswer = { own: event.own, model: event.model }
@@ -112,7 +112,7 @@ function canRewind({ connection, isPending, attempt }: LessonState, page: number
 }
 
 /** The solution is written for the cluster as the page began, so whatever the learner has changed is undone first. */
-function showMe(lesson: Lesson, state: LessonState, run: Run): Step {
+function showMe(lesson: Lesson, state: LessonState, run: Run, script: string | undefined): Step {
   const { attempt, results } = state
   const { page, entries, shown = [] } = attempt
   const hasChanged =
@@ -121,7 +121,7 @@ function showMe(lesson: Lesson, state: LessonState, run: Run): Step {
   const rewinds = hasChanged || results[page]?.mistakes !== undefined || page < entries.length - 1
   const solving: LessonState = {
     ...state,
-    intent: { type: 'solve' },
+    intent: { type: 'solve', script },
     attempt: {
       ...attempt,
       ...(rewinds && abandonFrom(lesson, attempt, run.inputs, page)),

@@ -41,7 +41,10 @@ export type LessonState = {
   /** The speed that was last set for a step. A learner's own choice holds until a step asks for another. */
   readonly speed: Speed | undefined
   /** What follows once the page is ready again. */
-  readonly intent: { readonly type: 'solve' } | { readonly type: 'restore-file'; readonly text: string } | undefined
+  readonly intent:
+    | { readonly type: 'solve'; readonly script?: string | undefined }
+    | { readonly type: 'restore-file'; readonly text: string }
+    | undefined
 }
 
 export type LearnerEvent =
@@ -57,7 +60,8 @@ export type LearnerEvent =
   | { readonly type: 'check'; readonly patience: number | 'wait' }
   /** Starts a page again, by default the open one. `fileText` keeps the learner's edits. */
   | { readonly type: 'retry'; readonly page?: number; readonly fileText?: string | undefined }
-  | { readonly type: 'show-me' }
+  /** A talk passes the first part of the solution as `script`, and types the others itself. */
+  | { readonly type: 'show-me'; readonly script?: string }
   /** Solves the page on the branch `model`, after the driver has kept the run as `own`. */
   | { readonly type: 'play-model-answer'; readonly own: string; readonly model: string }
   | { readonly type: 'leave-model-answer' }

@@ -17,7 +17,7 @@ export function stage(lesson: Lesson, state: LessonState, run: Run): Step {
   const effects = [...before, ...step.effects]
   if (page.file && text !== undefined) effects.push({ type: 'writeFile', name: page.file.name, text })
   if (intent.type === 'solve')
-    effects.push({ type: 'type', script: page.solution ?? page.commands ?? '', role: 'solution' })
+    effects.push({ type: 'type', script: intent.script ?? page.solution ?? page.commands ?? '', role: 'solution' })
   return { state: { ...step.state, intent: undefined }, effects }
 }
 

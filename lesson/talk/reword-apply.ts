@@ -10,3 +10,8 @@ export function rewordApply(markdown: string): string {
     .replace(/\b(?:press|click) \*\*Apply\*\*/g, 'apply the manifest')
     .replace(/\*\*적용\*\*을 (누르|누른|누릅|눌러)/g, (_, form: string) => `매니페스트를 ${koreanForms[form]}`)
 }
+
+/** Whether a reworded text has that instruction. */
+export function asksToApply(markdown: string): boolean {
+  return /apply the manifest|매니페스트를 적용/i.test(markdown)
+}

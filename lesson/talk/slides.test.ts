@@ -53,6 +53,11 @@ it.each<[string, Parameters<typeof slidesOf>, string[]]>([
       'recap: - Learned',
     ],
   ],
+  [
+    'each command runs after its own slide',
+    [`One.${exec('ls')}Two.${exec('pwd')}`, {}],
+    ['problem: One. | ls', 'run: Step', 'problem: Two. | pwd', 'run: Step'],
+  ],
   ['commands in a row share a slide', [`Do.${exec('ls')}${exec('pwd')}`, {}], ['problem: Do. | ls⏎pwd', 'run: Step']],
   [
     'a long script takes several slides',

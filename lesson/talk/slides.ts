@@ -1,10 +1,13 @@
 // Derives a talk from a lesson. Each slide has one short text; what is longer takes more slides.
+
 import type { Lesson, LessonFile, LessonPage, Localized, Quiz } from '../../workers/contract/lesson.ts'
 import { isExecutable } from '../code-blocks.ts'
 import { applyCommand, markedLines } from '../editor-file.ts'
 import { splitAtPrediction } from '../quiz.ts'
 import { abridgeScript } from './abridge-script.ts'
 import { commandStarts } from './command-starts.ts'
+import { asksToApply } from './reword-apply.ts'
+import { splitSolution } from './split-solution.ts'
 import { splitText } from './split-text.ts'
 
 export type SlideType =
@@ -25,6 +28,15 @@ export type SlideCode = {
   readonly prompts: readonly boolean[]
 }
 
+/** A part of a page's solution. */
+export type SlideRun = {
+  /** The page's index for the last part, and `PAGE.PART` for the others. */
+  readonly key: string
+  readonly script: string
+  readonly isFirst: boolean
+  readonly isLast: boolean
+}
+
 export type Slide = {
   /** The index of the lesson's page. */
   readonly page: number
@@ -34,20 +46,25 @@ export type Slide = {
   readonly code?: SlideCode
   /** The prediction or quiz that the slide asks or answers. */
   readonly quiz?: Quiz
-  /** The slide shows this one of `count` equal parts of the run's commands, with their output. */
+  readonly run?: SlideRun
+  /** The slide shows this one of `count` equal parts of the latest run's commands, with their output. */
   readonly output?: { readonly part: number; readonly count: number }
 }
 
-type Draft = Omit<Slide, 'page'>
+type Draft = Omit<Slide, 'page' | 'run'> & {
+  /** What a run types. On another slide, the whole block of commands that ends there. */
+  readonly script?: string
+}
 type Localize = (text: Localized) => string
 
-/** Widths are in Latin letters. The recap has the whole stage, and a manifest has two columns. */
+/** Widths are in Latin letters. The recap has the whole stage, and a tall manifest stands beside its text. */
 export const slideLimits = { text: 180, recap: 480, codeColumns: 100, codeRows: 6, manifestRows: 12 } as const
 
 /** A run of more commands has no room for their output, which follows on slides of its own. */
 const commandsPerSlide = { run: 4, output: 2 }
 
-export function talkSlides(lesson: Lesson, language: 'en' | 'ko'): Slide[] {
+/** With `hasSingleRuns`, each page's solution runs at once after all its text. Positions that 0.4.0 stored count those slides. */
+export function talkSlides(lesson: Lesson, language: 'en' | 'ko', hasSingleRuns = false): Slide[] {
   const localize: Localize = (text) => text[language] || text.en
   const [description = '', ...rest] = textsOf(localize(lesson.description))
   return [
@@ -55,13 +72,19 @@ export function talkSlides(lesson: Lesson, language: 'en' | 'ko'): Slide[] {
     ...lesson.pages.flatMap((page, index) => {
       const title = localize(page.title ?? lesson.title)
       const drafts =
-        page.type === 'finish' ? recapSlides(page, localize) : stepSlides(page, scriptOf(lesson, page), localize)
+        page.type === 'finish'
+          ? recapSlides(page, localize)
+          : stepSlides(page, scriptOf(lesson, page), localize, hasSingleRuns)
       // A page without text still opens, and a command without a sentence stands under the page's title.
-      return (drafts.length > 0 ? drafts : [{ type: 'problem', text: '' } as const]).map((draft) => ({
-        ...draft,
-        text: draft.text || title,
-        page: index,
-      }))
+      if (drafts.length === 0) drafts.push({ type: 'problem', text: '' })
+      const runs = drafts.filter(({ type }) => type === 'run')
+      return drafts.map((draft): Slide => {
+        const { script = '', ...slide } = draft
+        const part = runs.indexOf(draft)
+        const isLast = part === runs.length - 1
+        const run = { key: isLast ? `${index}` : `${index}.${part}`, script, isFirst: part === 0, isLast }
+        return { ...slide, text: slide.text || title, page: index, ...(part >= 0 && { run }) }
+      })
     }),
   ]
 }
@@ -75,7 +98,12 @@ function scriptOf({ pages }: Lesson, page: LessonPage): string | undefined {
   return isRepeated ? undefined : (page.solution ?? page.commands)
 }
 
-function stepSlides(page: LessonPage, solution: string | undefined, localize: Localize): Draft[] {
+function stepSlides(
+  page: LessonPage,
+  solution: string | undefined,
+  localize: Localize,
+  hasSingleRun: boolean,
+): Draft[] {
   const { prediction, file } = page
   const [before, after] = splitAtPrediction(page.text)
   const marked = file ? excerpts(file.text, markedLines(file.text, file.marks)) : []
@@ -85,33 +113,71 @@ function stepSlides(page: LessonPage, solution: string | undefined, localize: Lo
     ...(prediction ? questionSlides(prediction, localize) : []),
     ...textSlides(prediction ? 'change' : 'problem', localize(after)).map(withManifest),
   ]
-  const shown = opening.flatMap(({ code }) => code ?? [])
-  const shownCommands = shown.flatMap(({ type, lines }) => (type === 'command' ? lines : []))
-  const commands = solution === undefined ? [] : abridgeScript(solution).trimEnd().split('\n')
-  const needsSlide = (line: string): boolean =>
-    !/^sleep \d+$/.test(line) &&
-    line !== (file && applyCommand(file.name)) &&
-    !shownCommands.includes(line) &&
-    !opening.some(({ text }) => text.includes(`\`${line}\``))
-  const isApplyOnly = file !== undefined && page.commands === undefined && commands.length === 1
-  const unseen = [
-    ...(file?.solution === undefined ? marked.filter((code) => !shown.includes(code)) : editedLines(file)),
-    ...(isApplyOnly || !commands.some(needsSlide) ? [] : codeParts('command', commands)),
+  const unseen =
+    file?.solution === undefined
+      ? marked.filter((code) => !opening.some((draft) => draft.code === code))
+      : editedLines(file)
+  // A command may need the manifest, so none runs before all of that has been shown.
+  const shown = hasSingleRun || unseen.length > 0 ? [] : opening.map((draft) => commandsOn(draft, page))
+  const { parts, rest } = splitSolution(solution ?? '', shown, file && applyCommand(file.name))
+  const hasRest = solution !== undefined && (rest !== '' || !parts.some(Boolean))
+  const drafts: Draft[] = [
+    ...opening.flatMap((draft, at): Draft[] =>
+      parts[at] ? [draft, { type: 'run', text: '', script: parts[at] }] : [draft],
+    ),
+    ...[...unseen, ...(hasRest ? unseenCommands(rest, opening, page) : [])].map(
+      (code): Draft => ({ type: 'change', text: '', code }),
+    ),
+    ...(hasRest ? [{ type: 'run', text: '', script: rest } as const] : []),
   ]
-  // A sentence after the last command says what to watch, so it belongs above the run.
-  const last = opening.at(-1)
-  const followsCommand = opening.at(-2)?.code?.type === 'command' && last !== undefined && isCaption(last, opening)
-  const caption = followsCommand && solution !== undefined && unseen.length === 0 ? opening.pop() : undefined
   return [
-    ...opening,
-    ...unseen.map((code): Draft => ({ type: 'change', text: '', code })),
-    ...(solution === undefined ? [] : [{ type: 'run', text: caption?.text ?? '' } as const]),
-    ...(solution !== undefined && page.moment ? [{ type: 'event', text: '' } as const] : []),
-    ...outputSlides(commands),
+    ...withResults(withCaption(drafts), page),
     ...(prediction ? answerSlides(prediction, localize) : []),
     ...page.quizzes.flatMap((quiz) => [...questionSlides(quiz, localize), ...answerSlides(quiz, localize)]),
     ...textSlides('explanation', page.explanation ? localize(page.explanation) : ''),
   ]
+}
+
+/** The commands that a slide asks for, in its text and in its code block. */
+function commandsOn({ type, text, script }: Draft, page: LessonPage): string {
+  if (type === 'question') return ''
+  const inline = (text.match(/`[^`]+`/g) ?? []).filter((span) => page.text.en.includes(`${span}{{exec`))
+  const commands = [...inline.map((span) => span.slice(1, -1)), ...(script ? [script] : [])]
+  const applies = commands.length === 0 && asksToApply(text) && (type === 'change' || !page.prediction)
+  return page.file && applies ? applyCommand(page.file.name) : commands.join('\n')
+}
+
+/** The whole script, if it has a command that no slide shows. */
+function unseenCommands(script: string, opening: readonly Draft[], { file, commands }: LessonPage): SlideCode[] {
+  const lines = abridgeScript(script).split('\n')
+  const needsSlide = (line: string): boolean =>
+    !/^sleep \d+$/.test(line) &&
+    line !== (file && applyCommand(file.name)) &&
+    !opening.some(
+      ({ text, code }) => text.includes(`\`${line}\``) || (code?.type === 'command' && code.lines.includes(line)),
+    )
+  const isApplyOnly = file !== undefined && commands === undefined && lines.length === 1
+  return isApplyOnly || !lines.some(needsSlide) ? [] : codeParts('command', lines)
+}
+
+/** A sentence after the last command says what to watch, so it belongs above the run. */
+function withCaption(drafts: readonly Draft[]): readonly Draft[] {
+  const end = drafts.slice(-2)
+  const [run, caption] = [end.find(({ type }) => type === 'run'), end.find(({ type }) => type !== 'run')]
+  const followsCommand = drafts.at(-3)?.code?.type === 'command' || run === end[0]
+  return run && caption && followsCommand && isCaption(caption, drafts)
+    ? [...drafts.slice(0, -2), { ...run, text: caption.text }]
+    : drafts
+}
+
+/** Adds the page's moment after its last run, and the output after each long one. */
+function withResults(drafts: readonly Draft[], { moment }: LessonPage): Draft[] {
+  const last = drafts.findLast(({ type }) => type === 'run')
+  return drafts.flatMap((draft) => [
+    draft,
+    ...(draft === last && moment ? [{ type: 'event', text: '' } as const] : []),
+    ...(draft.type === 'run' ? outputSlides((draft.script ?? '').split('\n')) : []),
+  ])
 }
 
 /** Plain text, at most with a manifest that another slide shows too. */
@@ -158,7 +224,15 @@ function textSlides(type: SlideType, markdown: string, maxWidth: number = slideL
     const canShare = text === '' && last?.type === codeType && (codeType !== 'command' || last.prompts[0])
     const previous = canShare ? slides.pop() : undefined
     const lines = [...(previous?.code?.lines ?? []), ...abridgeScript(block.code).split('\n')]
-    for (const code of codeParts(codeType, lines)) slides.push({ type, text: previous?.text ?? text, code })
+    const script = [previous?.script ?? [], abridgeScript(block.code)].flat().join('\n')
+    const parts = codeParts(codeType, lines)
+    for (const code of parts)
+      slides.push({
+        type,
+        text: previous?.text ?? text,
+        code,
+        ...(codeType === 'command' && code === parts.at(-1) && { script }),
+      })
   }
   return slides
 }

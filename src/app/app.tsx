@@ -3,6 +3,7 @@ import { DownloadPrompt } from '../features/download/download-prompt.tsx'
 import { ProblemNotices } from '../features/sessions/problem-notices.tsx'
 import { useText } from '../i18n/text.ts'
 import { useNoEffect } from '../state/cluster/no-effect.ts'
+import { holdTerminalKeys } from '../state/input/held-keys.ts'
 import { useLesson } from '../state/lessons/lesson.ts'
 import { useSpotlight } from '../state/narration/spotlight.ts'
 import { useIsContrastHigh, usePreferences, useTheme } from '../state/preferences.ts'
@@ -22,7 +23,7 @@ import { LiveLog } from './notices/live-log.tsx'
 import { UpdateNotice } from './notices/update-notice.tsx'
 import { Overlays } from './overlays/overlays.tsx'
 import { useStandby } from './runs/use-standby.ts'
-import { listenToShortcuts } from './shortcuts.ts'
+import { isTerminalPending, listenToShortcuts } from './shortcuts.ts'
 import './app.css'
 
 const SessionNotice = lazy(async () => ({
@@ -53,6 +54,7 @@ export function App() {
   const hasSkipped = useNoEffect(({ settings }) => settings.length > 0)
   const isSpotlit = useSpotlight((spotlight) => spotlight.key !== '')
   useEffect(() => (isExam || isTalk ? undefined : listenToShortcuts(actions)), [isExam, isTalk])
+  useEffect(() => (isTalk ? undefined : holdTerminalKeys(isTerminalPending)), [isTalk])
   useStandby()
   const hasTimeline = useIsTimelineDue()
   const track = <div className="time-strip" />

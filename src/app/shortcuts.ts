@@ -1,5 +1,8 @@
 // Turns key presses into actions, wherever the focus is; what a person types is never taken for a shortcut.
+
 import type { Action } from '../state/action.ts'
+import { useCommandRequests } from '../state/input/command-request.ts'
+import { useTerminalFocusRequest, useWorkspace } from '../state/workspace.ts'
 
 export function listenToShortcuts(actions: readonly Action[]): () => void {
   const byKeys = new Map(actions.flatMap((action) => (action.keys ? [[action.keys, action] as const] : [])))
@@ -16,6 +19,15 @@ export function listenToShortcuts(actions: readonly Action[]): () => void {
   }
   document.addEventListener('keydown', onKeyDown)
   return () => document.removeEventListener('keydown', onKeyDown)
+}
+
+/** Whether the user has asked for the terminal, which will take the focus once it has loaded. */
+export function isTerminalPending(): boolean {
+  const { bottom, isBottomOpen, isStage } = useWorkspace.getState()
+  if (bottom !== 'terminal' || !isBottomOpen || isStage) return false
+  return (
+    useTerminalFocusRequest.getState() || useCommandRequests.getState().waiting.some(({ typed }) => !typed?.isAutomatic)
+  )
 }
 
 /** `Mod K`, `Space`, `.`; `Mod` is Ctrl, or ⌘ on Apple's machines. */

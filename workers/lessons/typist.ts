@@ -1,17 +1,13 @@
 // Types into the first terminal as a learner would: each line at the next prompt, also behind ssh.
+import { limitMsOf, watchLimitMs } from '../../lesson/command-limit.ts'
 import type { Lesson } from '../contract/lesson.ts'
 import type { TerminalOutput } from '../contract/terminal.ts'
 import type { Playground } from '../playground/playground.ts'
 import { advance } from './hidden-script.ts'
 import { plainText } from './plain-text.ts'
 
-/** A command that runs longer gets Ctrl-C. */
-const commandLimitMs = 330_000
-/** The same, for a command that is meant to be interrupted. */
-const watchLimitMs = 15_000
 /** Imported solutions are written for people, who take a while after a change before they go on. */
 const readingMs = 8000
-const watches = /^\s*watch |\s(-w|--watch|--follow|port-forward|proxy)\b|\b(logs|tail|journalctl)\s(.*\s)?-f/
 const prompt = /(^|\n)(\S*@\S+[$#]|\S* ?[$#]|>) $/
 const editorRequest = '\x1b]777;edit;'
 
@@ -65,7 +61,7 @@ export class Typist {
     this.#recent = ''
     if (this.#isRunning) await this.#playground.input(`${line}\n`)
     else await this.#playground.submit({ type: 'exec', line })
-    if (await this.#waitForPrompt(watches.test(line) ? watchLimitMs : commandLimitMs)) return
+    if (await this.#waitForPrompt(limitMsOf(line))) return
     if (this.#isEditing) {
       this.editorsOpened++
       await this.#playground.input('{"quit":true}\n')

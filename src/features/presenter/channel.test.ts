@@ -6,6 +6,7 @@ test('only wishes get through the channel', () => {
   expect(readWish({ type: 'speed', speed: 'story' })).toEqual({ type: 'speed', speed: 'story' })
   expect(readWish({ type: 'run', line: 'kubectl get pods' })).toEqual({ type: 'run', line: 'kubectl get pods' })
   expect(readWish({ type: 'talk', command: 'next' })).toEqual({ type: 'talk', command: 'next' })
+  expect(readWish({ type: 'talk', command: 0 })).toEqual({ type: 'talk', command: 0 })
   for (const wrong of [
     undefined,
     null,

@@ -1,6 +1,8 @@
 // What the page and the presenter's window say to each other, over a channel that only these two know the name of.
+
+import { type TalkCommand, talkCommands } from '../../../lesson/talk/protocol.ts'
 import type { Speed } from '../../../workers/contract/playback.ts'
-import { type TalkCommand, type TalkOutline, talkCommands } from '../../state/lessons/talk.ts'
+import type { TalkOutline } from '../../state/lessons/talk.ts'
 
 /** From the presenter to the page. */
 export type Wish =
@@ -45,6 +47,7 @@ export function readWish(data: unknown): Wish | undefined {
     return { type, speed }
   const talkCommand = talkCommands.find((each) => each === command)
   if (type === 'talk' && talkCommand) return { type, command: talkCommand }
+  if (type === 'talk' && typeof command === 'number' && Number.isInteger(command)) return { type, command }
   if (type === 'run' && typeof line === 'string' && line.length <= 10_000) return { type, line }
   if (type === 'spotlight' && typeof key === 'string' && key.length <= 300) return { type, key }
   return undefined

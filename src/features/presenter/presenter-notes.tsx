@@ -1,10 +1,11 @@
 // The parts of the presenter window that come from a lesson.
-import { ChevronLeft, ChevronRight, EyeOff, Play, QrCode, SquareTerminal } from 'lucide-react'
+import { ChevronLeft, ChevronRight, EyeOff, ListOrdered, Play, QrCode, SquareTerminal } from 'lucide-react'
 import { Fragment, type ReactNode, useState } from 'react'
 import { noteCards } from '../../../lesson/talk/note-cards.ts'
+import type { TalkCommand } from '../../../lesson/talk/protocol.ts'
 import type { LazyMessages } from '../../i18n/lazy-text.ts'
 import { storedNotes } from '../../state/lessons/stored-notes.ts'
-import type { TalkCommand, TalkOutline } from '../../state/lessons/talk.ts'
+import type { TalkOutline } from '../../state/lessons/talk.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import type { Wish } from './channel.ts'
@@ -86,7 +87,13 @@ function Cards({ notes, text, send, markdown }: Props & { readonly notes: string
   ))
 }
 
-export function TalkControls({ text, talk: { choices }, send, markdown }: TalkProps): ReactNode {
+export function TalkControls({
+  text,
+  talk: { choices },
+  send,
+  markdown,
+  onOpenSteps,
+}: TalkProps & { readonly onOpenSteps: () => void }): ReactNode {
   const press = (command: TalkCommand) => (): void => send({ type: 'talk', command })
   return (
     <>
@@ -95,6 +102,7 @@ export function TalkControls({ text, talk: { choices }, send, markdown }: TalkPr
         <Button variant="primary" icon={<ChevronRight />} onClick={press('next')}>
           {text.next}
         </Button>
+        <IconButton label={text.steps} keys="o" icon={<ListOrdered />} onClick={onOpenSteps} />
         <IconButton label={text.blank} keys="b" icon={<EyeOff />} onClick={press('blank')} />
         <IconButton label={text.terminal} keys="t" icon={<SquareTerminal />} onClick={press('terminal')} />
         <IconButton label={text.qrCode} keys="q" icon={<QrCode />} onClick={press('qr-code')} />

@@ -1,5 +1,6 @@
 import { Maximize, Pause, Play, RotateCcw, StepBack, StepForward, Sun } from 'lucide-react'
 import { type MouseEvent, type ReactNode, useEffect, useState } from 'react'
+import { TalkSteps } from '../../explain/talk-steps.tsx'
 import { type LazyMessages, useLazyText } from '../../i18n/lazy-text.ts'
 import { takeCommands, useCommandRequests } from '../../state/input/command-request.ts'
 import { listenToTalkKeys } from '../../state/lessons/talk.ts'
@@ -54,9 +55,16 @@ export function PresenterPage({ channel, markdown }: Props): ReactNode {
 function Desk({ text, state, channel, markdown }: Props & { readonly text: Text; readonly state: Telling }) {
   const send: Send = (wish) => channel.postMessage(wish)
   const { playing, talk } = state
+  const [isListOpen, setIsListOpen] = useState(false)
+  const jump = (index: number): void => {
+    setIsListOpen(false)
+    send({ type: 'talk', command: index })
+  }
   useEffect(() => {
     if (talk)
       return listenToTalkKeys((command) => {
+        // The audience does not see this window's list.
+        if (command === 'steps' || isListOpen) return setIsListOpen(!isListOpen)
         if (command === 'return') send({ type: 'spotlight', key: '' })
         send({ type: 'talk', command })
         // The terminal is in the other window, so this one's field takes the typing.
@@ -95,7 +103,13 @@ function Desk({ text, state, channel, markdown }: Props & { readonly text: Text;
       )}
       <aside className="presenter-side">
         {talk ? (
-          <TalkControls text={text} talk={talk} send={send} markdown={markdown} />
+          <TalkControls
+            onOpenSteps={() => setIsListOpen(true)}
+            text={text}
+            talk={talk}
+            send={send}
+            markdown={markdown}
+          />
         ) : (
           <Controls text={text} state={state} send={send} />
         )}
@@ -112,6 +126,15 @@ function Desk({ text, state, channel, markdown }: Props & { readonly text: Text;
         </section>
       </aside>
       <p className="presenter-keys">{talk ? text.talkKeys : text.keys}</p>
+      {talk && isListOpen && (
+        <TalkSteps
+          title={text.steps}
+          closeLabel={text.close}
+          steps={talk.steps}
+          onJump={jump}
+          onClose={() => setIsListOpen(false)}
+        />
+      )}
       <TooltipLayer />
     </main>
   )

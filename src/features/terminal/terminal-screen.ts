@@ -1,9 +1,12 @@
 // The screen of one terminal tab: xterm with a session behind it.
+
 import { FitAddon } from '@xterm/addon-fit'
 import { SearchAddon } from '@xterm/addon-search'
 import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { WebLinksAddon } from '@xterm/addon-web-links'
 import { type ITheme, Terminal } from '@xterm/xterm'
+import { takeHeldKeys } from '../../state/input/held-keys.ts'
+import { bufferDuringReplay } from './replay-buffer.ts'
 import '@xterm/xterm/css/xterm.css'
 import type { TerminalId } from '../../../workers/contract/terminal.ts'
 import { complete, exec, input, interrupt } from '../../bridge/commands.ts'
@@ -85,7 +88,11 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
   holder.className = 'terminal-holder'
   let stopFollowingTheme: (() => void) | undefined
 
-  terminal.onData((data) => session.type(data))
+  const keyboard = bufferDuringReplay((data) => session.type(data))
+  terminal.onData((data) => keyboard.type(data))
+  holder.addEventListener('focusin', () => {
+    for (const data of takeHeldKeys()) keyboard.type(data)
+  })
   terminal.onResize(() => session.draw())
   terminal.attachCustomKeyEventHandler((event) => handlesKey(event, terminal, session))
   // Bracketed paste distinguishes pasted text from typed text.
@@ -137,6 +144,7 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
     focus: () => terminal.focus(),
     find: (text, direction) => (direction === 'next' ? search.findNext(text) : search.findPrevious(text)),
     dispose() {
+      keyboard.dispose()
       setTypedAhead(id, false)
       stopFollowingTheme?.()
       holder.remove()

@@ -20,6 +20,8 @@ export const presenter = {
   makeTalk: 'Make a talk from this run',
   slide: (number: number, count: number) => `Slide ${number} of ${count}`,
   next: 'Next',
+  steps: 'Go to a step',
+  close: 'Close',
   previousSlide: 'Back',
   blank: 'Blank the screen',
   terminal: 'Terminal',
@@ -37,5 +39,5 @@ export const presenter = {
   nothing: 'No activity yet.',
   keys: 'Space: play or pause. Page Down and Page Up, or period and comma: step. Esc: clear the spotlight.',
   talkKeys:
-    'Page Down, → or Space: next. Page Up or ←: back. B or period: blank. T: terminal. Q: QR code. Esc: return to the slide.',
+    'Page Down, → or Space: next. Page Up or ←: back. Home, End: first, last. O: steps. B or period: blank. T: terminal. Q: QR code. Esc: return to the slide.',
 }

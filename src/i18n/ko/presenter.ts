@@ -23,6 +23,8 @@ export const presenter: Translated<typeof english> = {
   makeTalk: '이 실행으로 발표 만들기',
   slide: (number, count) => `슬라이드 ${number} / ${count}`,
   next: '다음',
+  steps: '단계로 이동',
+  close: '닫기',
   previousSlide: '이전',
   blank: '화면 가리기',
   terminal: '터미널',
@@ -40,5 +42,5 @@ export const presenter: Translated<typeof english> = {
   nothing: '아직 활동이 없습니다.',
   keys: 'Space: 재생 또는 일시 정지. Page Down과 Page Up 또는 마침표와 쉼표: 한 단계 이동. Esc: 스포트라이트 끄기.',
   talkKeys:
-    'Page Down, →, Space: 다음. Page Up, ←: 이전. B, 마침표: 화면 가리기. T: 터미널. Q: QR 코드. Esc: 슬라이드로 돌아가기.',
+    'Page Down, →, Space: 다음. Page Up, ←: 이전. Home, End: 처음, 끝. O: 단계 목록. B, 마침표: 화면 가리기. T: 터미널. Q: QR 코드. Esc: 슬라이드로 돌아가기.',
 }

@@ -1,8 +1,9 @@
 // What a talk shares with the presenter window: its keys, and the presenter's view of the current slide.
 import { create } from 'zustand'
+import type { TalkCommand } from '../../../lesson/talk/protocol.ts'
 
-export const talkCommands = ['next', 'back', 'blank', 'terminal', 'qr-code', 'return'] as const
-export type TalkCommand = (typeof talkCommands)[number]
+/** An entry in the list of steps. `index` is its first slide. */
+export type TalkSection = { readonly title: string; readonly index: number; readonly isCurrent: boolean }
 
 /** Texts are Markdown in the talk's language. */
 export type TalkOutline = {
@@ -10,6 +11,7 @@ export type TalkOutline = {
   /** From 1. */
   readonly number: number
   readonly count: number
+  readonly steps: readonly TalkSection[]
   readonly shown: string
   /** What the next press does. */
   readonly next: string
@@ -39,6 +41,9 @@ const commandsByKey: Readonly<Record<string, TalkCommand>> = {
   PageUp: 'back',
   ArrowLeft: 'back',
   ArrowUp: 'back',
+  Home: 'first',
+  End: 'last',
+  o: 'steps',
   b: 'blank',
   '.': 'blank',
   t: 'terminal',
@@ -66,6 +71,7 @@ export function listenToTalkKeys(perform: (command: TalkCommand) => void): () =>
     const target = event.target instanceof Element ? event.target : document.body
     // Space presses a focused button, and an editor in the terminal needs every key.
     if (target.closest(event.key === ' ' ? 'button, summary, .terminal-editor' : '.terminal-editor')) return
+    if (target.closest('.talk-steps') && ['ArrowUp', 'ArrowDown', 'Home', 'End'].includes(event.key)) return
     const command = talkCommandOf(event, target.matches('input, textarea'))
     if (!command) return
     event.preventDefault()

@@ -1,7 +1,7 @@
 // What the presenter window shows of the talk.
 import type { Lesson, Localized } from '../../../../workers/contract/lesson.ts'
 import { talkText } from '../../../i18n/bundled/talk.ts'
-import type { TalkOutline } from '../../../state/lessons/talk.ts'
+import type { TalkOutline, TalkSection } from '../../../state/lessons/talk.ts'
 import type { Player } from '../player/player-store.ts'
 import type { Talk } from './talk-store.ts'
 
@@ -16,6 +16,7 @@ export function outlineOf(lesson: Lesson, talk: Talk, player: Pick<Player, 'atte
     heading: localize(page?.title ?? lesson.title),
     number: index + 1,
     count: slides.length,
+    steps: stepsOf(lesson, talk),
     shown: slide?.text ?? '',
     next: next ? `**${text.types[next.type]}** · ${next.text.replace(/^- /, '')}` : text.lastSlide,
     status: statusOf(lesson, talk, player),
@@ -30,6 +31,24 @@ export function outlineOf(lesson: Lesson, talk: Talk, player: Pick<Player, 'atte
   }
 }
 
+export function stepsOf(lesson: Lesson, { slides, index, language }: Talk): TalkSection[] {
+  const text = talkText[language]
+  const firsts = lesson.pages.map((_, at) => slides.findIndex(({ page, type }) => page === at && type !== 'title'))
+  const titles = lesson.pages.map(({ type, title }, at) => {
+    const number = lesson.pages.slice(0, at + 1).filter((page) => page.type === 'step').length
+    return (
+      title?.[language] ||
+      title?.en ||
+      { intro: text.introduction, step: text.step(number), finish: text.types.recap }[type]
+    )
+  })
+  return [0, ...firsts].map((first, at) => ({
+    title: titles[at - 1] ?? text.types.title,
+    index: first,
+    isCurrent: first <= index && index < (firsts[at] ?? slides.length),
+  }))
+}
+
 /** Whether a page's solution has run to its end without passing the check. */
 export function isUnmet(lesson: Lesson, { runs }: Talk, page: number, { attempt }: Pick<Player, 'attempt'>): boolean {
   return lesson.pages[page]?.verify !== undefined && runs[page]?.toMs !== undefined && !attempt?.passed.includes(page)
@@ -39,7 +58,7 @@ function statusOf(lesson: Lesson, talk: Talk, player: Pick<Player, 'attempt' | '
   const { cover, isDetour, status, slides, index, language } = talk
   const text = talkText[language]
   const page = slides[index]?.page ?? 0
-  if (cover) return cover === 'blank' ? text.blank : text.qr.shown
+  if (cover) return { blank: text.blank, 'qr-code': text.qr.shown, steps: text.stepsShown }[cover]
   if (player.error) return player.error
   if (isDetour) return text.detour
   if (status !== 'ready' && status !== 'preparing') return text.status[status]

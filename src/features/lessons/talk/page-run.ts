@@ -1,116 +1,122 @@
-// Runs a page's solution through the engine's Show me, and ends the run: by waiting for it, or by running ahead.
-import { interrupt, onInput, pause, play, recording, seek } from '../../../bridge/commands.ts'
-import { onNewTerminalOutput } from '../../../bridge/terminal-output.ts'
+// Runs a part of a page's solution, and ends the run: by waiting for it, or by running ahead. Times are virtual.
+import { commandLimitMs, limitMsOf } from '../../../../lesson/command-limit.ts'
+import type { TalkRun, Task } from '../../../../lesson/talk/protocol.ts'
+import type { SlideRun } from '../../../../lesson/talk/slides.ts'
+import type { Lesson } from '../../../../workers/contract/lesson.ts'
+import { whenFrame } from '../../../bridge/await-playback.ts'
+import { isTerminalIdle, whenTerminalIdle } from '../../../bridge/await-terminal.ts'
+import { interrupt, keepRun, play, seek } from '../../../bridge/commands.ts'
 import { currentCluster } from '../../../state/cluster/cluster-store.ts'
-import { type LoggedCommand, logOutput } from '../../../state/input/command-log.ts'
-import { useCommandRequests } from '../../../state/input/command-request.ts'
+import type { LoggedCommand } from '../../../state/input/command-log.ts'
+import { typeInTerminal, useCommandRequests } from '../../../state/input/command-request.ts'
 import { usePlayback } from '../../../state/time/playback.ts'
+import { whenState } from '../../../state/when-state.ts'
+import { dispatch } from '../player/driver.ts'
 import { momentOf } from '../player/moment.ts'
-import { check, showSolution } from '../player/page-actions.ts'
-import { usePlayer } from '../player/player-store.ts'
-import { recordRun, type TalkRun, useTalk } from './talk-store.ts'
+import { check } from '../player/page-actions.ts'
+import { dismissPlayerError, usePlayer } from '../player/player-store.ts'
+import { pauseAtHead } from './show-page.ts'
+import { clearLog, useTalk } from './talk-store.ts'
 
-/** In real time. */
-const pollMs = 80
-/** In virtual time, as in `lesson test`. */
-const limitMs = { command: 330_000, watch: 15_000, check: 120_000, unchecked: 15_000 }
-/** In virtual time. Views show a failed request for a while, so a task that was just solved would still look broken. */
+type TaskOf<Type> = Extract<Task, { type: Type }>
+
+const checkLimitMs = 120_000
+/** A run that no check ends lasts at least this long, so that the next command finds its effects. */
+const uncheckedMs = 15_000
+/** Views show a failed request for a while, so a task that was just solved would still look broken. */
 const settleMs = 4000
-const watches = /^\s*watch |\s(-w|--watch|--follow|port-forward|proxy)\b|\b(logs|tail|journalctl)\s(.*\s)?-f/
 
-/** A line is on its way to the shell. The terminal sends the next one as soon as it sees a prompt. */
-let isLineInFlight = false
-
-export function sleep(ms: number = pollMs): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms))
+export async function startRun({ page, part }: TaskOf<'startRun'>, signal: AbortSignal): Promise<TalkRun> {
+  const headMs = await runAhead(await pauseAtHead(), signal)
+  const { generation } = usePlayer.getState()
+  clearLog(part.key)
+  dismissPlayerError()
+  if (part.isFirst) await showMe(part.script, signal)
+  else typeInTerminal(part.script)
+  // The terminal may still be loading.
+  await whenState(useCommandRequests, ({ waiting }) => waiting.length === 0, signal)
+  const player = usePlayer.getState()
+  // Show me returns to the start of a page that has already been changed, as before a reload.
+  const restartMs = player.generation === generation ? undefined : player.attempt?.entries[page]?.result?.readyAtMs
+  return { fromMs: restartMs ?? headMs, speed: usePlayback.getState().speed }
 }
 
-/** Adds the terminal's output to the run that is in progress. Returns the function that stops it. */
-export function logRuns(): () => void {
-  const stopSending = onInput(({ type }) => {
-    isLineInFlight ||= type === 'exec' || type === 'stdin'
-  })
-  const stopLogging = onNewTerminalOutput((output) => {
-    if (output.event?.type === 'exec' || output.event?.type === 'stdin') isLineInFlight = false
-    const page = usePlayer.getState().attempt?.page ?? 0
-    const run = useTalk.getState().runs[page]
-    // A worker that replays prints the whole run again.
-    if (run && run.toMs === undefined && usePlayer.getState().activity !== 'setting-up')
-      changeRun(page, { ...run, log: logOutput(run.log, output) })
-  })
-  return () => {
-    stopSending()
-    stopLogging()
-  }
+/** Resolves once the script is queued. After a rewind, that is later than the end of `dispatch`. */
+async function showMe(script: string, signal: AbortSignal): Promise<void> {
+  const { generation } = usePlayer.getState()
+  const outcome = Promise.race([
+    whenState(useCommandRequests, ({ waiting }) => waiting.some(({ line }) => line.endsWith(script)), signal),
+    whenState(usePlayer, ({ error, connection }) => error !== undefined || connection === 'failed', signal),
+  ]).catch(() => undefined)
+  await dispatch({ type: 'show-me', script })
+  if (usePlayer.getState().generation !== generation) await outcome
 }
 
-export async function startRun(page: number): Promise<void> {
-  isLineInFlight = false
-  changeRun(page, { fromMs: currentCluster().headMs, speed: usePlayback.getState().speed, log: [] })
-  await showSolution()
-}
-
-/** Lets the run play until its commands have ended and its check has passed. Without a check, it plays until the next key. */
-export async function watchRun(index: number, hasCheck: boolean, isCurrent: () => boolean): Promise<void> {
+/** Plays until the commands have ended, the check has passed and the picture has caught up. Rejects when the signal aborts. */
+export async function watchRun(
+  lesson: Lesson,
+  { page, part, run }: TaskOf<'watchRun'>,
+  signal: AbortSignal,
+): Promise<void> {
   await play()
-  while (isCurrent()) {
-    await sleep()
-    if (!hasCheck || usePlayback.getState().isPast) continue
-    const isChecked = hasPassed(index) || !usePlayer.getState().lesson?.repeatsChecks
-    if (isChecked && (await areCommandsDone(index)) && isCurrent()) return finishRun(index, true)
-  }
+  await whenTerminalIdle(signal, terminalsOf(part))
+  if (!part.isLast) await whenFrame(() => currentCluster().nowMs >= run.fromMs + uncheckedMs, signal)
+  // Nothing says when a page without a check is over, so it plays until the next key.
+  else if (!lesson.pages[page]?.verify) await whenFrame(() => false, signal)
+  else if (lesson.repeatsChecks) await whenState(usePlayer, () => hasPassed(page), signal)
+  await whenFrame(() => currentCluster().nowMs >= currentCluster().headMs, signal)
 }
 
 /** Runs ahead to the end of the run, and stops there. */
-export async function finishRun(page: number, hasCheck: boolean): Promise<void> {
-  await pause()
-  // The page's frames lag behind the worker. A seek to their time would show the past, where no command can start.
-  let headMs = await seek((await recording()).untilMs)
-  let [line, sinceMs] = ['', headMs]
-  while (!(await areCommandsDone(page))) {
-    const running = runningCommand(page)
-    if (running && running.line !== line) [line, sinceMs] = [running.line, headMs]
-    const isOverdue = headMs - sinceMs > (watches.test(line) ? limitMs.watch : limitMs.command)
-    if (isOverdue) await interrupt(running?.terminal)
-    headMs = await seek(headMs + Math.min(5000, 100 + (headMs - sinceMs) / 2))
-    // A program that ignores Ctrl-C must not stop the talk.
-    if (headMs - sinceMs > 2 * limitMs.command) break
+export async function finishRun(
+  lesson: Lesson,
+  { page, part, run }: TaskOf<'finishRun'>,
+  signal: AbortSignal,
+): Promise<TalkRun> {
+  const { verify, prediction, moment } = (part.isLast && lesson.pages[page]) || {}
+  await finishCommands(part, signal)
+  for (const patience of ['wait', checkLimitMs, 'wait'] as const) {
+    if (verify && !hasPassed(page)) await check(patience)
+    signal.throwIfAborted()
   }
-  if (!hasCheck) await seek(Math.max(headMs, (runOf(page)?.fromMs ?? 0) + limitMs.unchecked))
-  for (const patience of ['wait', limitMs.check, 'wait'] as const)
-    if (hasCheck && !hasPassed(page)) await check(patience)
-  await pause()
-  const content = usePlayer.getState().lesson?.pages[page]
+  const headMs = await pauseAtHead()
   // The answer to a prediction may be a state that does not last.
-  if (hasCheck && !content?.prediction) await seek((await recording()).untilMs + settleMs)
-  const { untilMs: toMs } = await recording()
-  const momentMs = content?.moment && (await momentOf(page))
-  const run = runOf(page)
-  if (run) changeRun(page, { ...run, momentMs, toMs })
+  const endMs = verify ? headMs + (prediction ? 0 : settleMs) : Math.max(headMs, run.fromMs + uncheckedMs)
+  const toMs = await runAhead(endMs, signal)
+  await keepRun()
+  return { ...run, toMs, momentMs: moment && (await momentOf(page)) }
+}
+
+/** Time passes in spans that start short, because the page types each line only when it sees the prompt. */
+async function finishCommands(part: SlideRun, signal: AbortSignal): Promise<void> {
+  let headMs = await runAhead(await pauseAtHead(), signal)
+  let [current, sinceMs] = ['', headMs]
+  // A program that ignores Ctrl-C must not stop the talk.
+  while (!isTerminalIdle(terminalsOf(part)) && headMs - sinceMs < 2 * commandLimitMs) {
+    const { line = '', terminal } = logOf(part).findLast(({ isDone }) => !isDone) ?? {}
+    if (line !== current) [current, sinceMs] = [line, headMs]
+    if (headMs - sinceMs > limitMsOf(line)) await interrupt(terminal)
+    headMs = await runAhead((await pauseAtHead()) + Math.min(5000, 100 + (headMs - sinceMs) / 2), signal)
+  }
+}
+
+/** Resolves once the page has the output up to that time. Unlike `showTime`, it allows for an input that resumes playback. */
+async function runAhead(toMs: number, signal: AbortSignal): Promise<number> {
+  signal.throwIfAborted()
+  const reachedMs = await seek(toMs)
+  await whenFrame(() => currentCluster().nowMs >= reachedMs, signal)
+  return reachedMs
+}
+
+/** The set-up may have left a watch running in another tab. Until the first line has started, the run's own tab is unknown. */
+function terminalsOf(part: SlideRun): (terminal: number) => boolean {
+  return (id) => logOf(part).length === 0 || logOf(part).some(({ terminal }) => terminal === id)
+}
+
+function logOf({ key }: SlideRun): readonly LoggedCommand[] {
+  return useTalk.getState().logs[key] ?? []
 }
 
 function hasPassed(page: number): boolean {
   return usePlayer.getState().attempt?.passed.includes(page) ?? false
-}
-
-/** Looks twice, because a prompt may be followed by the next line. */
-async function areCommandsDone(page: number): Promise<boolean> {
-  // The terminal's code may still be loading.
-  while (useCommandRequests.getState().waiting.length > 0 && runOf(page)) await sleep()
-  const isIdle = (): boolean => !isLineInFlight && runningCommand(page) === undefined
-  if (!isIdle()) return false
-  await sleep()
-  return isIdle()
-}
-
-function runningCommand(page: number): LoggedCommand | undefined {
-  return runOf(page)?.log.findLast(({ isDone }) => !isDone)
-}
-
-function runOf(page: number): TalkRun | undefined {
-  return useTalk.getState().runs[page]
-}
-
-function changeRun(page: number, run: TalkRun): void {
-  recordRun(page, run)
 }

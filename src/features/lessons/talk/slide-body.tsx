@@ -10,12 +10,12 @@ import { CommandRows } from '../../../explain/command-rows.tsx'
 import { momentText } from '../../../i18n/bundled/moments.ts'
 import { talkText } from '../../../i18n/bundled/talk.ts'
 import { useText } from '../../../i18n/text.ts'
-import { fittedRows, logPart } from '../../../state/input/command-log.ts'
+import { fittedRows, type LoggedCommand, logPart } from '../../../state/input/command-log.ts'
 import { useWalkthrough } from '../../../state/narration/walkthrough.ts'
 import { usePlayback } from '../../../state/time/playback.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Markdown } from '../text/markdown.tsx'
-import { useTalk } from './talk-store.ts'
+import { type Talk, useTalk } from './talk-store.ts'
 
 /** A run's slide with one line of text has room for more output. */
 const outputRows = { run: 8, other: 6 }
@@ -28,12 +28,11 @@ export function SlideBody({ slide, lessonPage }: Props): ReactNode {
   const steps = useText(momentText)
   const hasHappened = useTalk(({ runs }) => runs[page]?.momentMs !== undefined)
   const event = type === 'event' && hasHappened && moment && steps.moments[moment.type](moment.subject)
-  const fullLog = useTalk(({ runs }) => runs[page]?.log)
-  const log = fullLog && output ? logPart(fullLog, output.part, output.count) : fullLog
+  const log = logOf(slide, useTalk())
   const isRunning = useTalk(({ status }) => status === 'running')
   const isAuto = usePlayback(({ speed }) => speed === 'story')
   const isNarrated = useWalkthrough(({ view }) => view.current?.isActive) && isAuto && isRunning && type === 'run'
-  const showsOutput = !code && log && log.length > 0 && ['run', 'event', 'explanation'].includes(type)
+  const showsOutput = !code && log.length > 0 && ['run', 'event', 'explanation'].includes(type)
   const isOneLine = textWidth(slide.text) <= slideLimits.text / 2
   const rows = (type === 'run' || output) && isOneLine ? outputRows.run : outputRows.other
   // Type scales with --stage-px, so only a stage wider than 1536 × 1080 has more columns.
@@ -49,6 +48,17 @@ export function SlideBody({ slide, lessonPage }: Props): ReactNode {
       {showsOutput && <CommandRows rows={fittedRows(log, rows, rows, columns)} />}
     </>
   )
+}
+
+/** A run shows its own commands, and a later slide those of the whole page. */
+function logOf(slide: Slide, { slides, logs }: Talk): readonly LoggedCommand[] {
+  const { output } = slide
+  const parts = slides
+    .slice(0, slides.indexOf(slide) + 1)
+    .flatMap(({ page, run }) => (page === slide.page && run ? [logs[run.key] ?? []] : []))
+  const latest = parts.at(-1) ?? []
+  if (output) return logPart(latest, output.part, output.count)
+  return slide.run ? latest : parts.flat()
 }
 
 function Choices({ quiz, isAnswered }: { readonly quiz: Quiz; readonly isAnswered: boolean }): ReactNode {
@@ -71,7 +81,7 @@ function Choices({ quiz, isAnswered }: { readonly quiz: Quiz; readonly isAnswere
 function Code({ code: { type, lines, prompts } }: { readonly code: SlideCode }): ReactNode {
   return (
     <CommandRows
-      className={classNames(`is-${type}`, lines.length > slideLimits.codeRows && 'has-columns')}
+      className={classNames(`is-${type}`, lines.length > slideLimits.codeRows && 'is-tall')}
       rows={lines.map((line, index) => ({ type: prompts[index] ? 'command' : 'output', text: line || ' ' }))}
     />
   )

@@ -6,7 +6,8 @@ import { openOverlay } from '../../../state/workspace.ts'
 import { abortSetUp, startLesson } from '../player/player.ts'
 import { runHost } from '../player/run-host.ts'
 import { removeAttempt } from '../player/stored-attempt.ts'
-import { noTalk, type SavedTalk, savedTalk, useTalk } from './talk-store.ts'
+import { loadTalk, newTalk, registerTalk, type StoredTalk } from './stored-talk.ts'
+import { useTalk } from './talk-store.ts'
 
 let returnId: string | undefined
 
@@ -20,12 +21,10 @@ export function rememberReturn(): void {
   returnId = useSession.getState().id
 }
 
-/** The stored talk of a session. Otherwise a new one, which takes the place of the stored one. */
-export function talkOf(sessionId: string): SavedTalk {
-  const saved = savedTalk()
-  if (saved?.sessionId === sessionId) return saved
-  if (saved) void removeAttempt(saved.sessionId).catch(reportError)
-  return { ...noTalk, sessionId, returnId, language: usePreferences.getState().language }
+/** The stored talk of a session, or else a new one. */
+export function talkOf(sessionId: string): StoredTalk {
+  for (const id of registerTalk(sessionId)) void removeAttempt(id).catch(reportError)
+  return loadTalk(sessionId) ?? { ...newTalk, returnId, language: usePreferences.getState().language }
 }
 
 export async function endTalk(): Promise<void> {

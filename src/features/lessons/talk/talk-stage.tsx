@@ -1,8 +1,19 @@
-import { ChevronLeft, ChevronRight, LogOut, Maximize, Presentation, QrCode, SquareTerminal } from 'lucide-react'
+import {
+  ChevronLeft,
+  ChevronRight,
+  ListOrdered,
+  LogOut,
+  Maximize,
+  Presentation,
+  QrCode,
+  SquareTerminal,
+} from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
+import { TalkSteps } from '../../../explain/talk-steps.tsx'
 import { talkText } from '../../../i18n/bundled/talk.ts'
 import { useText } from '../../../i18n/text.ts'
+import { holdTerminalKeys, takeHeldKeys } from '../../../state/input/held-keys.ts'
 import {
   letterOf,
   listenToTalkKeys,
@@ -20,12 +31,12 @@ import { usePlayer } from '../player/player-store.ts'
 import { useFocus } from '../player/use-focus.ts'
 import { studentLink } from '../sources/student-link.ts'
 import { useLocalize } from '../text/localize.ts'
-import { conduct, runInDetour } from './conduct.ts'
+import { conduct, perform, runInDetour } from './driver.ts'
 import { LessonQr } from './lesson-qr.tsx'
-import { isUnmet, outlineOf } from './outline.ts'
+import { isUnmet, outlineOf, stepsOf } from './outline.ts'
 import { SlideBody } from './slide-body.tsx'
 import { endTalk, toggleFullScreen } from './start-talk.ts'
-import { perform, useTalk } from './talk-store.ts'
+import { useTalk } from './talk-store.ts'
 import '../lessons.css'
 import './talk.css'
 
@@ -61,6 +72,10 @@ export function TalkStage({ view, terminal, runLink, onOpenPresenter }: Props): 
   useEffect(() => {
     if (isTerminalOpen) terminalPane.current?.querySelector<HTMLElement>('.xterm textarea')?.focus()
   }, [isTerminalOpen])
+  useEffect(() => {
+    // Keys that were meant for an abandoned detour must not run in the next one.
+    if (!isDetour) takeHeldKeys()
+  }, [isDetour])
   const isFull = !isDetour && (!slide || slide.type === 'title' || slide.type === 'recap')
   const label =
     slide && ['question', 'change', 'answer', 'event', 'recap'].includes(slide.type) && text.types[slide.type]
@@ -105,6 +120,15 @@ export function TalkStage({ view, terminal, runLink, onOpenPresenter }: Props): 
       </div>
       <Controls onOpenPresenter={openPresenter} />
       {cover === 'blank' && <div className="talk-blank" role="img" aria-label={text.blank} />}
+      {cover === 'steps' && lesson && (
+        <TalkSteps
+          title={text.steps}
+          closeLabel={text.close}
+          steps={stepsOf(lesson, talk)}
+          onJump={perform}
+          onClose={() => perform('return')}
+        />
+      )}
       {cover === 'qr-code' && lesson && files && (
         <LessonQr lessonLink={studentLink(lesson.id, files)} runLink={runLink} onClose={() => perform('return')} />
       )}
@@ -140,6 +164,7 @@ function Controls({ onOpenPresenter }: { readonly onOpenPresenter: () => void })
     >
       <IconButton label={text.previous} keys="PageUp" icon={<ChevronLeft />} onClick={() => perform('back')} />
       <IconButton label={text.next} keys="PageDown" icon={<ChevronRight />} onClick={() => perform('next')} />
+      <IconButton label={text.steps} keys="o" icon={<ListOrdered />} onClick={() => perform('steps')} />
       <IconButton label={text.terminal} keys="t" icon={<SquareTerminal />} onClick={() => perform('terminal')} />
       <IconButton label={text.qrCode} keys="q" icon={<QrCode />} onClick={() => perform('qr-code')} />
       <IconButton label={text.presenter} keys="p" icon={<Presentation />} onClick={onOpenPresenter} />
@@ -151,6 +176,8 @@ function Controls({ onOpenPresenter }: { readonly onOpenPresenter: () => void })
 
 /** The keys of both windows, and the letters that only this one has. */
 function useKeys(letters: Readonly<Record<string, () => void>>): void {
+  // Registered first, so that no other listener sees a key that it holds.
+  useEffect(() => holdTerminalKeys(() => useTalk.getState().isDetour && useTalk.getState().status !== 'ready'), [])
   useEffect(() => listenToTalkKeys(perform), [])
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {

@@ -1,14 +1,23 @@
 import { expect, it } from 'vitest'
-import { talkCommandOf } from '../../../state/lessons/talk.ts'
-import { afterCommand, noTalk, type Talk } from './talk-store.ts'
+import { afterCommand, initialState } from '../../../lesson/talk/next.ts'
+import type { TalkState } from '../../../lesson/talk/protocol.ts'
+import { talkCommandOf } from './talk.ts'
 
-const start: Talk = { ...noTalk, slides: [0, 1, 2, 3].map(() => ({ page: 0, type: 'problem', text: '' })) }
+const start = initialState(
+  [0, 1, 2, 3].map(() => ({ page: 0, type: 'problem', text: '' })),
+  { index: 0, times: {}, runs: {} },
+)
 
-it.each<[string, Partial<Talk>]>([
+it.each<[string, Partial<TalkState>]>([
   ['PageDown ArrowRight Space', { index: 3 }],
   ['PageDown PageDown PageUp', { index: 1 }],
   ['PageUp PageDown', { index: 1 }],
   ['PageDown PageDown PageDown PageDown ArrowLeft', { index: 2 }],
+  ['End', { index: 3 }],
+  ['End b Home', { index: 0, cover: undefined }],
+  ['t End', { index: 0, isDetour: true }],
+  ['o', { cover: 'steps' }],
+  ['o Escape', { cover: undefined }],
   ['b', { cover: 'blank' }],
   ['ㅠ', { cover: 'blank' }],
   ['. .', { cover: undefined }],

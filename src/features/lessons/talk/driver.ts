@@ -1,0 +1,141 @@
+// Performs the conductor's tasks on the page. The rules are in lesson/talk/next.ts.
+import { next } from '../../../../lesson/talk/next.ts'
+import type { Outcome, TalkCommand, TalkEvent, Task } from '../../../../lesson/talk/protocol.ts'
+import { talkSlides } from '../../../../lesson/talk/slides.ts'
+import type { Lesson } from '../../../../workers/contract/lesson.ts'
+import { onNewTerminalOutput } from '../../../bridge/terminal-output.ts'
+import { useConnection } from '../../../state/cluster/connection.ts'
+import { typeInTerminal } from '../../../state/input/command-request.ts'
+import { endComparison, showCurrentBranch } from '../../../state/views/shown-view.ts'
+import { whenState } from '../../../state/when-state.ts'
+import { dispatch } from '../player/driver.ts'
+import { usePlayer } from '../player/player-store.ts'
+import { isLive, reportFailure } from '../player/run-control.ts'
+import { beginDetour } from './detour.ts'
+import { finishRun, startRun, watchRun } from './page-run.ts'
+import { arrangeView, pauseAtHead, playUntil, replay, showPage } from './show-page.ts'
+import { talkOf } from './start-talk.ts'
+import { saveTalk } from './stored-talk.ts'
+import { closeTalk, commitConductorState, logRunOutput, openTalk, useTalk } from './talk-store.ts'
+
+let driver: TalkDriver | undefined
+
+/** Returns the function that stops it. */
+export function conduct(lesson: Lesson): () => void {
+  const stored = talkOf(usePlayer.getState().sessionId)
+  openTalk(stored, talkSlides(lesson, stored.language, stored.hasSingleRuns))
+  const stopLogging = onNewTerminalOutput((output) => {
+    // A worker that replays prints the whole run again.
+    if (usePlayer.getState().activity !== 'setting-up') logRunOutput(output)
+  })
+  driver = new TalkDriver(lesson)
+  driver.send({ type: 'begin' })
+  return () => {
+    driver?.stop()
+    driver = undefined
+    stopLogging()
+    closeTalk()
+    endComparison()
+  }
+}
+
+export function perform(command: TalkCommand): void {
+  driver?.send({ type: 'command', command })
+}
+
+export function runInDetour(script: string): void {
+  driver?.detourScripts.push(script)
+  perform('terminal')
+}
+
+class TalkDriver {
+  /** Scripts that wait for the detour to begin. */
+  readonly detourScripts: string[] = []
+  readonly #lesson: Lesson
+  readonly #lifetime = new AbortController()
+  #task = new AbortController()
+  #endDetour: (() => Promise<void>) | undefined
+
+  constructor(lesson: Lesson) {
+    this.#lesson = lesson
+  }
+
+  send(event: TalkEvent): void {
+    const { lesson, attempt, sessionId } = usePlayer.getState()
+    if (this.#lifetime.signal.aborted || lesson !== this.#lesson || !attempt) return
+    const progress = { page: attempt.page, readyAtMs: attempt.entries.map(({ result }) => result?.readyAtMs ?? 0) }
+    const { state, effect } = next(lesson, useTalk.getState(), progress, event)
+    commitConductorState(state)
+    saveTalk(sessionId, useTalk.getState())
+    if (!state.isDetour) this.detourScripts.length = 0
+    else if (state.status === 'ready') for (const script of this.detourScripts.splice(0)) typeInTerminal(script)
+    if (effect?.type === 'cancel') this.#task.abort()
+    else if (effect) void this.#run(effect)
+  }
+
+  stop(): void {
+    this.#lifetime.abort()
+    this.#task.abort()
+  }
+
+  async #run(task: Task): Promise<void> {
+    this.#task = new AbortController()
+    const { signal } = this.#task
+    try {
+      await this.#whenEngineIdle()
+      this.send({ type: 'done', ...(await this.#perform(task, signal)) })
+    } catch (error) {
+      if (this.#lifetime.signal.aborted) return
+      if (error !== signal.reason) reportFailure(error)
+      this.send({ type: 'failed' })
+    }
+  }
+
+  async #perform(task: Task, signal: AbortSignal): Promise<Outcome> {
+    const lesson = this.#lesson
+    const { page } = task
+    switch (task.type) {
+      case 'open':
+        showCurrentBranch()
+        if (page !== usePlayer.getState().attempt?.page) await dispatch({ type: 'open', page })
+        await this.#whenEngineIdle()
+        // The presenter window lists the set-up's warnings.
+        await dispatch({ type: 'start' })
+        break
+      case 'startRun':
+        return { run: await startRun(task, this.#lifetime.signal) }
+      case 'watchRun':
+        if (task.fromMs === undefined) arrangeView(lesson, page)
+        else await showPage(lesson, page, task.fromMs)
+        await watchRun(lesson, task, signal)
+        break
+      case 'finishRun':
+        return { run: await finishRun(lesson, task, this.#lifetime.signal) }
+      case 'seek':
+        await showPage(lesson, page, task.atMs)
+        break
+      case 'replay':
+        await replay(lesson, task, signal, this.#lifetime.signal)
+        break
+      case 'idle':
+        await playUntil(task.untilMs, signal)
+        this.#lifetime.signal.throwIfAborted()
+        return { leftMs: await pauseAtHead() }
+      case 'beginDetour':
+        showCurrentBranch()
+        this.#endDetour = await beginDetour()
+        break
+      case 'endDetour':
+        await this.#endDetour?.()
+    }
+    return {}
+  }
+
+  async #whenEngineIdle(): Promise<void> {
+    const { signal } = this.#lifetime
+    // The end of a detour reconnects the engine.
+    if (usePlayer.getState().isDetached) return
+    await whenState(useConnection, isLive, signal)
+    await whenState(usePlayer, ({ activity }) => activity === 'idle', signal)
+  }
+}
