@@ -36,6 +36,19 @@ it.each([
   expect(rows.join(' ')).toBe(expected)
 })
 
+it.each([
+  [['net', '/pause'], 'lsns|TYPE|…|net /pause …'],
+  [['time'], 'lsns|TYPE|time init …'],
+  [['other'], 'lsns|TYPE|…|mnt shop'],
+])('keeps the line that names %j', (terms, expected) => {
+  const log = logOf({ type: 'exec', line: 'lsns' }, 'TYPE\ntime init\nnet /pause\nipc /pause\nmnt shop\n', exit)
+  expect(
+    logRows(log, 4, terms)
+      .map(({ text }) => text)
+      .join('|'),
+  ).toBe(expected)
+})
+
 const fiveCommands = logOf(
   ...['a', 'b', 'c', 'd', 'e'].flatMap((line) => [{ type: 'exec', line } as const, 'x\n', exit]),
 )

@@ -41,8 +41,11 @@ export function logPart(log: readonly LoggedCommand[], part: number, count: numb
   return log.slice(Math.ceil((log.length * part) / count), Math.ceil((log.length * (part + 1)) / count))
 }
 
-/** At most `maxRows` rows. The latest commands share them, and a long output keeps its first line, often a header, and its end. */
-export function logRows(log: readonly LoggedCommand[], maxRows: number): LogRow[] {
+/**
+ * At most `maxRows` rows. The latest commands share them, and a long output keeps its first line, often a header, and its end.
+ * The line that has the most of `terms` takes precedence over the end.
+ */
+export function logRows(log: readonly LoggedCommand[], maxRows: number, terms: readonly string[] = []): LogRow[] {
   const commands = log.slice(-maxRows).map(({ line, output }) => ({
     line: line.replace(/\n[\s\S]*/, ' …'),
     lines: output
@@ -65,17 +68,31 @@ export function logRows(log: readonly LoggedCommand[], maxRows: number): LogRow[
   }
   const output = (text: string): LogRow => ({ type: 'output', text })
   return commands.flatMap(({ line, lines, rows }): LogRow[] => {
-    const start: LogRow[] = rows < lines.length && rows >= 3 ? [output(lines[0] ?? ''), { type: 'gap', text: '…' }] : []
-    const end = lines.slice(lines.length - rows + start.length)
-    // Without a row for the gap, the end would look like the whole output.
-    if (rows > 0 && rows < lines.length && start.length === 0) end[0] = `… ${end[0]}`
-    return [{ type: 'command', text: line }, ...start, ...end.map(output)]
+    const hasHeader = rows < lines.length && rows >= 3
+    const count = hasHeader ? rows - 2 : rows
+    const scores = lines.map((text, at) =>
+      hasHeader && at === 0 ? 0 : terms.filter((term) => text.includes(term)).length,
+    )
+    const from = Math.min(lines.length - count, scores.lastIndexOf(Math.max(...scores)))
+    const kept = lines.slice(from, from + count)
+    const header = hasHeader ? [output(lines[0] ?? '')] : []
+    if (hasHeader && from > 1) header.push({ type: 'gap', text: '…' })
+    // Without a row for a gap, the kept lines would look like the whole output.
+    if (count > 0 && from > 0 && !hasHeader) kept[0] = `… ${kept[0]}`
+    if (count > 0 && from + count < lines.length) kept[count - 1] += ' …'
+    return [{ type: 'command', text: line }, ...header, ...kept.map(output)]
   })
 }
 
 /** Like {@link logRows}, with fewer rows if they would take more than `height` lines when wrapped at `columns`. */
-export function fittedRows(log: readonly LoggedCommand[], maxRows: number, height: number, columns: number): LogRow[] {
-  const rows = logRows(log, maxRows)
+export function fittedRows(
+  log: readonly LoggedCommand[],
+  maxRows: number,
+  height: number,
+  columns: number,
+  terms: readonly string[] = [],
+): LogRow[] {
+  const rows = logRows(log, maxRows, terms)
   const lines = rows.reduce((sum, { text }) => sum + Math.ceil(text.length / columns), 0)
-  return lines <= height || maxRows <= 2 ? rows : fittedRows(log, maxRows - 1, height, columns)
+  return lines <= height || maxRows <= 2 ? rows : fittedRows(log, maxRows - 1, height, columns, terms)
 }

@@ -37,6 +37,7 @@ export function SlideBody({ slide, lessonPage }: Props): ReactNode {
   const rows = (type === 'run' || output) && isOneLine ? outputRows.run : outputRows.other
   // Type scales with --stage-px, so only a stage wider than 1536 × 1080 has more columns.
   const columns = slideLimits.codeColumns * Math.max(1, innerWidth / 1536 / (innerHeight / 1080))
+  const terms = (slide.text.match(/`[^`]+`/g) ?? []).map((span) => span.slice(1, -1))
   const words = <Markdown text={{ en: event || slide.text, directory }} />
   return (
     <>
@@ -45,7 +46,7 @@ export function SlideBody({ slide, lessonPage }: Props): ReactNode {
       </div>
       {quiz && <Choices quiz={quiz} isAnswered={type === 'answer'} />}
       {code && <Code code={code} />}
-      {showsOutput && <CommandRows rows={fittedRows(log, rows, rows, columns)} />}
+      {showsOutput && <CommandRows rows={fittedRows(log, rows, rows, columns, terms)} />}
     </>
   )
 }
