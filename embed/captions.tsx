@@ -7,11 +7,13 @@ import { StepViewSwitch } from '../src/features/views/step-view-switch.tsx'
 import { useCluster } from '../src/state/cluster/cluster-store.ts'
 import { cueAt } from '../src/state/time/cues.ts'
 import { useClip } from './clip.ts'
+import { useCues } from './cue-store.ts'
 
 /** The author's caption of the current action, or else the automatic ones. Screen readers get the same sentences. */
 export function Captions({ followsSteps }: { readonly followsSteps: boolean }): ReactNode {
   useEffect(followWalkthrough, [])
-  const { range, cues, actedAtMs, liveCaption } = useClip()
+  const { range } = useClip()
+  const { cues, actedAtMs, liveCaption } = useCues()
   // The start point is 1 ms before the first action, and already has its caption.
   const authored = useCluster(({ nowMs }) =>
     nowMs >= actedAtMs ? liveCaption : cueAt(cues, Math.max(nowMs, (range?.fromMs ?? 0) + 2))?.caption,

@@ -1,7 +1,6 @@
 // The part of a run that the widget plays back, and the state of its controls.
 
 import { create } from 'zustand'
-import type { Cue } from '../src/state/time/cues.ts'
 import type { Recording } from '../workers/contract/recording.ts'
 import type { ReaderAction } from './script.ts'
 
@@ -20,21 +19,11 @@ type Clip = {
   readonly isPreparing: boolean
   /** Errors in the author's manifests, commands and attributes. */
   readonly problems: readonly string[]
-  /** The actions that are played back. */
-  readonly cues: readonly Cue[]
-  /** When the reader first acted, which ends the last cue. */
-  readonly actedAtMs: number
-  /** The commands of the button that was pressed last. Their output is shown as it arrives, so its times are 0. */
-  readonly liveCues: readonly Cue[]
-  /** The caption of the button's current command, or ''. */
-  readonly liveCaption: string
   /** What the author invites the reader to try, in order. */
   readonly actions: readonly ReaderAction[]
   /** The run that starting over returns to. */
   readonly beforeActions?: Recording
 }
-
-const untouched = { actedAtMs: Number.POSITIVE_INFINITY, liveCues: [], liveCaption: '' }
 
 export const useClip = create<Clip>(() => ({
   range: undefined,
@@ -45,8 +34,6 @@ export const useClip = create<Clip>(() => ({
   isPreparing: false,
   problems: [],
   actions: [],
-  cues: [],
-  ...untouched,
 }))
 
 export function hidePoster(): void {
@@ -84,7 +71,7 @@ export function finishPreparing(problems: readonly string[], isPoster: boolean):
 }
 
 export function discardClip(): void {
-  useClip.setState({ range: undefined, isBounded: false, problems: [], actions: [], cues: [], ...untouched })
+  useClip.setState({ range: undefined, isBounded: false, problems: [], actions: [] })
 }
 
 export function dismissClipProblems(): void {
@@ -101,20 +88,4 @@ export function boundClip(isBounded: boolean): void {
 
 export function markPreparing(isPreparing: boolean): void {
   useClip.setState({ isPreparing })
-}
-
-export function setCues(cues: readonly Cue[]): void {
-  useClip.setState({ cues })
-}
-
-export function markActed(atMs: number, liveCaption: string): void {
-  useClip.setState(({ actedAtMs }) => ({ actedAtMs: Math.min(actedAtMs, atMs), liveCaption }))
-}
-
-export function setLiveCues(liveCues: readonly Cue[]): void {
-  useClip.setState({ liveCues })
-}
-
-export function forgetReaderActions(): void {
-  useClip.setState(untouched)
 }

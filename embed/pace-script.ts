@@ -1,9 +1,11 @@
 // Applies the pace plan. The worker changes speed, while the controls and the player API keep reporting Auto.
+
 import * as commands from '../src/bridge/commands.ts'
 import { currentCluster, onFrame } from '../src/state/cluster/cluster-store.ts'
 import { usePlayback } from '../src/state/time/playback.ts'
 import type { Speed } from '../workers/contract/playback.ts'
 import { useClip } from './clip.ts'
+import { useCues } from './cue-store.ts'
 import { reportSpeed } from './frames.ts'
 import { type PacedSpan, planPace } from './pace-plan.ts'
 
@@ -15,8 +17,8 @@ export function paceScript(endMs: number, hasConsole: boolean): void {
   const wanted = (): Speed => {
     if (chosen !== 'story') return chosen
     const { nowMs } = currentCluster()
-    const { actedAtMs, liveCaption, hasCaptions } = useClip.getState()
-    if (nowMs >= actedAtMs) return hasCaptions && liveCaption ? 1 : chosen
+    const { actedAtMs, liveCaption } = useCues.getState()
+    if (nowMs >= actedAtMs) return useClip.getState().hasCaptions && liveCaption ? 1 : chosen
     return plan.find(({ fromMs, toMs }) => fromMs <= nowMs && nowMs < toMs)?.speed ?? chosen
   }
   const update = (): void => {
@@ -25,7 +27,8 @@ export function paceScript(endMs: number, hasConsole: boolean): void {
     else if (wanted() !== sent) commands.setSpeed(chosen).catch(() => undefined)
   }
   const replan = (): void => {
-    const { cues, hasCaptions } = useClip.getState()
+    const { cues } = useCues.getState()
+    const { hasCaptions } = useClip.getState()
     const shown = cues.map((cue) => ({
       ...cue,
       ...(!hasCaptions && { caption: '' }),
@@ -42,5 +45,6 @@ export function paceScript(endMs: number, hasConsole: boolean): void {
   })
   onFrame(update)
   useClip.subscribe(replan)
+  useCues.subscribe(replan)
   replan()
 }

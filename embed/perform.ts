@@ -3,6 +3,7 @@ import { readRecording } from '../src/bridge/read-recording.ts'
 import { packRun, unpackRun } from '../src/features/share/run-link.ts'
 import { currentPageView, showPageView } from '../src/state/storage/page-view.ts'
 import { discardClip } from './clip.ts'
+import { setCues } from './cue-store.ts'
 import { playerState } from './happenings.ts'
 import type { Verb } from './protocol.ts'
 
@@ -15,6 +16,7 @@ const actions: Readonly<Record<ClusterVerb, Action>> = {
   load: async (run) => {
     const shared = typeof run === 'string' ? await unpackRun(hashOf(run)) : { recording: readRecording(run), view: {} }
     discardClip()
+    setCues([])
     const replayed = await commands.startOver(shared.recording)
     showPageView(shared.view)
     return replayed

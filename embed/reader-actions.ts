@@ -12,8 +12,9 @@ import { currentCluster } from '../src/state/cluster/cluster-store.ts'
 import { usePreferences } from '../src/state/preferences.ts'
 import { applyCommand, type Cue } from '../src/state/time/cues.ts'
 import { homeView, openView } from '../src/state/views/shown-view.ts'
-import { forgetReaderActions, markActed, releaseClip, setLiveCues, useClip } from './clip.ts'
+import { releaseClip, useClip } from './clip.ts'
 import { replay } from './clip-playback.ts'
+import { forgetReaderActions, markActed, setLiveCues, useCues } from './cue-store.ts'
 import { messageOf } from './run-script.ts'
 import type { ScriptStep } from './script.ts'
 
@@ -72,7 +73,7 @@ async function runSteps(steps: readonly ScriptStep[]): Promise<void> {
 }
 
 async function runStep(step: ScriptStep): Promise<void> {
-  setLiveCues([...useClip.getState().liveCues, cueOf(step)])
+  setLiveCues([...useCues.getState().liveCues, cueOf(step)])
   if (step.isUnclosed) return print(`${playerText[usePreferences.getState().language].unclosed(step.text)}\n`)
   pendingCaption = step.caption ?? ''
   releaseClip()
@@ -99,7 +100,7 @@ async function startOver(): Promise<void> {
 }
 
 function print(text: string): void {
-  const { liveCues } = useClip.getState()
+  const { liveCues } = useCues.getState()
   const last = liveCues.at(-1) ?? cueOf({ type: 'command', text: '' })
   const output = [{ atMs: 0, text: `${last.output[0]?.text ?? ''}${text}`.slice(-maxOutputLength) }]
   setLiveCues([...liveCues.slice(0, -1), { ...last, output }])

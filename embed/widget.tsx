@@ -44,7 +44,7 @@ export function Widget({ options }: { readonly options: Options }) {
     document.documentElement.dataset['theme'] = theme
   }, [theme])
   const text = useText(embedText)
-  const { range, hasCaptions, isPoster, isPreparing, problems, actions, cues } = useClip()
+  const { range, hasCaptions, isPoster, isPreparing, problems, actions } = useClip()
   const isStacked = hasTerminalBelow(options.view)
   const view = options.view.filter((name) => !isStacked || name !== 'terminal')
   const isWide = useMedia('(min-width: 700px)')
@@ -59,7 +59,6 @@ export function Widget({ options }: { readonly options: Options }) {
   const selected = chosen ?? (options.hasCaptions && !isSplit ? diagrams[0] : undefined) ?? tabs[0]
   const isDiagramHidden = !isSplit && diagrams.length > 0 && !diagrams.some((name) => name === selected)
   const isTerminalShown = isStacked || selected === 'terminal'
-  const hasCommands = actions.length > 0 || cues.some(({ command }) => command !== '')
   return (
     <>
       <div className={isPlaying ? 'widget is-playing' : 'widget'} inert={isPoster || isPreparing}>
@@ -80,7 +79,7 @@ export function Widget({ options }: { readonly options: Options }) {
             </LazyBoundary>
           </div>
         )}
-        <LazyBoundary>{options.hasConsole && hasCommands && !isTerminalShown && <WidgetConsole />}</LazyBoundary>
+        <LazyBoundary>{options.hasConsole && options.isPlayer && !isTerminalShown && <WidgetConsole />}</LazyBoundary>
         <div className="widget-bar">
           <LazyBoundary>{actions.length > 0 && <TryButton />}</LazyBoundary>
           {isFigure ? (

@@ -1,0 +1,34 @@
+// The commands and captions of a player's script. A plain widget does not load this.
+import { create } from 'zustand'
+import type { Cue } from '../src/state/time/cues.ts'
+
+type Cues = {
+  /** The actions that are played back. */
+  readonly cues: readonly Cue[]
+  /** When the reader first acted, which ends the last cue. */
+  readonly actedAtMs: number
+  /** The commands of the button that was pressed last. Their output is shown as it arrives, so its times are 0. */
+  readonly liveCues: readonly Cue[]
+  /** The caption of the button's current command, or ''. */
+  readonly liveCaption: string
+}
+
+const untouched = { actedAtMs: Number.POSITIVE_INFINITY, liveCues: [], liveCaption: '' }
+
+export const useCues = create<Cues>(() => ({ cues: [], ...untouched }))
+
+export function setCues(cues: readonly Cue[]): void {
+  useCues.setState({ cues, ...untouched })
+}
+
+export function markActed(atMs: number, liveCaption: string): void {
+  useCues.setState(({ actedAtMs }) => ({ actedAtMs: Math.min(actedAtMs, atMs), liveCaption }))
+}
+
+export function setLiveCues(liveCues: readonly Cue[]): void {
+  useCues.setState({ liveCues })
+}
+
+export function forgetReaderActions(): void {
+  useCues.setState(untouched)
+}
