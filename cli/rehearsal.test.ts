@@ -179,6 +179,14 @@ async function installWithStandInClass(
   ).toMatchObject({ exitCode: 0 })
 }
 
+it('gives a claim without a class a network disk when stand-ins are on', async () => {
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+  const set = workload({ volumeClaimTemplates: [{ metadata: { name: 'data' }, spec }] }, {}, 'StatefulSet')
+  const text = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [service, set] })
+  await cluster.install([{ file: 'web.json', content: text }], { standIns: true })
+  expect(await cluster.rehearse({ scenarios: ['node-failure'] })).toMatchObject([{ outcome: 'outage' }])
+})
+
 const onFirstWorker = { matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: ['worker-1'] }] }
 
 it("finds Multi-Attach although the scheduler prefers the disk's node, and moves the disk otherwise", async () => {
