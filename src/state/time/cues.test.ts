@@ -35,7 +35,7 @@ test('input is a command only at the prompt of an inner shell', () => {
   const ssh = exec(1, 'ssh worker-1')
   const command = { type: 'stdin', atMs: 3, text: 'read a\n' } as const
   const answer = { type: 'stdin', atMs: 4, text: 'secret\n' } as const
-  const events = [ssh, { type: 'prompt', atMs: 2 } as const, command, answer]
+  const events = [ssh, { type: 'prompt', text: '# ', atMs: 2 } as const, command, answer]
   const cues = cuesOf(
     [ssh, command, answer],
     events.map((event) => ({ ...print(event.atMs, ''), event })),
