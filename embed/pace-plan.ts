@@ -10,7 +10,7 @@ export type PacedSpan = { readonly fromMs: number; readonly toMs: number; readon
 /** A script leaves at least this much virtual time after the pods have settled, in which the result is read. */
 const restMs = 3000
 /** A change of speed takes a frame to arrive, so it is made this much virtual time before the next action. */
-const leadMs = 600
+const leadMs = 1000
 /** In real time. A longer action is sped up to fit. */
 const longestActionMs = 10_000
 /** A command that waits for nothing lasts no longer, in virtual time. */

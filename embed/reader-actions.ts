@@ -6,9 +6,11 @@ import { whenFrame } from '../src/bridge/await-playback.ts'
 import { whenTerminalIdle } from '../src/bridge/await-terminal.ts'
 import * as commands from '../src/bridge/commands.ts'
 import { onNewTerminalOutput } from '../src/bridge/terminal-output.ts'
+import { followWalkthrough, refreshWalkthrough } from '../src/bridge/walkthrough.ts'
 import { readingTimeMs } from '../src/explain/reading-time.ts'
 import { playerText } from '../src/i18n/bundled/player.ts'
 import { currentCluster } from '../src/state/cluster/cluster-store.ts'
+import { useWalkthrough } from '../src/state/narration/walkthrough.ts'
 import { usePreferences } from '../src/state/preferences.ts'
 import { applyCommand, type Cue } from '../src/state/time/cues.ts'
 import { homeView, openView } from '../src/state/views/shown-view.ts'
@@ -68,8 +70,19 @@ async function runSteps(steps: readonly ScriptStep[]): Promise<void> {
     if (step === steps.at(-1)) return
     await read
     // At Auto speed the picture trails the command, and the next input would skip the rest of its story.
-    await whenFrame(() => currentCluster().nowMs >= currentCluster().headMs)
+    const stop = followWalkthrough()
+    await refreshWalkthrough()
+      .then(() => whenFrame(isStoryOver))
+      .finally(stop)
   }
+}
+
+/** The picture also reaches the present in the middle of a story, whose later steps have yet to happen. */
+function isStoryOver(): boolean {
+  const { nowMs, headMs } = currentCluster()
+  const { current, outages } = useWalkthrough.getState().view
+  // The story of a node's failure takes minutes, and the next command may be meant to run during it.
+  return nowMs >= headMs && !(current?.isPaced && current.isActive && outages.length === 0)
 }
 
 async function runStep(step: ScriptStep): Promise<void> {
