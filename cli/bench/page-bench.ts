@@ -102,7 +102,7 @@ declare global {
     /** What the page offers to scripts; see src/bridge/scripting.ts. */
     wheelhouse?: {
       exec(line: string, terminal?: number): Promise<number>
-      setSpeed(speed: number): Promise<void>
+      setSpeed(speed: number | 'story'): Promise<void>
       now(): number
       seek(atMs: number): Promise<unknown>
       play(): Promise<void>
