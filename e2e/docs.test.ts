@@ -73,7 +73,7 @@ it('source paths, npm scripts and archive names exist', () => {
     invalid(/`((?:workers|src|cli|scripts|e2e|offline|public|recording)\/[\w./-]+)`/g, (path) => existsSync(path)),
   ).toEqual([])
   expect(invalid(/npm run (\w+(?::\w+)?)/g, (script) => script in manifest.scripts)).toEqual([])
-  expect(invalid(/wheelhouse-([\d.]+)\.tgz/g, (version) => version === manifest.version)).toEqual([])
+  expect(invalid(/wheelhouse-(\d[\w.-]+)\.tgz/g, (version) => version === manifest.version)).toEqual([])
 })
 
 it('the list of lessons is current', () => {

@@ -42,7 +42,11 @@ export function isOutdatedDoubt(doubt: Doubt): boolean {
 /** Negative if `release` is earlier than `own`. Text that is no version number counts as later, which excuses nothing. */
 export function compareReleases(release: string, own: string): number {
   if (release === own) return 0
-  return /^\d+\.\d+\.\d+$/.test(release) ? release.localeCompare(own, 'en', { numeric: true }) : 1
+  // A development version comes before its release.
+  const sortKey = (version: string): string => (version.endsWith('-dev') ? version : `${version}-final`)
+  return /^\d+\.\d+\.\d+(-dev)?$/.test(release)
+    ? sortKey(release).localeCompare(sortKey(own), 'en', { numeric: true })
+    : 1
 }
 
 /**
