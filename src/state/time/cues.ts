@@ -15,7 +15,7 @@ export type Cue = {
 
 const maxOutputLength = 4000
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminal escape sequences.
-const escapes = { clear: /\u001b\[2J/, any: /\u001b\[[\d;?]*[A-Za-z]/g }
+const escapes = { clear: /\u001b\[2J/, any: /\u001b\[[\d;?]*[A-Za-z]/g } // oxlint-disable-line no-control-regex
 
 /** A comment that was typed before an action is its caption. */
 export function cuesOf(inputs: readonly RecordedInput[], printed: readonly TerminalOutput[]): Cue[] {
