@@ -23,3 +23,13 @@ it.each(actions)('explains %s', async (line, ...phrases) => {
   expect(steps.at(-1)?.isResult).toBe(true)
   expect(steps.flatMap((step) => falseClaims(step, run.projector, step.atMs))).toEqual([])
 })
+
+it('does not credit kubectl with what the API server writes by itself', async () => {
+  const { narrator, act } = await narratedRun(1)
+  await act(
+    { type: 'exec', line: 'kubectl create service clusterip a --tcp=80; kubectl delete service kubernetes' },
+    20_000,
+  )
+  const created = narrator.book.stories.flatMap(({ steps }) => steps).filter(({ key }) => key === 'create')
+  expect(created.map(({ values }) => values['name'])).toEqual(['a'])
+})

@@ -33,7 +33,7 @@ const phases: Readonly<Record<WalkthroughKind | 'unowned-deletion', readonly Pha
     ['pod', 'warning', 'exited', 'oom-killed', 'probe-failed'],
     ['diagram', 'removed', 'preempt', 'endpoint-added', 'service-ready', 'service-empty', 'workload-ready'],
   ],
-  rollout: [['workload', 'new-replica-set', 'scale-up', 'scale-down', 'rollout-complete']],
+  rollout: [['workload', 'new-replica-set', 'roll-back', 'scale-up', 'scale-down', 'rollout-complete']],
   deletion: [
     ['workload', 'terminating'],
     ['diagram', 'schedule', 'stop', 'removed'],

@@ -33,6 +33,7 @@ export type ActKey =
   | 'unreachable'
   | 'eviction-refused'
   | 'shrink'
+  | 'roll-back'
   | 'autoscale'
   | 'collect'
   | 'purge'
@@ -74,6 +75,7 @@ export type ActKey =
 export type ResultKey =
   | 'pod-running'
   | 'pod-waiting'
+  | 'pod-unaffected'
   | 'workload-ready'
   | 'workload-waiting'
   | 'rollout-waiting'

@@ -29,8 +29,8 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
   ),
   update: step('An object is changed', (v) =>
     v['value'] === ''
-      ? `${actor(v)} changes ${v['fields'] || 'the metadata'} of ${object(v)}.`
-      : `${actor(v)} sets ${v['fields']} of ${object(v)} to ${v['value']}.`,
+      ? `${actor(v)} changes “${v['fields'] || 'metadata'}” in ${object(v)}.`
+      : `${actor(v)} sets the ${v['fields']} field of ${object(v)} to ${v['value']}.`,
   ),
   label: step('A label changes', listChange('label')),
   'set-taint': step('A taint changes', listChange('taint')),
@@ -39,6 +39,7 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
     (v) => `${actor(v)} deletes ${object(v)}, and the API server removes it from etcd.`,
   ),
   deleting: step('An object is marked for deletion', (v) => {
+    if (v['isCleanUp']) return `The session is over, so ${actor(v)} deletes its temporary ${object(v)}.`
     const until = pick(
       v['finalizers'],
       {
@@ -56,7 +57,7 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
   ),
   cordon: step(
     'The node is cordoned',
-    (v) => `${actor(v)} cordons ${v['name']}: it is unschedulable, so the scheduler places new pods elsewhere.`,
+    (v) => `${actor(v)} cordons ${v['name']}: it is unschedulable, so the scheduler passes it over for new pods.`,
   ),
   uncordon: step(
     'The node is uncordoned',
@@ -106,10 +107,15 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
     'The ReplicaSet scales down',
     (v) => `The Deployment controller scales ReplicaSet ${v['name']} down from ${v['from']} to ${v['to']}.`,
   ),
+  'roll-back': step(
+    'An earlier ReplicaSet is reused',
+    (v) =>
+      `The template equals that of revision ${v['revision']}, so the Deployment controller rolls back to ReplicaSet ${v['name']}.`,
+  ),
   autoscale: step('The autoscaler decides', (v) => {
     const load =
       Number(v['to']) > Number(v['from']) ? 'a metric is above its target' : 'all metrics are below their targets'
-    return `The autoscaler scales ${object(v)} from ${v['from']} to ${v['to']}, because ${v['isOutOfRange'] ? `${v['from']} is outside its range` : load}.`
+    return `The autoscaler scales ${object(v)} from ${v['from']} to ${v['to']}, because ${v['isOutOfRange'] ? `${v['from']} is ${Number(v['to']) > Number(v['from']) ? 'below its minimum' : 'above its maximum'}` : load}.`
   }),
   collect: step(
     'The garbage collector deletes a dependent',
@@ -143,6 +149,7 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
   'delete-pod': step('A controller deletes a pod', (v) => {
     const why = pick(v['why'], {
       surplus: `: it needs ${v['wanted'] === 0 ? 'no pods' : `only ${count(v['wanted'], 'pod')}`}`,
+      ineligible: ': its node does not match the node selector',
       outdated: ': the pod template has changed',
       'job-stopped': ': the Job is to stop',
     })

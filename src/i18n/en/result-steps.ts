@@ -43,6 +43,10 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
       ? `${v['name']} still runs on ${v['node']}, but no controller owns it now.`
       : `${v['name']} runs on ${v['node']} and is Ready${v['restarts'] === 0 ? '. It has not been restarted' : `, after ${count(v['restarts'], 'restart')}`}.`,
   ),
+  'pod-unaffected': step(
+    'Nothing else changes',
+    (v) => `Only metadata has changed, so ${v['name']} keeps running. No Service or controller gains or loses the pod.`,
+  ),
   'pod-waiting': step('The pod is not ready', obstacle),
   'workload-ready': step('The desired state is reached', (v) => {
     if (v['desired'] !== 0) return `${object(v)} has ${readyPods(v)}.`
@@ -94,11 +98,15 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
     (v) => `The controller of CronJob ${v['name']} waits for the schedule “${v['schedule']}” to create a Job.`,
   ),
 
-  cordoned: step('No pod moves', (v) => `A cordon evicts nothing: whatever already runs on ${v['node']} stays there.`),
+  cordoned: step(
+    'No pod moves',
+    (v) =>
+      `${v['hasFailed'] ? 'kubectl has stopped with an error, which its output explains. ' : ''}A cordon evicts nothing: whatever already runs on ${v['node']} stays there.`,
+  ),
   drained: step(
     'The node stays cordoned',
     (v) =>
-      `${v['node']} stays cordoned after ${count(v['evicted'], 'eviction')}. Apart from DaemonSet and static pods, it has ${count(v['pods'], 'pod')} left.`,
+      `${v['node']} stays cordoned after ${count(v['evicted'], 'eviction')} across all namespaces. Apart from DaemonSet and static pods, it has ${count(v['pods'], 'pod')} left.`,
   ),
   'drain-blocked': step(
     'The drain is blocked',

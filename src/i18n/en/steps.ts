@@ -11,7 +11,9 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   ...actSteps,
   ...resultSteps,
   send: step('kubectl sends the request', (v) => {
-    const change = `${v['value'] ? 'set' : 'change'} ${v['fields']} of`
+    if (v['fields'] === 'restartedAt' && v['value'])
+      return `${actor(v)} asks the API server to change the restart time in the pod template of ${v['kind']} ${v['name']}.`
+    const change = v['value'] ? `set the ${v['fields']} field of` : `change “${v['fields']}” in`
     return `${actor(v)} asks the API server to ${v['method'] === 'POST' ? 'create' : change} ${v['kind']} ${v['name']}${v['value'] ? ` to ${v['value']}` : ''}.`
   }),
   admit: step(
@@ -73,12 +75,16 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
     'The pod has finished',
     (v) => `Pod ${v['name']} has ended in the phase ${v['phase']}, and is not restarted.`,
   ),
-  warning: step('A warning is reported', (v) => `Warning for ${v['name']}: ${plainError(v['message'])}`),
+  warning: step(
+    'A warning is reported',
+    (v) =>
+      `${v['source'] ? `The ${v['source']} warns about` : 'Warning for'} ${v['name']}: ${plainError(v['message'])}`,
+  ),
 
   'new-replica-set': step(
     'A new ReplicaSet is created',
     (v) =>
-      `The pod template changed, so the Deployment controller creates a new ReplicaSet with ${count(v['to'], 'replica')}.`,
+      `The pod template changed, so the Deployment controller creates a new ReplicaSet, ${v['name']}, with ${count(v['to'], 'replica')}.`,
   ),
   'scale-up': step(
     'The current ReplicaSet scales up',
@@ -88,13 +94,12 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   'scale-down': step(
     'The old ReplicaSet scales down',
     (v) =>
-      `${v['strategy'] === 'Recreate' ? 'With Recreate, old pods stop first:' : v['isUnavailable'] ? 'It has pods that are not available, so' : 'Enough pods are available, so'} the old ReplicaSet scales down from ${v['from']} to ${v['to']}.`,
+      `${v['strategy'] === 'Recreate' ? 'With Recreate, old pods stop first:' : v['isUnavailable'] ? 'Unavailable pods go first, so' : 'Enough pods are available, so'} the Deployment controller scales the outgoing ReplicaSet down from ${v['from']} to ${v['to']}.`,
   ),
   repeat: step('The same steps repeat', () => 'This continues until every replica runs the new version.'),
   'rollout-complete': step(
     'The rollout is complete',
-    (v) =>
-      `Every replica of ${v['name']} is up to date and available. kubectl rollout undo restores the previous version.`,
+    (v) => `The rollout is complete: every replica of ${v['name']} is up to date and available.`,
   ),
 
   'send-delete': step(
@@ -112,7 +117,8 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   ),
   stop: step(
     'The old container stops',
-    (v) => `The kubelet on ${v['node']} has containerd stop the container of ${v['name']}.`,
+    (v) =>
+      `The kubelet on ${v['node']} has containerd stop the container of ${v['name']}.${v['isKilled'] ? ' It did not exit by itself, so it is killed.' : ''}`,
   ),
   removed: step('The deleted pod is removed', (v) => `The API server removes pod ${v['name']} from etcd.`),
   'not-replaced': step(
@@ -203,10 +209,10 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
       ? `No controller owns ${v['name']}, so nothing replaces it.`
       : `A StatefulSet replaces ${v['name']} only once the old pod is known to be gone.`,
   ),
-  'node-restored': step(
-    'The node is restored',
-    (v) => `The fault on ${v['node']} is cleared, so its kubelet can send heartbeats again.`,
-  ),
+  'node-restored': step('The node is restored', (v) => {
+    const causes = { partitioned: `The network of ${v['node']} is restored`, off: `${v['node']} is powered on` }
+    return `${pick(v['actual'], causes, `The kubelet on ${v['node']} starts`)}, so its heartbeats can resume.`
+  }),
 }
 
 /** Sentences for a lesson that has not taught a topic yet. */
@@ -219,6 +225,7 @@ const without = {
     unschedulable: () => 'The pod stays Pending, because no node can take it.',
   },
   replicasets: {
+    'roll-back': () => 'The Deployment returns to an earlier version.',
     shrink: (v) => `A controller notices, and asks for ${count(v['to'], 'pod')}.`,
     'delete-pod': (v) => `A controller deletes ${v['name']}${andMore(v)}.`,
     collect: (v) =>

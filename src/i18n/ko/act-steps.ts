@@ -38,6 +38,7 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
   'set-taint': step('테인트 변경', listChange('테인트')),
   delete: step('오브젝트 삭제', (v) => josa`${actor(v)}가 ${object(v)}를 삭제하고, API 서버가 etcd에서 제거합니다.`),
   deleting: step('삭제 예정으로 표시', (v) => {
+    if (v['isCleanUp']) return josa`세션이 끝나 ${actor(v)}가 임시로 만든 ${object(v)}를 삭제합니다.`
     const until = pick(
       v['finalizers'],
       {
@@ -56,7 +57,7 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
   cordon: step(
     '노드 차단(cordon)',
     (v) =>
-      josa`${actor(v)}가 ${v['name']} 노드를 스케줄 불가로 표시합니다. 스케줄러는 새 파드를 다른 노드에 배치합니다.`,
+      josa`${actor(v)}가 ${v['name']} 노드를 스케줄 불가로 표시합니다. 스케줄러는 새 파드를 배치할 때 이 노드를 제외합니다.`,
   ),
   uncordon: step(
     '노드 차단 해제',
@@ -97,6 +98,11 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
     '레플리카셋 축소',
     (v) => `디플로이먼트 컨트롤러가 ${v['name']} 레플리카셋을 ${v['from']}개에서 ${v['to']}개로 줄입니다.`,
   ),
+  'roll-back': step(
+    '이전 레플리카셋 재사용',
+    (v) =>
+      josa`템플릿이 리비전 ${v['revision']}과 같아 디플로이먼트 컨트롤러가 ${v['name']} 레플리카셋으로 롤백합니다.`,
+  ),
   autoscale: step('오토스케일러의 결정', (v) => {
     const load = Number(v['to']) > Number(v['from']) ? '메트릭이 목표보다 높아' : '모든 메트릭이 목표보다 낮아'
     return josa`${v['isOutOfRange'] ? '레플리카 수가 범위를 벗어나' : load} 오토스케일러가 ${object(v)}를 ${v['from']}개에서 ${v['to']}개로 조정합니다.`
@@ -131,6 +137,7 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
   'delete-pod': step('컨트롤러가 파드 삭제', (v) => {
     const why = pick(v['why'], {
       surplus: `필요한 파드가 ${v['wanted']}개이므로 `,
+      ineligible: '노드가 노드 셀렉터와 맞지 않아 ',
       outdated: '파드 템플릿이 바뀌어 ',
       'job-stopped': '잡을 멈춰야 하므로 ',
     })

@@ -44,6 +44,11 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
       ? `${v['name']} 파드는 ${v['node']}에서 계속 실행되지만 이제 소유한 컨트롤러가 없습니다.`
       : `${v['name']} 파드가 ${v['node']}에서 Ready로 실행 중입니다. 재시작 횟수는 ${v['restarts']}번입니다.`,
   ),
+  'pod-unaffected': step(
+    '다른 변화 없음',
+    (v) =>
+      `메타데이터만 바뀌어 ${v['name']} 파드는 계속 실행됩니다. 이 파드를 선택하는 서비스와 컨트롤러도 그대로입니다.`,
+  ),
   'pod-waiting': step('파드 준비 안 됨', obstacle),
   'workload-ready': step('의도한 상태 도달', (v) =>
     v['desired'] === 0
@@ -97,7 +102,8 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
 
   cordoned: step(
     '파드 이동 없음',
-    (v) => `차단만으로는 아무것도 축출되지 않습니다. ${v['node']}에서 실행 중인 파드는 그대로 남습니다.`,
+    (v) =>
+      `${v['hasFailed'] ? 'kubectl이 오류로 멈췄습니다. ' : ''}차단만으로는 아무것도 축출되지 않습니다. ${v['node']}에서 실행 중인 파드는 그대로 남습니다.`,
   ),
   drained: step(
     '노드 차단 유지',

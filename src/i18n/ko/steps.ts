@@ -13,6 +13,8 @@ export const steps: typeof english = {
     ...actSteps,
     ...resultSteps,
     send: step('kubectl이 요청 전송', (v) => {
+      if (v['fields'] === 'restartedAt' && v['value'])
+        return josa`${actor(v)}가 API 서버에 ${object(v)}의 파드 템플릿에 적힌 재시작 시각을 바꾸도록 요청합니다.`
       const change = `의 ${v['fields']} 값을 ${v['value'] ? josa`${v['value']}로 ` : ''}바꾸도록`
       return josa`${actor(v)}가 API 서버에 ${object(v)}${v['method'] === 'POST' ? ' 생성을' : change} 요청합니다.`
     }),
@@ -66,7 +68,10 @@ export const steps: typeof english = {
       (v) => josa`kubelet이 ${v['name']}를 Ready로 보고합니다. 이제 ${v['ip']}에서 트래픽을 받을 수 있습니다.`,
     ),
     finished: step('파드 종료', (v) => `${v['name']} 파드가 ${v['phase']} 상태로 끝났으며 재시작되지 않습니다.`),
-    warning: step('경고 발생', (v) => `${v['name']} 경고: ${plainError(v['message'])}`),
+    warning: step(
+      '경고 발생',
+      (v) => `${v['name']}에 대한 ${v['source'] ? `${v['source']}의 ` : ''}경고: ${plainError(v['message'])}`,
+    ),
 
     'new-replica-set': step(
       '새 레플리카셋 생성',
@@ -80,12 +85,12 @@ export const steps: typeof english = {
     'scale-down': step(
       '이전 레플리카셋 축소',
       (v) =>
-        `${v['strategy'] === 'Recreate' ? 'Recreate 전략이므로 먼저' : v['isUnavailable'] ? '사용할 수 없는 파드가 있어' : '사용 가능한 파드가 충분하므로'} 이전 레플리카셋을 ${v['from']}개에서 ${v['to']}개로 줄입니다.`,
+        `${v['strategy'] === 'Recreate' ? 'Recreate 전략이므로 먼저' : v['isUnavailable'] ? '사용할 수 없는 파드가 있어' : '사용 가능한 파드가 충분하므로'} 디플로이먼트 컨트롤러가 기존 레플리카셋을 ${v['from']}개에서 ${v['to']}개로 줄입니다.`,
     ),
     repeat: step('같은 과정 반복', () => '모든 레플리카가 새 버전이 될 때까지 이 과정을 반복합니다.'),
     'rollout-complete': step(
       '롤아웃 완료',
-      (v) => `${v['name']}의 모든 레플리카가 최신 버전입니다. kubectl rollout undo로 되돌릴 수 있습니다.`,
+      (v) => `롤아웃이 끝났습니다. ${v['name']}의 모든 레플리카가 최신 상태이며 사용 가능합니다.`,
     ),
 
     'send-delete': step(
@@ -104,7 +109,8 @@ export const steps: typeof english = {
     ),
     stop: step(
       '기존 컨테이너 중지',
-      (v) => `${v['node']}의 kubelet이 containerd를 통해 ${v['name']}의 컨테이너를 중지합니다.`,
+      (v) =>
+        `${v['node']}의 kubelet이 containerd를 통해 ${v['name']}의 컨테이너를 중지합니다.${v['isKilled'] ? ' 스스로 끝나지 않아 강제 종료합니다.' : ''}`,
     ),
     removed: step('삭제한 파드 제거', (v) => `API 서버가 etcd에서 ${v['name']} 파드를 제거합니다.`),
     'not-replaced': step(
@@ -207,6 +213,7 @@ export const steps: typeof english = {
       unschedulable: () => '받아 줄 노드가 없어 파드가 Pending 상태에 머뭅니다.',
     },
     replicasets: {
+      'roll-back': () => '디플로이먼트가 이전 버전으로 돌아갑니다.',
       shrink: (v) => `컨트롤러가 이를 감지하고 파드 ${v['to']}개를 요청합니다.`,
       'delete-pod': (v) => `컨트롤러가 ${pods(v)}를 삭제합니다.`,
       collect: (v) => `소유자가 삭제되어 ${v['kind'] === 'Pod' ? `${v['name']} 파드` : '딸린 오브젝트'}도 삭제됩니다.`,

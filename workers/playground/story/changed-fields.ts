@@ -27,6 +27,7 @@ export function changedFields(before: KubeObject, after: KubeObject): { fields: 
 
 /** `spec.template.spec.containers.image` is `image`. */
 function fieldName(path: readonly string[]): string {
+  if (path.at(-1) === 'kubectl.kubernetes.io/restartedAt') return 'restartedAt'
   return path.join('.').replace(/^((spec|template|jobTemplate|metadata|containers)\.)+/, '')
 }
 

@@ -93,11 +93,14 @@ export class Endings {
 }
 
 /** A request waits for its response, and a container or component that has stopped may be started again. */
-function waitForEvent({ kind, followers, steps }: Story): number {
+function waitForEvent(story: Story): number {
+  const { kind, followers, steps } = story
+  // The pod's status still says Ready while its new image is pulled.
+  if (story.has('redefined') && !story.has('restart', 'back-off', 'warning')) return 120_000
   const last = steps.at(-1)
   if (kind.endsWith('request')) return followers.size > 0 ? 130_000 : 0
   if (last?.key === 'probe-failed' && last.values['probe'] !== 'readiness') return 35_000
-  return /^(component-stopped|redefined|release-volume|unreachable)$/.test(last?.key ?? '') ? 12_000 : 0
+  return /^(component-stopped|release-volume|unreachable)$/.test(last?.key ?? '') ? 12_000 : 0
 }
 
 /** The main result and one other. Whatever waits comes last, because it is what the user has to know. */

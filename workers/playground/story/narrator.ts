@@ -20,6 +20,7 @@ import { narrateScheduling } from './acts/pods.ts'
 import { narrateResponse } from './acts/refusals.ts'
 import { startFromLookup, startFromMessage } from './acts/requests.ts'
 import { ApplicationDetector } from './application-detector.ts'
+import { isReady } from './object-facts.ts'
 import type { Result } from './results/result.ts'
 import type { Story } from './story.ts'
 import { StoryBook } from './story-book.ts'
@@ -102,8 +103,9 @@ export class Narrator {
       case 'input':
         this.#addAction(record)
         return this.#seeMachine(record)
-      case 'machine':
       case 'process':
+        return record.program === 'kubectl' ? this.#seeClient(record) : this.#seeMachine(record)
+      case 'machine':
         return this.#seeMachine(record)
       case 'link':
       case 'topology':
@@ -156,11 +158,18 @@ export class Narrator {
 
   #withoutEffect(story: Story): Result | undefined {
     const action = this.#actions.get(story.input)
-    if (!action || action.input !== this.lastInput || !isMeantToWrite(action.input) || action.story !== story)
+    if (
+      !action ||
+      action.input !== this.lastInput ||
+      !isMeantToWrite(action.input) ||
+      action.story !== story ||
+      story.id !== story.input
+    )
       return undefined
     const focus = { path: ['laptop/kubectl'] }
     story.subject = 'kubectl'
     if (action.requests.size > 0) return { key: 'unanswered', values: {}, focus }
+    if (!story.clientExit) return undefined
     return { ...(story.refusal ?? { key: 'no-change', values: {} }), focus }
   }
 
@@ -208,7 +217,9 @@ export class Narrator {
     if (story) narrateChange(story, context, change, isOwn)
     if (story?.steps.length) this.book.endings.touch(story, write.atMs)
     if (story?.followers.size) this.#following.add(story)
-    this.#verifyCaption(write)
+    const isHeartbeat =
+      write.ref.kind === 'Node' && change.actor === 'kubelet' && isReady(change.before) === isReady(change.after)
+    if (!isHeartbeat) this.#verifyCaption(write)
   }
 
   #verifyCaption({ atMs }: TraceRecord): void {
@@ -232,6 +243,14 @@ export class Narrator {
     if (decision === 'schedule' && about) this.#seePod(record, about.uid, narrateScheduling)
     const action = decision === 'authorize' && this.#actionOf(record)
     if (action) action.deniedUser = stringAt(detail, 'user')
+  }
+
+  #seeClient(record: RecordOf<'process'>): void {
+    const story = this.#actionOf(record)?.story
+    if (!story) return
+    const outcome = record.change === 'exited' && /\b0$/.test(record.detail) ? 'succeeded' : 'failed'
+    story.clientExit = record.change === 'started' ? undefined : outcome
+    if (story.steps.length === 0) this.book.endings.touch(story, record.atMs)
   }
 
   #seeMachine(record: RecordOf<'machine' | 'process' | 'input'>): void {
@@ -283,7 +302,8 @@ export class Narrator {
     if (record.type === 'message' && record.protocol === 'dns' && record.part === 'request') context.addDnsQuery(record)
     const action = this.#actionOf(record)
     // What the pods of a new workload send is not the user's request.
-    if (action?.story?.kind !== 'change' || action.story.workloads.size > 0 || action.lookupsLeft <= 0) return
+    if (action?.story?.kind !== 'change' || action.lookupsLeft <= 0) return
+    if (action.story.workloads.size > 0 && !action.story.steps.some(({ values }) => values['isAttached'])) return
     const start = this.book.stories.some(({ input }) => input === action.input.id) ? record : action.input
     const begin = (kind: Story['kind'], subject: string): Story =>
       Object.assign(this.book.draft(start, action.input.id, kind), { subject })

@@ -1,7 +1,9 @@
 // The recent stories, which of them a record belongs to, and the order in which their steps are shown.
 import type { KubeObject } from '../../apimachinery/object.ts'
+import type { Pod } from '../../apis/core/types.ts'
 import type { WalkthroughKind } from '../../contract/walkthrough.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
+import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
 import { Endings } from './endings.ts'
 import { configUse } from './results/configuration.ts'
 import type { Result } from './results/result.ts'
@@ -43,6 +45,11 @@ export class StoryBook {
       if (state === 'ended') return false
       if (uids.some((uid) => subjects.has(uid) || workloads.has(uid))) return true
       const subject = subjects.get(main)?.after
+      if (subject?.kind === 'Node' && !this.#context.objects.has(main))
+        return (
+          (object as Pod).spec?.nodeName === subject.metadata.name &&
+          !isInfrastructureNamespace(object.metadata.namespace ?? '')
+        )
       return pod !== undefined && subject !== undefined && Object.values(configUse(pod, subject)).includes(true)
     })
   }

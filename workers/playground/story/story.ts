@@ -60,6 +60,8 @@ export class Story {
   readonly followers = new Set<Follower>()
   /** The latest request of the action that the API server turned down. */
   refusal: { readonly key: WalkthroughStepKey; readonly values: Fact['values'] } | undefined
+  /** How the action's latest kubectl has ended. */
+  clientExit: 'succeeded' | 'failed' | undefined
   /** The names of the pods that were deleted. */
   readonly deletedPods = new Set<string>()
   /** By the index of a result: the time from which it no longer holds. */

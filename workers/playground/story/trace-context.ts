@@ -31,6 +31,7 @@ export type Change<T extends KubeObject = KubeObject> = {
 const maxHops = 40
 /** CronJob → Job → Pod is the longest built-in chain. The bound also ends ownership cycles. */
 const maxOwners = 4
+const maxCommitMs = 5000
 const maxRequests = 200
 const maxDnsQueries = 40
 
@@ -50,6 +51,8 @@ export class TraceContext {
   readonly #byKind = new Map<string, Map<string, KubeObject>>()
   /** Recent API requests that change something, oldest first. */
   readonly #requests: Message[] = []
+  /** The requests that have had their one write. What the API server then writes by itself is not their client's doing. */
+  readonly #fulfilled = new WeakSet<Message>()
 
   constructor(projector: Projector) {
     this.projector = projector
@@ -153,8 +156,12 @@ export class TraceContext {
     // Raft commits in batches, so with several etcd members the cause of a write can be another request.
     const cause = this.requestBehind(write, 'kube-api')
     const request =
-      cause && this.#isFor(cause, write) ? cause : this.#requests.findLast((each) => this.#isFor(each, write))
+      cause && this.#isFor(cause, write)
+        ? cause
+        : this.#requests.findLast((each) => write.atMs - each.atMs < maxCommitMs && this.#isFor(each, write))
     if (!request) return undefined
+    const { method, path: url } = request.payload as KubeApiRequest
+    if (method !== 'DELETE' && !url.includes('/eviction')) this.#fulfilled.add(request)
     const { archive, names } = this.projector
     const path = [names.of(request.from), names.of(request.to)]
     const first = request.from.program === 'haproxy' ? archive.find(request.cause) : undefined
@@ -163,6 +170,8 @@ export class TraceContext {
 
   #isFor(message: Message, { ref, verb }: RecordOf<'write'>): boolean {
     const request = message.payload as KubeApiRequest
+    if (this.#fulfilled.has(message) || request.method === 'GET' || (request.method === 'DELETE' && verb === 'created'))
+      return false
     const { resource, namespace, name } = parseRequestPath(request)
     // `/namespaces/NAME/finalize` reads like a collection in that namespace.
     if (ref.kind === 'Namespace' && namespace === ref.name) return resource === 'finalize' || resource === 'status'

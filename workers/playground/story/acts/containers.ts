@@ -10,7 +10,7 @@ import { containersOf, isReady, isTerminating, numberAt } from '../object-facts.
 import { configUse } from '../results/configuration.ts'
 import type { Story } from '../story.ts'
 import type { RecordOf, TraceContext } from '../trace-context.ts'
-import { isInteractive } from './writes.ts'
+import { isLeftOver } from './writes.ts'
 
 const maxWarnings = 2
 /** Other steps and results report these from typed facts. */
@@ -22,7 +22,7 @@ export function narrateRuntime(story: Story, context: TraceContext, record: Reco
   const { uid, name } = record.pod
   const { starting, stopping, failing } = story.followed
   if (change !== 'exited' && uid !== starting && uid !== failing && !story.subjects.has(uid)) return
-  if (isInteractive(pod)) return
+  if (isLeftOver(story, pod)) return
   const runtime = `${node}/containerd`
   const add = (key: WalkthroughStepKey, values: Fact['values'] = {}, path = [`${node}/kubelet`, runtime]): void => {
     if (!story.wants(key)) return
@@ -38,13 +38,15 @@ export function narrateRuntime(story: Story, context: TraceContext, record: Reco
     if (change === 'pulling') add('pull', { image }, [runtime, 'registry/registry'])
     if (change === 'created') add('image-present', { image }, [runtime])
   }
+  if (change === 'pulling' && story.has('redefined')) add('pull', { image }, [runtime, 'registry/registry'])
   if (change === 'started') {
     const hasRun = story.steps.some(({ values }) => values['container'] === container && values['name'] === name)
     if (hasRun && uid === failing) add('restart')
     else if (uid === starting || story.subjects.has(uid)) add(isInit ? 'init' : 'start')
   }
   if (change !== 'exited' || !spec) return
-  if (isTerminating(pod)) return uid === stopping ? add('stop') : undefined
+  if (isTerminating(pod))
+    return uid === stopping ? add('stop', { isKilled: +(numberAt(detail, 'exitCode') === 137) }) : undefined
   const exitCode = numberAt(detail, 'exitCode')
   const isExpected = isInit
     ? exitCode === 0 || isSidecar(spec)
@@ -104,5 +106,10 @@ export function narrateWarning(story: Story, context: TraceContext, write: Recor
   if (!isRelevant || about.kind === 'Node' || coveredWarnings.test(reason) || story.count('warning') >= maxWarnings)
     return
   if (!story.steps.some(({ values }) => values['reason'] === reason))
-    story.add('warning', write, { name, reason, message }, { objects: [uid] })
+    story.add(
+      'warning',
+      write,
+      { name, reason, message, source: stringAt(write.object, 'source', 'component') },
+      { objects: [uid] },
+    )
 }

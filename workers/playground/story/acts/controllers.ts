@@ -15,7 +15,15 @@ export function narrateReplicaSet(story: Story, context: TraceContext, change: C
   const { write, before, after } = change
   const owner = context.ownerOf(after)
   const [from, to] = [replicasOf(before), replicasOf(after)]
-  if (owner?.kind !== 'Deployment' || write.verb === 'deleted' || (before && from === to) || story.input === 0) return
+  if (owner?.kind !== 'Deployment' || write.verb === 'deleted' || story.input === 0) return
+  if (before && revisionOf(after) > revisionOf(before) && revisionOf(before) > 0)
+    story.once(
+      'roll-back',
+      write,
+      { name: write.ref.name, revision: revisionOf(before) },
+      context.focusOn(change, owner.metadata.uid),
+    )
+  if (before && from === to) return
   story.addWorkload(owner)
   const values = { name: write.ref.name, owner: owner.metadata.name, ownerKind: owner.kind, from, to }
   const isOld = !isCurrentRevision(context, after)
@@ -49,9 +57,11 @@ export function addRolloutMove(
   story.add(story.count(...moves) < maxMoves ? key : 'repeat', change.write, values, focus)
 }
 
+function revisionOf(replicaSet: KubeObject): number {
+  return numberAt(replicaSet, 'metadata', 'annotations', 'deployment.kubernetes.io/revision')
+}
+
 export function isCurrentRevision(context: TraceContext, replicaSet: KubeObject): boolean {
-  const revisionOf = (object: KubeObject): number =>
-    numberAt(object, 'metadata', 'annotations', 'deployment.kubernetes.io/revision')
   const owner = controllerOf(replicaSet)?.uid
   return context
     .ofKind('ReplicaSet')

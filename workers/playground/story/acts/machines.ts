@@ -54,7 +54,7 @@ export function narrateFailure(story: Story, context: TraceContext, record: Trac
   if (object) story.addSubject(object, object, true)
   if (!object || (!isFailed && context.failures.has(node)))
     return story.once('machine', record, { node, actual, isFailed: +isFailed }, focus)
-  if (!isFailed) return story.once('node-restored', record, { node }, focus)
+  if (!isFailed) return story.once('node-restored', record, { node, actual }, focus)
   story.once(`node-${actual}`, record, { node }, focus)
   // Without another control plane node, nothing is left to notice a machine that is off or cut off.
   const isObserved = context

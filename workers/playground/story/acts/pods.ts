@@ -1,6 +1,8 @@
 // A pod's life in the API: who creates, schedules and deletes it, and what its kubelet reports.
 import { stringAt } from '../../../apimachinery/json-value.ts'
+import { fromLabels, matchesSelector } from '../../../apimachinery/label-selector.ts'
 import { controllerOf } from '../../../apimachinery/object.ts'
+import type { DaemonSet } from '../../../apis/apps/types.ts'
 import { isPodTerminal } from '../../../apis/core/pod/conditions.ts'
 import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
 import type { Pod } from '../../../apis/core/types.ts'
@@ -12,7 +14,7 @@ import { movablePods } from '../results/nodes.ts'
 import type { Story } from '../story.ts'
 import type { Change, RecordOf, TraceContext } from '../trace-context.ts'
 import { addRolloutMove, isCurrentRevision } from './controllers.ts'
-import { isInteractive, startsDeletion } from './writes.ts'
+import { isLeftOver, startsDeletion } from './writes.ts'
 
 /** By the reason of the condition DisruptionTarget. */
 const disruptions: Readonly<Record<string, WalkthroughStepKey>> = {
@@ -24,7 +26,7 @@ const disruptions: Readonly<Record<string, WalkthroughStepKey>> = {
 
 export function narratePod(story: Story, context: TraceContext, change: Change<Pod>): void {
   const { write, before, after: pod } = change
-  if (isInteractive(pod)) return
+  if (isLeftOver(story, pod)) return
   if (!before) return narrateCreation(story, context, change)
   if (startsDeletion(change)) narrateDeletion(story, context, change)
   if (write.verb !== 'deleted') return isTerminating(pod) ? undefined : narrateStatus(story, context, change, before)
@@ -98,7 +100,7 @@ function narrateDeletion(story: Story, context: TraceContext, change: Change<Pod
 }
 
 /** '' where the objects do not show it. */
-function deletionReason(context: TraceContext, pod: Pod): '' | 'surplus' | 'outdated' | 'job-stopped' {
+function deletionReason(context: TraceContext, pod: Pod): '' | 'surplus' | 'outdated' | 'ineligible' | 'job-stopped' {
   const owner = context.ownerOf(pod)
   const label = (key: string): string => pod.metadata.labels?.[key] ?? ''
   switch (owner?.kind) {
@@ -110,6 +112,9 @@ function deletionReason(context: TraceContext, pod: Pod): '' | 'surplus' | 'outd
       return index < 0 || index >= replicasOf(owner) ? 'surplus' : 'outdated'
     }
     case 'DaemonSet': {
+      const selector = fromLabels((owner as DaemonSet).spec.template.spec?.nodeSelector ?? {})
+      if (!matchesSelector(selector, context.find('Node', pod.spec.nodeName ?? '')?.metadata.labels))
+        return 'ineligible'
       const generation = owner.metadata.annotations?.['deprecated.daemonset.template.generation']
       return generation && generation !== label('pod-template-generation') ? 'outdated' : ''
     }
@@ -162,7 +167,7 @@ export function narrateScheduling(story: Story, context: TraceContext, record: R
   const { chosen, evaluated, feasible, message } = record.detail as SchedulingView
   const { uid = '', name, namespace } = pod.metadata
   const key = chosen === '' ? 'unschedulable' : 'schedule'
-  if (!story.wants(key) || isInteractive(pod)) return
+  if (!story.wants(key) || isLeftOver(story, pod)) return
   const isNew = story.workloads.has(context.workloadOf(pod).metadata.uid ?? '')
   if (chosen === '' ? !isNew : story.kind === 'rollout' || !story.follows('starting', uid)) return
   story.addWorkload(context.workloadOf(pod))

@@ -7,7 +7,7 @@ import type { WalkthroughStepKey } from '../../../contract/walkthrough.ts'
 import type { KubeApiRequest, KubeApiResponse } from '../../../protocols/kube-api.ts'
 import { parseRequestPath } from '../../request-path.ts'
 import { isBlockedEviction } from '../../views/blocked-eviction.ts'
-import { numberAt } from '../object-facts.ts'
+import { isTerminating, numberAt } from '../object-facts.ts'
 import type { Story } from '../story.ts'
 import type { Message, TraceContext } from '../trace-context.ts'
 
@@ -30,6 +30,18 @@ export function narrateResponse(story: Story, context: TraceContext, exchange: E
       { machines: [request.to.machine] },
     )
   const { status, body } = response.payload as KubeApiResponse
+  const existing =
+    sent.method === 'DELETE' && story.steps.length === 0 && context.objects.get(stringAt(body, 'metadata', 'uid'))
+  // Deleting what is already Terminating writes nothing, and the result says what it waits for.
+  if (existing && isTerminating(existing)) {
+    story.addSubject(existing, existing, true)
+    story.add(
+      'request',
+      request,
+      { actor, verb, resource, name: target.name },
+      { path, objects: [existing.metadata.uid] },
+    )
+  }
   const key = keyOf(sent, status, deniedUser)
   if (!key || (!isResource && status !== 401)) return
   const name = target.name || stringAt(sent.body, 'metadata', 'name')

@@ -21,8 +21,7 @@ export function narrateOwnWrite(story: Story, context: TraceContext, change: Cha
   const { write, before, after } = change
   const { method, path } = origin.request.payload as KubeApiRequest
   if (at(after, 'type') === 'helm.sh/release.v1') return
-  // `kubectl run --rm` cleans up after the command that the story was about.
-  if (before && builtInKind(after) === 'Pod' && isInteractive(after as Pod) && story.id !== story.input) return
+  if (before && builtInKind(after) === 'Pod' && isLeftOver(story, after as Pod)) return
   if (write.ref.kind === 'Pod' && path.includes('/eviction')) {
     // An eviction first sets a condition.
     if (!startsDeletion(change)) return
@@ -50,11 +49,13 @@ export function narrateOwnWrite(story: Story, context: TraceContext, change: Cha
 
 export function narrateAnyWrite(story: Story, context: TraceContext, change: Change): void {
   if (story.input === 0 || story.count(...generalKeys) >= maxGeneralSteps) return
+  const isCleanUp = +story.steps.some(({ values }) => values['isAttached'] && values['name'] === change.write.ref.name)
   const [key, details] = wordingOf(change)
-  const values = { ...nameOf(change.after), actor: change.actor, ...details }
+  const values = { ...nameOf(change.after), actor: change.actor, ...details, isCleanUp }
   const verbOf = (each: string): string => (each.includes('delet') ? 'delete' : each)
   const isAlike = story.steps.some((step) => verbOf(step.key) === verbOf(key) && step.values['kind'] === values.kind)
-  if (!isAlike) story.add(key, change.write, values, context.focusOn(change))
+  // Nodes are few, and each one matters for where pods can go.
+  if (!isAlike || values.kind === 'Node') story.add(key, change.write, values, context.focusOn(change))
 }
 
 export function startsDeletion({ write, before, after }: Change): boolean {
@@ -68,6 +69,11 @@ export function hasNewTemplate(before: KubeObject | undefined, after: KubeObject
 /** With `kubectl run -i`, the point is the command and not the pod. */
 export function isInteractive({ spec }: Pod): boolean {
   return spec.containers.some(({ stdinOnce }) => stdinOnce)
+}
+
+/** The client pod of an earlier story of the same command, such as a request. */
+export function isLeftOver(story: Story, pod: Pod): boolean {
+  return isInteractive(pod) && story.id !== story.input && !story.subjects.has(pod.metadata.uid ?? '')
 }
 
 function walkthroughOf(change: Change): ScenarioKind | undefined {

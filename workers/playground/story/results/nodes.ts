@@ -33,7 +33,8 @@ export function nodeResult(object: Node, context: TraceContext, story: Story): R
     return result('drain-blocked', { name: refused['name'] ?? '', budget: refused['budget'] ?? '' }, patience.short)
   const counts = { pods: pods.length, evicted: story.deletedPods.size }
   if (object.spec?.unschedulable && story.has('evicted')) return result('drained', counts)
-  if (object.spec?.unschedulable && story.has('cordon')) return result('cordoned')
+  if (object.spec?.unschedulable && story.has('cordon'))
+    return result('cordoned', { hasFailed: +(story.clientExit === 'failed') })
   const { before, after } = story.subjects.get(uid) ?? {}
   const added = taintsOf(after).find((taint) => !taintsOf(before).includes(taint) && taintsOf(object).includes(taint))
   if (added) return result('tainted', { effect: added.replace(/.*:/, ''), pods: pods.length })

@@ -6,7 +6,7 @@ import type { Story } from '../story.ts'
 import type { TraceContext } from '../trace-context.ts'
 import { configResult, podsUsing } from './configuration.ts'
 import { ingressResult, networkPolicyResult, serviceResult } from './networking.ts'
-import { nodeResult } from './nodes.ts'
+import { movablePods, nodeResult } from './nodes.ts'
 import { autoscalerResult, bindingResult, budgetResult, quotaResult, roleResult, signingResult } from './policies.ts'
 import { patience, type Result } from './result.ts'
 import { claimResult, podUsingClaim, volumeResult } from './storage.ts'
@@ -90,14 +90,27 @@ function removalResult(context: TraceContext, story: Story): Result | undefined 
   const object = story.subjects.get(story.main)?.after
   if (!object) return undefined
   const { kind, name } = nameOf(object)
-  const removed = [...story.subjects.keys()].filter((uid) => !context.objects.has(uid)).length
+  const removed = [...story.subjects].filter(
+    ([uid, { after }]) =>
+      !context.objects.has(uid) && !context.find(after.kind ?? '', after.metadata.name, after.metadata.namespace),
+  ).length
   const isBack = context.find(kind, name, object.metadata.namespace) !== undefined
-  if (kind === 'Pod' && (isBack || story.workloads.size > 0 || (removed === 1 && story.has('not-replaced'))))
+  if (removed === 1 && !isBack && story.steps.at(-1)?.key === 'not-replaced' && kind === 'Pod')
+    return { key: 'not-replaced', values: { name } }
+  if (
+    kind === 'Pod' &&
+    (isBack ||
+      [...story.workloads].some((uid) => context.objects.has(uid)) ||
+      (removed === 1 && story.has('not-replaced')))
+  )
     return undefined
   if (isBack) return story.workloads.size > 0 ? undefined : { key: 'recreated', values: { kind, name } }
-  const pods = kind === 'Pod' ? 0 : story.deletedPods.size
+  const stranded = kind === 'Node' ? movablePods(context, name).length : 0
+  const pods = kind === 'Pod' || kind === 'Node' ? 0 : story.deletedPods.size
   return {
     key: 'gone',
+    // The pod garbage collector takes up to a minute to delete the pods of a node that is gone.
+    ...(stranded > 0 && { patienceMs: 2 * patience.long }),
     values: {
       kind,
       name,

@@ -1,4 +1,5 @@
 // Where a pod or a workload stands, and what holds it up.
+import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { at, stringAt } from '../../../apimachinery/json-value.ts'
 import { controllerOf, type KubeObject } from '../../../apimachinery/object.ts'
 import { isPodTerminal } from '../../../apis/core/pod/conditions.ts'
@@ -18,11 +19,15 @@ export function podResult(pod: Pod, context: TraceContext, story: Story): Result
   if (!isReady(pod) || context.failures.has(values.node))
     return waiting('pod-waiting', pod, values, holdupOf(pod, context))
   const focus = { objects: [pod.metadata.uid], machines: [values.node] }
-  if (
-    story.steps.findLast(({ key }) => key !== 'endpoint-added')?.key === 'ready' &&
-    story.followed.starting === pod.metadata.uid
-  )
+  if (story.steps.at(-1)?.key === 'ready' && story.followed.starting === pod.metadata.uid)
     return { key: 'ready', values: { ...values, ip: pod.status?.podIP ?? '' } }
+  const { before, after } = story.subjects.get(pod.metadata.uid ?? '') ?? {}
+  if (
+    before &&
+    deepEqual(at(before, 'spec'), at(after, 'spec')) &&
+    story.steps.every(({ key }) => /^(label|update|pod-unaffected)$/.test(key))
+  )
+    return { key: 'pod-unaffected', values, focus }
   const restarts = (pod.status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0)
   const isReleased = +(story.has('release') && !controllerOf(pod))
   const willFinish =
