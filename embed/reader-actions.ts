@@ -10,7 +10,7 @@ import { followWalkthrough, refreshWalkthrough } from '../src/bridge/walkthrough
 import { readingTimeMs } from '../src/explain/reading-time.ts'
 import { playerText } from '../src/i18n/bundled/player.ts'
 import { currentCluster } from '../src/state/cluster/cluster-store.ts'
-import { useWalkthrough } from '../src/state/narration/walkthrough.ts'
+import { isStoryOver } from '../src/state/narration/is-story-over.ts'
 import { usePreferences } from '../src/state/preferences.ts'
 import { applyCommand, type Cue } from '../src/state/time/cues.ts'
 import { homeView, openView } from '../src/state/views/shown-view.ts'

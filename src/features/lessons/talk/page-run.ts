@@ -9,6 +9,7 @@ import { interrupt, keepRun, play, seek } from '../../../bridge/commands.ts'
 import { currentCluster } from '../../../state/cluster/cluster-store.ts'
 import type { LoggedCommand } from '../../../state/input/command-log.ts'
 import { typeInTerminal, useCommandRequests } from '../../../state/input/command-request.ts'
+import { isStoryOver } from '../../../state/narration/is-story-over.ts'
 import { usePlayback } from '../../../state/time/playback.ts'
 import { whenState } from '../../../state/when-state.ts'
 import { dispatch } from '../player/driver.ts'
@@ -52,7 +53,7 @@ async function showMe(script: string, signal: AbortSignal): Promise<void> {
   if (usePlayer.getState().generation !== generation) await outcome
 }
 
-/** Plays until the commands have ended, the check has passed and the picture has caught up. Rejects when the signal aborts. */
+/** Plays until the commands have ended, the check has passed and the story is over. Rejects when the signal aborts. */
 export async function watchRun(
   lesson: Lesson,
   { page, part, run }: TaskOf<'watchRun'>,
@@ -64,7 +65,7 @@ export async function watchRun(
   // Nothing says when a page without a check is over, so it plays until the next key.
   else if (!lesson.pages[page]?.verify) await whenFrame(() => false, signal)
   else if (lesson.repeatsChecks) await whenState(usePlayer, () => hasPassed(page), signal)
-  await whenFrame(() => currentCluster().nowMs >= currentCluster().headMs, signal)
+  await whenFrame(isStoryOver, signal)
 }
 
 /** Runs ahead to the end of the run, and stops there. */

@@ -33,7 +33,7 @@ export function narrateResponse(story: Story, context: TraceContext, exchange: E
   const existing =
     sent.method === 'DELETE' && story.steps.length === 0 && context.objects.get(stringAt(body, 'metadata', 'uid'))
   // Deleting what is already Terminating writes nothing, and the result says what it waits for.
-  if (existing && isTerminating(existing)) {
+  if (existing && story.id === story.input && isTerminating(existing)) {
     story.addSubject(existing, existing, true)
     story.add(
       'request',

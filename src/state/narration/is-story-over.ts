@@ -1,0 +1,2 @@
+import { currentCluster } from '../cluster/cluster-store.ts'
+import { useWalkthrough } from './walkthrough.ts'
