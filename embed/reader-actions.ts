@@ -77,14 +77,6 @@ async function runSteps(steps: readonly ScriptStep[]): Promise<void> {
   }
 }
 
-/** The picture also reaches the present in the middle of a story, whose later steps have yet to happen. */
-function isStoryOver(): boolean {
-  const { nowMs, headMs } = currentCluster()
-  const { current, outages } = useWalkthrough.getState().view
-  // The story of a node's failure takes minutes, and the next command may be meant to run during it.
-  return nowMs >= headMs && !(current?.isPaced && current.isActive && outages.length === 0)
-}
-
 async function runStep(step: ScriptStep): Promise<void> {
   setLiveCues([...useCues.getState().liveCues, cueOf(step)])
   if (step.isUnclosed) return print(`${playerText[usePreferences.getState().language].unclosed(step.text)}\n`)
