@@ -18,3 +18,7 @@ export type ManifestReport = {
   readonly atMs: number
   readonly rejections: readonly Rejection[]
 }
+
+export function reportedFileName(path: string): string {
+  return path.replace(/^(\.|\/home\/user)\//, '')
+}

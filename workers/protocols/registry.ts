@@ -40,3 +40,6 @@ export const buildStepLabel = 'wheelhouse/build-step'
 
 /** The accounts of a stand-in's image are unknown. A name that a Dockerfile uses gets the conventional non-root ID. */
 export const unknownAccountId = 65_532
+
+/** The URL path at which the registry accepts a file with a ClusterDescription. The body is its name, a newline and its text. */
+export const clusterDescriptionPath = '/cluster-description'

@@ -1,5 +1,6 @@
 // Rancher's local-path-provisioner: makes volumes of folders on the nodes for claims of its storage class. What it does
 // with a claim is fetched when the first one comes.
+
 import type { PersistentVolume, PersistentVolumeClaim } from '../../apis/core/types.ts'
 import { persistentVolumeClaims, persistentVolumes, storageClasses } from '../../apis/resources.ts'
 import type { StorageClass } from '../../apis/storage/types.ts'
@@ -9,11 +10,13 @@ import { type ClientConfig, inClusterConfig } from '../../client-go/kubeconfig.t
 import { RestClient } from '../../client-go/rest-client.ts'
 import { WorkQueue } from '../../client-go/work-queue.ts'
 import { addonFlags } from '../../component-base/addon-flags.ts'
+import type { Http } from '../../protocols/http.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { Lazy } from '../../simulation/lazy.ts'
 
 export const localPathProvisioner: Program = async (host) => {
-  addonFlags(host, {
+  const flags = addonFlags(host, {
+    implemented: 'health-port',
     harmless: 'config configmap-name d|debug:bool service-account-name worker-threads',
     unsupported: 'helper-image kubeconfig provisioner-name',
   })
@@ -41,8 +44,13 @@ export const localPathProvisioner: Program = async (host) => {
   }
   claims.addHandler({ onAdd: claimChanged, onUpdate: (_, claim) => claimChanged(claim), onDelete: showState })
   volumes.addHandler({ onAdd: volumeChanged, onUpdate: (_, volume) => volumeChanged(volume), onDelete: showState })
+  let isSynced = false
+  // Only later releases have a health server, and their manifests name its port.
+  const healthPort = Number(flags['health-port'] ?? host.env['HEALTH_PORT'])
+  if (healthPort > 0) serveHealth(host, healthPort, () => isSynced)
   informers.start()
   await informers.waitForSync()
+  isSynced = true
   showState()
   const provision = async (key: string) => (await provisioner.get()).provision(key)
   const remove = async (name: string) => (await provisioner.get()).remove(name)
@@ -61,4 +69,14 @@ function clusterConfig(host: Host): ClientConfig | undefined {
     host.stdio.stdout(`level=fatal msg="Error starting daemon: unable to get k8s config: ${why}"\n`)
     return undefined
   }
+}
+
+function serveHealth(host: Host, port: number, isReady: () => boolean): void {
+  host.network.listen<Http>('http', port, (exchange) => {
+    const [path] = exchange.request.path.split('?')
+    if (path !== '/health' && path !== '/ready')
+      exchange.respond({ status: 404, headers: {}, body: '404 page not found\n' })
+    else if (path === '/ready' && !isReady()) exchange.respond({ status: 503, headers: {}, body: '' })
+    else exchange.respond({ status: 200, headers: {}, body: 'OK' })
+  })
 }

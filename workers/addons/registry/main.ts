@@ -3,11 +3,17 @@
 
 import type { KnownImage } from '../../images/known-image.ts'
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
-import { descriptionsPath, registeredImagePath, registeredOnlyHeader } from '../../protocols/registry.ts'
+import {
+  clusterDescriptionPath,
+  descriptionsPath,
+  registeredImagePath,
+  registeredOnlyHeader,
+} from '../../protocols/registry.ts'
 import type { Program, ServerExchange } from '../../simulation/host.ts'
 import { Lazy } from '../../simulation/lazy.ts'
 import { canonicalRepository } from '../../well-known/image-aliases.ts'
 import { describeTag, type RegistryImage } from './catalogue.ts'
+import { reportClusterDescription, storeClusterDescription } from './cluster-description.ts'
 import { clusterImages } from './cluster-images.ts'
 
 /** What one connection carries. */
@@ -31,8 +37,14 @@ export const registry: Program = async (host) => {
   const shelf: Shelf = new Map()
   const publicImages = new Lazy(host, () => import('./public-images.ts'))
   const userImages = new Lazy(host, () => import('./user-images.ts'))
+  reportClusterDescription(host)
   host.network.listen<Http>('http', 443, (exchange) => {
     const { request } = exchange
+    if (request.path === clusterDescriptionPath && (request.method === 'PUT' || request.method === 'DELETE'))
+      return host.spawn(async () => {
+        await storeClusterDescription(host, request)
+        exchange.respond(plain(200, {}).response)
+      })
     if (request.path.startsWith(descriptionsPath))
       return host.spawn(async () => {
         const outcome = await (await host.load(() => import('./descriptions.ts'))).storeDescriptions(host, request)

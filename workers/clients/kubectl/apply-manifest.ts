@@ -41,7 +41,7 @@ export function applyManifest({ text, file, dryRun, installIn, done }: ApplyRequ
     // Descriptions come first, so that no pod of the same file starts without them.
     for (const document of documents.filter(({ value }) => isImageDescription(value))) {
       const { sendDescription } = await host.load(() => import('../../os/net/image-descriptions.ts'))
-      results.push(await sendDescription(host, document, { source: file, method: 'PUT', dryRun }))
+      results.push(await sendDescription(host, document, { source: file, text, method: 'PUT', dryRun }))
     }
     const objects = documents.filter(({ value }) => !isImageDescription(value))
     if (installIn === undefined) for (const document of objects) results.push(await applier.apply(document))

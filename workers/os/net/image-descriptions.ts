@@ -1,11 +1,13 @@
-// Sends ImageDescription documents to the simulated registry. They never reach an API server, so one file can hold an
+// Sends image and cluster descriptions to the simulated registry. They never reach an API server, so one file can hold an
 // application and its descriptions, wherever a manifest is accepted.
+
 import { isObject, type JsonObject } from '../../apimachinery/json-value.ts'
 import { readYamlDocuments, type YamlDocument } from '../../apimachinery/yaml-reader.ts'
 import type { DocumentResult } from '../../contract/documents.ts'
 import type { Http } from '../../protocols/http.ts'
 import { registryAddress } from '../../protocols/internet.ts'
-import { descriptionsPath } from '../../protocols/registry.ts'
+import { reportedFileName } from '../../protocols/manifest-report.ts'
+import { clusterDescriptionPath, descriptionsPath } from '../../protocols/registry.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import { clusterDescriptionProblems, isClusterDescription } from '../../well-known/cluster-description.ts'
@@ -17,17 +19,19 @@ type Files = readonly (readonly [path: string, text: string])[]
 
 type DescriptionRequest = {
   readonly source: string
+  /** Of the whole file. A ClusterDescription is stored with it, so that findings can name its lines. */
+  readonly text?: string | undefined
   readonly method: 'PUT' | 'DELETE'
   readonly dryRun: boolean
 }
 
 const timeoutMs = 10_000
 
-/** Validates the document, and stores or removes all of its images. A ClusterDescription is read from its applied file instead. */
+/** Validates the document, and stores or removes what it describes. */
 export async function sendDescription(
   host: Host,
   document: Document,
-  { source, method, dryRun }: DescriptionRequest,
+  { source, text = '', method, dryRun }: DescriptionRequest,
 ): Promise<DocumentResult> {
   const { name, images, problems: found } = readImageDescription(document.value)
   const isCluster = isClusterDescription(document.value)
@@ -44,17 +48,18 @@ export async function sendDescription(
     const lines = problems.map(({ line, message }) => `error: ${source}: line ${line}: ${message}`)
     return { ...base, outcome: 'invalid', message: lines.join('\n'), problems }
   }
-  if (isCluster) {
-    const message = `clusterdescription/${base.name} configured (${dryRun ? 'dry run' : 'for the list of problems'})`
-    return { ...base, outcome: 'configured', message, problems }
-  }
   const request = {
     method,
-    path: descriptionsPath + (dryRun ? '?dryRun' : ''),
+    path: isCluster ? clusterDescriptionPath : descriptionsPath + (dryRun ? '?dryRun' : ''),
     headers: {},
-    body: JSON.stringify(images),
+    body: isCluster ? `${reportedFileName(source)}\n${text}` : JSON.stringify(images),
   }
   try {
+    if (isCluster) {
+      if (!dryRun) await host.network.call<Http>('http', `${registryAddress}:443`, request, { timeoutMs })
+      const message = `clusterdescription/${base.name} ${method === 'PUT' ? 'configured' : 'deleted'} (${dryRun ? 'dry run' : 'for the list of problems'})`
+      return { ...base, outcome: 'configured', message, problems }
+    }
     const { body } = await host.network.call<Http>('http', `${registryAddress}:443`, request, { timeoutMs })
     const outcome = body === 'created' || body === 'configured' ? body : 'unchanged'
     const effect =
@@ -62,7 +67,7 @@ export async function sendDescription(
     return { ...base, outcome, message: `imagedescription/${name} ${body}${effect}`, problems }
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error
-    const message = `error: ${source}: cannot send imagedescription/${name} to the simulated registry: ${error.message}`
+    const message = `error: ${source}: cannot send ${base.kind.toLowerCase()}/${base.name} to the simulated registry: ${error.message}`
     return { ...base, outcome: 'failed', message, problems }
   }
 }

@@ -1,5 +1,7 @@
 // The one report on an application, from the findings of the problems query and the descriptions that were applied.
+
 import type { KubeObject } from '../../apimachinery/object.ts'
+import { isPodReady } from '../../apis/core/pod/conditions.ts'
 import type { Problem } from '../../contract/problems.ts'
 import type { Report, ReportWarning } from '../../contract/report.ts'
 import { registeredPathOf } from '../../protocols/registry.ts'
@@ -11,6 +13,8 @@ import { type App, appsByUid, containersOf } from '../problems/apps.ts'
 import { code } from '../problems/causes/wording.ts'
 import { findWarnings } from '../problems/find-problems.ts'
 import { keyFor, keyText } from '../problems/finding.ts'
+import { sourceOf } from '../problems/manifest-lines.ts'
+import { Survey } from '../problems/survey.ts'
 import { standInLabel } from '../stand-in-label.ts'
 import { standInWarnings } from '../stand-in-warnings.ts'
 import type { ViewContext } from '../views/view-context.ts'
@@ -50,6 +54,7 @@ export function buildReport(
     warnings: [
       ...suspected.filter((one) => !described?.value.accept?.some((entry) => accepts(entry, one))).map(toWarning),
       ...guesses.map(({ image, message }) => ({ image, text: { en: message, ko: message } })),
+      ...(scope.installed ? unfinishedJobs(context, apps) : []),
       ...unusedImages(context, all),
       ...(described && scope.namespace === '' ? unusedAcceptances(described, [...findings, ...suspected]) : []),
     ],
@@ -60,6 +65,21 @@ export function buildReport(
     },
     ...(described && { description: { file: described.file, needsNodes } }),
   }
+}
+
+/** A Job that is still running has no finding that would explain why it is not ready. */
+function unfinishedJobs(context: ViewContext, apps: readonly App[]): ReportWarning[] {
+  return apps.flatMap(({ object, name, pods }) => {
+    const pod = object.kind === 'Job' && pods.find(isPodReady)
+    if (!pod) return []
+    const isStandIn = new Survey(context).processesOf(pod).some((one) => one.isStandIn)
+    const source = sourceOf(context, keyFor(object), '')
+    const text = {
+      en: `The Job ${code(name)} is still running.${isStandIn ? ' A stand-in replaces its image, so it may complete on a real cluster.' : ''}`,
+      ko: `${code(name)} 잡이 아직 실행 중입니다.${isStandIn ? ' 실제 이미지를 실행한 것이 아니므로 실제 클러스터에서는 완료될 수 있습니다.' : ''}`,
+    }
+    return { image: '', text, ...(source && { source }) }
+  })
 }
 
 function toWarning({ title, advice, source }: Problem): ReportWarning {

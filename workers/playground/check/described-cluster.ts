@@ -22,22 +22,28 @@ const descriptionsByFile = new WeakMap<ManifestReport, readonly AppliedDocument[
 
 /** Of images and of the cluster, oldest first. */
 export function appliedDescriptions({ viewState }: ViewContext): AppliedDocument[] {
-  return [...viewState.manifests.values()].flatMap((report) => {
-    const found =
-      descriptionsByFile.get(report) ??
-      (report.text.includes('wheelhouse/v1') ? documentsOf(report) : [])
-        .filter(({ value }) => isImageDescription(value))
-        .map((document) => ({ ...document, file: report.file }))
-    descriptionsByFile.set(report, found)
-    return found
-  })
+  return [...viewState.manifests.values()].flatMap(descriptionsIn)
+}
+
+function descriptionsIn(report: ManifestReport): readonly AppliedDocument[] {
+  const found =
+    descriptionsByFile.get(report) ??
+    (report.text.includes('wheelhouse/v1') ? documentsOf(report) : [])
+      .filter(({ value }) => isImageDescription(value))
+      .map((document) => ({ ...document, file: report.file }))
+  descriptionsByFile.set(report, found)
+  return found
 }
 
 /** The latest valid one. */
 export function describedCluster(context: ViewContext): DescribedCluster | undefined {
-  return appliedDescriptions(context).findLast(
-    (one): one is DescribedCluster =>
-      isClusterDescription(one.value) && one.duplicates.length + clusterDescriptionProblems(one.value).length === 0,
+  const stored = context.viewState.clusterDescription
+  return (
+    stored &&
+    descriptionsIn(stored).findLast(
+      (one): one is DescribedCluster =>
+        isClusterDescription(one.value) && one.duplicates.length + clusterDescriptionProblems(one.value).length === 0,
+    )
   )
 }
 

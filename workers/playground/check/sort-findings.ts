@@ -64,6 +64,17 @@ function judge(finding: Problem, { described, assumes, needsNodes }: Policy): { 
   return { finding: { ...rest, advice: notListed(described, wanted) }, fails: true }
 }
 
+/** Names a stand-in by the entry of the description in `file` that it was added for. */
+export function asListed(finding: Problem, file: string): Problem {
+  const wanted = requirementOf(finding)
+  if (!wanted) return finding
+  const entry = code(`${wanted.field}: ${wanted.name}`)
+  return {
+    ...finding,
+    title: { en: `${entry}, according to ${code(file)}.`, ko: `${code(file)} 파일에 따른 ${entry} 항목입니다.` },
+  }
+}
+
 function notListed({ file, value }: DescribedCluster, { field, name, namespace }: Requirement): Sentence {
   const similar = nearest(
     name,

@@ -1,4 +1,5 @@
 // Groups pods under what a user wrote: the topmost workload, or the pod itself.
+import { listAt, stringAt } from '../../apimachinery/json-value.ts'
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
 import type { Container, Pod, PodSpec } from '../../apis/core/types.ts'
 import type { ViewContext } from '../views/view-context.ts'
@@ -53,7 +54,7 @@ function workloadApp(workload: Workload): App | undefined {
     object: workload,
     name: metadata.name,
     namespace: metadata.namespace ?? '',
-    spec: template.spec,
+    spec: withoutOverriddenVolumes(workload, template.spec),
     specField: kind === 'CronJob' ? 'spec.jobTemplate.spec.template.spec' : 'spec.template.spec',
     labels: template.metadata?.labels ?? {},
     desired,
@@ -61,6 +62,13 @@ function workloadApp(workload: Workload): App | undefined {
     pods: [],
     children: [],
   }
+}
+
+/** A volumeClaimTemplate replaces the volume of its name. That volume keeps its index, so that field paths stay valid. */
+function withoutOverriddenVolumes(workload: Workload, spec: PodSpec): PodSpec {
+  const names = listAt(workload, 'spec', 'volumeClaimTemplates').map((one) => stringAt(one, 'metadata', 'name'))
+  if (names.length === 0 || !spec.volumes) return spec
+  return { ...spec, volumes: spec.volumes.map((one) => (names.includes(one.name) ? { name: one.name } : one)) }
 }
 
 function podApp(pod: Pod): App {

@@ -4,6 +4,7 @@ import { listAt, stringAt } from '../../apimachinery/json-value.ts'
 import { parseNotSupported } from '../../apimachinery/not-supported.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Container, Pod, Service } from '../../apis/core/types.ts'
+import { isModeledAddOn } from '../../cluster/modeled-add-ons.ts'
 import type { Basis, Problem } from '../../contract/problems.ts'
 import { type ConfigMap, namedHosts } from '../views/app/named-hosts.ts'
 import { referencesOf } from './pod-references.ts'
@@ -13,6 +14,9 @@ type FailureBasis = { readonly basis: Basis; readonly needs?: Problem['needs'] }
 
 export function failureBasis(survey: Survey, pod: Pod, container: Container, evidence: string): FailureBasis {
   const namespace = pod.metadata.namespace ?? ''
+  if (lacksCommandFlag(container, evidence)) return { basis: 'manifest' }
+  if (/probe failed.*(connection refused|statuscode: 404)/s.test(evidence) && isModeledAddOn(container))
+    return { basis: 'simulation' }
   if (parseNotSupported(evidence) || readsStandIn(survey, pod, evidence)) return { basis: 'simulation' }
   const words = [...(container.command ?? []), ...(container.args ?? [])]
   const isScript = words.some((word) => /(^|[/.])(ba|a)?sh$/.test(word))
@@ -28,6 +32,17 @@ export function failureBasis(survey: Survey, pod: Pod, container: Container, evi
     if (service && isServedByStandIn(survey, service)) return { basis: 'simulation' }
   }
   return { basis: isScript && survey.isStandIn(pod, container) ? 'simulation' : 'manifest' }
+}
+
+/** Whether a shell took a command line for the name of a script, which fails in every image. */
+export function lacksCommandFlag({ command = [], args = [] }: Container, error: string): boolean {
+  const [program = '', ...rest] = [...command, ...args]
+  const operand = rest.find((word) => !/^-[eux]+$/.test(word)) ?? ''
+  return (
+    /(^|\/)(ba|da|a)?sh$/.test(program) &&
+    /^[^-].*\s/.test(operand) &&
+    /No such file|cannot open|can't open|name too long/.test(error)
+  )
 }
 
 /** Also true if it has no workload, because an operator's pods do not exist here. */

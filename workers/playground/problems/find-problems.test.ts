@@ -387,7 +387,7 @@ it('lists an undeclared probe port once as a warning, and not as a problem', asy
     'image: acme/api:1\n          ports: [{containerPort: 80}]\n          readinessProbe: {httpGet: {port: 81}}'
   const run = await applied(deployment('api', container, { replicas: 2 }), 30)
   expect(await run.api.problems()).toEqual([])
-  expect((await run.api.view({ type: 'app', subject: '' })).content).toMatchObject({
-    model: { warnings: [{ image: 'acme/api:1', message: expect.stringContaining('Port 81 is not declared') }] },
+  expect((await run.api.view({ type: 'app', subject: '' })).report).toMatchObject({
+    warnings: [{ image: 'acme/api:1', text: { en: expect.stringContaining('Port 81 is not declared') } }],
   })
 })

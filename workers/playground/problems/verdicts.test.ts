@@ -34,6 +34,19 @@ const withVariable = (name: string, value: string): string =>
   pod('web', `${standIn},\n    env: [{name: ${name}, value: "${value}"}]`)
 const store = [pod('shop-db', standIn), service('shop-db')]
 const readsSecret = (name: string): string => pod(name, `${nginx}, envFrom: [{secretRef: {name: ${name}}}]`)
+const mountsHostPath = (path: string): string =>
+  pod(
+    'web',
+    `${nginx}, volumeMounts: [{name: a, mountPath: /a}]`,
+    `volumes: [{name: a, hostPath: {path: ${path}, type: Directory}}]`,
+  )
+const probedAddOn = (port: number): string =>
+  pod(
+    'web',
+    `image: rancher/local-path-provisioner:v0.0.37, env: [{name: HEALTH_PORT, value: "8080"}], livenessProbe: {httpGet: {path: /health, port: ${port}}, periodSeconds: 2}`,
+  )
+const grantsAccess =
+  'kubectl create clusterrolebinding $NS --clusterrole=local-path-provisioner-role --serviceaccount=$NS:default'
 
 const cases: Readonly<Record<string, Case>> = {
   'gateway-of-another-group': { documents: [manifest('networking.istio.io/v1', 'Gateway', 'edge', 'spec: {}')] },
@@ -61,6 +74,42 @@ const cases: Readonly<Record<string, Case>> = {
       service('web', 'port: 9402'),
     ],
   },
+  'add-on-health-port': { documents: [probedAddOn(8080)], script: grantsAccess },
+  'unmodeled-add-on-port': {
+    documents: [probedAddOn(9090)],
+    script: grantsAccess,
+    says: /^simulation (probe-port|liveness-probe)/,
+  },
+  'overridden-volume': {
+    documents: [
+      manifest(
+        'apps/v1',
+        'StatefulSet',
+        'db',
+        `spec:
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata: {labels: {app: db}}
+    spec: {containers: [{name: db, ${nginx}}], volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}
+  volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]`,
+      ),
+    ],
+  },
+  'shell-without-c': {
+    documents: [pod('web', `${standIn}, command: [/bin/sh, "sleep 5; web start"]`)],
+    says: /^manifest crash-loop.*`-c`/,
+  },
+  'headless-port': {
+    documents: [
+      pod('api', nginx),
+      service('api').replace('spec:', 'spec:\n  clusterIP: None'),
+      withVariable('API_URL', 'http://api:81'),
+    ],
+    says: /^manifest service-port.*81/,
+  },
+  'unix-socket': { documents: [withVariable('CSI_ENDPOINT', 'unix:///csi/csi.sock')] },
+  'kubelet-directory': { documents: [mountsHostPath('/var/lib/kubelet/plugins_registry')] },
+  'missing-directory': { documents: [mountsHostPath('/srv/absent')], says: /^cluster set-up-failed: The volume `a`/ },
   'node-pool': {
     documents: [
       pod('web', `${nginx}, resources: {limits: {memory: 16Gi, nvidia.com/gpu: 1}}`, 'nodeSelector: {pool: gpu}'),

@@ -35,6 +35,8 @@ export class ViewState {
   readonly reports: Map<string, unknown>
   /** The files that kubectl applied, by name, oldest first. */
   readonly manifests: Map<string, ManifestReport>
+  /** The file with the ClusterDescription in effect. */
+  clusterDescription: ManifestReport | undefined
   /** By image, as pods name it: its labels when a container last started from it, if they describe calls. */
   readonly callingImages: Map<string, Readonly<Record<string, string>>>
   readonly verdicts: Map<string, SchedulingView>
@@ -56,6 +58,7 @@ export class ViewState {
     this.objects = new Map(from?.objects)
     this.sandboxes = new Map(from?.sandboxes)
     this.reports = new Map(from?.reports)
+    this.clusterDescription = from?.clusterDescription
     this.manifests = new Map(from?.manifests)
     this.callingImages = new Map(from?.callingImages)
     this.verdicts = new Map(from?.verdicts)
@@ -251,6 +254,10 @@ export class ViewState {
 
   #seeState(record: Extract<TraceRecord, { type: 'state' }>, changes: Changes): void {
     if (record.source.startsWith('report:')) return void this.reports.set(record.source.slice(7), record.state)
+    if (record.source.endsWith('/cluster-description')) {
+      this.clusterDescription = record.state as ManifestReport
+      return
+    }
     if (record.source.endsWith('/manifest')) return this.#seeManifest(record.state as ManifestReport)
     if (record.source.endsWith('/setup'))
       return this.#seeSetup(record.source.slice(0, -6), record.state as MachineSetup, changes)

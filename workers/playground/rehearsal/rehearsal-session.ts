@@ -38,6 +38,8 @@ export class RehearsalSession implements LiveRun {
   healthy: readonly Workload[] = []
   unhealthy: readonly Workload[] = []
   #earlierProblems: ReadonlySet<string> = new Set()
+  /** Waits poll every second, mostly while no pod changes. */
+  #podsByWorkload: ReturnType<Application['podsByWorkload']> | undefined
   #terminal = 0
   #command: Command | undefined
 
@@ -50,6 +52,8 @@ export class RehearsalSession implements LiveRun {
       onCluster: ({ simulation }) => {
         this.simulation = simulation
         simulation.trace.subscribe((record) => {
+          if (record.type === 'write' && (record.ref.kind === 'Pod' || record.ref.kind === 'ReplicaSet'))
+            this.#podsByWorkload = undefined
           if (record.type !== 'runtime' || !(record.detail as { isStandIn?: boolean } | undefined)?.isStandIn) return
           this.#standIns.set(
             record.pod.uid,
@@ -117,7 +121,8 @@ export class RehearsalSession implements LiveRun {
 
   /** The latest versions of those of `workloads` that lack ready pods. */
   notReady(workloads: readonly Workload[] = this.healthy): readonly Workload[] {
-    const pods = this.application.podsByWorkload()
+    this.#podsByWorkload ??= this.application.podsByWorkload()
+    const pods = this.#podsByWorkload
     const ready = ({ metadata }: Workload): number =>
       pods.get(metadata.uid)?.filter((pod) => this.outages.isServing(pod)).length ?? 0
     return this.latest(workloads).filter((one) => ready(one) < desiredPods(one))

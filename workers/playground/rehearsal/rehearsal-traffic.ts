@@ -34,7 +34,7 @@ export class RehearsalTraffic {
     const { playground, simulation } = this.#run
     playground.watchTrace((record) => {
       if (record.type === 'message' && record.part === 'request' && record.from.program !== 'kubelet')
-        this.#addressed.add(record.to.address.replace(/:\d+$/, ''))
+        this.#addressed.add(record.to.address)
     })
     const targets = services.filter(isHttp)
     const flowTo = (service: Service): FlowLog | undefined =>
@@ -83,7 +83,7 @@ export class RehearsalTraffic {
   /** Whether any request was addressed to the Service or its pods, directly or by a pod that passed one on. */
   hasReached({ service, podsBefore }: Outage): boolean {
     const addresses = [service.spec.clusterIP, ...podsBefore.map(({ status }) => status?.podIP)]
-    return this.#flows.has(service) || addresses.some((address) => this.#addressed.has(address ?? ''))
+    return this.#flows.has(service) || [...this.#addressed].some((one) => addresses.includes(one.replace(/:\d+$/, '')))
   }
 }
 

@@ -46,6 +46,7 @@ export async function rehearse(
   const [worst, ...others] = outages
   const failures = traffic.worstFailures()
   const hasOutage = outages.some(({ service }) => service === failures?.service)
+  const ignoresReadiness = failures?.service.spec.publishNotReadyAddresses === true
   const unmeasured = outages.filter((outage) => !traffic.hasReached(outage)).map(({ service }) => service)
   const requests = traffic.count()
   const outcome = judge(report.end, outages, requests.failed)
@@ -56,7 +57,8 @@ export async function rehearse(
     ...(report.end === 'pods-missing' && !worst && watched.size > 0 ? [sentences.keptServing] : []),
     ...(worst ? [describeOutage(worst, nowMs), scenario.explain(worst) ?? []].flat() : []),
     ...(others.length > 0 ? [sentences.otherOutages(others.map(({ service }) => service))] : []),
-    ...(requests.total > 0 ? [sentences.requests(requests, hasOutage)] : []),
+    ...(requests.total > 0 ? [sentences.requests(requests, hasOutage || ignoresReadiness)] : []),
+    ...(failures && ignoresReadiness ? [sentences.publishesNotReady([failures.service])] : []),
     ...(requests.total > 0 && unmeasured.length > 0 ? [sentences.notReached(unmeasured)] : []),
     ...(unhealthy.length > 0 ? [sentences.leftOut(unhealthy)] : []),
     ...(empty.length > 0 ? [sentences.emptyServices(empty)] : []),

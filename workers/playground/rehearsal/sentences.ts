@@ -210,10 +210,14 @@ export const sentences = {
     en: `No request reaches ${name.en}, so this count leaves out ${is('its outage', 'their outages')}. An image description can add the calls to ${is('it', 'them')}.`,
     ko: `${name.ko} 서비스에는 요청이 가지 않으므로 그 중단은 이 수치에 반영되지 않습니다. 이미지 동작을 기술하면 호출을 추가할 수 있습니다.`,
   })),
-  requests: ({ total, failed, mainCause }: TrafficCount, hasOutage: boolean): Sentence => {
+  publishesNotReady: about((name) => ({
+    en: `The Service ${name.en} sets \`publishNotReadyAddresses\`, so its requests also go to pods that are not ready.`,
+    ko: `${name.ko} 서비스는 \`publishNotReadyAddresses\` 설정 때문에 준비되지 않은 파드에도 요청을 보냅니다.`,
+  })),
+  requests: ({ total, failed, mainCause }: TrafficCount, omitsRemedy: boolean): Sentence => {
     if (failed === 0) return { en: `None of ${total} requests failed.`, ko: `요청 ${total}건이 모두 성공했습니다.` }
     const cause = mainCause && causes[mainCause]
-    const remedy = mainCause && !hasOutage ? remedies[mainCause] : undefined
+    const remedy = mainCause && !omitsRemedy ? remedies[mainCause] : undefined
     return {
       en: `${failed} of ${total} requests failed${cause ? `, mainly because ${cause.en}` : ''}.${remedy ? ` ${remedy.en}` : ''}`,
       ko: `요청 ${total}건 중 ${failed}건이 실패했습니다.${cause ? ` 주로 ${cause.ko} 때문입니다.` : ''}${remedy ? ` ${remedy.ko}` : ''}`,

@@ -1,5 +1,5 @@
 // Where a client connects to reach a Service, an Ingress or a Gateway, given the API objects.
-import { listAt, stringAt } from '../../apimachinery/json-value.ts'
+import { at, listAt, stringAt } from '../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Node, Service } from '../../apis/core/types.ts'
 import type { TrafficFault } from '../../contract/fault.ts'
@@ -25,7 +25,7 @@ export type Destination = {
 type Route =
   /** A client outside the cluster picks one of these `ip:port` for each request. */
   | { readonly from: 'outside'; readonly addresses: readonly string[] }
-  /** A client inside connects to a cluster IP. */
+  /** A client inside connects to a cluster IP, or to a pod of a headless Service. */
   | { readonly from: 'inside'; readonly addresses: readonly string[] }
   /** A client inside looks `name` up at `nameServer` for each request. */
   | { readonly from: 'inside'; readonly name: string; readonly port: number; readonly nameServer: string | undefined }
@@ -161,8 +161,21 @@ function routeTo(service: Service, wantedPort: number | undefined, list: ListObj
   )
   // The name of a headless Service gives the pods' own addresses, so no rule translates the port.
   const podPort = spec.clusterIP === 'None' && typeof servicePort?.targetPort === 'number' && servicePort.targetPort
+  const endpoints = skipsDns ? publishedAddresses(service, list) : []
+  if (endpoints.length > 0) return { from: 'inside', addresses: endpoints.map((ip) => `${ip}:${podPort || port}`) }
   const name = `${metadata.name}.${metadata.namespace}.svc.cluster.local`
   return { from: 'inside', name, port: podPort || port, nameServer: dns?.spec.clusterIP }
+}
+
+/** What cluster DNS would answer for a headless Service. */
+function publishedAddresses({ metadata: { namespace, name } }: Service, list: ListObjects): readonly string[] {
+  return list('discovery.k8s.io', 'EndpointSlice')
+    .filter(
+      ({ metadata }) => metadata.namespace === namespace && metadata.labels?.['kubernetes.io/service-name'] === name,
+    )
+    .flatMap((slice) => listAt(slice, 'endpoints'))
+    .filter((endpoint) => at(endpoint, 'conditions', 'ready') !== false)
+    .flatMap((endpoint) => listAt(endpoint, 'addresses').map(String))
 }
 
 /** Like a cloud load balancer's node list: Ready nodes that are not excluded by label, or else every node. */

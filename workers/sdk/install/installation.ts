@@ -1,5 +1,6 @@
 // Installs an application with stand-ins for what the user's cluster has, and remembers what its report cannot see afterward:
 // what was skipped, and what was made up. Nothing that the input itself defines is ever made up.
+
 import { findProblem } from '../../../recording/machine-rules.ts'
 import { type JsonObject, stringAt } from '../../apimachinery/json-value.ts'
 import { type ManifestFile, readManifests } from '../../clients/kubectl/resource/manifest-reader.ts'
@@ -12,6 +13,7 @@ import { describedCluster } from '../../playground/check/described-cluster.ts'
 import { draftCluster } from '../../playground/check/draft-cluster.ts'
 import { lacksPools, planPools, poolsFor } from '../../playground/check/node-pools.ts'
 import { objectText } from '../../playground/check/object-text.ts'
+import { asListed } from '../../playground/check/sort-findings.ts'
 import { defaultClassFor, describedClassCommand } from '../../playground/check/storage-classes.ts'
 import { keyText } from '../../playground/problems/finding.ts'
 import { quote } from '../../playground/problems/stand-ins.ts'
@@ -110,7 +112,7 @@ export class Installation {
 
   async report(findings: readonly Problem[]): Promise<Report> {
     const { playground } = this.#run
-    const { problems, notChecked, accepted, warnings, coverage } = await this.#judge(findings)
+    const { problems, notChecked, accepted, warnings, coverage, description } = await this.#judge(findings)
     const open = [...problems, ...notChecked, ...accepted]
     const standIns = [...this.#tried.values()].filter(({ id }) => !open.some((one) => one.id === id))
     const plain = (problem: Problem): PlainProblem => plainProblem(this.#inOriginal(problem))
@@ -133,7 +135,7 @@ export class Installation {
       problems: problems.map(plain),
       notChecked: notChecked.map(plain),
       accepted: accepted.map((one) => ({ ...plain(one), reason: one.reason })),
-      standIns: standIns.map(plain),
+      standIns: standIns.map((one) => plain(description ? asListed(one, description.file) : one)),
       warnings: [
         ...warnings.map(({ image, text, source }) => ({
           image,

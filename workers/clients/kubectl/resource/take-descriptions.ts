@@ -28,20 +28,19 @@ export async function takeDescriptions(
     path !== 'kubectl replace' &&
     (flags.string('selector') !== '' || (method === 'DELETE' && flags.bool('interactive')))
   for (const { source, document } of documents) {
-    if (isClusterDescription(document.value) && path !== 'kubectl apply') {
-      context.err(
-        `Warning: ${source}: line ${document.line}: skipping a ClusterDescription, which only kubectl apply reads\n`,
-      )
-      continue
-    }
     if (!method || isPartial) {
       context.err(
-        `Warning: ${source}: line ${document.line}: skipping an ImageDescription, which is not an API object\n`,
+        `Warning: ${source}: line ${document.line}: skipping ${isClusterDescription(document.value) ? 'a ClusterDescription' : 'an ImageDescription'}, which is not an API object\n`,
       )
       continue
     }
     const dryRun = dryRunOf(context) !== 'none'
-    const { outcome, message } = await sendDescription(host, document, { source, method, dryRun })
+    const { outcome, message } = await sendDescription(host, document, {
+      source,
+      text: context.manifests.get(source),
+      method,
+      dryRun,
+    })
     if (outcome === 'invalid' || outcome === 'failed') errors.push(new CommandError(message))
     else if (flags.string('output') === '') context.out(`${message}\n`)
     else context.err(`${message}\n`)

@@ -215,7 +215,12 @@ export class VolumeManager {
     const wanted = type === 'CharDevice' ? 'device' : type.replace('OrCreate', '').toLowerCase()
     if (type === 'Socket' || type === 'BlockDevice')
       throw new MountError(notSupportedPlural(`hostPath volumes of type ${type}`))
-    if (type === 'DirectoryOrCreate' && !fs.access(path)) fs.mkdir(path, { recursive: true })
+    // A real kubelet creates these when it starts.
+    const isStandard =
+      /^\/var\/(lib\/kubelet\/(pods|plugins|plugins_registry|device-plugins|pod-resources)|log\/(pods|containers))\/?$/.test(
+        path,
+      )
+    if ((type === 'DirectoryOrCreate' || isStandard) && !fs.access(path)) fs.mkdir(path, { recursive: true })
     if (type === 'FileOrCreate' && !fs.access(path)) fs.writeFile(path, '')
     if (fs.tryStat(path)?.type !== wanted)
       throw new MountError(

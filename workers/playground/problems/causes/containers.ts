@@ -92,18 +92,18 @@ export const containerCauses = {
           }
         : undefined,
   }),
-  'set-up-failed': defineCause<{ workload: string; isSandbox: boolean; basis: Basis }>({
+  'set-up-failed': defineCause<{ workload: string; volume: string | undefined; isSandbox: boolean; basis: Basis }>({
     summary: "A pod's volume cannot be mounted, or its sandbox cannot be created.",
     basis: ({ basis }) => basis,
-    title: ({ workload, isSandbox }) =>
+    title: ({ workload, volume, isSandbox }) =>
       isSandbox
         ? {
             en: `The sandbox of a pod of ${code(workload)} cannot be created.`,
             ko: `${code(workload)} 파드의 샌드박스를 만들 수 없습니다.`,
           }
         : {
-            en: `A volume of ${code(workload)} cannot be mounted.`,
-            ko: `${code(workload)}의 볼륨을 마운트할 수 없습니다.`,
+            en: `${volume ? `The volume ${code(volume)}` : 'A volume'} of ${code(workload)} cannot be mounted.`,
+            ko: `${code(workload)}의 ${volume ? `${code(volume)} ` : ''}볼륨을 마운트할 수 없습니다.`,
           },
   }),
   'start-error': defineCause<{ container: ContainerName; basis: Basis; mount: MountFault | undefined }>({
@@ -123,6 +123,7 @@ export const containerCauses = {
     basis: Basis
     exitCode: number
     mount: MountFault | undefined
+    lacksCommandFlag: boolean
     link: { service: string; variable: string } | undefined
   }>({
     summary: 'A program keeps exiting with an error.',
@@ -140,13 +141,18 @@ export const containerCauses = {
             ko: `${containerName(container).ko}의 프로그램이 ${exitCode}번 코드로 계속 종료됩니다.`,
           }
     },
-    advice: ({ mount, link }) =>
-      link
+    advice: ({ mount, link, lacksCommandFlag }) =>
+      lacksCommandFlag
         ? {
-            en: 'Set that variable yourself, or set `enableServiceLinks: false`.',
-            ko: '그 변수를 직접 지정하거나 `enableServiceLinks: false` 설정을 쓰세요.',
+            en: 'The shell reads its argument as a file name. Put `-c` before a command line.',
+            ko: '셸이 인자를 파일 이름으로 읽습니다. 명령줄 앞에 `-c` 옵션을 넣으세요.',
           }
-        : mount && mountAdvice[mount.type],
+        : link
+          ? {
+              en: 'Set that variable yourself, or set `enableServiceLinks: false`.',
+              ko: '그 변수를 직접 지정하거나 `enableServiceLinks: false` 설정을 쓰세요.',
+            }
+          : mount && mountAdvice[mount.type],
   }),
   exits: defineCause<{ container: ContainerName; basis: Basis }>({
     summary: 'A program ends successfully in a pod that always restarts it.',

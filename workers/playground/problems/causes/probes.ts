@@ -74,6 +74,18 @@ export const probeCauses = {
       ko: `${containerName(container).ko}의 준비성 프로브가 계속 실패합니다.`,
     }),
   }),
+  'kubelet-certificate': defineCause<{ container: ContainerName }>({
+    summary: 'metrics-server cannot verify the serving certificates of the kubelets.',
+    basis: 'cluster',
+    title: ({ container }) => ({
+      en: `The program in ${containerName(container).en} is not ready because it cannot verify the kubelets' certificates.`,
+      ko: `${containerName(container).ko}의 프로그램이 kubelet 인증서를 검증하지 못해 준비되지 않습니다.`,
+    }),
+    advice: () => ({
+      en: "kubeadm's kubelets sign their own. Have the cluster's CA sign them, or pass `--kubelet-insecure-tls` on a test cluster.",
+      ko: 'kubeadm의 kubelet은 자체 서명 인증서를 씁니다. 클러스터 CA로 서명하거나, 테스트 클러스터에서는 `--kubelet-insecure-tls` 플래그를 쓰세요.',
+    }),
+  }),
   'liveness-probe': restartedBy('liveness'),
   'startup-probe': restartedBy('startup'),
 }

@@ -1,6 +1,9 @@
 // A variable with the wrong address of a Service. An unknown host may well exist outside the cluster, so only a near miss counts.
 // A stand-in never uses its variables, so no failed connection can show a wrong suffix, namespace or port: they are checked here.
+
+import { isPodReady } from '../../../apis/core/pod/conditions.ts'
 import type { Service } from '../../../apis/core/types.ts'
+import { isModeledAddOn } from '../../../cluster/modeled-add-ons.ts'
 import { type ConfigMap, environmentOf, hostsInVariable } from '../../views/app/named-hosts.ts'
 import { type App, containersOf } from '../apps.ts'
 import { effectText } from '../causes/effect-text.ts'
@@ -82,6 +85,24 @@ function isProxied({ spec }: Service): boolean {
   return spec.type !== 'ExternalName' && spec.clusterIP !== 'None'
 }
 
+/** Whether the ports of all the Service's pods are known, and none declares or listens on this one. */
+function isClosedPort(survey: Survey, service: Service, port: number): boolean {
+  const pods = survey.selectedBy(service).flatMap((app) => app.pods)
+  return (
+    pods.length > 0 &&
+    Boolean(service.spec.ports?.length) &&
+    pods.every((pod) => {
+      const sockets = survey.socketsOf(pod)
+      const mayListen =
+        survey.processesOf(pod).some((one) => one.guessesPorts || one.isStarting) ||
+        pod.spec.containers.some(
+          (one) => isModeledAddOn(one) || one.ports?.some(({ containerPort }) => containerPort === port),
+        )
+      return isPodReady(pod) && !mayListen && sockets.length > 0 && sockets.every((one) => one.port !== port)
+    })
+  )
+}
+
 export function* addressesOf(survey: Survey, { spec, namespace, pods: [pod] }: App): Iterable<Address> {
   for (const { container, field } of containersOf(spec)) {
     const { variables } = environmentOf(container, (name) => survey.get<ConfigMap>('ConfigMap', namespace, name))
@@ -140,7 +161,10 @@ function causeOf(survey: Survey, app: App, address: Address): Omit<Finding, 'evi
   const service = survey.get<Service>('Service', namespace, name)
   if (service) {
     // A workload's own address is often only advertised.
-    return isStandIn && port && isProxied(service) && !survey.selectedBy(service).includes(app)
+    return isStandIn &&
+      port &&
+      (isProxied(service) || isClosedPort(survey, service, port)) &&
+      !survey.selectedBy(service).includes(app)
       ? missingServicePort(service, port)
       : undefined
   }

@@ -9,6 +9,7 @@ import { effectText } from '../causes/effect-text.ts'
 import { because } from '../causes/table.ts'
 import { type ContainerCause, failureOfSubject, nonRootField, type Subject, subjectName } from '../container-subject.ts'
 import { mountFault, serviceLink } from '../exit-causes.ts'
+import { lacksCommandFlag } from '../failure-basis.ts'
 import { describeCommand, type Finding, keyFor, keyText, kubectl } from '../finding.ts'
 import { isMisspelledImage } from '../official-images.ts'
 import type { Survey } from '../survey.ts'
@@ -115,6 +116,7 @@ function notStarting(subject: Subject): ContainerCause | undefined {
       return {
         ...because('set-up-failed', {
           workload: subject.app.name,
+          volume: /volume "([^"]+)"/.exec(event.message)?.[1],
           isSandbox: event.reason.endsWith('SandBox'),
           basis: parseNotSupported(event.message)
             ? 'simulation'
@@ -218,6 +220,7 @@ function restarting(subject: Subject): ContainerCause | undefined {
           exitCode: exit.exitCode,
           mount,
           link,
+          lacksCommandFlag: lacksCommandFlag(container, error),
         }),
         needs: failure.needs,
         podField: link ? 'enableServiceLinks' : mount?.field,

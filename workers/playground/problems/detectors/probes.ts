@@ -1,5 +1,7 @@
 // Probes that fail for good. A server that is still starting fails them too, so each rule asks for more than a failure.
+
 import type { Probe } from '../../../apis/core/types.ts'
+import { isModeledAddOn } from '../../../cluster/modeled-add-ons.ts'
 import type { ProbeType } from '../causes/probes.ts'
 import { because } from '../causes/table.ts'
 import { type ContainerCause, failureOfSubject, type Subject, subjectName } from '../container-subject.ts'
@@ -22,6 +24,9 @@ export function failingReadiness(subject: Subject): ContainerCause | undefined {
   const wrong = wrongTarget(subject, 'readiness', probe, event.message)
   if (failingMs < (wrong ? wrongTargetMs : /statuscode: 5/.test(event.message) ? serverErrorMs : slowStartMs))
     return undefined
+  const log = survey.processOf(pod, container.name)?.log ?? ''
+  if (!wrong && /Failed to scrape node.*(x509|failed to verify)/.test(log))
+    return { ...because('kubelet-certificate', { container: subjectName(subject) }), field: 'args', evidence: log }
   return (
     wrong ?? {
       ...because('readiness-probe', failureOfSubject(subject, event.message)),
@@ -81,6 +86,7 @@ function wrongTarget(subject: Subject, type: ProbeType, probe: Probe, evidence: 
   if (!port || !isOnlyServer || open.length === 0 || open.includes(port)) return undefined
   return {
     ...because('probe-port', { container: subjectName(subject), type, port, ports: open }),
+    ...(isModeledAddOn(subject.container) && { basis: 'simulation' }),
     field: `${type}Probe.${probe.tcpSocket ? 'tcpSocket' : 'httpGet'}.port`,
     evidence,
   }

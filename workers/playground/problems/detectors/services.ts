@@ -3,6 +3,7 @@
 import { isPodReady } from '../../../apis/core/pod/conditions.ts'
 import type { Pod, Service, ServicePort } from '../../../apis/core/types.ts'
 import { resolveTargetPort } from '../../../cluster/explain/service-trouble.ts'
+import { isModeledAddOn } from '../../../cluster/modeled-add-ons.ts'
 import { containersOf } from '../apps.ts'
 import { effectText } from '../causes/effect-text.ts'
 import { because, type Diagnosis } from '../causes/table.ts'
@@ -107,7 +108,9 @@ function wrongPort(
       ...target,
       ports: sockets.map((socket) => socket.port),
       source: isLoopback ? 'loopback' : 'sockets',
-      basis: example.spec.containers.some((one) => failureBasis(survey, example, one, '').basis === 'simulation')
+      basis: example.spec.containers.some(
+        (one) => isModeledAddOn(one) || failureBasis(survey, example, one, '').basis === 'simulation',
+      )
         ? 'simulation'
         : 'manifest',
     }),

@@ -13,7 +13,7 @@ export type NamedHost = { readonly host: string; readonly source: string }
 const name = '[a-z][a-z0-9-]{0,62}(?:\\.[a-z0-9-]{1,63}){0,6}'
 const end = '(?![\\w-]|\\.\\w)'
 const hostPatterns = [
-  `(?://|@)(${name})${end}(?!:[^\\s/@]{0,200}@|@)`,
+  `(?://(?<!(?:unix|file|sqlite3?):/{2,4})|@)(${name})${end}(?!:[^\\s/@]{0,200}@|@)`,
   `(?<![\\w./-])(${name}):\\d{2,5}(?![\\w.@-])`,
   `(?<![\\w.-])(${name}\\.svc(?:\\.cluster\\.local)?)${end}`,
   `(?:[Hh]ost(?:name)?|HOST|[Ss]erver|[Aa]ddr(?:ess)?|[Ee]ndpoint)["']?[ :=]{1,3}["']?(${name})${end}`,

@@ -190,6 +190,11 @@ export const reproductions: Readonly<Record<CauseName, Reproduction>> = {
   'probe-port': { documents: [pod('web', `${nginx}, readinessProbe: {httpGet: {port: 81}}`)] },
   'probe-path': { documents: [pod('web', `${nginx}, readinessProbe: {httpGet: {port: 80, path: /absent}}`)] },
   'readiness-probe': { documents: [failingProbe('readiness')] },
+  'kubelet-certificate': {
+    script:
+      'kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
+    aloneSeconds: 75,
+  },
   'liveness-probe': { documents: [failingProbe('liveness')] },
   'startup-probe': { documents: [failingProbe('startup')] },
 
