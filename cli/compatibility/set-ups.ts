@@ -16,6 +16,8 @@ export type SetUp = {
   readonly securityContext?: object
   /** Mounted from a ConfigMap, by path. */
   readonly files?: Texts
+  /** The `defaultMode` of `files` and `init`. */
+  readonly fileMode?: number
   /** Files in /docker-entrypoint-initdb.d, by name. */
   readonly init?: Texts
   /** The path of an emptyDir. */
@@ -46,6 +48,7 @@ export function manifestOf({
   name,
   env = {},
   files = {},
+  fileMode,
   init = {},
   volume,
   port,
@@ -73,7 +76,7 @@ export function manifestOf({
     ],
   }
   const volumes = [
-    { name: 'files', configMap: { name: 'server' } },
+    { name: 'files', configMap: { name: 'server', defaultMode: fileMode } },
     { name: 'data', emptyDir: {} },
   ]
   const metadata = { name: 'server', namespace: name, labels: { app: 'server' } }

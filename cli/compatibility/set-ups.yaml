@@ -71,6 +71,7 @@ postgres:
   non-root: {image: "postgres:15-alpine", env: {PGDATA: /pg/data}, volume: /pg, securityContext: {runAsUser: 999}}
   own-user: {env: {POSTGRES_USER: app, POSTGRES_DB: shop}, check: PGPASSWORD=p@w psql -h server -U app -d shop -c 'select 1'}
   secret-file: {env: {POSTGRES_PASSWORD: "", POSTGRES_PASSWORD_FILE: /secret/pw}, files: {/secret/pw: "p@w\n"}}
+  root-only-file: {env: {POSTGRES_PASSWORD: "", POSTGRES_PASSWORD_FILE: /secret/pw}, files: {/secret/pw: p@w}, fileMode: 0o400}
   tuning: {args: [postgres, -c, max_connections=200, -c, shared_buffers=256MB, --wal-level=logical]}
   extension: {args: [-c, shared_preload_libraries=pg_stat_statements, -c, pg_stat_statements.track=all]}
   joined-port: {args: [-p 5432]}
@@ -117,6 +118,11 @@ mysql:
     env: {MYSQL_ROOT_PASSWORD: "p#w"}
     check: mysql -h server -uroot -p"$MYSQL_ROOT_PASSWORD" -e 'select 1'
   plain: {probe: [mysqladmin, ping, -h, 127.0.0.1], volume: /var/lib/mysql}
+  root-only-file:
+    env: {MYSQL_ROOT_PASSWORD: "", MYSQL_ROOT_PASSWORD_FILE: /secret/pw}
+    files: {/secret/pw: secret}
+    fileMode: 0o400
+    check: mysql -h server -uroot -psecret -e 'select 1'
   lost-and-found: {image: "mysql:5.7", args: [--ignore-db-dir, lost+found]}
   native-password: {args: [--default-authentication-plugin=mysql_native_password]}
   native-password-plugin: {image: "mysql:8.4", args: [--mysql-native-password=ON]}

@@ -31,6 +31,7 @@ export async function execCommandLine(host: Host, argv: readonly string[], optio
 export function serverEntrypoint(
   server: string,
   dataDirectory?: (host: Host, argv: readonly string[]) => string,
+  fileVariables: readonly string[] = [],
 ): Behavior {
   return ([script = '', ...words]) =>
     (host) => {
@@ -44,9 +45,23 @@ export function serverEntrypoint(
         chownTree(fs, dataDirectory(host, argv))
       })
       return execCommandLine(host, argv, {
+        env: withFileVariables(host, fileVariables),
         fs: fs.with({ credentials: { ...fs.credentials, uid: serverId, gid: serverId, groups: [] } }),
       })
     }
+}
+
+/** Replaces each `NAME_FILE` with `NAME` while the script is still root, because the server's user may not be able to read the file. */
+function withFileVariables(host: Host, names: readonly string[]): Host['env'] {
+  const env = { ...host.env }
+  for (const name of names) {
+    const path = env[`${name}_FILE`]
+    const content = path ? host.fs.tryRead(path) : undefined
+    if (content === undefined) continue
+    env[name] ||= content.trimEnd()
+    delete env[`${name}_FILE`]
+  }
+  return env
 }
 
 function chownTree(fs: FileSystem, path: string): void {

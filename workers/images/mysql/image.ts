@@ -17,7 +17,13 @@ export const mysqlImage: ImageBehavior = {
     mysqld: lazyProgram(async () => (await import('./server.ts')).mysqld),
     gosu: lazyProgram(async () => (await import('../database/launchers.ts')).gosu),
     ...unsupportedPrograms('mysql_tzinfo_to_sql mysqldump mysqlimport mysqlsh'),
-    'docker-entrypoint.sh': serverEntrypoint('mysqld', (_host, argv) => directoryOf(argv)),
+    'docker-entrypoint.sh': serverEntrypoint('mysqld', (_host, argv) => directoryOf(argv), [
+      'MYSQL_ROOT_PASSWORD',
+      'MYSQL_ROOT_HOST',
+      'MYSQL_DATABASE',
+      'MYSQL_USER',
+      'MYSQL_PASSWORD',
+    ]),
   },
   files: {
     ...serverAccount('mysql', directoryOf([])),

@@ -24,7 +24,11 @@ export const postgresImage: ImageBehavior = {
     ...unsupportedPrograms(
       'dropdb dropuser initdb pg_basebackup pg_ctl pg_dump pg_dumpall pg_restore pgbench vacuumdb',
     ),
-    'docker-entrypoint.sh': serverEntrypoint('postgres', directoryOf),
+    'docker-entrypoint.sh': serverEntrypoint('postgres', directoryOf, [
+      'POSTGRES_PASSWORD',
+      'POSTGRES_USER',
+      'POSTGRES_DB',
+    ]),
   },
   files: {
     ...serverAccount('postgres', '/var/lib/postgresql'),
