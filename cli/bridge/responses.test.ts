@@ -63,3 +63,16 @@ it('takes YAML over HTTP as well', async () => {
   const { status, text } = await cluster.send('POST', configMaps, body, { 'content-type': 'application/yaml' })
   expect([status, (JSON.parse(text) as { data: object }).data]).toEqual([201, { a: '1' }])
 })
+
+it.each([
+  ['/api/v1/namespaces/kube-system/pods/etcd-control-plane/log', 'text/plain'],
+  ['/api/v1/nodes/control-plane/proxy/healthz', 'text/plain'],
+  ['/api/v1/nodes/control-plane/proxy/metrics', 'text/plain'],
+  ['/api/v1/nodes/control-plane/proxy/metrics/resource', 'text/plain'],
+  ['/api/v1/nodes/control-plane/proxy/configz', 'application/json'],
+  ['/readyz', 'text/plain'],
+  ['/metrics', 'text/plain'],
+])('serves %s as %s', async (path, type) => {
+  const { status, headers } = await cluster.send('GET', path)
+  expect([status, headers['content-type']]).toEqual([200, expect.stringContaining(type)])
+})

@@ -98,7 +98,11 @@ function containerLogs(
   let sent = 0
   const stream = cri.stream(request, {
     onResponse: (response) =>
-      exchange.respond(response.type === 'error' ? rejection(500, response.message) : ok(undefined)),
+      exchange.respond(
+        response.type === 'error'
+          ? rejection(500, response.message)
+          : { ...ok(undefined), headers: { 'content-type': 'text/plain' } },
+      ),
     onEvent: (event) => {
       if (event.type !== 'log' || sent >= limit) return
       const line = `${withTime ? `${nanoTime(event.atMs)} ` : ''}${event.text}\n`
@@ -262,7 +266,9 @@ function findPod(sources: ServerSources, namespace: string, name: string): Pod |
 }
 
 function ok(body: unknown) {
-  return { status: 200, headers: {}, body }
+  const headers: Record<string, string> =
+    typeof body === 'string' ? { 'content-type': 'text/plain; charset=utf-8' } : {}
+  return { status: 200, headers, body }
 }
 
 function rejection(status: number, message: string) {
