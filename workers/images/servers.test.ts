@@ -231,6 +231,13 @@ DELIMITER ;`,
     files: { '/etc/m.conf': 'net:\n  port: 27020\n  bindIp: localhost\n' },
     checks: { 'mongosh --port 27020 --eval "db.version()"': /^8/, 'mongosh $IP:27020': /ECONNREFUSED/ },
   },
+  'redis-supplied-aof': {
+    image: 'redis:6.0',
+    args: ['--dir', '/tmp', '--appendonly', 'yes'],
+    files: { '/tmp/appendonly.aof': '*3\r\n$3\r\nset\r\n$1\r\nk\r\n$1\r\nv\r\n' },
+    checks: { 'redis-cli ping': /PONG/ },
+    log: /\/tmp\/appendonly.aof has no effect/,
+  },
   'memcached-port': {
     image: 'memcached',
     args: ['-m', '64', '-vv', '--port=11212'],

@@ -1,12 +1,13 @@
-// memcached: it listens, and keeps keys with the commands of the Redis model.
+// memcached: its flags and listeners.
 import { getopt, OptionError, type Options } from '../../lib/flags/getopt.ts'
 import type { Host } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import type { Behavior } from '../behavior.ts'
 import { bind } from '../bind.ts'
-import { execute, showReply, type Values } from '../redis/commands.ts'
 import { stopOnTerminate } from '../serve.ts'
 import { exitWith, isPort, reportUnapplied } from '../server-flags.ts'
 import { imageVersion } from '../version.ts'
+import { type Items, respond } from './commands.ts'
 
 const optionSpec = {
   flags: `port|p= listen|l= version|V udp-port|U= unix-socket|s= unix-mask|a= enable-shutdown|A daemon|d enable-coredumps|r user|u=
@@ -47,8 +48,9 @@ function parse(host: Host, argv: readonly string[]): Options {
 
 export const memcached: Behavior = (argv, context) => async (host) => {
   const options = parse(host, argv)
-  if (options.has('V')) return host.stdio.stdout(`memcached ${imageVersion(context, '1.6.39')}\n`)
-  const values: Values = new Map(host.resume('memcached', () => [...values]))
+  const version = imageVersion(context, '1.6.39')
+  if (options.has('V')) return host.stdio.stdout(`memcached ${version}\n`)
+  const values: Items = new Map(host.resume('memcached', () => [...values]))
   stopOnTerminate(host)
   const names = options.given.map(([name]) => name).filter((name) => name !== 'port' && name !== 'listen')
   reportUnapplied(host, names)
@@ -56,7 +58,7 @@ export const memcached: Behavior = (argv, context) => async (host) => {
     const listeners = isPort(`${port}`)
       ? await bind(host, { port, addresses }, (exchange) => {
           const { line } = exchange.request
-          exchange.respond({ line: /^\s*(quit\s*)?$/.test(line) ? '' : showReply(execute(values, line, false), false) })
+          exchange.respond({ line: respond(values, line, version, () => reportNoEffect(host, 'The expiration time')) })
         })
       : 'Invalid argument'
     if (typeof listeners === 'string') exitWith(host, `failed to listen on TCP port ${port}: ${listeners}`, 71)

@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest'
-import { decodeReply, encodeReply, execute, showReply, valuesIn } from './commands.ts'
+import { commandWords, decodeReply, encodeReply, executeWords, showReply, type Values, valuesIn } from './commands.ts'
+
+const execute = (values: Values, line: string, isReplica: boolean) =>
+  executeWords(values, commandWords(line), isReplica)
 
 it('redis keeps texts, numbers and lists, and its client shows on a terminal which is which', () => {
   const values = new Map()

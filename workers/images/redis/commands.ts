@@ -37,10 +37,6 @@ export function commandWords(line: string): string[] {
   )
 }
 
-export function execute(values: Values, line: string, isFollower: boolean): Reply {
-  return executeWords(values, commandWords(line), isFollower)
-}
-
 export function executeWords(values: Values, words: readonly string[], isFollower: boolean): Reply {
   const [command = '', key = '', ...rest] = words
   const name = command.toUpperCase()

@@ -3,6 +3,7 @@
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import type { Timer } from '../../simulation/agenda.ts'
 import type { Host } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
 import { decodeCommands, encodeReply, executeWords, type Reply, type Values, valuesOf } from './commands.ts'
 
 const header = 'REDIS0012'
@@ -41,6 +42,9 @@ export class Persistence {
   /** Reads the keys at start-up. With `appendonly yes`, Redis ignores the snapshot. Returns a fatal error. */
   load(): string | undefined {
     const { fs } = this.#host
+    const singleFile = `${this.#setting('dir')}/${this.#setting('appendfilename')}`
+    if (this.isAppending && fs.tryRead(singleFile))
+      reportNoEffect(this.#host, `The append-only file ${singleFile}`, (message) => this.#log(`# ${message}`))
     const snapshot = fs.tryRead(this.isAppending ? this.#logPath('1.base.rdb') : this.#snapshotPath)
     if (snapshot === undefined) return this.isAppending ? this.rewriteLog() : undefined
     const values = snapshot.startsWith(header) ? valuesOf(snapshot.slice(header.length)) : undefined

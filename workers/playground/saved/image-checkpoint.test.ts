@@ -30,9 +30,9 @@ const states: Readonly<Record<string, State>> = {
     shows: /Total Requests: 2/,
   },
   memcached: {
-    act: "kubectl exec client -- sh -c 'echo set k v | nc @ 11211'",
+    act: 'kubectl exec client -- sh -c \'printf "set k 0 0 1\\r\\nv\\r\\n" | nc @ 11211\'',
     query: "kubectl exec client -- sh -c 'echo get k | nc @ 11211'",
-    shows: /^v$/,
+    shows: /^VALUE k 0 1.*\nv\b.*\nEND/,
   },
   redis: {
     act: 'kubectl exec redis -- redis-cli config set requirepass new',
