@@ -1,4 +1,5 @@
 // The pure parts of homework: links, the hand-in format, duplicates and the CSV. homework-replay.test.ts has the replays.
+import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { assignmentQuery, examItem, examOf, partsOf, readAssignment } from '../../lesson/homework/assignment.ts'
@@ -9,10 +10,11 @@ import { Duplicates } from '../../lesson/homework/duplicates.ts'
 import { type HandIn, handInFileName } from '../../lesson/homework/hand-in.ts'
 import { homeworkLimits } from '../../lesson/homework/limits.ts'
 import { omittedItems } from '../../lesson/homework/omitted-items.ts'
-import { unpackRuns } from '../../lesson/homework/packed-runs.ts'
+import { packRuns, unpackRuns } from '../../lesson/homework/packed-runs.ts'
 import { readHandIn } from '../../lesson/homework/read-hand-in.ts'
 import { summarize } from '../../lesson/homework/row-summary.ts'
 import { compareReleases, verdictOf, withVersionDoubt } from '../../lesson/homework/verdict.ts'
+import { sortKeys } from '../../workers/apimachinery/sort-keys.ts'
 import { homeworkLesson as lesson } from './testing/homework-lesson.ts'
 
 const step = {
@@ -161,6 +163,23 @@ describe('a hand-in', () => {
     expect(changes.map((change) => duplicates.add(submission(change))?.type)).toEqual([undefined, 'recording', 'name'])
   })
 
+  it.each([
+    ['another tab saved later', 0, 'recording', ['1.json', '0.json']],
+    ['was typed at other times', 1, undefined, ['', '']],
+  ])('is compared with a recording that %s', (_, delayMs, type, cells) => {
+    const saved = readHandIn('a.json', readFileSync('e2e/released/7d506bd/saved/Week-3-Student-1.hand-in.json'))
+    const runs = unpackRuns(saved.lessons[0]?.runs ?? '')
+    const later = runs.map(({ recording, ...run }) => {
+      const inputs = recording.inputs.map((one) => ({ ...one, atMs: one.atMs + delayMs }))
+      return { ...run, recording: { ...recording, inputs, untilMs: recording.untilMs + 1000 } }
+    })
+    const a = submission({ student: 'A', lessons: [{ ...work, runs: packRuns(runs) }] })
+    const b = submission({ student: 'B', lessons: [{ ...work, runs: packRuns(sortKeys(later) as typeof runs) }] }, 1)
+    expect(new Duplicates([a]).add(b)?.type).toBe(type)
+    const lines = classCsv(classTable([a, b], [copy]), new Map(), () => 'Step').split('\r\n', 3)
+    expect(lines.map((line) => line.split(',').at(-1))).toEqual(['Same recording as', ...cells])
+  })
+
   it('is compared with the earlier ones', () => {
     const duplicates = new Duplicates([submission({})])
     const changes = [
@@ -307,7 +326,7 @@ describe('the class table', () => {
     const [header, row] = classCsv(classTable([submission({ student })], [copy]), new Map(), () => 'Step').split('\r\n')
     expect(header).toMatch(/^\ufeffStudent,File,/)
     expect(row).toBe(
-      `${cell},0.json,${file.savedAt},3,,0,0,1,1,unverified (not replayed),wrong,1,0,0,0${','.repeat(14)},,1,not replayed`,
+      `${cell},0.json,${file.savedAt},3,,0,0,1,1,unverified (not replayed),wrong,1,0,0,0${','.repeat(14)},,1,not replayed,`,
     )
   })
 })

@@ -11,6 +11,7 @@ import {
   isPredictionRight,
   type Verifications,
 } from './class-table.ts'
+import { sharedRecordings } from './duplicates.ts'
 import { type Status, summarize } from './row-summary.ts'
 
 export type Separator = ',' | ';'
@@ -62,9 +63,10 @@ export function classCsv(table: ClassTable, verifications: Verifications, nameOf
     ...['Student', 'File', 'Saved at', 'Steps', 'Solved', 'Verified', 'Edited', 'Unverified'],
     ...(hasExam(table) ? ['Exam %'] : []),
     ...table.columns.flatMap((column, at) => (fields[at] ?? []).map(([heading]) => `${nameOf(column)}: ${heading}`)),
-    ...['Student ID', 'Claimed', 'Status'],
+    ...['Student ID', 'Claimed', 'Status', 'Same recording as'],
   ]
-  const rows = table.rows.map((row): Value[] => {
+  const shared = sharedRecordings(table.rows)
+  const rows = table.rows.map((row, index): Value[] => {
     const { steps, score, claimed, status, verified, edited, unverified, pending, examPercent } = summarize(
       table,
       row,
@@ -76,6 +78,7 @@ export function classCsv(table: ClassTable, verifications: Verifications, nameOf
       ...(hasExam(table) ? [examPercent] : []),
       ...row.cells.flatMap((cell, at) => (fields[at] ?? []).map(([, value]) => cell.step && value(cell))),
       ...[row.handIn.studentId, claimed, statuses[status]],
+      shared[index]?.map(({ fileName }) => fileName).join(', '),
     ]
   })
   return csvText([headings, ...rows], ',')

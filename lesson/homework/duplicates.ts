@@ -1,6 +1,10 @@
 // Finds hand-ins that repeat another. Two students can have the same name, so only an exact repeat is left out.
+
+import { canonicalJson } from '../../workers/apimachinery/json-value.ts'
+import { sha256 } from '../../workers/lib/hash.ts'
 import { groupOf, type Submission } from './class-table.ts'
-import type { HandIn } from './hand-in.ts'
+import type { HandIn, LessonWork } from './hand-in.ts'
+import { readableRuns } from './packed-runs.ts'
 
 export type Duplicate = {
   /**
@@ -28,13 +32,45 @@ export class Duplicates {
     const same = namesakes.find((other) => contentOf(other.handIn) === contentOf(handIn))
     if (same) return { type: 'file', of: same }
     this.#byGroup.set(groupOf(handIn), [...group, submission])
-    // Students with one seed who have only opened a lesson can have the same recording.
-    const runs = handIn.lessons.flatMap((work) => (work.steps.some(({ score }) => score > 0) && work.runs) || [])
+    const runs = fingerprintsOf(handIn)
     const original = runs.map((one) => this.#byRuns.get(one)).find((one) => one && !isSameStudent(one.handIn, handIn))
     for (const one of runs) if (!this.#byRuns.has(one)) this.#byRuns.set(one, submission)
     if (original) return { type: 'recording', of: original }
     return namesakes[0] && { type: 'name', of: namesakes[0] }
   }
+}
+
+/** For each hand-in, those of other students that have one of its recordings. */
+export function sharedRecordings(submissions: readonly Submission[]): Submission[][] {
+  return submissions.map(({ handIn }) => {
+    const own = new Set(fingerprintsOf(handIn))
+    return submissions.filter(
+      (other) => !isSameStudent(other.handIn, handIn) && fingerprintsOf(other.handIn).some((one) => own.has(one)),
+    )
+  })
+}
+
+const fingerprints = new WeakMap<HandIn, readonly string[]>()
+
+function fingerprintsOf(handIn: HandIn): readonly string[] {
+  const result = fingerprints.get(handIn) ?? handIn.lessons.flatMap(fingerprintsOfWork)
+  fingerprints.set(handIn, result)
+  return result
+}
+
+/** Two saves of a run differ in key order, end time and later checks, but have the same commands at the same times. */
+function fingerprintsOfWork({ steps, runs }: LessonWork): string[] {
+  // Students with one seed who have only opened a lesson can have the same recording.
+  if (!runs || !steps.some(({ score }) => score > 0)) return []
+  const typed = readableRuns(runs)
+    .slice(0, 1)
+    .flatMap(({ recording: { seed, inputs }, setUps }) => {
+      const own = inputs.filter(
+        (one, at) => one.type !== 'script' && !setUps.some(({ from, to }) => at >= from && at < to),
+      )
+      return own.length > 0 ? sha256(canonicalJson([seed, own])) : []
+    })
+  return [runs, ...typed]
 }
 
 function isSameStudent(a: HandIn, b: HandIn): boolean {

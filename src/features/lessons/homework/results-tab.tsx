@@ -59,6 +59,7 @@ export function ResultsTab(): ReactNode {
               {text.csv}
             </Button>
           )}
+          {table && <GradeBook table={table} />}
           {(table || messages.length > 0) && (
             <Button variant="quiet" onClick={() => void clearResults()}>
               {text.clear}
@@ -88,7 +89,6 @@ export function ResultsTab(): ReactNode {
           </p>
         ))}
       {table && <ResultsTable table={table} />}
-      {table && <GradeBook table={table} />}
       {table && <ClassStatistics table={table} />}
     </div>
   )
