@@ -207,6 +207,11 @@ it('leaves other tags of the sample image to stand-ins', async () => {
   await cluster.registerImage('example/shop:own', { ports: [80] })
   await run('kubectl run own --image=example/shop:own; kubectl run other --image=example/shop:v7; sleep 15')
   for (const pod of ['own', 'other']) expect(await run(`kubectl logs ${pod}`)).toContain('A stand-in runs in its place')
+  const warnings = await run('kubectl get events --field-selector reason=StandInUnknownTag --no-headers')
+  expect(warnings.trim()).toMatch(/^.*Warning.*pod\/other.*use example\/shop:does-not-exist\.$/)
+  expect(await run('kubectl run bad --image=example/shop:does-not-exist; sleep 10; kubectl get pods')).toMatch(
+    /bad +0\/1 +(ErrImagePull|ImagePullBackOff).*\nother +1\/1 +Running/,
+  )
 })
 
 it('fails a request if the shop cannot read its file or calls itself, and logs why', async () => {

@@ -51,6 +51,8 @@ export type ImageBehavior = {
   versionedFiles?(version: string): ImageFiles
   /** `image`: any command that it lacks is a stand-in. `scripts`: only the scripts that it is asked to run are. */
   readonly standIn?: 'image' | 'scripts'
+  /** The model covers only these tags, and runs a stand-in for the others. */
+  readonly modeledTags?: readonly string[]
   /** What the container uses when idle. */
   readonly memoryBytes: number
   readonly idleCpuMillis?: number

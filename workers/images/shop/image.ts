@@ -23,7 +23,16 @@ const maxQueueMs = 1500
 const shop: Behavior = (argv, context) => {
   const version = /:([^:/]+)$/.exec(context.image)?.[1] ?? ''
   const release = releases[version]
-  return release ? (host) => run(host, context, version, release) : standIn()(argv, context)
+  if (release) return (host) => run(host, context, version, release)
+  return (host) => {
+    // A copy under another name was tagged on purpose.
+    if (/^(docker\.io\/)?example\/shop(:|$)/.test(context.image))
+      context.warn(
+        'StandInUnknownTag',
+        `example/shop has only the tags 1, 2 and 3, so ${context.image} runs as a stand-in. To make the pull fail, use example/shop:does-not-exist.`,
+      )
+    return standIn()(argv, context)(host)
+  }
 }
 
 async function run(host: Host, context: ContainerContext, version: string, release: Release): Promise<number> {
@@ -127,6 +136,7 @@ function cpuQueue(host: Host, context: ContainerContext): () => number | undefin
 
 export const shopImage: ImageBehavior = {
   repositories: ['docker.io/example/shop'],
+  modeledTags: Object.keys(releases),
   userland: 'busybox',
   tools: ['curl'],
   // An image that the SDK registers under this name has the entrypoint of a stand-in.

@@ -45,7 +45,9 @@ function modelOf({ repository, config }: StoredImage): ImageBehavior {
 
 export function standInKind(image: StoredImage): ImageBehavior['standIn'] {
   const base = withoutLayers(image)
-  return !base.config.Labels?.[registeredLabel] && componentContents(base) ? undefined : modelOf(base).standIn
+  if (!base.config.Labels?.[registeredLabel] && componentContents(base)) return undefined
+  const model = modelOf(base)
+  return model.modeledTags?.every((tag) => !base.repoTags[0]?.endsWith(`:${tag}`)) ? 'image' : model.standIn
 }
 
 function withoutLayers({ base, ...image }: StoredImage): StoredImage {
