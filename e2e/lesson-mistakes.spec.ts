@@ -1,4 +1,4 @@
-import { exec, expect, test } from './visit.ts'
+import { exec, expect, setSpeed, test } from './visit.ts'
 
 test('a mistyped image is named, and the step can be tried again', async ({ page, troubles: _ }) => {
   await page.goto('?lesson=first-pod&seed=1')
@@ -30,4 +30,25 @@ test('a rejected Apply is explained, and trying again keeps the edit', async ({ 
   await expect(status).not.toContainText('has the unknown field')
   await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
   await expect.poll(() => exec(page, 'grep -q replicsa shop.yaml'), { timeout: 30_000 }).toBe(0)
+})
+
+test('a dropped flag is explained, and only a command that succeeds gets a tick', async ({ page, troubles: _ }) => {
+  const slow = { timeout: 90_000 }
+  await page.goto('?lesson=why-orchestration&seed=1')
+  const status = page.locator('.lesson-status')
+  const command = page.getByRole('button', { name: /^Run: kubectl create deployment/ })
+  await page.locator('.lesson-prediction button').first().click(slow)
+  await setSpeed(page, 10)
+  await exec(page, 'kubectl create deployment shop --image=example/shop:1')
+  await expect(status).toContainText('Expected: 4 Found: 1', slow)
+  await command.click()
+  await expect(status).toContainText('already exists', slow)
+  await expect(command).toHaveAttribute('title', 'Ended with an error')
+  await page.screenshot({ path: '/tmp/deadends/1.png' }) //SHOT
+  await page.locator('.lesson-footer').getByRole('button', { name: 'Try this step again' }).click()
+  await expect(page.locator('.lesson-obstacle')).toHaveCount(0)
+  await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', slow)
+  await command.click()
+  await expect(command.locator('.lucide-check')).toBeVisible(slow)
+  await expect(status).toContainText('The check passed.', slow)
 })

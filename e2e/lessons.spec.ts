@@ -91,7 +91,7 @@ test('a lesson opens from the first screen, asks for predictions, follows the cl
 
   await exec(page, 'kubectl run shop --image=nginx')
   await expect(pods(page, 'shop')).toHaveCount(1)
-  await choose(page, 'Reset this step')
+  await choose(page, 'Try this step again')
   await expect(pods(page, 'shop')).toHaveCount(0)
   await isReady(page)
   await button(page, /^Run: kubectl run shop/).click()
@@ -114,6 +114,9 @@ test('a lesson opens from the first screen, asks for predictions, follows the cl
   await expect(panel(page)).toContainText('The check passed.', { timeout: 60_000 })
   await next.click()
   await expect(panel(page)).toContainText('You have completed this lesson.')
+  await expect(panel(page)).toContainText('Your predictions: 2 of 3 right')
+  await expect(panel(page).locator('.lesson-up-next')).toBeVisible()
+  await expect(button(page, 'Hand in')).toHaveClass(/is-quiet/)
   await button(page, 'Lessons').click()
   await expect(button(page, /^Your first pod/)).toContainText('Completed')
   const download = page.waitForEvent('download')

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { LessonPage } from '../workers/contract/lesson.ts'
-import { deriveMistakes } from './derive-mistakes.ts'
+import { deriveDeadEnds, deriveMistakes } from './derive-mistakes.ts'
 
 const service =
   'metadata:\n  name: shop\nspec:\n  selector:\n    app: shop\n  ports:\n    - port: 80\n      targetPort: 8080\n'
@@ -18,6 +18,19 @@ it.each([
   ['twice', 'kubectl get pods', undefined],
 ])('gets the %s wrong in %j', (kind, solution, expected) => {
   expect(deriveMistakes({ solution } as LessonPage).find((one) => one.kind === kind)?.script).toBe(expected)
+})
+
+it.each([
+  ['flag', 'kubectl create deploy a --image=b --replicas=4', 'kubectl create deploy a --image=b'],
+  ['flag', 'kubectl drain a --force', 'kubectl drain a'],
+  ['flag', 'kubectl exec a -- rm --force', undefined],
+  ['flag', 'kubectl get pods --show-labels', undefined],
+  ['deleted', 'kubectl logs a', 'kubectl delete pod -A --field-selector metadata.name=a'],
+  ['directory', 'kubectl apply -f a.yaml', 'cd /tmp'],
+  ['directory', 'kubectl apply -f ~/a.yaml', undefined],
+])('derives the dead end "%s" of %j', (kind, solution, before) => {
+  const derived = deriveDeadEnds({ solution } as LessonPage, ['Pod/a']).find((one) => one.kind === kind)
+  expect(derived?.script).toBe(before && `${before}\n${solution}`)
 })
 
 it('makes mistakes in the solved file', () => {

@@ -3,13 +3,16 @@ import type { LessonPage } from '../workers/contract/lesson.ts'
 import { mayChange } from './command-effect.ts'
 
 export type DerivedMistake = {
-  readonly kind: 'image' | 'name' | 'label' | 'port' | 'twice'
+  readonly kind: 'image' | 'name' | 'label' | 'port' | 'twice' | 'flag' | 'deleted' | 'directory'
   /** What the learner types. */
   readonly script: string
   /** The editor's file, if the page has one. */
   readonly fileText: string | undefined
 }
 
+/** One line of a longer command cannot be repeated by itself. */
+const multiline = /<<|\\$|\bdo$|\bthen$/m
+const relativePath = /( -[fk] |> ?)(?!https?:)[\w.]|\b(docker|podman) build | \.\//
 const verbs = 'run|expose|scale|delete|label|taint|patch|drain|cordon|autoscale|set \\w+|rollout \\w+|create'
 /** Each pattern matches the word to get wrong. The first one that matches counts. */
 const targets = {
@@ -40,6 +43,33 @@ export function deriveMistakes({ solution: script, file }: LessonPage): DerivedM
   return repeated === undefined ? mistakes : [...mistakes, { kind: 'twice', script: repeated, fileText }]
 }
 
+/** Mistakes after which the learner follows the solution. `subjects` are the objects that the page needs, as `Kind/name`. */
+export function deriveDeadEnds({ solution, file }: LessonPage, subjects: readonly string[]): DerivedMistake[] {
+  if (solution === undefined) return []
+  const [kind, name] = subjects[0]?.split('/') ?? []
+  const scripts = [
+    ['flag', withDroppedFlag(solution)],
+    ['deleted', kind && `kubectl delete ${kind.toLowerCase()} -A --field-selector metadata.name=${name}\n${solution}`],
+    ['directory', relativePath.test(solution) && `cd /tmp\n${solution}`],
+  ] as const
+  return scripts.flatMap(([kind, script]) => (script ? { kind, script, fileText: file?.solution ?? file?.text } : []))
+}
+
+/** Runs the first change that has a long flag without its last one, and then as it is written. */
+function withDroppedFlag(script: string): string | undefined {
+  if (multiline.test(script)) return undefined
+  const lines = script.split('\n')
+  for (const [index, line] of lines.entries()) {
+    const flag = line
+      .split(/ -- |["'|;&$]/)[0]
+      ?.match(/ --[a-z][\w-]*(=\S+|(?= -|$))/g)
+      ?.at(-1)
+    if (flag && `${line} `.includes(`${flag} `) && mayChange(line))
+      return lines.toSpliced(index, 0, line.replace(flag, '')).join('\n')
+  }
+  return undefined
+}
+
 function withTypo(text: string, patterns: readonly RegExp[]): string | undefined {
   const pattern = patterns.find((one) => one.test(text))
   return pattern && text.replace(pattern, (word) => (/^\d+$/.test(word) ? `${Number(word) + 1}` : word[0] + word))
@@ -49,7 +79,6 @@ function withRepeatedCommand(script: string): string | undefined {
   const lines = script.trimEnd().split('\n')
   const index = lines.findIndex(mayChange)
   if (index < 0) return undefined
-  // One line of a longer command cannot be repeated by itself.
-  const isMultiline = /<<|\\$|\bdo$|\bthen$/m.test(script)
+  const isMultiline = multiline.test(script)
   return (isMultiline ? [...lines, ...lines] : lines.toSpliced(index, 0, lines[index] ?? '')).join('\n')
 }

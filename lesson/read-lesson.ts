@@ -15,6 +15,7 @@ import {
   readComparison,
   readExpectation,
   readFile,
+  readGoal,
   readPrediction,
   readQuiz,
   readSpeed,
@@ -27,7 +28,7 @@ import { parseViewName, unknownViewMessage } from './view-name.ts'
 const lessonKeys =
   'title description minutes revision introduces topology workers login host user troubleshooting domain exams weight docs variables captions intro steps finish'
 const pageKeys =
-  'title fault solution alternatives wrong hints quiz predict proof expect focus view speed moment captions traffic editor compare notes explanation'
+  'title fault solution alternatives wrong hints quiz predict proof expect goals focus view speed moment captions traffic editor compare notes explanation'
 /** The keys that 0.2.0 rejects. A lesson with one of them was written for checks that repeat. */
 const repeatingKeys =
   'revision host exams weight docs alternatives predict proof view speed traffic editor compare'.split(' ')
@@ -188,6 +189,7 @@ function readPage(
     comparison: ours.get('compare').optional((one) => readComparison(reader, one, view)),
     proof: script('proof'),
     expectation: ours.get('expect').optional(readExpectation),
+    goals: ours.get('goals').optional((list) => list.items().map((one) => readGoal(reader, one))),
     notes: markdown('notes'),
     explanation: markdown('explanation'),
   }

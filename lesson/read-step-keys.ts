@@ -1,6 +1,6 @@
 // The structured keys of a page: questions, traffic, the editor's file and the comparison.
 import type { TrafficFault } from '../workers/contract/fault.ts'
-import type { Expectation, LessonFile, LessonPage, Quiz } from '../workers/contract/lesson.ts'
+import type { Expectation, GoalField, LessonFile, LessonPage, Quiz } from '../workers/contract/lesson.ts'
 import type { JsonField } from './json-field.ts'
 import { baseName } from './lesson-files.ts'
 import type { LessonReader } from './lesson-reader.ts'
@@ -87,6 +87,23 @@ export function readSpeed(field: JsonField): LessonPage['speed'] {
   return typeof value === 'number' && value >= 0.1 && value <= 30
     ? value
     : field.fail('must be "auto" or a number from 0.1 to 30')
+}
+
+export function readGoal(reader: LessonReader, field: JsonField): GoalField {
+  field.only('goal', 'object', 'namespace', 'field', 'expected')
+  const object = reader.string(field.get('object'))
+  if (!/^[A-Z]\w*\/[^\s/]+$/.test(object))
+    field.get('object').fail('must be a kind and a name, such as Deployment/shop')
+  const path = reader.string(field.get('field'))
+  if (!/^\.?[\w-]+(\.[\w-]+|\[\d+\])*$/.test(path))
+    field.get('field').fail('must be a path, such as spec.containers[0].image')
+  return {
+    goal: reader.string(field.get('goal')),
+    object,
+    namespace: field.get('namespace').optional((one) => reader.string(one)) ?? 'default',
+    path: path.match(/[\w-]+/g) ?? [],
+    expected: reader.label(field.get('expected')),
+  }
 }
 
 export function readExpectation(field: JsonField): Expectation {

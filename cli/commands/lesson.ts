@@ -13,7 +13,8 @@ Usage:
   wheelhouse lesson test [DIR...] [flags]  Play each lesson in or below DIR (default: the built-in lessons)
 
 A lesson passes if its set-up succeeds and each check fails before the solution and passes after it.
-Each solution is also played with a wrong image, name, label and port, and with a command run twice.
+Each solution is also played with a wrong image, name, label and port, with a command run twice,
+and after a dropped flag, a deleted object and a change of directory.
 Exits with 1 if a lesson does not pass.
 
 Flags:
@@ -23,6 +24,8 @@ Flags:
   --quick      Play only each page's solution, without its alternatives and wrong solutions
   --skip-derived
                Do not play the mistakes that are derived from the solutions
+  --skip-dead-ends
+               Of those, leave out the dropped flag, the deleted object and the change of directory
   --verbose    Print the learner's terminal, and how each derived mistake ends, to standard error
   --allow-download HOST
                Let lessons fetch real files from this host over HTTPS; repeatable`,
@@ -32,6 +35,7 @@ Flags:
     seeds: '1',
     quick: false,
     'skip-derived': false,
+    'skip-dead-ends': false,
     verbose: false,
     'allow-download': '',
   },
@@ -54,7 +58,8 @@ async function test(directories: readonly string[], flags: Flags, io: Io): Promi
   const [first, count] = [flags.integer('seed', 0), flags.integer('seeds', 1, 1000)]
   const { builtInLessons, testDirectory } = await import('../lessons/test-directory.ts')
   const downloader = allowDownloads(flags.list('allow-download'))
-  const depth = flags.has('quick') ? 'solutions' : flags.has('skip-derived') ? 'authored' : 'derived'
+  const derived = flags.has('skip-dead-ends') ? 'derived' : 'dead-ends'
+  const depth = flags.has('quick') ? 'solutions' : flags.has('skip-derived') ? 'authored' : derived
   let exitCode = 0
   for (const lesson of (directories.length > 0 ? directories : [builtInLessons]).flatMap((root) => lessonsIn(root))) {
     let seed = first

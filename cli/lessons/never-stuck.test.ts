@@ -69,6 +69,27 @@ it('offers the previous step at once if its edited file causes the problem', asy
   expect(learner.state.obstacles[1]).toMatchObject({ problems: [{ cause: 'image-pull' }], earlierPage: 0 })
 })
 
+it('explains a dropped flag, another directory and a deleted object', async () => {
+  const [create, apply] = ['kubectl create configmap web --from-literal=a=b', 'kubectl apply -f a.yaml']
+  const goals = [{ goal: 'Set', object: 'ConfigMap/web', field: 'data.a', expected: 'b' }]
+  const step = { goals, solution: `${create}\n${apply}`, fault: 'kubectl create secret generic db' }
+  const learner = await SimulatedLearner.begin(
+    lessonWith(step, 'kubectl get secret db && false; check Set'),
+    nodePlatform,
+  )
+  await learner.enter(0)
+  const deadEndAfter = async (script: string) => {
+    await learner.type(script)
+    await learner.check(0)
+    return learner.state.obstacles[0]?.deadEnd
+  }
+  expect(await deadEndAfter(`kubectl create configmap web\n${create}`)).toMatchObject({ type: 'command', line: create })
+  expect(await deadEndAfter(`kubectl patch configmap web -p '{"data":{"a":"c"}}'`)).toBeUndefined()
+  expect(learner.state.results[0]?.conditions[0]?.values).toEqual({ expected: { en: 'b' }, found: 'c' })
+  expect(await deadEndAfter(`cd /tmp\n${apply}`)).toMatchObject({ type: 'directory', directory: '/tmp' })
+  expect(await deadEndAfter(`kubectl delete secret db\n${apply}`)).toEqual({ type: 'missing', object: 'Secret/db' })
+})
+
 it('warns about a problem that shows for only a few seconds before the pass', async () => {
   const script = "kubectl get pod web --no-headers | grep -Eq ' (1[5-9]|[2-9][0-9])s$'; eventually Ages"
   const lesson = lessonWith({ solution: `(sleep 3; ${solution.replace('web', 'bad')}:none) & ${solution}` }, script)

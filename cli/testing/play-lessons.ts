@@ -8,7 +8,7 @@ export const sampleLessons = ['first-pod', 'services', 'service-without-endpoint
 /** Declares a test for each lesson, and plays them in one process per core. */
 export function playLessons(
   lessons: readonly { readonly id: string; readonly directory: string }[],
-  flags: readonly ('--quick' | '--skip-derived')[] = [],
+  flags: readonly ('--quick' | '--skip-derived' | '--skip-dead-ends')[] = ['--skip-dead-ends'],
 ): void {
   describe('playing', () => {
     let reports: ReadonlyMap<string, unknown>

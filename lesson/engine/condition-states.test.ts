@@ -5,6 +5,9 @@ import { conditionStates } from './condition-states.ts'
 it.each([
   ['ce', '', 'open open'],
   ['ce', 'hasActed isSettling', 'open open'],
+  ['c', 'hasActed isSettling', 'waiting'],
+  ['c', 'hasActed isSettling needsLearner', 'open'],
+  ['Ce', 'hasActed needsLearner', 'met waiting'],
   ['Cee', '', 'met waiting open'],
   ['CEc', 'hasActed', 'met met open'],
   ['e', '', 'open'],

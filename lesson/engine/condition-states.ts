@@ -14,6 +14,8 @@ type Situation = {
   readonly isAsked: boolean
   /** Waiting will not help. */
   readonly isBlocked?: boolean
+  /** Only a command can meet the first unmet condition, or nothing that the learner did has changed the cluster. */
+  readonly needsLearner?: boolean
 }
 
 /** Whether the first unmet condition is up to the cluster. */
@@ -28,7 +30,7 @@ export function conditionStates(result: CheckResult, situation: Situation): Cond
   // A script that names what it waits for needs no guess from the cluster's activity.
   const isWaiting = conditions.some(({ isEventual }) => isEventual)
     ? waitsForCluster(result, situation.hasActed)
-    : situation.isSettling
+    : situation.isSettling && !situation.needsLearner
   return conditions.map(({ isMet }, index) => {
     if (isMet) return 'met'
     if ((isWaiting || (situation.isStalled && situation.hasActed)) && !mistakes && !situation.isBlocked)

@@ -3,6 +3,7 @@ import type { LessonPage } from '../../workers/contract/lesson.ts'
 import type { RecordedInput } from '../../workers/contract/recording.ts'
 import { mayChange } from '../command-effect.ts'
 import { shellQuote } from '../shell-quote.ts'
+import { hasCommand } from './step-commands.ts'
 
 export function isChange(input: RecordedInput): boolean {
   if (input.type === 'exec') return mayChange(input.line)
@@ -15,7 +16,7 @@ export function isChange(input: RecordedInput): boolean {
 /** A change that is none of a page's own commands. */
 export function isOwnChange(input: RecordedInput, page: LessonPage | undefined): boolean {
   const line = input.type === 'exec' ? input.line : input.type === 'stdin' ? input.text : undefined
-  const isGiven = line && [page?.foreground, page?.solution, page?.commands].some((text) => text?.includes(line.trim()))
+  const isGiven = line && [page?.foreground, page?.solution, page?.commands].some((text) => hasCommand(text, line))
   return !isGiven && isChange(input)
 }
 

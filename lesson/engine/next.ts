@@ -5,7 +5,15 @@ import { isTeaching } from '../lesson-kind.ts'
 import { type Attempt, changeEntry, type Entry, forgetFrom } from './attempt.ts'
 import { branchPoint, isOwnChange } from './learner-inputs.ts'
 import { findObstacle } from './obstacle.ts'
-import { activityOf, type Effect, type LessonEvent, type LessonState, type Run, type Step } from './protocol.ts'
+import {
+  activityOf,
+  type Effect,
+  type LessonEvent,
+  type LessonState,
+  type Obstacle,
+  type Run,
+  type Step,
+} from './protocol.ts'
 import { checkEffect, reconcile, startPage } from './reconcile.ts'
 import { stage } from './stage.ts'
 import { abandonFrom, addDiagnoses } from './step-history.ts'
@@ -177,7 +185,7 @@ function record(lesson: Lesson, state: LessonState, run: Run, page: number, resu
   if (attempt.passed.includes(page)) return step({})
   // A check that cannot run here must not block the way on.
   if (!result.isPassed && !result.needs) {
-    const isNewMistake = (result.mistakes ?? obstacle) && !(state.results[page]?.mistakes ?? state.obstacles[page])
+    const isNewMistake = isMistake(result, obstacle) && !isMistake(state.results[page], state.obstacles[page])
     return step({
       ...addDiagnoses(attempt, page, result, obstacle),
       ...(isNewMistake && { mistakes: countOne(attempt.mistakes, page) }),
@@ -192,6 +200,12 @@ function record(lesson: Lesson, state: LessonState, run: Run, page: number, resu
     },
     [{ type: 'passed', page }],
   )
+}
+
+/** A missing object is no mistake yet, because the learner may be about to create it again. */
+function isMistake(result: CheckResult | undefined, obstacle: Obstacle | undefined): boolean {
+  const isOnlyMissing = obstacle?.type === 'dead-end' && obstacle.deadEnd?.type === 'missing'
+  return result?.mistakes !== undefined || (obstacle !== undefined && !isOnlyMissing)
 }
 
 /** The set-up's problems may take a while to show. Whatever appears before the learner's first change is not theirs. */

@@ -4,6 +4,7 @@ import type { Problem } from '../../workers/contract/problems.ts'
 import { isDiagnosis } from '../lesson-kind.ts'
 import type { Attempt } from './attempt.ts'
 import { waitsForCluster } from './condition-states.ts'
+import { findDeadEnd } from './dead-end.ts'
 import { hasActed, isChange, isOwnChange, isOwnEdit } from './learner-inputs.ts'
 import type { Obstacle, Run } from './protocol.ts'
 
@@ -49,7 +50,19 @@ export function findObstacle(
     file !== page.file?.name &&
     !isDiagnosis(lesson, index) &&
     unexpectedProblems(page, result, []).some(({ source }) => source?.file === file)
-  const earlierPage = isInherited || attempt.shown?.includes(index) ? suspect : undefined
+  const hasOwnChange = inputs
+    .slice(start.inputCount)
+    .some((input) => isOwnChange(input, page) || isOwnEdit(input, page))
+  const deadEnd = findDeadEnd(lesson, index, result, {
+    subjects: start.subjects ?? [],
+    hasDeviated: hasOwnChange || suspect !== undefined,
+    isIdle: waitedMs >= repairMs || shown?.deadEnd?.type === 'missing',
+    isWaiting,
+  })
+  const earlierPage =
+    isInherited || (deadEnd?.type === 'command' && !hasOwnChange) || attempt.shown?.includes(index)
+      ? suspect
+      : undefined
   const last = own.at(-1)
   const hasSolutionFailed =
     last?.type === 'exec' && (last.result ?? 0) !== 0 && page.solution?.trim().endsWith(last.line.trim()) === true
@@ -68,12 +81,14 @@ export function findObstacle(
     inputCount,
     maySkip: isWaiting && (type === 'overdue' || inputs.slice(inputCount).some(isChange)),
   })
+  if (deadEnd && (caused.length === 0 || isDiagnosis(lesson, index)))
+    return { ...obstacle('dead-end', []), deadEnd, maySkip: false }
   // An imported scenario does not say whether its task is a diagnosis.
   if (isDiagnosis(lesson, index) || !lesson.isNative) {
     if (isWaiting && caused.length > 0 && waitedMs >= repairMs) return obstacle('problem', [])
     return isStuck ? obstacle('overdue', []) : undefined
   }
-  if (caused.length > 0) return obstacle('problem', caused)
+  if (caused.length > 0) return { ...obstacle('problem', caused), ...(deadEnd && { deadEnd }) }
   return isStuck ? obstacle('overdue', unexpectedProblems(page, result, [])) : undefined
 }
 

@@ -8,9 +8,18 @@ import type { Attempt, Mark } from './attempt.ts'
 /** What the engine may know of the cluster. */
 export type Run = { readonly inputs: readonly RecordedInput[]; readonly nowMs: number }
 
+/** Why the page's own commands no longer work. */
+export type DeadEnd =
+  /** `object` is `Kind/name`. */
+  | { readonly type: 'missing'; readonly object: string }
+  | { readonly type: 'command'; readonly line: string; readonly error: string }
+  | { readonly type: 'directory'; readonly line: string; readonly error: string; readonly directory: string }
+
 export type Obstacle = {
   /** `problem`: the learner has caused one that the page does not expect. `overdue`: the check has waited for too long. */
-  readonly type: 'problem' | 'overdue'
+  readonly type: 'problem' | 'overdue' | 'dead-end'
+  /** Always set for the type `dead-end`. It can also be the cause of a problem. */
+  readonly deadEnd?: DeadEnd
   /** The reasons to show. There are none where finding them is the task. */
   readonly problems: readonly Problem[]
   /** If Show me has not helped: the page to repeat, because this one may lack what that should have left. */

@@ -39,6 +39,17 @@ export type LessonFile = {
   readonly solution: string | undefined
 }
 
+/** The field that a goal depends on. It is shown beside the expected value, and does not affect the check. */
+export type GoalField = {
+  /** The English text of a condition. */
+  readonly goal: string
+  /** `Kind/name` */
+  readonly object: string
+  readonly namespace: string
+  readonly path: readonly string[]
+  readonly expected: Localized
+}
+
 /** What belongs to a page's solution, although it looks like a learner who is stuck. */
 export type Expectation = {
   /** Causes of the problems query that the page provokes on purpose. */
@@ -85,6 +96,7 @@ export type LessonPage = {
   /** Run only by `lesson test`, to prove the prediction's answer and the text's claims. */
   readonly proof: LessonScript | undefined
   readonly expectation?: Expectation | undefined
+  readonly goals?: readonly GoalField[] | undefined
   readonly notes: LessonText | undefined
   readonly explanation: LessonText | undefined
 }
@@ -149,6 +161,17 @@ export type SetUpResult = {
   readonly readyAtMs: number
   /** IDs of the problems that the learner did not cause. */
   readonly knownProblems?: readonly string[]
+  /** The existing objects that the page needs, as `Kind/name`. */
+  readonly subjects?: readonly string[]
+}
+
+export type TypedCommand = { readonly line: string; readonly outcome: 'succeeded' | 'failed' | 'unfinished' }
+
+export type ObservedCommand = TypedCommand & {
+  /** The end of its output, if it failed. */
+  readonly output: string
+  /** The working directory after it, as a prompt shows it. */
+  readonly directory: string
 }
 
 export type Condition = {
@@ -157,6 +180,8 @@ export type Condition = {
   readonly weight: number
   /** The cluster meets it by itself once the earlier conditions hold. */
   readonly isEventual?: true
+  /** For an unmet condition that has a `GoalField`, if the object has that field. */
+  readonly values?: { readonly expected: Localized; readonly found: string }
 }
 
 export type CheckResult = {
@@ -175,6 +200,8 @@ export type CheckResult = {
   readonly needs?: readonly string[]
   /** The cluster's problems when a check that did not pass ended. Absent in an exam's tasks. */
   readonly problems?: readonly Problem[]
+  /** The page's commands and existing subjects when a check that did not pass began. Absent in an exam's tasks. */
+  readonly observed?: { readonly commands: readonly ObservedCommand[]; readonly subjects: readonly string[] }
 }
 
 export type LessonApi = {
@@ -193,6 +220,8 @@ export type LessonApi = {
   ): Promise<CheckResult>
   /** Runs the check once, at the pace at which the cluster is playing. */
   pollPage(lesson: Lesson, page: number, sinceMs: number): Promise<CheckResult>
+  /** The commands typed since a virtual time, oldest first. */
+  observeCommands(sinceMs: number): Promise<readonly ObservedCommand[]>
   /** Writes a file to the home directory on the lesson's machine. */
   writeLessonFile(lesson: Lesson, name: string, text: string): Promise<void>
 }

@@ -5,6 +5,7 @@ import type { Playground } from '../playground/playground.ts'
 import { conditionMarker as marker } from '../well-known/condition-marker.ts'
 import { checkPrelude } from './check-prelude.ts'
 import { advance, runHidden, virtualNow } from './hidden-script.ts'
+import { existingSubjects, goalValues, observeCommands } from './observe-page.ts'
 import { plainText } from './plain-text.ts'
 
 const timeoutMs = 300_000
@@ -67,10 +68,23 @@ async function checkOnce(
   sinceMs: number,
   keepsPace: boolean,
 ): Promise<CheckResult> {
+  const verify = verifyOf(lesson, index)
+  if (!explainsChecks(lesson, index)) return runCheck(playground, lesson, verify, sinceMs, keepsPace)
+  const page = lesson.pages[index]
   // Read first: a problem that appears while the script runs may be the very state that the script waits for.
-  const problems = explainsChecks(lesson, index) ? await playground.problems() : []
-  const result = await runCheck(playground, lesson, verifyOf(lesson, index), sinceMs, keepsPace)
-  return problems.length > 0 && !result.isPassed ? { ...result, problems } : result
+  const problems = await playground.problems()
+  const observed = {
+    commands: await observeCommands(playground, sinceMs),
+    subjects: existingSubjects(playground, page),
+  }
+  const valuesByGoal = goalValues(playground, page)
+  const result = await runCheck(playground, lesson, verify, sinceMs, keepsPace)
+  if (result.isPassed) return result
+  const conditions = result.conditions.map((condition) => {
+    const values = valuesByGoal.get(condition.text.en)
+    return values && !condition.isMet ? { ...condition, values } : condition
+  })
+  return { ...result, conditions, ...(lesson.isNative && { observed }), ...(problems.length > 0 && { problems }) }
 }
 
 export async function runCheck(

@@ -1,9 +1,10 @@
 // The functions and variables that a check can use. They become part of the recorded script, so it gets only those that it names.
 import { shellQuote } from '../../lesson/shell-quote.ts'
+import type { TypedCommand } from '../contract/lesson.ts'
 import type { Playground } from '../playground/playground.ts'
 import { conditionMarker } from '../well-known/condition-marker.ts'
 import { virtualNow } from './hidden-script.ts'
-import { type TypedCommand, typedCommands } from './typed-commands.ts'
+import { typedCommands } from './typed-commands.ts'
 
 /** The span of RECENTLY_FAILED and RECENTLY_SUCCEEDED. */
 const recentMs = 5000

@@ -6,6 +6,7 @@ import type { Lesson, LessonScript, SetUpProblem, SetUpResult } from '../contrac
 import type { Playground } from '../playground/playground.ts'
 import { accountScript, handOverScript, laptopScript } from './exam-hosts.ts'
 import { advance, runHidden, type ScriptOptions, virtualNow } from './hidden-script.ts'
+import { existingSubjects } from './observe-page.ts'
 import { snapshotScript } from './script-helpers.ts'
 
 const rootShell = `echo 'alias k=kubectl' >> ~/.bashrc
@@ -65,8 +66,15 @@ export async function setUpPage(playground: Playground, lesson: Lesson, index: n
   if (user) await run({ name: 'backend', text: handOverScript(user) })
   if (snapshot) await run({ name: 'snapshot', text: snapshot })
   const knownProblems = explainsChecks(lesson, index) ? (await playground.problems()).map(({ id }) => id) : []
+  const subjects = explainsChecks(lesson, index) ? existingSubjects(playground, page) : []
   const readyAtMs = await virtualNow(playground)
-  return { problems, faultAtMs, readyAtMs, ...(knownProblems.length > 0 && { knownProblems }) }
+  return {
+    problems,
+    faultAtMs,
+    readyAtMs,
+    ...(knownProblems.length > 0 && { knownProblems }),
+    ...(subjects.length > 0 && { subjects }),
+  }
 }
 
 export async function writeLessonFile(

@@ -1,4 +1,5 @@
 // Plays a lesson from start to end as a learner who follows its solutions.
+import { deriveDeadEnds, deriveMistakes } from '../../lesson/derive-mistakes.ts'
 import { explainsChecks } from '../../lesson/engine/obstacle.ts'
 import { isDiagnosis } from '../../lesson/lesson-kind.ts'
 import { repeatedChoice } from '../../lesson/quiz.ts'
@@ -33,8 +34,8 @@ const patienceMs = { plain: 126_000, eventual: maxWaitMs.eventual }
 /** After a wrong solution. */
 const settlingMs = 30_000
 
-/** Each adds to the one before: the solutions; the lesson's alternatives and wrong solutions; derived mistakes. */
-export type TestDepth = 'solutions' | 'authored' | 'derived'
+/** Each adds to the one before: the solutions; the lesson's alternatives and wrong solutions; derived typos; derived dead ends. */
+export type TestDepth = 'solutions' | 'authored' | 'derived' | 'dead-ends'
 
 export async function testLesson(
   lesson: Lesson,
@@ -86,6 +87,9 @@ export async function testLesson(
       const isSolved = result && (result.isPassed || (isComplete && !result.needs)) ? result.isPassed : null
       if (result?.needs) report(cannotCheck(result.needs))
       after.push(isSolved)
+      for (const { goal } of page.goals ?? [])
+        if (isSolved && !result?.conditions.some(({ text }) => text.en === goal))
+          report(`goals names "${goal}", which is not a condition of the check`)
       if (result && isSolved === false) {
         report(`the check fails after the solution: ${unmet(result)}`)
         if (!lesson.isNative) problems.push(...lines)
@@ -100,10 +104,14 @@ export async function testLesson(
     if (!lesson.repeatsChecks || !explainsChecks(lesson, index) || after.at(-1) !== true) continue
     for (const line of await findFalseAlarms(learner, page, isDiagnosis(lesson, index)))
       warnings.push(`${name}: ${line}`)
-    for (const one of depth === 'derived' ? await tryMistakes(learner, page) : []) {
+    for (const one of depth === 'authored' ? [] : await tryMistakes(learner, page, deriveMistakes(page))) {
       derived.push({ ...one, page: name })
       if (one.outcome === 'waiting') report(`the check waits without end after the derived mistake "${one.kind}"`)
     }
+    if (depth !== 'dead-ends') continue
+    // These never fail a lesson, because the learner can always start the step again.
+    const deadEnds = deriveDeadEnds(page, learner.state.attempt.entries[index]?.result?.subjects ?? [])
+    for (const one of await tryMistakes(learner, page, deadEnds)) derived.push({ ...one, page: name })
   }
   // The reader rejects a quiz that could pass without an answer.
   const hasQuiz = lesson.pages.some(({ quizzes }) => quizzes.length > 0)

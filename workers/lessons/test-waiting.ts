@@ -1,6 +1,6 @@
 // Tests what a page says while its check waits: nothing to a learner who is right, and something to one who is not.
 import { mayChange } from '../../lesson/command-effect.ts'
-import { type DerivedMistake, deriveMistakes } from '../../lesson/derive-mistakes.ts'
+import type { DerivedMistake } from '../../lesson/derive-mistakes.ts'
 import { waitsForCluster } from '../../lesson/engine/condition-states.ts'
 import { defaultWaitMs, unexpectedProblems } from '../../lesson/engine/obstacle.ts'
 import type { LessonPage } from '../contract/lesson.ts'
@@ -61,9 +61,13 @@ export async function findFalseAlarms(
   ]
 }
 
-export async function tryMistakes(solved: SimulatedLearner, page: LessonPage): Promise<MistakeOutcome[]> {
+export async function tryMistakes(
+  solved: SimulatedLearner,
+  page: LessonPage,
+  mistakes: readonly DerivedMistake[],
+): Promise<MistakeOutcome[]> {
   const outcomes: MistakeOutcome[] = []
-  for (const { kind, script, fileText } of deriveMistakes(page)) {
+  for (const { kind, script, fileText } of mistakes) {
     const learner = await solved.retried()
     if (page.file && fileText !== undefined) await learner.write(page.file.name, fileText)
     await learner.type(script)
@@ -78,7 +82,8 @@ async function outcomeOf(learner: SimulatedLearner, page: LessonPage): Promise<M
     const result = await learner.check(0)
     const obstacle = learner.state.obstacles[learner.state.attempt.page]
     if (result.isPassed || result.needs) return 'pass'
-    if (result.mistakes || obstacle?.type === 'problem' || obstacle?.problems.length) return 'reason'
+    if (result.mistakes || obstacle?.deadEnd || obstacle?.type === 'problem' || obstacle?.problems.length)
+      return 'reason'
     if (obstacle) return 'overdue'
     if (!waitsForCluster(result, true)) return 'open goal'
   }

@@ -1,21 +1,23 @@
 // The commands that a learner has typed, in any terminal tab and at any prompt, and how each ended.
+import type { TypedCommand } from '../contract/lesson.ts'
 import type { RecordedInput } from '../contract/recording.ts'
 
-export type TypedCommand = { readonly line: string; readonly outcome: 'succeeded' | 'failed' | 'unfinished' }
+/** `input` is the command's last line. */
+type RecordedCommand = TypedCommand & { readonly input: Extract<RecordedInput, { type: 'exec' | 'stdin' }> }
 
 /** These run until Ctrl-C, so they succeed by not failing at once. */
 const follows = /\s(-w|--watch|--follow)\b|\b(logs|tail|journalctl)\s(.*\s)?-f\b/
 const followStartMs = 1000
 const interrupted = 130
 
-export function typedCommands(inputs: readonly RecordedInput[], sinceMs: number, nowMs: number): TypedCommand[] {
-  const commands: TypedCommand[] = []
+export function typedCommands(inputs: readonly RecordedInput[], sinceMs: number, nowMs: number): RecordedCommand[] {
+  const commands: RecordedCommand[] = []
   let continued = ''
   for (const input of inputs) {
     if (input.atMs < sinceMs || (input.type !== 'exec' && input.type !== 'stdin')) continue
     const line = continued + (input.type === 'exec' ? input.line : input.text).replace(/\n$/, '').replaceAll('\\\n', '')
     continued = line.endsWith('\\') ? line.slice(0, -1) : ''
-    if (continued === '') commands.push({ line, outcome: outcomeOf(line, input.result, nowMs - input.atMs) })
+    if (continued === '') commands.push({ input, line, outcome: outcomeOf(line, input.result, nowMs - input.atMs) })
   }
   return commands
 }

@@ -5,6 +5,7 @@
 // run.
 
 import { expandHistory } from '../../recording/history-expansion.ts'
+import type { KubeObject } from '../apimachinery/object.ts'
 import { Cluster } from '../cluster/cluster.ts'
 import type { CauseStep, Why } from '../contract/causes.ts'
 import type { ClusterApi } from '../contract/cluster-api.ts'
@@ -28,6 +29,7 @@ import type { ViewName, ViewResult } from '../contract/view-models/view-result.t
 import type { WalkthroughMove, WalkthroughView } from '../contract/walkthrough.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
 import type { TraceListener } from '../simulation/trace.ts'
+import { CommandLog } from './command-log.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
 import type { OutsideHandlers } from './outside-client.ts'
 import { AwaitedInputs, isAction } from './playback/awaited-inputs.ts'
@@ -47,6 +49,7 @@ import type { ViewContext } from './views/view-context.ts'
 export class Playground implements ClusterApi {
   /** How `start` opens its run. A standby replaces it. */
   openRun = openRun
+  readonly commandLog = new CommandLog()
   readonly #surroundings: Surroundings
   #speed: Speed = 1
   #isPlaying = false
@@ -97,7 +100,10 @@ export class Playground implements ClusterApi {
         return new (await laptop).Laptop(
           cluster,
           namesIn(this.#running().projector),
-          (output) => time.print({ ...output, atMs: time.headMs }),
+          (output) => {
+            this.commandLog.add(output, cluster.simulation.agenda.nowMs)
+            time.print({ ...output, atMs: time.headMs })
+          },
           shells,
         )
       },
@@ -360,6 +366,11 @@ export class Playground implements ClusterApi {
   /** The machine that registered as this Node. */
   machineOfNode(node: string): string {
     return this.#running().projector.shown.renamed.get(node) ?? node
+  }
+
+  /** The current objects, even while the past is shown. */
+  get liveObjects(): KubeObject[] {
+    return [...(this.#projector?.live.values() ?? [])].map(({ object }) => object)
   }
 
   get inputs(): Recording['inputs'] {

@@ -1,7 +1,7 @@
 // Every lesson loads this, so the dialog and its text load on demand.
 
 import { Send } from 'lucide-react'
-import { lazy, type ReactNode, useState } from 'react'
+import { lazy, type ReactNode, useEffect, useState } from 'react'
 import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { isEmbedded } from '../../../state/lessons/lesson.ts'
@@ -34,9 +34,19 @@ export function useHandIn(): { readonly open: () => Promise<void>; readonly dial
 
 export function HandInButton(): ReactNode {
   const { open, dialog } = useHandIn()
+  const { key = '', seed } = usePlayer(({ attempt }) => attempt) ?? {}
+  const [isAssigned, setIsAssigned] = useState(false)
+  useEffect(() => {
+    assignedSeed(key, seed).then((assigned) => setIsAssigned(assigned !== undefined), reportError)
+  }, [key, seed])
   return (
     <div className="lesson-row">
-      <Button icon={<Send />} onClick={() => void open()}>
+      <Button
+        variant={isAssigned ? 'primary' : 'quiet'}
+        size={isAssigned ? 'medium' : 'small'}
+        icon={<Send />}
+        onClick={() => void open()}
+      >
         {useText(lessonText).homework.handIn}
       </Button>
       {dialog}

@@ -14,10 +14,12 @@ type Props = {
   readonly states?: readonly ConditionState[]
   /** Shown after the condition that is being waited for. */
   readonly waiting?: ReactNode
+  /** Shows what each open goal expects and finds. */
+  readonly showsValues?: boolean
 }
 
 /** What a check found. */
-export function Conditions({ result, states, waiting }: Props): ReactNode {
+export function Conditions({ result, states, waiting, showsValues }: Props): ReactNode {
   const text = useText(lessonText).player
   const localize = useLocalize()
   return (
@@ -30,7 +32,19 @@ export function Conditions({ result, states, waiting }: Props): ReactNode {
             return (
               <li key={index} className={`is-${state}`}>
                 <Icon role="img" aria-label={text[state]} />
-                <span>{localize(condition.text)}</span>
+                <span>
+                  {localize(condition.text)}
+                  {showsValues && condition.values && (
+                    <small className="lesson-values">
+                      <span>
+                        {text.expected}: {localize(condition.values.expected)}
+                      </span>{' '}
+                      <span>
+                        {text.found}: <code>{condition.values.found}</code>
+                      </span>
+                    </small>
+                  )}
+                </span>
                 {state === 'waiting' && waiting}
               </li>
             )

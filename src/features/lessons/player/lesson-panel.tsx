@@ -2,6 +2,7 @@ import {
   Check,
   Ellipsis,
   Eye,
+  FileX,
   Library,
   LogOut,
   PencilLine,
@@ -32,7 +33,7 @@ import { isImported } from '../sources/library.ts'
 import { startTalk } from '../talk/start-talk.ts'
 import { useLocalize } from '../text/localize.ts'
 import { ChangedNotice } from './changed-notice.tsx'
-import { openPage, resetPage, reveal } from './page-actions.ts'
+import { openPage, resetPage, reveal, tryAgain } from './page-actions.ts'
 import { PageBody, type PageProps } from './page-body.tsx'
 import { openCatalog, PageFooter } from './page-footer.tsx'
 import { leaveLesson, startLesson } from './player.ts'
@@ -156,7 +157,8 @@ function LessonMenu(): ReactNode {
   const isReady = lesson && attempt && activity === 'idle' && !isModelAnswer
   const items = [
     attempt?.isConcealed && item(text.reveal, <Eye />, reveal),
-    isReady && item(text.reset, <RotateCcw />, () => resetPage()),
+    isReady && item(text.tryAgain, <RotateCcw />, tryAgain),
+    isReady && lesson.pages[attempt.page]?.file && item(text.reset, <FileX />, () => resetPage()),
     isReady &&
       attempt.page < lesson.pages.length - 1 &&
       item(text.skip, <SkipForward />, () => openPage(attempt.page + 1)),

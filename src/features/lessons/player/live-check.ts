@@ -1,4 +1,5 @@
 // Repeats a page's check while the learner works. Each run is a recorded input, so an idle page runs few.
+import { isChange } from '../../../../lesson/engine/learner-inputs.ts'
 import { wantsRepeatedCheck } from '../../../../lesson/engine/next.ts'
 import type { LessonEvent } from '../../../../lesson/engine/protocol.ts'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
@@ -25,6 +26,7 @@ export function startLiveCheck(
   if (!lesson.repeatsChecks) return () => undefined
   let isStopped = false
   let isRunning = false
+  let hasChanged = false
   let last = { atMs: Number.NEGATIVE_INFINITY, wallMs: 0 }
   let inputMs = Number.NEGATIVE_INFINITY
   let change = { pods: '', atMs: currentCluster().nowMs }
@@ -48,7 +50,7 @@ export function startLiveCheck(
     if (nowMs - last.atMs < Math.min(gapMs.max, Math.max(gapMs.min, quietMs / 10))) return
     isRunning = true
     // A walkthrough holds virtual time, and with it the check.
-    const timer = setTimeout(() => isWanted() && markStalled(true), stalledMs)
+    const timer = setTimeout(() => isWanted() && markStalled(hasChanged), stalledMs)
     // The learner may go back in time or reset the step meanwhile. A later run then follows.
     const result = await lessonApi()
       .pollPage(lesson, page, sinceMs)
@@ -63,11 +65,13 @@ export function startLiveCheck(
   }
   const stops = [
     onFrame((cluster) => void poll(cluster)),
-    onInput(() => {
+    onInput((input) => {
       inputMs = currentCluster().nowMs
       // A story holds the time shown, and the check must not wait for that.
       last = { atMs: Number.NEGATIVE_INFINITY, wallMs: performance.now() }
-      noteLearnerInput()
+      const isChanging = isChange({ ...input, atMs: inputMs })
+      hasChanged ||= isChanging
+      noteLearnerInput(isChanging && input.type !== 'exec' && input.type !== 'stdin')
     }),
   ]
   void poll(currentCluster())

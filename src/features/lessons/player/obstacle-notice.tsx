@@ -1,11 +1,12 @@
 import { History, RotateCcw } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { Obstacle } from '../../../../lesson/engine/protocol.ts'
+import type { DeadEnd, Obstacle } from '../../../../lesson/engine/protocol.ts'
 import type { Localized } from '../../../../workers/contract/lesson.ts'
 import type { Problem } from '../../../../workers/contract/problems.ts'
 import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
+import { CodeAction } from '../text/code-action.tsx'
 import { useLocalize } from '../text/localize.ts'
 import { Markdown } from '../text/markdown.tsx'
 import { resetPage, tryAgain } from './page-actions.ts'
@@ -25,13 +26,18 @@ export function ObstacleNotice({ mistakes, obstacle, skip }: Props): ReactNode {
   const earlier = obstacle?.earlierPage
   const problems = obstacle?.problems.slice(0, maxProblems) ?? []
   return (
-    <div className="lesson-box lesson-obstacle is-danger">
+    <div
+      className={`lesson-box lesson-obstacle ${obstacle?.type === 'dead-end' && !mistakes ? 'is-warning' : 'is-danger'}`}
+    >
       {mistakes?.map((mistake) => <Markdown key={mistake.en} text={mistake} />) ?? (
         <>
+          {obstacle?.deadEnd && <DeadEndReason deadEnd={obstacle.deadEnd} />}
           {problems.map((problem) => (
             <Reason key={problem.id} problem={problem} />
           ))}
-          {(problems.length === 0 || obstacle?.type === 'overdue') && <p>{text.waitingWillNotHelp}</p>}
+          {!obstacle?.deadEnd && (problems.length === 0 || obstacle?.type === 'overdue') && (
+            <p>{text.waitingWillNotHelp}</p>
+          )}
         </>
       )}
       {earlier !== undefined && <p>{text.needsEarlierStep}</p>}
@@ -47,6 +53,26 @@ export function ObstacleNotice({ mistakes, obstacle, skip }: Props): ReactNode {
         {obstacle?.maySkip && !mistakes && skip}
       </div>
     </div>
+  )
+}
+
+function DeadEndReason({ deadEnd }: { readonly deadEnd: DeadEnd }): ReactNode {
+  const text = useText(lessonText).player
+  if (deadEnd.type === 'missing') return <p>{text.objectIsGone(deadEnd.object)}</p>
+  return (
+    <>
+      {deadEnd.type === 'command' ? (
+        <p>{text.commandFailed}</p>
+      ) : (
+        <p className="markdown">
+          {text.wrongDirectory(deadEnd.directory)}{' '}
+          <CodeAction block={{ code: 'cd ~', language: '', action: 'exec', isInline: true }} />
+        </p>
+      )}
+      <code className="lesson-output" title={deadEnd.line}>
+        {deadEnd.error}
+      </code>
+    </>
   )
 }
 

@@ -14,6 +14,7 @@ import { useIsModelAnswer } from '../review/model-answer.ts'
 import { PlayModelAnswer, Review } from '../review/review.tsx'
 import { Markdown } from '../text/markdown.tsx'
 import { FileExcerpt } from './file-excerpt.tsx'
+import { LessonEnding } from './lesson-ending.tsx'
 import { firstChangeMs, replay } from './page-actions.ts'
 import { usePlayer } from './player-store.ts'
 import { PredictionForm, PredictionResult } from './prediction.tsx'
@@ -102,6 +103,9 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
       )}
       {!isReview && index === lesson.pages.length - 1 && solvedCount(lesson, attempt) === lesson.pages.length && (
         <p className="lesson-complete">{text.complete}</p>
+      )}
+      {isTeaching(lesson) && isDone && index === lesson.pages.length - 1 && (
+        <LessonEnding lesson={lesson} attempt={attempt} />
       )}
       {!isReview && !isModelAnswer && isDone && index === lesson.pages.length - 1 && <HandInButton />}
     </>

@@ -1,6 +1,5 @@
-import { ArrowDown, ArrowRight, Lightbulb, ListChecks, Play } from 'lucide-react'
-import { type ReactNode, useEffect } from 'react'
-import { lessonAfter } from '../../../../lesson/catalog.ts'
+import { ArrowDown, ArrowRight, Lightbulb, ListChecks, Play, RotateCcw } from 'lucide-react'
+import type { ReactNode } from 'react'
 import { isPredicting, isSolved } from '../../../../lesson/engine/attempt.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { isTeaching } from '../../../../lesson/lesson-kind.ts'
@@ -9,19 +8,21 @@ import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { openOverlay } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
+import { IconButton } from '../../../ui/icon-button.tsx'
 import { selectCatalogTab } from '../catalog/catalog-store.ts'
 import { showProblem } from '../catalog/open-source.ts'
-import { isImported, loadSiteCatalog, useLibrary } from '../sources/library.ts'
-import { check, openPage, showHint, showSolution } from './page-actions.ts'
+import { isImported } from '../sources/library.ts'
+import { check, openPage, showHint, showSolution, tryAgain } from './page-actions.ts'
 import type { PageProps } from './page-body.tsx'
 import { startLesson } from './player.ts'
 import { usePlayer } from './player-store.ts'
+import { useNextLesson } from './use-next-lesson.ts'
 
 export function PageFooter({ lesson, attempt, page }: PageProps): ReactNode {
   const text = useText(lessonText)
   const { another } = useText(incidentText)
   const activity = usePlayer((player) => player.activity)
-  const nextKey = useNextLesson(attempt.key)
+  const nextKey = useNextLesson(attempt.key)?.key
   const index = attempt.page
   const isDone = isSolved(lesson, attempt, index)
   const hintsLeft = page.hints.length - (attempt.hints[index] ?? 0)
@@ -57,6 +58,9 @@ export function PageFooter({ lesson, attempt, page }: PageProps): ReactNode {
           {text.player.showMe}
         </Button>
       )}
+      {isUnchecked && !isAsking && !attempt.exam && (
+        <IconButton label={text.player.tryAgain} icon={<RotateCcw />} onClick={() => void tryAgain()} />
+      )}
       {isAsking && (
         <Button variant="quiet" icon={<ArrowDown />} onClick={showOpenQuestion}>
           {text.player.predictFirst}
@@ -81,14 +85,4 @@ function showOpenQuestion(): void {
 export function openCatalog(tab: string): void {
   selectCatalogTab(tab)
   openOverlay('lessons')
-}
-
-function useNextLesson(key: string): string | undefined {
-  const { site = [], imports } = useLibrary()
-  useEffect(() => void loadSiteCatalog().catch(() => undefined), [])
-  for (const sections of [site, ...imports.map((one) => one.sections)]) {
-    const next = lessonAfter(sections, key)
-    if (next) return next.key
-  }
-  return undefined
 }

@@ -15,7 +15,9 @@ export type Player = Omit<LessonState, 'attempt'> & {
   readonly activity: Activity
   /** The learner has done something on the open page. */
   readonly hasActed: boolean
-  /** The cluster is still reacting to it. */
+  /** That includes a change without the terminal, such as powering off a machine. */
+  readonly hasChangedInPage: boolean
+  /** The cluster is still reacting. */
   readonly isSettling: boolean
   /** The latest check cannot finish, because virtual time is being held. */
   readonly isStalled: boolean
@@ -35,6 +37,7 @@ export const noPlayer: Player = {
   isOpening: false,
   activity: 'idle',
   hasActed: false,
+  hasChangedInPage: false,
   isSettling: false,
   isStalled: false,
   isOutdated: false,
@@ -60,8 +63,8 @@ export function markStalled(isStalled: boolean): void {
   usePlayer.setState({ isStalled })
 }
 
-export function noteLearnerInput(): void {
-  usePlayer.setState({ hasActed: true, isSettling: true })
+export function noteLearnerInput(isChangeInPage: boolean): void {
+  usePlayer.setState({ hasActed: true, isSettling: true, ...(isChangeInPage && { hasChangedInPage: true }) })
 }
 
 export function showPlayerError(error: string): void {
@@ -101,7 +104,7 @@ export function closePlayer(): void {
 }
 
 export function resetPageActivity(hasActed: boolean): void {
-  usePlayer.setState({ hasActed, isSettling: false, isStalled: false })
+  usePlayer.setState({ hasActed, hasChangedInPage: false, isSettling: false, isStalled: false })
 }
 
 export function detachEngine(): void {

@@ -55,7 +55,7 @@ export function PredictionResult({ prediction, choice }: Props): ReactNode {
       <strong>
         {isRight ? <CircleCheck aria-hidden="true" /> : <Lightbulb aria-hidden="true" />}
         <span>
-          {isRight ? text.asPredicted : choice === undefined ? text.outcome : text.notAsPredicted}{' '}
+          <small>{isRight ? text.asPredicted : choice === undefined ? text.outcome : text.notAsPredicted}</small>{' '}
           {happened && <Markdown text={happened} isInline />}
         </span>
       </strong>

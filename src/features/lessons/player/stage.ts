@@ -23,7 +23,9 @@ export function enterPage(
   if (!page) return
   const inputCount = usePlayer.getState().attempt?.entries[index]?.result?.inputCount ?? 0
   resetPageActivity(hasActed(snapshot().inputs, inputCount))
-  showView(page.view)
+  // The closing page keeps the picture of what the learner has built.
+  const keepsView = page.type === 'finish' && !usePlayer.getState().attempt?.isTalk
+  showView(page.view ?? (keepsView ? lesson.pages[index - 1]?.view : undefined))
   // The worker may be replaced meanwhile, and the page is then entered again.
   if (lesson.isNative) void pacePage(index).catch(() => undefined)
   if (page.file) openFile(lesson, page.file)

@@ -1,7 +1,9 @@
 import { Circle, CircleCheck, FastForward } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { mayChange } from '../../../../lesson/command-effect.ts'
 import { hasOpenQuestion, isPredicting } from '../../../../lesson/engine/attempt.ts'
 import { conditionStates } from '../../../../lesson/engine/condition-states.ts'
+import { needsCommand } from '../../../../lesson/engine/step-commands.ts'
 import { isTeaching } from '../../../../lesson/lesson-kind.ts'
 import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
@@ -15,14 +17,26 @@ import { usePlayer } from './player-store.ts'
 /** Whatever stands between the learner and Next. It does not scroll with the text. */
 export function StepStatus({ lesson, attempt, page }: PageProps): ReactNode {
   const text = useText(lessonText).player
-  const { results, obstacles, hasActed, isSettling, isStalled, activity } = usePlayer()
+  const { results, obstacles, hasActed, hasChangedInPage, isSettling, isStalled, activity } = usePlayer()
   const result = results[attempt.page]
   const obstacle = obstacles[attempt.page]
   const isPassed = attempt.passed.includes(attempt.page)
   const isAsked = !isTeaching(lesson)
   const isShown = result && (!isPredicting(lesson, attempt) || obstacle) && (!result.isPassed || result.needs)
+  const goal = result?.conditions.find(({ isMet }) => !isMet)
+  const commands = result?.observed?.commands ?? []
+  const hasTypedChange = commands.some(({ line, outcome }) => outcome !== 'failed' && mayChange(line))
+  const hasChanged = hasTypedChange || hasChangedInPage
+  const needsLearner = !isAsked && (!hasChanged || (goal !== undefined && needsCommand(page, goal)))
   const states = result
-    ? conditionStates(result, { hasActed, isStalled, isSettling, isAsked, isBlocked: obstacle !== undefined })
+    ? conditionStates(result, {
+        hasActed,
+        isStalled,
+        isSettling,
+        isAsked,
+        needsLearner,
+        isBlocked: obstacle !== undefined,
+      })
     : []
   const isWaiting = states.includes('waiting') || (states.length === 0 && isSettling && !result?.mistakes && !obstacle)
   const skip = (
@@ -41,8 +55,13 @@ export function StepStatus({ lesson, attempt, page }: PageProps): ReactNode {
           {(result.mistakes || obstacle) && (
             <ObstacleNotice mistakes={result.mistakes} obstacle={obstacle} skip={skip} />
           )}
-          {!result.mistakes && obstacle?.type !== 'problem' && (
-            <Conditions result={isAsked ? result : { ...result, detail: '' }} states={states} waiting={skip} />
+          {!result.mistakes && obstacle?.type !== 'problem' && obstacle?.deadEnd?.type !== 'missing' && (
+            <Conditions
+              result={isAsked ? result : { ...result, detail: '' }}
+              states={states}
+              waiting={skip}
+              showsValues={hasChanged || isAsked}
+            />
           )}
         </>
       )}

@@ -1,4 +1,4 @@
-import { Check, Copy, Eye, Play } from 'lucide-react'
+import { Check, CircleAlert, Copy, Eye, Play } from 'lucide-react'
 import { Fragment, type ReactNode, useEffect, useState } from 'react'
 import { type CodeBlock, isExecutable } from '../../../../lesson/code-blocks.ts'
 import { lessonText } from '../../../i18n/bundled/lessons.ts'
@@ -10,6 +10,7 @@ import { viewLabel } from '../../../state/views/view-label.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { copyText } from '../../../ui/copy-text.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
+import { useBlockOutcome } from './use-block-outcome.ts'
 
 const feedbackMs = 1500
 
@@ -24,7 +25,7 @@ export function CodeAction({ block, isQuiet = false }: Props): ReactNode {
   const text = useText(lessonText).player
   const labels = useText('views')
   const [isCopied, setIsCopied] = useState(false)
-  const [hasRun, setHasRun] = useState(false)
+  const { outcome, follow } = useBlockOutcome(block.code)
   useEffect(() => {
     const timer = isCopied ? setTimeout(() => setIsCopied(false), feedbackMs) : undefined
     return () => clearTimeout(timer)
@@ -32,15 +33,16 @@ export function CodeAction({ block, isQuiet = false }: Props): ReactNode {
   const { code, action, isInline } = block
   const copy = (): void => void copyText(code).then(() => setIsCopied(true), reportError)
   const run = (): void => {
+    follow()
     // The command may read the file that the learner has just edited.
     void useLessonFile
       .getState()
       .save()
       .then(() => typeInTerminal(code, action?.includes('interrupt')))
-    setHasRun(true)
   }
   const copyIcon = isCopied ? <Check /> : <Copy />
-  const runIcon = hasRun ? <Check /> : <Play />
+  const runIcon = outcome === 'unfinished' ? <Play /> : outcome === 'failed' ? <CircleAlert /> : <Check />
+  const title = outcome === 'failed' ? text.endedWithError : undefined
   const isRun = isExecutable(block)
   if (isInline && action === 'view')
     return (
@@ -56,6 +58,7 @@ export function CodeAction({ block, isQuiet = false }: Props): ReactNode {
         type="button"
         className={classNames('code-span', isQuiet && 'is-quiet', isCopied && 'is-copied')}
         aria-label={`${isRun ? text.run : text.copy}: ${code}`}
+        title={title}
         onClick={isRun ? run : copy}
       >
         <code>{code}</code>
@@ -67,7 +70,13 @@ export function CodeAction({ block, isQuiet = false }: Props): ReactNode {
   return (
     <span className={isIndented ? 'code-block is-indented' : 'code-block'}>
       {isRun ? (
-        <button type="button" className="code-block-run" aria-label={`${text.run}: ${code}`} onClick={run}>
+        <button
+          type="button"
+          className="code-block-run"
+          aria-label={`${text.run}: ${code}`}
+          title={title}
+          onClick={run}
+        >
           {runIcon}
           <code>{withWholeFlags(code)}</code>
         </button>

@@ -1,0 +1,79 @@
+// Finds the mistakes that break nothing in the cluster, but keep the step's own commands from working.
+// Invariant: a learner who has typed only the lesson's commands is never at a dead end, because many of those fail on purpose.
+import type { CheckResult, Lesson, LessonPage, ObservedCommand } from '../../workers/contract/lesson.ts'
+import { mayChange } from '../command-effect.ts'
+import type { DeadEnd } from './protocol.ts'
+import { hasCommand, isMatchedBy } from './step-commands.ts'
+
+type Situation = {
+  /** The objects that the page needs and began with. */
+  readonly subjects: readonly string[]
+  /** The learner has changed something in their own way, on this page or an earlier one. */
+  readonly hasDeviated: boolean
+  /** The last change is old enough that the learner is not in the middle of replacing an object. */
+  readonly isIdle: boolean
+  readonly isWaiting: boolean
+}
+
+// A program reports its errors only as text.
+const notFound = /\(NotFound\)/
+const alreadyExists = /\(AlreadyExists\)|" already exists/
+const missingPath = /no such file or directory|path .* (does not exist|not found)/i
+
+export function findDeadEnd(
+  { pages }: Lesson,
+  index: number,
+  { observed, conditions }: CheckResult,
+  { subjects, hasDeviated, isIdle, isWaiting }: Situation,
+): DeadEnd | undefined {
+  const page = pages[index]
+  if (!page || !observed) return undefined
+  const { commands } = observed
+  const isGiven = (line: string): boolean => hasCommand(page.commands, line) || hasCommand(page.solution, line)
+  const lastChange = commands.findLastIndex(({ line, outcome }) => outcome !== 'failed' && mayChange(line))
+  // A command that has also succeeded was only repeated, or tried too early.
+  const failuresFrom = (start: number): ObservedCommand[] =>
+    commands
+      .slice(start)
+      .filter(({ line, outcome }) => outcome === 'failed' && isGiven(line))
+      .filter(({ line }) => !commands.some((other) => other.outcome === 'succeeded' && hasCommand(line, other.line)))
+
+  const object = subjects.find((subject) => !observed.subjects.includes(subject))
+  const hasDeleted = commands.some(({ line }) => /\b(delete|del|drain|uninstall)\b/.test(line) && !isGiven(line))
+  if (object && hasDeleted && (isIdle || failuresFrom(lastChange + 1).length > 0)) return { type: 'missing', object }
+
+  const directory = commands.findLast(({ outcome }) => outcome !== 'unfinished')?.directory ?? '~'
+  if (directory !== '~' && !pages.slice(0, index + 1).some(leavesHome)) {
+    const local = failuresFrom(0).filter((one) => one.directory === directory && !/\b(exec|ssh)\b/.test(one.line))
+    const failure = unexpectedFailure(page, local, missingPath)
+    if (failure) return { type: 'directory', directory, ...failure }
+  }
+
+  if (!hasDeviated || isWaiting) return undefined
+  // A later change may be the repair, and an existing object that meets a goal may be the right one.
+  const recent = failuresFrom(lastChange + 1)
+  const failure =
+    unexpectedFailure(page, recent, notFound) ??
+    (conditions.some(({ isMet }) => isMet) ? undefined : unexpectedFailure(page, recent, alreadyExists))
+  return failure && { type: 'command', ...failure }
+}
+
+function leavesHome({ foreground, commands, solution, text }: LessonPage): boolean {
+  return /\b(cd|pushd|su|sudo -s|exec -it)\b/.test([foreground, commands, solution, text.en].join('\n'))
+}
+
+/** A page expects a failure if its check accepts it, or if its text names the error. */
+function unexpectedFailure(
+  page: LessonPage,
+  failures: readonly ObservedCommand[],
+  pattern: RegExp,
+): { readonly line: string; readonly error: string } | undefined {
+  const squeeze = (text: string): string => text.toLowerCase().replace(/\W/g, '')
+  const prose = squeeze(`${page.text.en} ${page.explanation?.en ?? ''}`)
+  for (const { line, output } of failures) {
+    const error = output.split('\n').find((one) => pattern.test(one))
+    if (error === undefined || isMatchedBy('ran', page, line) || isMatchedBy('ran_failed', page, line)) continue
+    if (!prose.includes(squeeze(pattern.exec(error)?.[0] ?? ''))) return { line, error: error.trim() }
+  }
+  return undefined
+}

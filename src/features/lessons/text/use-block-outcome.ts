@@ -1,0 +1,51 @@
+import { useEffect, useRef, useState } from 'react'
+import { type BlockOutcome, blockOutcome } from '../../../../lesson/engine/step-commands.ts'
+import { lessonApi } from '../../../bridge/commands.ts'
+import { currentCluster, onFrame } from '../../../state/cluster/cluster-store.ts'
+import { usePlayback } from '../../../state/time/playback.ts'
+import { usePlayer } from '../player/player-store.ts'
+
+const throttleMs = 300
+
+/** How the latest run of a code block has ended. Call `follow` just before the block is typed. */
+export function useBlockOutcome(code: string): { readonly outcome: BlockOutcome; readonly follow: () => void } {
+  const [outcome, setOutcome] = useState<BlockOutcome>('unfinished')
+  const stop = useRef<() => void>(undefined)
+  useEffect(() => () => stop.current?.(), [])
+  const follow = (): void => {
+    stop.current?.()
+    setOutcome('unfinished')
+    stop.current = onBlockEnd(code, setOutcome)
+  }
+  // Behind an obstacle, a command may fail for another reason than the intended one.
+  const isBlocked = usePlayer(({ attempt, obstacles }) => obstacles[attempt?.page ?? -1] !== undefined)
+  return { outcome: outcome === 'failed-as-intended' && isBlocked ? 'failed' : outcome, follow }
+}
+
+/** Returns the function that cancels it. */
+function onBlockEnd(code: string, listener: (outcome: BlockOutcome) => void): () => void {
+  const { lesson, attempt } = usePlayer.getState()
+  const sinceMs = currentCluster().nowMs
+  const query = async () => lessonApi().observeCommands(sinceMs)
+  // A query fails while the worker is being replaced. Acting in the past discards the later commands.
+  const earlier = usePlayback.getState().isPast ? Promise.resolve([]) : query().catch(() => [])
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let isStopped = false
+  const update = async (): Promise<void> => {
+    timer = undefined
+    const commands = (await query().catch(() => [])).slice((await earlier).length)
+    const outcome = blockOutcome(lesson?.pages[attempt?.page ?? -1], code, commands)
+    if (isStopped || outcome === 'unfinished') return
+    stop()
+    listener(outcome)
+  }
+  const unsubscribe = onFrame(() => {
+    timer ??= setTimeout(() => void update(), throttleMs)
+  })
+  const stop = (): void => {
+    isStopped = true
+    clearTimeout(timer)
+    unsubscribe()
+  }
+  return stop
+}

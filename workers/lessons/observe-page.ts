@@ -1,0 +1,42 @@
+// What the engine needs to explain a check that does not pass. These queries run no script, so they never change the run.
+import { needsObject } from '../../lesson/engine/step-subjects.ts'
+import type { Condition, LessonPage, ObservedCommand } from '../contract/lesson.ts'
+import type { Playground } from '../playground/playground.ts'
+import { virtualNow } from './hidden-script.ts'
+import { plainText } from './plain-text.ts'
+import { typedCommands } from './typed-commands.ts'
+
+export async function observeCommands(playground: Playground, sinceMs: number): Promise<ObservedCommand[]> {
+  return typedCommands(playground.inputs, sinceMs, await virtualNow(playground)).map(({ input, line, outcome }) => {
+    const logged = playground.commandLog.find(input.type === 'exec' ? input.line : input.text, input.atMs)
+    // A command that opens a shell, such as ssh, has succeeded once that shell prompts.
+    const hasPrompted = outcome === 'unfinished' && logged?.directory !== undefined
+    return {
+      line,
+      outcome: hasPrompted ? 'succeeded' : outcome,
+      output: outcome === 'failed' ? plainText(logged?.output ?? '') : '',
+      directory: logged?.directory ?? '~',
+    }
+  })
+}
+
+/** As `Kind/name`. An object with an owner is left out, because its controller replaces it. */
+export function existingSubjects({ liveObjects }: Playground, page: LessonPage | undefined): string[] {
+  return liveObjects.flatMap(({ kind = '', metadata: { name, ownerReferences } }) =>
+    page && !ownerReferences?.length && needsObject(page, kind, name) ? `${kind}/${name}` : [],
+  )
+}
+
+/** The expected and the current value of each goal, by its English text. */
+export function goalValues(playground: Playground, page: LessonPage | undefined): Map<string, Condition['values']> {
+  const values = new Map<string, Condition['values']>()
+  for (const { goal, object, namespace, path, expected } of page?.goals ?? []) {
+    let value: unknown = playground.liveObjects.find(
+      ({ kind, metadata }) => `${kind}/${metadata.name}` === object && (metadata.namespace ?? namespace) === namespace,
+    )
+    for (const key of path) value = (value as Record<string, unknown> | undefined)?.[key]
+    if (value !== undefined)
+      values.set(goal, { expected, found: typeof value === 'string' ? value : JSON.stringify(value) })
+  }
+  return values
+}
