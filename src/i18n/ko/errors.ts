@@ -16,5 +16,5 @@ export function plainError(message: unknown): string {
     return `${probes[probed.probe]} 프로브가 실패했습니다. ${probed.detail === 'refused' ? '포트가 닫혀 있습니다' : `응답 코드는 ${probed.detail}입니다`}.`
   const failure = pullFailureOf(message)
   if (!failure || failure.cause === 'other') return withoutRpcStatus(message)
-  return `${failure.image} 이미지를 내려받지 못했습니다. ${causes[failure.cause]}.`
+  return `${failure.image} 이미지를 가져오지 못했습니다. ${causes[failure.cause]}.`
 }

@@ -41,7 +41,7 @@ export const explanation: typeof english = {
       busy === '' ? '변경 사항을 지켜보고 있습니다. 큐에 쌓인 작업은 없습니다.' : `작업 중인 컨트롤러: ${busy}`,
     pods: (pods) => `이 노드에서 파드 ${pods}개를 실행하고 있습니다.`,
     runtime: (containers, isPulling) =>
-      `컨테이너 ${containers}개를 ${isPulling ? '관리하며 이미지를 내려받고' : '관리하고'} 있습니다.`,
+      `컨테이너 ${containers}개를 ${isPulling ? '관리하며 이미지를 가져오고' : '관리하고'} 있습니다.`,
     proxy: (services) => `서비스 ${services}개의 규칙을 관리하고 있습니다.`,
     balancer: (healthy, all) => `API 서버 ${all}개 중 ${healthy}개로 전달하고 있습니다.`,
     registry: (pulls) =>
@@ -84,7 +84,7 @@ export const explanation: typeof english = {
     depth: '큐 길이',
     pods: '파드',
     containers: '컨테이너',
-    pulling: '내려받는 중인 이미지',
+    pulling: '가져오는 중인 이미지',
     services: '서비스',
     rules: '전달 규칙',
     backends: 'API 서버',

@@ -39,7 +39,7 @@ export const glossary: typeof english = {
     },
     containerd: {
       name: 'containerd',
-      what: '컨테이너 런타임입니다. kubelet이 CRI로 요청하면 이미지를 내려받고 컨테이너를 시작하거나 중지합니다.',
+      what: '컨테이너 런타임입니다. kubelet이 CRI로 요청하면 이미지를 가져오고 컨테이너를 시작하거나 중지합니다.',
       without: 'kubelet이 컨테이너를 시작하거나 중지할 수 없어 노드를 NotReady로 보고합니다.',
     },
     'kube-proxy': {
@@ -71,7 +71,7 @@ export const glossary: typeof english = {
       name: '레지스트리',
       what: 'Docker Hub처럼 컨테이너 이미지를 보관하는 클러스터 외부의 서버입니다. 여기서는 인터넷 역할도 맡아 공용 DNS, 패키지, “curl wheelhouse.internal”에 나오는 URL을 제공합니다.',
       without:
-        '이미지를 내려받아야 하는 파드가 ImagePullBackOff 상태에 머물고 다운로드가 실패합니다. 실행 중인 파드에는 영향이 없습니다.',
+        '이미지를 가져와야 하는 파드가 ImagePullBackOff 상태에 머물고 다운로드가 실패합니다. 실행 중인 파드에는 영향이 없습니다.',
     },
     cloud: {
       name: '클라우드 공급자',
@@ -418,7 +418,7 @@ export const glossary: typeof english = {
     initContainer: { name: '초기화 컨테이너', what: '주 컨테이너가 시작되기 전에 파드를 준비하는 컨테이너입니다.' },
     image: {
       name: '이미지',
-      what: '애플리케이션과 실행에 필요한 모든 것을 묶은 패키지입니다. 노드는 레지스트리에서 이미지를 내려받습니다.',
+      what: '애플리케이션과 실행에 필요한 모든 것을 묶은 패키지입니다. 노드는 레지스트리에서 이미지를 가져옵니다.',
     },
     manifest: {
       name: '매니페스트',

@@ -52,11 +52,11 @@ export const steps: typeof english = {
     kubelet: step('kubelet이 파드 감지', (v) => `${v['node']}의 kubelet이 워치로 파드를 전달받고 실행을 준비합니다.`),
     pull: step(
       'containerd가 이미지 다운로드',
-      (v) => `${v['node']}의 containerd가 레지스트리에서 ${v['image']} 이미지를 내려받습니다.`,
+      (v) => `${v['node']}의 containerd가 레지스트리에서 ${v['image']} 이미지를 가져옵니다.`,
     ),
     'image-present': step(
       '노드에 있는 이미지 사용',
-      (v) => `${v['node']}에 ${v['image']} 이미지가 이미 있어 containerd가 내려받지 않습니다.`,
+      (v) => `${v['node']}에 ${v['image']} 이미지가 이미 있어 containerd가 가져오지 않습니다.`,
     ),
     init: step('초기화 컨테이너 실행', (v) => `주 컨테이너보다 먼저 ${v['container']} 초기화 컨테이너가 시작됩니다.`),
     start: step(

@@ -63,7 +63,7 @@ export const tour: typeof english = {
     },
     containerd: {
       name: 'containerd',
-      text: '컨테이너 런타임입니다. kubelet이 요청하면 레지스트리에서 이미지를 내려받아 컨테이너를 시작합니다.',
+      text: '컨테이너 런타임입니다. kubelet이 요청하면 레지스트리에서 이미지를 가져와 컨테이너를 시작합니다.',
     },
     'kube-proxy': {
       name: 'kube-proxy',
