@@ -44,7 +44,6 @@ test('a dropped flag is explained, and only a command that succeeds gets a tick'
   await command.click()
   await expect(status).toContainText('already exists', slow)
   await expect(command).toHaveAttribute('title', 'Ended with an error')
-  await page.screenshot({ path: '/tmp/deadends/1.png' }) //SHOT
   await page.locator('.lesson-footer').getByRole('button', { name: 'Try this step again' }).click()
   await expect(page.locator('.lesson-obstacle')).toHaveCount(0)
   await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', slow)
