@@ -24,6 +24,8 @@ const draft: LessonDraft = {
       text: 'Like this:\n\n```\nreplicas: 2\n```',
       notes: 'Secret one.\n---\n$ kubectl get pods',
       view: 'workload:web',
+      explanation: 'It adds one.',
+      expect: { problems: ['image-pull'], seconds: 400 },
       checks: [
         { text: { en: "It's scaled", ko: '늘어났습니다' }, command: 'a\nb', isEventual: false },
         { text: { en: 'ready' }, command: 'c', isEventual: true },
@@ -42,7 +44,7 @@ const draft: LessonDraft = {
   actions: [
     commandAction('kubectl create deployment web --image=nginx', 'set-up'),
     traffic(5, 0),
-    commandAction('kubectl scale deployment web --replicas=2', 0),
+    { ...commandAction('kubectl scale deployment web --replicas=2', 0), pauseSeconds: 5 },
     commandAction("kubectl apply -f - <<'EOF'\nkind: Pod\nEOF", 0),
     traffic(0, 0),
     commandAction('kubectl delete deployment web', 1),
@@ -57,7 +59,7 @@ function edited(change: (index: string) => string): LessonFiles {
 }
 
 it('reopens an exported lesson with its steps, and writes the same files again', () => {
-  const files = writeLesson(draft)
+  const files = writeLesson({ ...draft, recap: 'That is scaling.' })
   const reopened = draftOfLesson(files)
   expect(reopened?.steps).toEqual(draft.steps)
   expect(reopened && textsOf(writeLesson(reopened))).toEqual(textsOf(files))

@@ -1,6 +1,8 @@
 // Turns the inputs of a run into shell commands, for a lesson that is made from it.
 import type { Fault, TrafficFault } from '../workers/contract/fault.ts'
 import type { RecordedInput } from '../workers/contract/recording.ts'
+import type { TerminalOutput } from '../workers/contract/terminal.ts'
+import { isChange } from './engine/learner-inputs.ts'
 import { hereDocument, shellQuote } from './shell-quote.ts'
 
 /** The value of a step's `traffic` key. A rate of 0 stops the traffic. */
@@ -14,18 +16,34 @@ export type RunAction = {
   readonly scripted: string | undefined
   readonly hasFailed: boolean
   readonly traffic?: StepTraffic
+  readonly isChange?: boolean
+  /** Virtual times. Only an action of the run has them. */
+  readonly atMs?: number
+  readonly finishedAtMs?: number | undefined
 }
+
+type TypedLine = Extract<RecordedInput, { type: 'stdin' }>
 
 const editor = /^\s*(sudo )?(?:vi|vim|nano) (\S+)\s*$/
 
-export function runActions(inputs: readonly RecordedInput[]): RunAction[] {
+/** `outputs` say when the commands ended. */
+export function runActions(inputs: readonly RecordedInput[], outputs: readonly TerminalOutput[] = []): RunAction[] {
+  const events = outputs.filter(({ event }) => event)
   return inputs.flatMap((input, index): RunAction[] => {
     const action = (label: string, typed?: string, scripted = typed): RunAction[] => [
-      { label, typed, scripted, hasFailed: Boolean(input.result) },
+      {
+        label,
+        typed,
+        scripted,
+        hasFailed: Boolean(input.result),
+        isChange: [input, ...typedInto(inputs, index)].some(isChange),
+        atMs: input.atMs,
+        finishedAtMs: exitTime(input, events),
+      },
     ]
     switch (input.type) {
       case 'exec': {
-        const lines = linesTypedInto(inputs, index)
+        const lines = typedInto(inputs, index).map(({ text }) => text.replace(/\n$/, ''))
         if (lines.length === 0) return action(input.line, input.line)
         const [first, ...rest] = withEditsAsWrites([input.line, ...lines]) ?? []
         if (first === undefined || rest.length === 0) return action(input.line, first)
@@ -56,13 +74,23 @@ export function runActions(inputs: readonly RecordedInput[]): RunAction[] {
   })
 }
 
-function linesTypedInto(inputs: readonly RecordedInput[], index: number): string[] {
+function exitTime(input: RecordedInput, events: readonly TerminalOutput[]): number | undefined {
+  if (input.type !== 'exec') return undefined
+  const own = events.filter(({ terminal = 0 }) => terminal === (input.terminal ?? 0))
+  const start = own.findIndex(
+    ({ event, atMs }) => atMs === input.atMs && event?.type === 'exec' && event.line === input.line,
+  )
+  return start < 0 ? undefined : own.slice(start).find(({ event }) => event?.type === 'exit')?.atMs
+}
+
+function typedInto(inputs: readonly RecordedInput[], index: number): TypedLine[] {
+  if (inputs[index]?.type !== 'exec') return []
   const terminalOf = (input: RecordedInput | undefined): number => (input && 'terminal' in input && input.terminal) || 0
-  const lines: string[] = []
+  const lines: TypedLine[] = []
   for (const input of inputs.slice(index + 1)) {
     if (terminalOf(input) !== terminalOf(inputs[index])) continue
     if (input.type === 'exec') break
-    if (input.type === 'stdin' && input.text !== '\x04') lines.push(input.text.replace(/\n$/, ''))
+    if (input.type === 'stdin' && input.text !== '\x04') lines.push(input)
   }
   return lines
 }

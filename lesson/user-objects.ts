@@ -2,6 +2,9 @@
 import type { RecordedInput } from '../workers/contract/recording.ts'
 import type { ObjectView } from '../workers/contract/views.ts'
 
+/** Checks and views are offered for this many of the newest objects. */
+export const maxObjects = 100
+
 const systemNamespace = /^(kube-|local-path-storage$)/
 const systemName = /^(system[:-]|kubeadm:|kube-|local-path|(default|kubernetes)$|pvc-[0-9a-f]{8}-)/
 const derivedKind =

@@ -1,8 +1,9 @@
 // Writes the files of a lesson that a teacher has put together from a run.
 import { strToU8 } from 'fflate'
+import type { ObjectCheck } from '../workers/contract/authoring.ts'
 import type { Topology } from '../workers/contract/topology.ts'
 import type { LessonFiles } from './lesson-files.ts'
-import { fillCheck, type ObjectCheck } from './object-checks.ts'
+import { fillCheck } from './object-checks.ts'
 import type { RunAction, StepTraffic } from './run-actions.ts'
 import { shellQuote } from './shell-quote.ts'
 
@@ -22,6 +23,8 @@ export type StepDraft = {
   readonly checks: readonly ObjectCheck[]
   readonly view?: string | undefined
   readonly prediction?: PredictionDraft | undefined
+  readonly explanation?: string | undefined
+  readonly expect?: { readonly problems: readonly string[]; readonly seconds?: number | undefined } | undefined
 }
 
 export type DraftAction = RunAction & {
@@ -29,11 +32,14 @@ export type DraftAction = RunAction & {
   readonly step: number | 'set-up' | 'none'
   /** It comes from a reopened lesson or a presenter card, and not from the run. */
   readonly isWritten?: boolean
+  /** How long the solution waits after it. */
+  readonly pauseSeconds?: number | undefined
 }
 
 export type LessonDraft = {
   readonly title: string
   readonly description: string
+  readonly recap?: string | undefined
   readonly topology: Topology
   readonly steps: readonly StepDraft[]
   readonly actions: readonly DraftAction[]
@@ -59,18 +65,23 @@ export function incompletePart({ checks, prediction }: StepDraft): 'prediction' 
     : undefined
 }
 
-export function writeLesson({ title, description, topology, steps, actions }: LessonDraft): LessonFiles {
+export function writeLesson({ title, description, recap, topology, steps, actions }: LessonDraft): LessonFiles {
   const files = new Map<string, Uint8Array>()
   const file = (name: string, parts: readonly string[], separator = '\n'): string | undefined => {
     if (parts.length === 0) return undefined
     files.set(name, strToU8(`${parts.join(separator).trim()}\n`))
     return name
   }
+  const prose = (name: string, text = ''): string | undefined => file(name, text.trim() === '' ? [] : [text])
   const setUp = actions.flatMap(({ step, scripted }) => (step === 'set-up' && scripted ? [scripted] : []))
   const traffic = trafficChanges(actions, steps.length)
-  const pages = steps.map(({ title: heading, text, notes, showsCommands, checks, view, prediction }, index) => {
+  const pages = steps.map((draft, index) => {
+    const { title: heading, text, notes, showsCommands, checks, view, prediction, explanation, expect } = draft
     const number = index + 1
     const commands = actions.flatMap(({ step, typed }) => (step === index && typed ? [typed] : []))
+    const solution = actions.flatMap(({ step, typed, pauseSeconds }) =>
+      step === index && typed ? [typed, ...(pauseSeconds ? [`sleep ${pauseSeconds}`] : [])] : [],
+    )
     const blocks = showsCommands ? commands.map((command) => `\`\`\`\n${command}\n\`\`\`{{exec}}`) : []
     // The player says that it is waiting when the first unmet condition is an eventual one.
     const ordered = checks.toSorted((a, b) => Number(a.isEventual ?? false) - Number(b.isEventual ?? false))
@@ -87,18 +98,21 @@ export function writeLesson({ title, description, topology, steps, actions }: Le
         view,
         traffic: traffic[index],
         predict: prediction && predictKey(prediction),
-        solution: file(`solution${number}.sh`, commands),
-        notes: file(`notes${number}.md`, notes.trim() === '' ? [] : [notes]),
+        solution: file(`solution${number}.sh`, solution),
+        expect,
+        explanation: prose(`explanation${number}.md`, explanation),
+        notes: prose(`notes${number}.md`, notes),
       },
     }
   })
   const { machines } = topology
   const workers = machines.filter(({ role }) => role === 'worker').length
   const isKillercoda = machines.some(({ name }) => name === 'controlplane')
+  const finish = prose('finish.md', recap)
   const index = {
     title,
     description,
-    details: { steps: pages.map(({ step }) => step) },
+    details: { steps: pages.map(({ step }) => step), finish: finish && { text: finish } },
     ...(isKillercoda && { backend: { imageid: `kubernetes-kubeadm-${workers === 0 ? '1node' : '2nodes'}` } }),
     wheelhouse: {
       // Makes the checks repeat, which is safe because they only read.

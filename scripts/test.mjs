@@ -42,6 +42,7 @@ const slowUnitTests = [
   'cli/lessons/grading.test.ts',
   'cli/lessons/homework-replay.test.ts',
   'cli/lessons/problems.test.ts',
+  'cli/lessons/recorded-steps.test.ts',
   'cli/rehearsal.test.ts',
   'e2e/add-ons.test.ts',
   'e2e/article.test.ts',

@@ -1,5 +1,6 @@
 // The entry point of the Web Worker: exposes the playground to the page, and lends it real time.
 import { expose } from 'comlink'
+import type { AuthoringApi } from './contract/authoring.ts'
 import type { HomeworkApi } from './contract/homework.ts'
 import type { LessonApi } from './contract/lesson.ts'
 import type { MomentApi } from './contract/moment.ts'
@@ -42,6 +43,10 @@ const review: ReviewApi = {
   sampleChecks: async (...args) => (await loadReview()).sampleChecks(surroundings, ...args),
 }
 
+const authoring: AuthoringApi = {
+  surveyStep: async (span) => (await import('./lessons/survey-step.ts')).surveyStep(playground, span),
+}
+
 const homework: HomeworkApi = {
   verifyRuns: async (...args) => (await import('./lessons/homework/verify-runs.ts')).verifyRuns(surroundings, ...args),
 }
@@ -54,4 +59,4 @@ const rehearsal: RehearsalApi = {
   rehearse: async (...args) => (await import('./playground/rehearsal/rehearse.ts')).rehearse(surroundings, ...args),
 }
 
-expose(Object.assign(playground, lessons, moments, review, homework, standby, rehearsal))
+expose(Object.assign(playground, lessons, moments, review, authoring, homework, standby, rehearsal))

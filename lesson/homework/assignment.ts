@@ -10,11 +10,17 @@ import { homeworkLimits } from './limits.ts'
 export type Assignment = {
   readonly title: string
   readonly seed: number
-  /** Each is the key of a site's lesson or of an incident, the address of an imported lesson, or an exam. */
+  /** Each is the key of a site's lesson or of an incident, the address of an imported lesson, the digest of a packed one, or an exam. */
   readonly items: readonly string[]
 }
 
 const examPrefix = 'exam:'
+export const packedItemPrefix = 'packed:'
+
+/** Such a lesson travels after the link's `#`. A hand-in has only the query, and so never supplies a lesson. */
+export function isPackedItem(item: string): boolean {
+  return item.startsWith(packedItemPrefix)
+}
 
 export function examItem({ name, scope, draw }: Omit<ExamLink, 'seed'>): string {
   return `${examPrefix}${name}-${scope}:${draw}`

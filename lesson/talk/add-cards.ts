@@ -5,7 +5,8 @@ import { noteCards } from './note-cards.ts'
 export function addCards(draft: LessonDraft, notes: string, titleOf: (number: number) => string): LessonDraft {
   const cards = noteCards(notes)
   const [only, second] = draft.steps
-  const isBlank = !second && !only?.text && !only?.notes && !only?.prediction && !only?.checks.length
+  const isBlank =
+    !second && !only?.text && !only?.notes && !only?.explanation && !only?.prediction && !only?.checks.length
   const isUnused = cards.length > 0 && isBlank && !draft.actions.some(({ step }) => step === 0)
   const kept = isUnused ? [] : draft.steps
   return {

@@ -1,6 +1,7 @@
 // What the page may ask of the cluster. Everything a person does goes through here, so that it is recorded and can be
 // replayed. Promises reject with an Error whose message can be shown.
 
+import type { AuthoringApi } from '../../workers/contract/authoring.ts'
 import type { CauseStep, Why } from '../../workers/contract/causes.ts'
 import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import type { DocumentResult } from '../../workers/contract/documents.ts'
@@ -192,6 +193,8 @@ export async function keepRun(): Promise<Recording> {
 }
 
 export const lessonApi = (): LessonApi & MomentApi => api() as ClusterApi & LessonApi & MomentApi
+export const surveyStep: AuthoringApi['surveyStep'] = async (span) =>
+  (api() as ClusterApi & AuthoringApi).surveyStep(span)
 export const snapshot = (): Recording => connection().snapshot()
 export const stopWorker = (why: StopReason): void => connection().stop(why)
 export const outcome = (): Promise<RunOutcome> => api().outcome()

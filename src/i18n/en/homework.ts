@@ -15,7 +15,10 @@ export const homework = {
     incidents: 'Incidents',
     exam: 'Exam',
     noExam: 'No exam',
-    noAddress: 'Imported from a file. To assign it, publish it and import its URL.',
+    inLink: 'Included in the link, without presenter notes.',
+    packing: 'Adding your lessons to the link…',
+    tooLong: (length: number, limit: number) =>
+      `The link would have ${length.toLocaleString('en')} characters, and the limit is ${limit.toLocaleString('en')}. Choose fewer of your own lessons, or publish them and import their URL.`,
     chosen: (items: number) => `${items} chosen`,
     link: 'Link for your students',
     choose: 'Choose at least one lesson, incident or exam to get the link.',
@@ -32,6 +35,7 @@ export const homework = {
     open: 'Open',
     remove: (title: string) => `Remove ${title} from this list`,
     missing: 'This site has no such lesson.',
+    removed: "This lesson is no longer stored. Open the assignment's link again in a new tab.",
     examRunning: 'Finish the exam before you hand in. Its tasks are included once they are graded.',
     examKept: 'Hand in before you start another exam, which replaces this one.',
   },
@@ -91,6 +95,8 @@ export const homework = {
       recording: (other: string) => `it has the same recording as ${other}, under another name or ID`,
     } satisfies Record<Duplicate['type'], (other: string) => string>,
     tooMany: (limit: number) => `the table holds at most ${limit} files, so this one and the rest are left out`,
+    noPackedCopy: (title: string) =>
+      `You have no copy of this version of “${title}”. To verify its steps, open the link that you gave out in another tab. Do not use a link from a student.`,
     noCopy: (source: string) => `You have no copy of ${source}. Import it to verify its steps.`,
     group: 'Assignment',
     groupName: (title: string, seed: number | undefined, files: number) =>

@@ -282,6 +282,13 @@ export const lessons = {
     addCheck: 'Add a check…',
     learnerChecks: 'What the learner does',
     eventualChecks: 'What the cluster then does',
+    unreachedChecks: 'Not reached in this step of your run',
+    expiredStep:
+      "The run's history no longer has this step, so the suggested checks describe the cluster as it is now.",
+    pause: 'Then wait (seconds)',
+    explanation: 'Explanation after the step (optional)',
+    recap: 'Recap at the end of the lesson (optional)',
+    assignIt: 'Assign it',
     customCheck: 'Write your own check',
     editCheck: (name: string) => `Edit the check: ${name}`,
     checkValue: 'Expected value',

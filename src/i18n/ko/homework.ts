@@ -11,7 +11,10 @@ export const homework: typeof english = {
     incidents: '장애 대응',
     exam: '시험',
     noExam: '시험 없음',
-    noAddress: '파일에서 가져온 레슨입니다. 과제로 내려면 웹에 게시한 뒤 URL로 가져오세요.',
+    inLink: '발표자 노트를 빼고 링크에 담습니다.',
+    packing: '레슨을 링크에 담는 중…',
+    tooLong: (length, limit) =>
+      `링크가 ${length.toLocaleString('ko')}자로, 한도인 ${limit.toLocaleString('ko')}자를 넘습니다. 직접 만든 레슨을 줄이거나, 웹에 게시한 뒤 URL로 가져오세요.`,
     chosen: (items) => `${items}개 선택`,
     link: '학생용 링크',
     choose: '레슨, 장애, 시험 중 하나 이상을 선택하면 링크가 나타납니다.',
@@ -28,6 +31,7 @@ export const homework: typeof english = {
     open: '열기',
     remove: (title) => `목록에서 ${title} 제거`,
     missing: '이 사이트에 없는 레슨입니다.',
+    removed: '이 레슨이 저장되어 있지 않습니다. 새 탭에서 과제 링크를 다시 여세요.',
     examRunning: '제출하기 전에 시험을 끝내세요. 채점이 끝난 문제만 파일에 들어갑니다.',
     examKept: '다른 시험을 시작하면 이 시험이 지워집니다. 그 전에 제출하세요.',
   },
@@ -86,6 +90,8 @@ export const homework: typeof english = {
       recording: (other) => `이름이나 학번은 다르지만 ${other} 파일과 기록이 같습니다`,
     },
     tooMany: (limit) => `표에는 파일을 ${limit}개까지 넣을 수 있어 이 파일부터 제외했습니다`,
+    noPackedCopy: (title) =>
+      `이 버전의 “${title}” 레슨이 없습니다. 단계를 검증하려면 직접 배포한 링크를 다른 탭에서 여세요. 학생에게 받은 링크는 사용하지 마세요.`,
     noCopy: (source) => `${source} 레슨이 없습니다. 가져오면 단계를 검증할 수 있습니다.`,
     group: '과제',
     groupName: (title, seed, files) => `${title}${seed === undefined ? '' : `, 시드 ${seed}`} (파일 ${files}개)`,

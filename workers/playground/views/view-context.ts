@@ -30,9 +30,9 @@ export class ViewContext {
   readonly atMs: number
   readonly #byKind = new Map<string, KubeObject[]>()
 
-  constructor(projector: Projector, atMs: number) {
+  constructor(projector: Projector, atMs: number, viewState: ViewState = projector.shown) {
     this.projector = projector
-    this.viewState = projector.shown
+    this.viewState = viewState
     this.atMs = atMs
   }
 

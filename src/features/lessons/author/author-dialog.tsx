@@ -1,17 +1,20 @@
-import { Download, Link, Play, Plus, Presentation } from 'lucide-react'
+import { ClipboardList, Download, Link, Play, Plus, Presentation } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import type { LessonFiles } from '../../../../lesson/lesson-files.ts'
 import { readLesson } from '../../../../lesson/read-lesson.ts'
+import { maxPauseSeconds, pauseAfter, withRecordedWaits } from '../../../../lesson/step-timing.ts'
 import { noteCards } from '../../../../lesson/talk/note-cards.ts'
+import { maxObjects } from '../../../../lesson/user-objects.ts'
 import { withoutNotes } from '../../../../lesson/without-notes.ts'
-import { incompletePart, type LessonDraft, writeLesson } from '../../../../lesson/write-lesson.ts'
+import { type DraftAction, incompletePart, type LessonDraft, writeLesson } from '../../../../lesson/write-lesson.ts'
+import type { StepSurvey } from '../../../../workers/contract/authoring.ts'
 import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { storedNotes } from '../../../state/lessons/stored-notes.ts'
 import { useUnsavedKeys } from '../../../state/storage/local-json.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'
-import { importAndStart } from '../catalog/open-source.ts'
+import { importAndAssign, importAndStart } from '../catalog/open-source.ts'
 import { CopyField, saveZip } from '../player/share-lesson.tsx'
 import { packedLink } from '../sources/lesson-link.ts'
 import { importKey } from '../sources/library.ts'
@@ -19,8 +22,9 @@ import { treeOf } from '../sources/tree.ts'
 import { rememberReturn } from '../talk/start-talk.ts'
 import { BackToEditing, rememberTrial } from './back-to-editing.tsx'
 import { adoptStoredNotes, nameRun, newStep, openDraft, updateDraft, useDraft } from './draft.ts'
-import { loadRunChoices, maxObjects, type RunChoices } from './run-choices.ts'
+import { runChoices } from './run-choices.ts'
 import { StepForm } from './step-form.tsx'
+import { useSurveys } from './use-surveys.ts'
 import '../lessons.css'
 import './author.css'
 
@@ -29,12 +33,9 @@ export function AuthorDialog({ onClose }: { readonly onClose: () => void }): Rea
   const frame = useText('lessonFrame')
   const { draft } = useDraft()
   const isUnsaved = useUnsavedKeys(({ keys }) => keys.some((key) => key.includes('lesson-draft')))
-  const [choices, setChoices] = useState<RunChoices>({ checks: [], views: [], isTruncated: false })
-  const [loadProblem, setLoadProblem] = useState<string>()
+  const [choices] = useState(runChoices)
+  const { surveys, problem: loadProblem, retry } = useSurveys(draft)
   useEffect(openDraft, [])
-  useEffect(() => {
-    if (loadProblem === undefined) loadRunChoices().then(setChoices, (error: Error) => setLoadProblem(error.message))
-  }, [loadProblem])
   if (!draft) return null
   const cardCount = noteCards(storedNotes()).length
   return (
@@ -72,7 +73,7 @@ export function AuthorDialog({ onClose }: { readonly onClose: () => void }): Rea
           {loadProblem && (
             <div className="lesson-box lesson-row is-danger" role="alert">
               <span>{text.objectsFailed(loadProblem)}</span>
-              <Button size="small" onClick={() => setLoadProblem(undefined)}>
+              <Button size="small" onClick={retry}>
                 {review.retry}
               </Button>
             </div>
@@ -87,7 +88,7 @@ export function AuthorDialog({ onClose }: { readonly onClose: () => void }): Rea
           )}
           {choices.isTruncated && <p className="catalog-note">{text.newestObjects(maxObjects)}</p>}
           {draft.steps.map((step, index) => (
-            <StepForm key={index} draft={draft} step={step} index={index} choices={choices} />
+            <StepForm key={index} draft={draft} step={step} index={index} choices={choices} survey={surveys?.[index]} />
           ))}
           <div className="lesson-row">
             <Button
@@ -97,19 +98,31 @@ export function AuthorDialog({ onClose }: { readonly onClose: () => void }): Rea
               {text.addStep}
             </Button>
           </div>
+          <label className="lesson-field">
+            {text.recap}
+            <textarea
+              className="lesson-input"
+              rows={3}
+              value={draft.recap ?? ''}
+              onChange={({ target }) => updateDraft({ recap: target.value })}
+            />
+          </label>
         </section>
-        <Export draft={draft} />
+        <Export draft={draft} surveys={surveys} />
       </div>
     </Dialog>
   )
 }
 
-function Actions({ draft: { actions, steps } }: { readonly draft: LessonDraft }): ReactNode {
+function Actions({ draft }: { readonly draft: LessonDraft }): ReactNode {
   const { author: text, player } = useText(lessonText)
-  const move = (index: number, value: string): void => {
-    const step = value === 'set-up' || value === 'none' ? value : Number(value)
-    updateDraft({ actions: actions.map((action, at) => (at === index ? { ...action, step } : action)) })
-  }
+  const { actions, steps } = draft
+  const change = (index: number, changes: Partial<DraftAction>): void =>
+    updateDraft({ actions: actions.map((action, at) => (at === index ? { ...action, ...changes } : action)) })
+  const move = (index: number, value: string): void =>
+    change(index, { step: value === 'set-up' || value === 'none' ? value : Number(value) })
+  const setPause = (index: number, value: string): void =>
+    change(index, { pauseSeconds: Math.max(0, Math.min(Math.round(Number(value)), maxPauseSeconds.edited)) })
   return (
     <ol className="author-actions">
       {actions.map(({ label: command, typed, traffic, step }, index) => {
@@ -135,6 +148,20 @@ function Actions({ draft: { actions, steps } }: { readonly draft: LessonDraft })
                 <option value="none">{text.leaveOut}</option>
               </select>
             )}
+            {typed !== undefined && typeof step === 'number' && (
+              <label className="author-pause">
+                {text.pause}
+                <input
+                  className="lesson-input"
+                  type="number"
+                  min={0}
+                  max={maxPauseSeconds.edited}
+                  placeholder="0"
+                  value={pauseAfter(draft, index) || ''}
+                  onChange={({ target }) => setPause(index, target.value)}
+                />
+              </label>
+            )}
           </li>
         )
       })}
@@ -142,7 +169,9 @@ function Actions({ draft: { actions, steps } }: { readonly draft: LessonDraft })
   )
 }
 
-function Export({ draft }: { readonly draft: LessonDraft }): ReactNode {
+type ExportProps = { readonly draft: LessonDraft; readonly surveys: readonly StepSurvey[] | undefined }
+
+function Export({ draft, surveys }: ExportProps): ReactNode {
   const { author: text, share } = useText(lessonText)
   const [outcome, setOutcome] = useState<{
     readonly draft: LessonDraft
@@ -156,7 +185,7 @@ function Export({ draft }: { readonly draft: LessonDraft }): ReactNode {
     const part = parts[index]
     if (part) return setOutcome({ draft, problem: text.incomplete[part](index + 1) })
     try {
-      const files = writeLesson({ ...draft, title })
+      const files = writeLesson(withRecordedWaits({ ...draft, title }, surveys ?? []))
       // Nothing is exported that could not be opened.
       readLesson(title, files, 1)
       use(files)
@@ -176,6 +205,11 @@ function Export({ draft }: { readonly draft: LessonDraft }): ReactNode {
     rememberReturn()
     void importAndStart(async () => treeOf(title, files), { isTalk })
   }
+  const assign = (files: LessonFiles): void => {
+    updateDraft({})
+    nameRun(title)
+    void importAndAssign(treeOf(title, files))
+  }
   const { link, problem } = outcome?.draft === draft ? outcome : {}
   return (
     <footer className="lesson-stack">
@@ -187,16 +221,19 @@ function Export({ draft }: { readonly draft: LessonDraft }): ReactNode {
       )}
       {draft.steps.some(({ notes }) => notes.trim() !== '') && <p className="catalog-note">{share.notes}</p>}
       <div className="lesson-row">
-        <Button icon={<Download />} onClick={withFiles((files) => saveZip(title, files))}>
+        <Button icon={<Download />} disabled={!surveys} onClick={withFiles((files) => saveZip(title, files))}>
           {share.zip}
         </Button>
-        <Button icon={<Link />} onClick={withFiles(createLink)}>
+        <Button icon={<Link />} disabled={!surveys} onClick={withFiles(createLink)}>
           {text.createLink}
         </Button>
-        <Button icon={<Presentation />} onClick={withFiles((files) => tryLesson(files, true))}>
+        <Button icon={<ClipboardList />} disabled={!surveys} onClick={withFiles(assign)}>
+          {text.assignIt}
+        </Button>
+        <Button icon={<Presentation />} disabled={!surveys} onClick={withFiles((files) => tryLesson(files, true))}>
           {text.presentIt}
         </Button>
-        <Button variant="primary" icon={<Play />} onClick={withFiles(tryLesson)}>
+        <Button variant="primary" icon={<Play />} disabled={!surveys} onClick={withFiles(tryLesson)}>
           {text.tryIt}
         </Button>
       </div>

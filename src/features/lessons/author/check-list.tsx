@@ -1,6 +1,7 @@
 import { Pencil, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { fillCheck, type ObjectCheck } from '../../../../lesson/object-checks.ts'
+import { fillCheck } from '../../../../lesson/object-checks.ts'
+import type { ObjectCheck } from '../../../../workers/contract/authoring.ts'
 import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
@@ -25,8 +26,8 @@ export function CheckList({ checks, available, onChange }: Props): ReactNode {
     if (!check) setEdited(checks.length)
     onChange([...checks, check ?? blankCheck])
   }
-  const group = (label: string, isEventual: boolean): ReactNode => {
-    const members = unused.filter((check) => Boolean(check.isEventual) === isEventual)
+  const group = (label: string, isMember: (check: ObjectCheck) => boolean | undefined): ReactNode => {
+    const members = unused.filter(isMember)
     return (
       members.length > 0 && (
         <optgroup label={label}>
@@ -56,8 +57,9 @@ export function CheckList({ checks, available, onChange }: Props): ReactNode {
       ))}
       <select className="lesson-input" aria-label={text.addCheck} value="" onChange={({ target }) => add(target.value)}>
         <option value="">{text.addCheck}</option>
-        {group(text.learnerChecks, false)}
-        {group(text.eventualChecks, true)}
+        {group(text.learnerChecks, ({ isEventual }) => !isEventual)}
+        {group(text.eventualChecks, ({ isEventual, isUnreached }) => isEventual && !isUnreached)}
+        {group(text.unreachedChecks, ({ isUnreached }) => isUnreached)}
         <option value="custom">{text.customCheck}</option>
       </select>
     </div>

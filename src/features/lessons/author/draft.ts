@@ -5,6 +5,7 @@ import { runActions } from '../../../../lesson/run-actions.ts'
 import { addCards } from '../../../../lesson/talk/add-cards.ts'
 import type { DraftAction, LessonDraft, StepDraft } from '../../../../lesson/write-lesson.ts'
 import { keepRun, snapshot } from '../../../bridge/commands.ts'
+import { keptTerminalOutput } from '../../../bridge/terminal-output.ts'
 import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { textOf } from '../../../i18n/text.ts'
 import { readDraft, updateStoredDraft, watchDrafts } from '../../../state/lessons/lesson-drafts.ts'
@@ -31,13 +32,16 @@ function loadDraft(): void {
   const recorded = earlier?.actions.filter(({ isWritten }) => !isWritten) ?? []
   // The first screen's shop and its traffic are there before the teacher does anything.
   const presetCount = earlier?.firstInput ? 0 : inputs.length - ownInputs({ inputs }).length
-  const actions = runActions(inputs.slice(earlier?.firstInput ?? 0)).map((action, index): DraftAction => {
-    const known = recorded[index]
-    // Up to 0.3.0, a power-off was listed in its scripted form.
-    if (known && [action.label, action.scripted].includes(known.label)) return { ...action, step: known.step }
-    const isUsable = (action.typed ?? action.traffic) !== undefined && !action.hasFailed
-    return { ...action, step: index < presetCount ? 'set-up' : isUsable ? steps.length - 1 : 'none' }
-  })
+  const actions = runActions(inputs.slice(earlier?.firstInput ?? 0), keptTerminalOutput()).map(
+    (action, index): DraftAction => {
+      const known = recorded[index]
+      // Up to 0.3.0, a power-off was listed in its scripted form.
+      if (known && [action.label, action.scripted].includes(known.label))
+        return { ...action, step: known.step, pauseSeconds: known.pauseSeconds }
+      const isUsable = (action.typed ?? action.traffic) !== undefined && !action.hasFailed
+      return { ...action, step: index < presetCount ? 'set-up' : isUsable ? steps.length - 1 : 'none' }
+    },
+  )
   actions.unshift(...written)
   useDraft.setState({ draft: { title: name, description: '', ...earlier, topology, steps, actions } })
 }

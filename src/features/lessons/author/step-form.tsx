@@ -1,6 +1,7 @@
 import { Trash2 } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { LessonDraft, StepDraft } from '../../../../lesson/write-lesson.ts'
+import type { StepSurvey } from '../../../../workers/contract/authoring.ts'
 import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { viewLabel } from '../../../state/views/view-label.ts'
@@ -16,9 +17,10 @@ type Props = {
   readonly step: StepDraft
   readonly index: number
   readonly choices: RunChoices
+  readonly survey: StepSurvey | undefined
 }
 
-export function StepForm({ draft, step, index, choices }: Props): ReactNode {
+export function StepForm({ draft, step, index, choices, survey }: Props): ReactNode {
   const { author: text, player } = useText(lessonText)
   const viewText = useText('views')
   const change = (changes: Partial<StepDraft>): void =>
@@ -80,7 +82,17 @@ export function StepForm({ draft, step, index, choices }: Props): ReactNode {
         </Toggle>
       </div>
       <PredictionForm prediction={step.prediction} onChange={(prediction) => change({ prediction })} />
-      <CheckList checks={step.checks} available={choices.checks} onChange={(checks) => change({ checks })} />
+      <CheckList checks={step.checks} available={survey?.checks ?? []} onChange={(checks) => change({ checks })} />
+      {survey?.isExpired && <p className="catalog-note">{text.expiredStep}</p>}
+      <label className="lesson-field">
+        {text.explanation}
+        <textarea
+          className="lesson-input"
+          rows={2}
+          value={step.explanation ?? ''}
+          onChange={({ target }) => change({ explanation: target.value })}
+        />
+      </label>
     </fieldset>
   )
 }

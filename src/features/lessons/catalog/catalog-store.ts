@@ -10,6 +10,8 @@ export type CatalogState = {
   /** An import that is under way. */
   readonly loading: { readonly files: number; cancel(): void } | undefined
   readonly examLink: ExamLink | undefined
+  /** The key of the lesson that a new assignment starts with. */
+  readonly lessonToAssign?: string | undefined
 }
 
 export const useCatalog = create<CatalogState>(() => ({

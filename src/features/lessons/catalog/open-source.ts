@@ -1,7 +1,7 @@
 // Opens lessons from links, URLs and the user's disk, and reports in the catalog what goes wrong.
 import { readCard } from '../../../../lesson/catalog.ts'
 import { readExamLink } from '../../../../lesson/exam-draws/exam-link.ts'
-import { readAssignment } from '../../../../lesson/homework/assignment.ts'
+import { isPackedItem, readAssignment } from '../../../../lesson/homework/assignment.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { baseName, LessonError } from '../../../../lesson/lesson-files.ts'
 import { openOverlay } from '../../../state/workspace.ts'
@@ -38,14 +38,18 @@ export async function lessonOfLink(): Promise<Link | undefined> {
   const wanted = query.get('lesson')
   const options = { seed: seedIn(query, 'seed'), isTalk: query.has('talk') }
   const link = (key: string | undefined): Link | undefined => (key === undefined ? undefined : { key, ...options })
+  if (query.has('assignment')) {
+    const { search, hash } = location
+    const assignment = readAssignment(search)
+    if (assignment.items.some(isPackedItem))
+      await (await import('../homework/packed-lessons.ts')).importPackedLessons(assignment, hash)
+    addAssignment(assignment)
+    return showCatalog({ tab: 'homework', problem: undefined })
+  }
   if (location.hash.startsWith(packedPrefix)) {
     const files = await unpackLink(location.hash)
     const { title } = readCard('', 'link', files.get('index.json') ?? new Uint8Array())
     return link(await importTree(async () => treeOf(title.en, files)))
-  }
-  if (query.has('assignment')) {
-    addAssignment(readAssignment(location.search))
-    return showCatalog({ tab: 'homework' })
   }
   if (query.has('exam')) return showCatalog({ tab: 'exam', examLink: readExamLink(query) })
   if (!wanted) return showCatalog({})
@@ -119,6 +123,11 @@ export async function importAndStart(
   } catch (error) {
     showProblem(error)
   }
+}
+
+export async function importAndAssign(tree: Tree): Promise<void> {
+  const key = await importTree(async () => tree).catch(showProblem)
+  if (key !== undefined) showCatalog({ tab: 'homework', lessonToAssign: key })
 }
 
 /** Returns the key of the import's lesson if it has only one. */

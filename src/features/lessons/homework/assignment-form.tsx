@@ -13,33 +13,40 @@ import { useText } from '../../../i18n/text.ts'
 import { formatLabel } from '../exam/format-label.ts'
 import { randomSeed } from '../player/player.ts'
 import { CopyField } from '../player/share-lesson.tsx'
-import { pageUrl } from '../sources/lesson-link.ts'
+import { maxLinkLength, pageUrl } from '../sources/lesson-link.ts'
 import { isImported, keysOf, useLibrary } from '../sources/library.ts'
 import { useLocalize } from '../text/localize.ts'
 import { sourceOf } from './lesson-source.ts'
+import { fragmentOf, type PackedLesson, packLesson } from './packed-lessons.ts'
 
-/** `item` is undefined for a lesson that cannot be assigned. */
+/** `item` is undefined for a lesson that has no address, and travels in the link. */
 type Option = { readonly id: string; readonly label: string; readonly item: string | undefined }
 type Group = { readonly title: string; readonly options: readonly Option[] }
 
 const examFormats = examNames.flatMap((name) => (['short', 'full'] as const).map((scope) => ({ name, scope })))
 
-export function AssignmentForm(): ReactNode {
+export function AssignmentForm({ firstChoice }: { readonly firstChoice?: string }): ReactNode {
   const lessonLabels = useText(lessonText)
   const text = useText(homeworkText).make
   const hasExams = useLibrary(({ siteCards }) => siteCards.some(({ domain }) => domain))
   const [title, setTitle] = useState('')
   const [seed, setSeed] = useState(() => String(randomSeed()))
-  const [chosen, setChosen] = useState<readonly string[]>([])
+  const [chosen, setChosen] = useState<readonly string[]>(firstChoice === undefined ? [] : [firstChoice])
   const [exam, setExam] = useState('')
-  const groups = useGroups(Number(seed))
+  const hasFirstChoice = (group: Group): boolean => group.options.some(({ id }) => id === firstChoice)
+  const groups = useGroups(Number(seed)).sort((a, b) => Number(hasFirstChoice(b)) - Number(hasFirstChoice(a)))
   const options = groups.flatMap((group) => group.options).filter(({ id }) => chosen.includes(id))
-  const items = [...new Set([...options.flatMap(({ item }) => item ?? []), ...(exam === '' ? [] : [exam])])]
+  const packed = usePacked(options.flatMap(({ id, item }) => (item ? [] : id)))
+  const lessonItems = options.flatMap(({ id, item }) => item ?? packed?.lessons.get(id)?.item ?? [])
+  const items = [...new Set([...lessonItems, ...(exam === '' ? [] : [exam])])]
+  const fragment = fragmentOf([...(packed?.lessons.values() ?? [])])
+  const link = `${pageUrl({})}?${assignmentQuery({ title: cleanName(title), seed: Number(seed), items })}${fragment}`
   const problem =
     (!/^\d{1,9}$/.test(seed) && text.badSeed) ||
+    (packed ? packed.problem : text.packing) ||
     (items.length === 0 && text.choose) ||
-    (items.length > homeworkLimits.items && text.tooMany(homeworkLimits.items))
-  const link = `${pageUrl({})}?${assignmentQuery({ title: cleanName(title), seed: Number(seed), items })}`
+    (items.length > homeworkLimits.items && text.tooMany(homeworkLimits.items)) ||
+    (fragment !== '' && link.length > maxLinkLength && text.tooLong(link.length, maxLinkLength))
   const toggle = (id: string): void =>
     setChosen(chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id])
   return (
@@ -90,10 +97,10 @@ export function AssignmentForm(): ReactNode {
             <div className="homework-options">
               {group.options.map(({ id, label, item }) => (
                 <label key={id}>
-                  <input type="checkbox" disabled={!item} checked={chosen.includes(id)} onChange={() => toggle(id)} />
+                  <input type="checkbox" checked={chosen.includes(id)} onChange={() => toggle(id)} />
                   <span>
                     {label}
-                    {!item && <small>{text.noAddress}</small>}
+                    {!item && <small>{text.inLink}</small>}
                   </span>
                 </label>
               ))}
@@ -109,11 +116,32 @@ export function AssignmentForm(): ReactNode {
   )
 }
 
+type Packed = { readonly lessons: ReadonlyMap<string, PackedLesson>; readonly problem?: string }
+
+/** Undefined until the lessons with these keys are packed. */
+function usePacked(keys: readonly string[]): Packed | undefined {
+  const id = JSON.stringify(keys)
+  const [result, setResult] = useState<Packed & { readonly id: string }>({ id: '[]', lessons: new Map() })
+  useEffect(() => {
+    let isCurrent = true
+    Promise.all((JSON.parse(id) as string[]).map(async (key) => [key, await packLesson(key)] as const)).then(
+      (entries) => isCurrent && setResult({ id, lessons: new Map(entries) }),
+      ({ message }: Error) => isCurrent && setResult({ id, lessons: new Map(), problem: message }),
+    )
+    return () => {
+      isCurrent = false
+    }
+  }, [id])
+  return result.id === id ? result : undefined
+}
+
 function useGroups(seed: number): Group[] {
   const text = useText(homeworkText).make
   const { names, descriptions } = useText(incidentText)
   const localize = useLocalize()
-  const { site = [], imports } = useLibrary()
+  const { site = [] } = useLibrary()
+  // Choosing a lesson adds its copy to the imports, which must not shift the list.
+  const [imports] = useState(() => useLibrary.getState().imports)
   const [sources, setSources] = useState<ReadonlyMap<string, string>>(new Map())
   useEffect(() => {
     const entries = imports.flatMap(keysOf).map(async (key) => [key, await sourceOf(key)] as const)
@@ -134,7 +162,9 @@ function useGroups(seed: number): Group[] {
   const all = useText(lessonText).catalog.all
   return [
     ...site.map((section) => group(section, all)),
-    ...imports.flatMap(({ name, sections }) => sections.map((section) => group(section, name))),
+    ...(sources.size === 0 ? [] : imports).flatMap(({ name, sections }) =>
+      sections.map((section) => group(section, name)),
+    ),
     { title: text.incidents, options: incidents },
   ]
 }

@@ -3,7 +3,13 @@
 import { Check, Send, Trash2 } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import type { ExamLink } from '../../../../lesson/exam-draws/exam-link.ts'
-import { type Assignment, examOfItem, isAddress, seedOfItem } from '../../../../lesson/homework/assignment.ts'
+import {
+  type Assignment,
+  examOfItem,
+  isAddress,
+  isPackedItem,
+  seedOfItem,
+} from '../../../../lesson/homework/assignment.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { homeworkText } from '../../../i18n/bundled/homework.ts'
 import { incidentText } from '../../../i18n/bundled/incidents.ts'
@@ -132,7 +138,7 @@ function LessonItem(props: { readonly number: number; readonly source: string; r
       title={title}
       state={isDone ? 'done' : found ? 'started' : 'new'}
       status={isDone ? catalog.done : status}
-      note={isMissing ? text.missing : undefined}
+      note={isMissing ? (isPackedItem(source) ? text.removed : text.missing) : undefined}
       onOpen={keys && !isMissing ? open : undefined}
     >
       {download === 'asking' && (

@@ -1,8 +1,15 @@
 // The assignments that a student has opened, newest first, as the queries of their links. Their progress is that of their lessons.
 import { create } from 'zustand'
-import { type Assignment, assignmentQuery, readAssignment, seedOfItem } from '../../../../lesson/homework/assignment.ts'
+import {
+  type Assignment,
+  assignmentQuery,
+  isPackedItem,
+  readAssignment,
+  seedOfItem,
+} from '../../../../lesson/homework/assignment.ts'
 import { readLocal, updateLocal, watchLocal } from '../../../state/storage/local-json.ts'
-import { sourceOf } from './lesson-source.ts'
+import { isImported } from '../sources/library.ts'
+import { keysOfSource, sourceOf } from './lesson-source.ts'
 
 const key = 'wheelhouse.assignments'
 
@@ -24,10 +31,12 @@ export function removeAssignment(assignment: Assignment): void {
 
 /** A lesson's seed in the newest assignment that has it. With `wanted`, only an assignment with that seed counts. */
 export async function assignedSeed(lesson: string, wanted: number | undefined): Promise<number | undefined> {
-  const source = await sourceOf(lesson)
-  return useAssignments
-    .getState()
-    .assignments.flatMap(({ items, seed }) => (items.includes(source) ? [seedOfItem(source, seed)] : []))
+  const sources = [await sourceOf(lesson)]
+  const { assignments } = useAssignments.getState()
+  const packed = isImported(lesson) ? assignments.flatMap(({ items }) => items.filter(isPackedItem)) : []
+  for (const item of packed) if ((await keysOfSource(item)).includes(lesson)) sources.push(item)
+  return assignments
+    .flatMap(({ items, seed }) => items.filter((item) => sources.includes(item)).map((item) => seedOfItem(item, seed)))
     .find((seed) => (wanted ?? seed) === seed)
 }
 

@@ -1,9 +1,10 @@
 import { ClipboardList } from 'lucide-react'
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
 import { assignmentQuery } from '../../../../lesson/homework/assignment.ts'
 import { homeworkText } from '../../../i18n/bundled/homework.ts'
 import { useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
+import { prepareCatalog, useCatalog } from '../catalog/catalog-store.ts'
 import { AssignmentForm } from './assignment-form.tsx'
 import { AssignmentList } from './assignment-list.tsx'
 import { useAssignments } from './assignment-store.ts'
@@ -13,6 +14,9 @@ export function HomeworkTab(): ReactNode {
   const text = useText(homeworkText)
   const { assignments } = useAssignments()
   const [isMaking, setIsMaking] = useState(false)
+  const [lessonToAssign] = useState(() => useCatalog.getState().lessonToAssign)
+  useEffect(() => prepareCatalog({ lessonToAssign: undefined }), [])
+  if (lessonToAssign !== undefined) return <AssignmentForm firstChoice={lessonToAssign} />
   return (
     <>
       {assignments.map((assignment) => (

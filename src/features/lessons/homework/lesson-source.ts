@@ -1,4 +1,5 @@
-// An import has another key in each browser, so assignments and hand-ins name it by its address.
+// An import has another key in each browser, so assignments and hand-ins name it by its address or its content.
+import { isPackedItem } from '../../../../lesson/homework/assignment.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { importAddress, isImported, keysOf, loadSiteCatalog, useLibrary } from '../sources/library.ts'
 
@@ -10,6 +11,7 @@ export async function sourceOf(key: string): Promise<string> {
 /** The keys of this browser's copies of a lesson. It requests nothing from the address, which may come from a student's file. */
 export async function keysOfSource(source: string): Promise<string[]> {
   if (parseIncidentKey(source)) return [source]
+  if (isPackedItem(source)) return (await import('./packed-lessons.ts')).keysOfPackedItem(source)
   await loadSiteCatalog()
   const { siteCards, imports } = useLibrary.getState()
   if (siteCards.some(({ key }) => key === source)) return [source]

@@ -1,5 +1,6 @@
 import { Download, FolderOpen } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
+import { isPackedItem } from '../../../../lesson/homework/assignment.ts'
 import { classCsv, gradeBookCsv, type Separator, separatorOf } from '../../../../lesson/homework/class-csv.ts'
 import type { ClassTable } from '../../../../lesson/homework/class-table.ts'
 import { fileStem } from '../../../../lesson/homework/hand-in.ts'
@@ -83,9 +84,9 @@ export function ResultsTab(): ReactNode {
       )}
       {table?.sections
         .filter(({ lesson }) => !lesson)
-        .map(({ source, task }) => (
+        .map(({ source, task, title }) => (
           <p key={task ?? source} className="lesson-box is-warning">
-            {text.noCopy(source)}
+            {isPackedItem(source) ? text.noPackedCopy(localize(title)) : text.noCopy(source)}
           </p>
         ))}
       {table && <ResultsTable table={table} />}

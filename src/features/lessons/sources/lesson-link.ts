@@ -6,7 +6,7 @@ import { unzipFiles } from '../../../../lesson/unzip.ts'
 import { isLoadFailure } from '../../../state/storage/page-problems.ts'
 
 export const packedPrefix = '#lesson1:'
-const maxLinkLength = 32_768
+export const maxLinkLength = 32_768
 
 export function pageUrl(query: Readonly<Record<string, string>>): string {
   const url = new URL(location.href)
@@ -17,12 +17,15 @@ export function pageUrl(query: Readonly<Record<string, string>>): string {
 
 /** Undefined if the lesson is too large for a link. */
 export function packedLink(files: LessonFiles, query: Readonly<Record<string, string>> = {}): string | undefined {
-  const payload = btoa(strFromU8(zipFiles(files), true))
+  const link = pageUrl(query) + packedPrefix + packFiles(files)
+  return link.length <= maxLinkLength ? link : undefined
+}
+
+export function packFiles(files: LessonFiles): string {
+  return btoa(strFromU8(zipFiles(files), true))
     .replaceAll('+', '-')
     .replaceAll('/', '_')
     .replaceAll('=', '')
-  const link = pageUrl(query) + packedPrefix + payload
-  return link.length <= maxLinkLength ? link : undefined
 }
 
 export async function unpackLink(hash: string): Promise<LessonFiles> {

@@ -6,7 +6,7 @@ import { type ImportControl, type Tree, treeOf } from './tree.ts'
 type Listing = readonly (readonly [path: string, file: File])[]
 
 const batchSize = 100
-const ignored = /(^|\/)(\.git|node_modules)(\/|$)/
+const ignored = /(^|\/)(\.git|node_modules|__MACOSX)(\/|$)/
 
 export async function zipTree(file: File): Promise<Tree> {
   checkCourseSize(file.name, 1, file.size)
