@@ -33,3 +33,14 @@ it('does not credit kubectl with what the API server writes by itself', async ()
   const created = narrator.book.stories.flatMap(({ steps }) => steps).filter(({ key }) => key === 'create')
   expect(created.map(({ values }) => values['name'])).toEqual(['a'])
 })
+
+it('does not present a stand-in’s guess as a warning of the kubelet', async () => {
+  const { narrator, act } = await narratedRun(1)
+  await act(
+    { type: 'exec', line: 'kubectl create deployment own --image=acme/own:1; kubectl expose deployment own --port=80' },
+    20_000,
+  )
+  const keys = narrator.book.stories.flatMap(({ steps }) => steps.map(({ key }) => key))
+  expect(keys).toContain('workload-ready')
+  expect(keys).not.toContain('warning')
+})

@@ -55,6 +55,8 @@ export type ActKey =
   | 'back-off'
   | 'probe-failed'
   | 'refresh-volume'
+  | 'find-config'
+  | 'annotate'
   | 'find-endpoints'
   | 'endpoint-added'
   | 'proxy-rules'

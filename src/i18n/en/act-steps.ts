@@ -1,6 +1,6 @@
 import type { ActKey } from '../../../workers/contract/walkthrough.ts'
 import { pick, type Step, step, type Values } from '../step.ts'
-import { actor, andMore, count, object } from './step-phrases.ts'
+import { actor, andMore, controller, count, object } from './step-phrases.ts'
 
 const listChange =
   (noun: string) =>
@@ -33,6 +33,10 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
       : `${actor(v)} sets the ${v['fields']} field of ${object(v)} to ${v['value']}.`,
   ),
   label: step('A label changes', listChange('label')),
+  annotate: step(
+    'An annotation changes',
+    (v) => `${actor(v)} ${v['isSet'] ? 'sets' : 'removes'} the annotation ${v['annotation']} of ${object(v)}.`,
+  ),
   'set-taint': step('A taint changes', listChange('taint')),
   delete: step(
     'An object is deleted',
@@ -53,7 +57,8 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
   }),
   finalize: step(
     'The last finalizer is removed',
-    (v) => `${actor(v)} removes the last finalizer of ${object(v)}, so the API server completes its deletion.`,
+    (v) =>
+      `${v['actor'] === 'kube-controller-manager' && /^(orphan|foregroundDeletion)$/.test(String(v['finalizers'])) ? 'The garbage collector' : actor(v)} removes the last finalizer of ${object(v)}, so the API server completes its deletion.`,
   ),
   cordon: step(
     'The node is cordoned',
@@ -153,7 +158,7 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
       outdated: ': the pod template has changed',
       'job-stopped': ': the Job is to stop',
     })
-    return `The ${v['ownerKind']} controller deletes ${v['name']}${andMore(v)}${why}.`
+    return `The ${controller(v)} deletes ${v['name']}${andMore(v)}${why}.`
   }),
   evicted: step(
     'A pod is evicted',
@@ -206,6 +211,10 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
     (v) =>
       `The ${v['probe']} probe of ${v['name']} fails${v['count'] === 1 ? '' : ` ${v['count']} times in a row`}, so the kubelet ${v['probe'] === 'readiness' ? 'marks it not ready, and does not restart it' : 'stops the container'}.`,
   ),
+  'find-config': step(
+    'The kubelet finds what the pod needs',
+    (v) => `The kubelet on ${v['node']} can now read ${object(v)}, which ${v['pod']} needs, and sets up its container.`,
+  ),
   'refresh-volume': step(
     'The kubelet updates the files',
     (v) =>
@@ -215,7 +224,7 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
   'find-endpoints': step('A controller finds the endpoints', (v) =>
     v['count'] === 0
       ? `The EndpointSlice controller finds no ready endpoint for the selector ${v['selector']}.`
-      : `The EndpointSlice controller matches ${v['selector']}, and lists ${count(v['count'], 'pod')} as ready endpoints of Service ${v['service']}.`,
+      : `The EndpointSlice controller matches ${v['selector']}, and lists ${count(v['count'], 'pod')} as ready in the endpoints of Service ${v['service']}.`,
   ),
   'endpoint-added': step(
     'The Service gains a pod',

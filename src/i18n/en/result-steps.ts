@@ -82,7 +82,8 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   ),
   'job-complete': step(
     'The Job is complete',
-    (v) => `The Job controller has marked Job ${v['name']} Complete: ${count(v['succeeded'], 'pod')} succeeded.`,
+    (v) =>
+      `The Job controller has marked Job ${v['name']} Complete: ${count(v['succeeded'], 'pod')} succeeded${Number(v['completions']) > 1 ? `, for its ${v['completions']} completions` : ''}.`,
   ),
   'job-failed': step(
     'The Job has failed',
@@ -161,6 +162,10 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   ),
   'network-policy': step('The policy selects pods', (v) => {
     if (v['count'] === 0) return `NetworkPolicy ${v['name']} selects no pod at present, so it restricts nothing.`
+    if ('peers' in v) {
+      const peers = `${v['direction'] === 'Ingress' ? 'from' : 'to'} ${v['peers'] || 'anywhere'}${v['ports'] ? ` on ${v['ports']}` : ''}`
+      return `NetworkPolicy ${v['name']} selects ${count(v['count'], 'pod')}, and allows connections ${peers}.${v['peers'] || v['ports'] ? ' It allows no others.' : ''}`
+    }
     const traffic = pick(
       v['direction'],
       { Ingress: 'incoming connections', Egress: 'outgoing connections' },
@@ -239,6 +244,7 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
       return `Admission holds new pods in ${v['name']} to the ${v['level']} Pod Security level. Running pods stay.`
     if (v['kind'] === 'Namespace' && v['isNew'])
       return `Namespace ${v['name']} is a new scope for names, permissions and quotas. It starts no pod.`
+    if (v['hasNoToken']) return `Admission mounts no API token in new pods of ${object(v)}, unless a pod asks for one.`
     if (v['isCustom'])
       return `etcd holds ${object(v)}. A custom resource has an effect only through a controller that watches it.`
     return `etcd holds ${object(v)}. ${pick(v['kind'], purposes, 'No pod has changed because of it.')}`
@@ -252,7 +258,7 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   gone: step('It is gone', (v) => {
     const gone = `${v['kind']} ${v['name']}${v['others'] === 0 ? ' is' : ` and ${count(v['others'], 'other object')} are`} gone`
     if (v['pods'] !== 0)
-      return `${gone}, and ${count(v['pods'], 'pod')} ${v['pods'] === 1 ? 'was' : 'were'} deleted as a result.`
+      return `${gone}, and ${count(v['pods'], 'pod')} ${v['pods'] === 1 ? 'was' : 'were'} deleted as a result.${v['claims'] ? ` It leaves ${count(v['claims'], 'claim')}, with the data.` : ''}`
     if (v['isOrphaning']) return `${gone}. Its dependents stay, without an owner.`
     if (v['users'] !== 0) return `${gone}, but ${uses(v['users'])} it. Running containers keep what they have read.`
     return `${gone}.${pick(v['kind'], { Pod: '', Node: '', Service: ' A Service owns no pods, so none is deleted.', NetworkPolicy: ' Its rules no longer apply.', HorizontalPodAutoscaler: ' Its target keeps the replicas that it has.', RoleBinding: ' It grants nothing any more.', ClusterRoleBinding: ' It grants nothing any more.' }, ' No pod was deleted with it.')}`

@@ -11,3 +11,6 @@ export const actor = (v: Values): string =>
 
 /** The pods besides the one that a step names. */
 export const andMore = (v: Values): string => (Number(v['count']) > 1 ? ` and ${Number(v['count']) - 1} more` : '')
+
+export const controller = (v: Values): string =>
+  `${pick(v['ownerKind'], { ReplicationController: 'replication' }, String(v['ownerKind']))} controller`

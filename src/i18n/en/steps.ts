@@ -5,7 +5,7 @@ import { actSteps } from './act-steps.ts'
 import { plainError } from './errors.ts'
 import { hopSteps } from './hop-steps.ts'
 import { resultSteps } from './result-steps.ts'
-import { actor, andMore, count } from './step-phrases.ts'
+import { actor, andMore, controller, count } from './step-phrases.ts'
 
 const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   ...actSteps,
@@ -26,7 +26,7 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   ),
   'create-replica-set': step(
     'A controller creates a ReplicaSet',
-    (v) => `The ${v['ownerKind']} controller notices and creates a ReplicaSet for ${count(v['to'], 'replica')}.`,
+    (v) => `The ${controller(v)} notices and creates a ReplicaSet for ${count(v['to'], 'replica')}.`,
   ),
   'create-job': step(
     'A controller creates a Job',
@@ -35,7 +35,7 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   'create-pod': step(
     'A controller creates the pod',
     (v) =>
-      `The ${v['ownerKind']} controller finds ${pick(v['ownerKind'], { DaemonSet: 'a node without its pod', Job: 'work to do' }, 'too few pods')} and creates ${v['name']}${andMore(v) ? `, the first of ${v['count']}` : ''}. It is Pending.`,
+      `The ${controller(v)} finds ${pick(v['ownerKind'], { DaemonSet: 'a node without its pod', Job: 'work to do' }, 'too few pods')} and creates ${v['name']}${andMore(v) ? `, the first of ${v['count']}` : ''}. It is Pending.`,
   ),
   schedule: step('The scheduler filters and scores', (v) =>
     v['feasible'] === 1
@@ -65,7 +65,8 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   ),
   start: step(
     'The container starts',
-    (v) => `The kubelet on ${v['node']} has containerd start the container ${v['container']}.`,
+    (v) =>
+      `The kubelet on ${v['node']} has containerd start the container ${v['container']}${v['mounted'] ? `, with ${v['mounted']} mounted` : ''}.`,
   ),
   ready: step(
     'The pod is Ready',
@@ -90,13 +91,13 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
     'The current ReplicaSet scales up',
     (v) => `The Deployment controller scales ReplicaSet ${v['name']} up from ${v['from']} to ${v['to']}.`,
   ),
-  'new-pod-ready': step('A new pod is Ready', (v) => `Pod ${v['name']} runs the new version and is Ready.`),
+  'new-pod-ready': step('A new pod is Ready', (v) => `Pod ${v['name']} has the current template and is Ready.`),
   'scale-down': step(
     'The old ReplicaSet scales down',
     (v) =>
       `${v['strategy'] === 'Recreate' ? 'With Recreate, old pods stop first:' : v['isUnavailable'] ? 'Unavailable pods go first, so' : 'Enough pods are available, so'} the Deployment controller scales the outgoing ReplicaSet down from ${v['from']} to ${v['to']}.`,
   ),
-  repeat: step('The same steps repeat', () => 'This continues until every replica runs the new version.'),
+  repeat: step('The same steps repeat', () => 'This continues until every replica has the current template.'),
   'rollout-complete': step(
     'The rollout is complete',
     (v) => `The rollout is complete: every replica of ${v['name']} is up to date and available.`,
@@ -127,7 +128,7 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   ),
   replace: step(
     'A controller creates a replacement',
-    (v) => `The ${v['ownerKind']} controller finds a pod missing and creates a new one, ${v['name']}.`,
+    (v) => `The ${controller(v)} finds a pod missing and creates a new one, ${v['name']}.`,
   ),
 
   ...hopSteps,

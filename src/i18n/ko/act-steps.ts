@@ -35,6 +35,10 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
       josa`${actor(v)}가 ${object(v)}의 ${v['fields'] || 'metadata'} 값을 ${v['value'] === '' ? '' : josa`${v['value']}로 `}바꿉니다.`,
   ),
   label: step('레이블 변경', listChange('레이블')),
+  annotate: step(
+    '어노테이션 변경',
+    (v) => josa`${actor(v)}가 ${object(v)}의 ${v['annotation']} 어노테이션을 ${v['isSet'] ? '설정' : '제거'}합니다.`,
+  ),
   'set-taint': step('테인트 변경', listChange('테인트')),
   delete: step('오브젝트 삭제', (v) => josa`${actor(v)}가 ${object(v)}를 삭제하고, API 서버가 etcd에서 제거합니다.`),
   deleting: step('삭제 예정으로 표시', (v) => {
@@ -191,6 +195,11 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
     '프로브 실패',
     (v) =>
       `${v['name']}의 ${pick(v['probe'], { readiness: '준비성', liveness: '활성' }, '스타트업')} 프로브가 ${v['count'] === 1 ? '' : `${v['count']}번 연속 `}실패해 kubelet이 ${v['probe'] === 'readiness' ? '재시작 없이 준비 안 됨으로 표시합니다' : '컨테이너를 중지합니다'}.`,
+  ),
+  'find-config': step(
+    'kubelet이 필요한 설정 확인',
+    (v) =>
+      josa`${v['node']}의 kubelet이 이제 ${v['pod']} 파드에 필요한 ${object(v)}를 읽을 수 있어 컨테이너를 준비합니다.`,
   ),
   'refresh-volume': step(
     'kubelet이 파일 갱신',

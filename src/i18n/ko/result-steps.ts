@@ -161,6 +161,8 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   ),
   'network-policy': step('정책이 파드 선택', (v) => {
     if (v['count'] === 0) return `${v['name']} 네트워크 정책은 지금 선택하는 파드가 없어 아무것도 제한하지 않습니다.`
+    if ('peers' in v)
+      return `${v['name']} 정책이 파드 ${v['count']}개를 선택합니다. 허용하는 ${v['direction'] === 'Ingress' ? '출발지' : '목적지'}: ${v['peers'] || '모두'}${v['ports'] ? `, 포트: ${v['ports']}` : ''}`
     const traffic = pick(v['direction'], { Ingress: '수신', Egress: '송신' }, '송수신')
     return `${v['name']} 정책이 파드 ${v['count']}개를 선택합니다. 정책을 지원하는 네트워크 플러그인은 ${v['rules'] === 0 ? '다른 정책이' : '규칙이'} 허용하지 않는 ${traffic} 연결을 막습니다.`
   }),
@@ -231,6 +233,8 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
       return `어드미션이 ${v['name']}의 새 파드에 ${v['level']} 파드 시큐리티 수준을 적용합니다. 실행 중인 파드는 그대로입니다.`
     if (v['kind'] === 'Namespace' && v['isNew'])
       return `${v['name']} 네임스페이스는 이름, 권한, 쿼터의 새 범위입니다. 파드를 시작하지는 않습니다.`
+    if (v['hasNoToken'])
+      return `파드가 따로 요청하지 않으면 어드미션은 ${v['name']} 서비스 어카운트의 새 파드에 API 토큰을 마운트하지 않습니다.`
     const purpose = v['isCustom']
       ? '커스텀 리소스는 이를 워치하는 컨트롤러가 있어야 동작합니다.'
       : pick(v['kind'], purposes, '이 때문에 바뀐 파드는 없습니다.')
@@ -244,7 +248,8 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   }),
   gone: step('삭제 완료', (v) => {
     const gone = josa`${object(v)}${v['others'] === 0 ? '' : ` 외 오브젝트 ${v['others']}개`}가 사라졌습니다.`
-    if (v['pods'] !== 0) return `${gone} 파드 ${v['pods']}개도 함께 삭제되었습니다.`
+    if (v['pods'] !== 0)
+      return `${gone} 파드 ${v['pods']}개도 함께 삭제되었습니다.${v['claims'] ? ` 클레임 ${v['claims']}개와 데이터는 남습니다.` : ''}`
     if (v['isOrphaning']) return `${gone} 종속 오브젝트는 소유자 없이 남습니다.`
     if (v['users'] !== 0)
       return `${gone} 파드 ${v['users']}개가 이를 쓰며, 실행 중인 컨테이너는 이미 읽은 값을 유지합니다.`

@@ -61,7 +61,8 @@ export const steps: typeof english = {
     init: step('초기화 컨테이너 실행', (v) => `주 컨테이너보다 먼저 ${v['container']} 초기화 컨테이너가 시작됩니다.`),
     start: step(
       '컨테이너 시작',
-      (v) => `${v['node']}의 kubelet이 containerd를 통해 ${v['container']} 컨테이너를 시작합니다.`,
+      (v) =>
+        `${v['node']}의 kubelet이 ${v['mounted'] ? `${v['mounted']} 볼륨을 마운트하고 ` : ''}containerd를 통해 ${v['container']} 컨테이너를 시작합니다.`,
     ),
     ready: step(
       '파드 준비 완료',
@@ -81,13 +82,13 @@ export const steps: typeof english = {
       '현재 레플리카셋 확장',
       (v) => `디플로이먼트 컨트롤러가 ${v['name']} 레플리카셋을 ${v['from']}개에서 ${v['to']}개로 늘립니다.`,
     ),
-    'new-pod-ready': step('새 파드 준비 완료', (v) => `새 버전을 실행하는 ${v['name']} 파드가 Ready가 되었습니다.`),
+    'new-pod-ready': step('새 파드 준비 완료', (v) => `현재 템플릿으로 만든 ${v['name']} 파드가 Ready가 되었습니다.`),
     'scale-down': step(
       '이전 레플리카셋 축소',
       (v) =>
         `${v['strategy'] === 'Recreate' ? 'Recreate 전략이므로 먼저' : v['isUnavailable'] ? '사용할 수 없는 파드가 있어' : '사용 가능한 파드가 충분하므로'} 디플로이먼트 컨트롤러가 기존 레플리카셋을 ${v['from']}개에서 ${v['to']}개로 줄입니다.`,
     ),
-    repeat: step('같은 과정 반복', () => '모든 레플리카가 새 버전이 될 때까지 이 과정을 반복합니다.'),
+    repeat: step('같은 과정 반복', () => '모든 레플리카가 현재 템플릿으로 바뀔 때까지 이 과정을 반복합니다.'),
     'rollout-complete': step(
       '롤아웃 완료',
       (v) => `롤아웃이 끝났습니다. ${v['name']}의 모든 레플리카가 최신 상태이며 사용 가능합니다.`,

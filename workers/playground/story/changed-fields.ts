@@ -20,7 +20,15 @@ export function changedFields(before: KubeObject, after: KubeObject): { fields: 
   const only = found.length === 1 && after.kind !== 'Secret' ? found[0]?.value : undefined
   const value = typeof only === 'string' || typeof only === 'number' || typeof only === 'boolean' ? String(only) : ''
   return {
-    fields: shortList([...new Set(found.map(({ path }) => fieldName(path)))]),
+    fields: shortList([
+      ...new Set(
+        found.map(({ path }) =>
+          fieldName(path)
+            .split('.', found.length > 1 && path[0] === 'spec' ? 1 : undefined)
+            .join('.'),
+        ),
+      ),
+    ]),
     value: value.length > maxValueLength || value.includes('\n') ? '' : value,
   }
 }

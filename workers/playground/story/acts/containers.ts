@@ -6,21 +6,34 @@ import type { Event, Pod } from '../../../apis/core/types.ts'
 import type { Fact } from '../../../contract/causes.ts'
 import type { WalkthroughStepKey } from '../../../contract/walkthrough.ts'
 import type { ContainerReport } from '../../../protocols/container-report.ts'
-import { containersOf, isReady, isTerminating, numberAt } from '../object-facts.ts'
+import { containersOf, isReady, isTerminating, nameOf, numberAt, shortList } from '../object-facts.ts'
 import { configUse } from '../results/configuration.ts'
 import type { Story } from '../story.ts'
 import type { RecordOf, TraceContext } from '../trace-context.ts'
 import { isLeftOver } from './writes.ts'
 
 const maxWarnings = 2
-/** Other steps and results report these from typed facts. */
+/** Other steps and results report these from typed facts. A stand-in's guesses are the simulation's, and no act of the cluster. */
 const coveredWarnings =
-  /^(FailedScheduling|Unhealthy|BackOff|NodeNotReady|Evicted|BackoffLimitExceeded|DeadlineExceeded|FailedComputeMetricsReplicas|FailedGetResourceMetric|FailedToUpdateEndpoint\w*)$/
+  /^(StandIn\w+|FailedScheduling|Unhealthy|BackOff|NodeNotReady|Evicted|BackoffLimitExceeded|DeadlineExceeded|FailedComputeMetricsReplicas|FailedGetResourceMetric|FailedToUpdateEndpoint\w*)$/
 
 export function narrateRuntime(story: Story, context: TraceContext, record: RecordOf<'runtime'>, pod: Pod): void {
   const { machine: node, container, change, detail } = record
   const { uid, name } = record.pod
   const { starting, stopping, failing } = story.followed
+  const main = story.subjects.get(story.main)?.after
+  if (
+    change === 'created' &&
+    main &&
+    pod.status?.phase === 'Pending' &&
+    !starting &&
+    Object.values(configUse(pod, main)).includes(true)
+  ) {
+    story.follows('starting', uid)
+    story.addWorkload(context.workloadOf(pod))
+    const focus = { path: [`${node}/kubelet`], objects: [uid], machines: [node] }
+    story.once('find-config', record, { ...nameOf(main), node, pod: name }, focus)
+  }
   if (change !== 'exited' && uid !== starting && uid !== failing && !story.subjects.has(uid)) return
   if (isLeftOver(story, pod)) return
   const runtime = `${node}/containerd`
@@ -42,7 +55,8 @@ export function narrateRuntime(story: Story, context: TraceContext, record: Reco
   if (change === 'started') {
     const hasRun = story.steps.some(({ values }) => values['container'] === container && values['name'] === name)
     if (hasRun && uid === failing) add('restart')
-    else if (uid === starting || story.subjects.has(uid)) add(isInit ? 'init' : 'start')
+    else if (uid === starting || story.subjects.has(uid))
+      add(isInit ? 'init' : 'start', { mounted: mountedBy(pod, container) })
   }
   if (change !== 'exited' || !spec) return
   if (isTerminating(pod))
@@ -56,6 +70,18 @@ export function narrateRuntime(story: Story, context: TraceContext, record: Reco
   if (stringAt(detail, 'reason') === 'OOMKilled')
     add('oom-killed', { limit: stringAt(spec, 'resources', 'limits', 'memory') }, [runtime])
   else if (!story.has('probe-failed', 'redefined')) add('exited', { exitCode }, [runtime])
+}
+
+/** The claims, ConfigMaps and Secrets among the container's volumes. */
+function mountedBy(pod: Pod, container: string): string {
+  const mounts = containersOf(pod).find(({ name }) => name === container)?.volumeMounts ?? []
+  const volumes = (pod.spec.volumes ?? []).filter(({ name }) => mounts.some((mount) => mount.name === name))
+  return shortList(
+    volumes.flatMap(
+      ({ persistentVolumeClaim, configMap, secret }) =>
+        persistentVolumeClaim?.claimName ?? configMap?.name ?? secret?.secretName ?? [],
+    ),
+  )
 }
 
 /** The kubelet's reports. `record.id` is that of the record before, since a report has none. */

@@ -14,7 +14,17 @@ import type { Change, Origin, TraceContext } from '../trace-context.ts'
 
 type Wording = readonly [WalkthroughStepKey, Fact['values']]
 
-const generalKeys = ['create', 'update', 'delete', 'deleting', 'label', 'cordon', 'uncordon', 'set-taint'] as const
+const generalKeys = [
+  'create',
+  'update',
+  'delete',
+  'deleting',
+  'label',
+  'annotate',
+  'cordon',
+  'uncordon',
+  'set-taint',
+] as const
 const maxGeneralSteps = 4
 
 export function narrateOwnWrite(story: Story, context: TraceContext, change: Change, origin: Origin): void {
@@ -48,11 +58,11 @@ export function narrateOwnWrite(story: Story, context: TraceContext, change: Cha
 }
 
 export function narrateAnyWrite(story: Story, context: TraceContext, change: Change): void {
-  if (story.input === 0 || story.count(...generalKeys) >= maxGeneralSteps) return
+  if (story.input === 0 || (story.count(...generalKeys) >= maxGeneralSteps && !isWorkload(change.after))) return
   const isCleanUp = +story.steps.some(({ values }) => values['isAttached'] && values['name'] === change.write.ref.name)
   const [key, details] = wordingOf(change)
   const values = { ...nameOf(change.after), actor: change.actor, ...details, isCleanUp }
-  const verbOf = (each: string): string => (each.includes('delet') ? 'delete' : each)
+  const verbOf = (each: string): string => (each.startsWith('delet') ? 'delete' : each)
   const isAlike = story.steps.some((step) => verbOf(step.key) === verbOf(key) && step.values['kind'] === values.kind)
   // Nodes are few, and each one matters for where pods can go.
   if (!isAlike || values.kind === 'Node') story.add(key, change.write, values, context.focusOn(change))
@@ -105,6 +115,9 @@ function wordingOf(change: Change): Wording {
     if (taints) return ['set-taint', taints]
   }
   const changed = changedFields(before, after)
+  const annotation = /^annotations\.([^,]+)$/.exec(changed.fields)?.[1]
+  if (annotation && !hasNewTemplate(before, after))
+    return ['annotate', { annotation, isSet: +(annotation in (after.metadata.annotations ?? {})) }]
   const labels = difference(labelPairs(before.metadata.labels), labelPairs(after.metadata.labels))
   return labels && changed.fields.startsWith('labels') ? ['label', labels] : ['update', changed]
 }

@@ -1,7 +1,14 @@
 // Where a Service or an Ingress leads, and which pods a NetworkPolicy selects.
-import { fromLabels, matchesLabelSelector, matchesSelector } from '../../../apimachinery/label-selector.ts'
+import {
+  formatSelector,
+  fromLabelSelector,
+  fromLabels,
+  matchesLabelSelector,
+  matchesSelector,
+} from '../../../apimachinery/label-selector.ts'
+import type { KubeObject } from '../../../apimachinery/object.ts'
 import type { Pod, Service } from '../../../apis/core/types.ts'
-import type { Ingress, NetworkPolicy } from '../../../apis/networking/types.ts'
+import type { Ingress, NetworkPolicy, NetworkPolicyPeer } from '../../../apis/networking/types.ts'
 import { externalAddressOf } from '../acts/services.ts'
 import { isActive, isReady, labelPairs, nameOf, shortList } from '../object-facts.ts'
 import type { TraceContext } from '../trace-context.ts'
@@ -45,6 +52,13 @@ export function serviceResult(object: Service, context: TraceContext): Result {
   }
 }
 
+/** Endpoints that are written by hand belong to a Service by its name. */
+export function endpointsResult(object: KubeObject, context: TraceContext): Result {
+  const { name, namespace, labels } = object.metadata
+  const service = context.find<Service>('Service', labels?.['kubernetes.io/service-name'] ?? name, namespace)
+  return service ? serviceResult(service, context) : { key: 'stored', values: nameOf(object) }
+}
+
 export function ingressResult(ingress: Ingress, context: TraceContext): Result {
   const address = externalAddressOf(ingress)
   const values = { ...nameOf(ingress), address, classes: context.ofKind('IngressClass').length }
@@ -57,12 +71,39 @@ export function networkPolicyResult(policy: NetworkPolicy, context: TraceContext
     .ofKind<Pod>('Pod', metadata.namespace)
     .filter((pod) => isActive(pod) && matchesLabelSelector(spec?.podSelector ?? {}, pod.metadata.labels))
   const types = spec?.policyTypes ?? []
-  const rules =
-    (types.includes('Ingress') ? (spec?.ingress?.length ?? 0) : 0) +
-    (types.includes('Egress') ? (spec?.egress?.length ?? 0) : 0)
+  const rules = [
+    ...(types.includes('Ingress') ? (spec?.ingress ?? []).map(({ from, ports }) => ({ peers: from, ports })) : []),
+    ...(types.includes('Egress') ? (spec?.egress ?? []).map(({ to, ports }) => ({ peers: to, ports })) : []),
+  ]
+  // Only a single rule fits in a caption.
+  const only = rules.length === 1 && types.length === 1 ? rules[0] : undefined
+  const allowed = only && {
+    peers: shortList((only.peers ?? []).map(peerText)),
+    ports: shortList(
+      (only.ports ?? []).map(
+        ({ port, endPort, protocol }) => `${port ?? '*'}${endPort ? `-${endPort}` : ''}/${protocol}`,
+      ),
+    ),
+  }
   return {
     key: 'network-policy',
-    values: { ...nameOf(policy), count: pods.length, direction: types.length > 1 ? 'both' : (types[0] ?? ''), rules },
+    values: {
+      ...nameOf(policy),
+      count: pods.length,
+      direction: types.length > 1 ? 'both' : (types[0] ?? ''),
+      rules: rules.length,
+      ...allowed,
+    },
     focus: { objects: [metadata.uid, ...pods.slice(0, 12).map((pod) => pod.metadata.uid)] },
   }
+}
+
+/** In the notation of the manifest, which needs no translation: `pod app=web`, `namespace team=shop`, `10.0.0.0/8`. */
+function peerText({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer): string {
+  if (ipBlock) return [ipBlock.cidr, ...(ipBlock.except ?? [])].join(' except ')
+  return Object.entries({ namespace: namespaceSelector, pod: podSelector })
+    .flatMap(([kind, selector]) =>
+      selector ? `${kind} ${formatSelector(fromLabelSelector(selector) ?? []) || '*'}` : [],
+    )
+    .join(' & ')
 }

@@ -1,11 +1,11 @@
 // The results of a story: where the objects that it is about stand now.
-import { stringAt } from '../../../apimachinery/json-value.ts'
+import { at, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { builtInKind, isTerminating, nameOf, shortList } from '../object-facts.ts'
 import type { Story } from '../story.ts'
 import type { TraceContext } from '../trace-context.ts'
 import { configResult, podsUsing } from './configuration.ts'
-import { ingressResult, networkPolicyResult, serviceResult } from './networking.ts'
+import { endpointsResult, ingressResult, networkPolicyResult, serviceResult } from './networking.ts'
 import { movablePods, nodeResult } from './nodes.ts'
 import { autoscalerResult, bindingResult, budgetResult, quotaResult, roleResult, signingResult } from './policies.ts'
 import { patience, type Result } from './result.ts'
@@ -25,6 +25,8 @@ const resultsByKind: Readonly<
   CronJob: cronJobResult,
   Node: nodeResult,
   Service: serviceResult,
+  Endpoints: endpointsResult,
+  EndpointSlice: endpointsResult,
   Ingress: ingressResult,
   NetworkPolicy: networkPolicyResult,
   ConfigMap: configResult,
@@ -63,7 +65,13 @@ function resultOf(uid: string, context: TraceContext, story: Story): Result | un
   if (ofKind) return ofKind(object as never, context, story)
   if (uid !== story.main || story.workloads.size > 0) return undefined
   const level = kind === 'Namespace' ? stringAt(object, 'metadata', 'labels', 'pod-security.kubernetes.io/enforce') : ''
-  const values = { ...nameOf(object), isCustom: +(kind === ''), isNew: +!story.subjects.get(uid)?.before, level }
+  const values = {
+    ...nameOf(object),
+    isCustom: +(kind === ''),
+    isNew: +!story.subjects.get(uid)?.before,
+    level,
+    hasNoToken: +(at(object, 'automountServiceAccountToken') === false),
+  }
   return { key: 'stored', values, focus: { path: context.instancesOf('etcd').slice(0, 1), objects: [uid] } }
 }
 
@@ -100,11 +108,17 @@ function removalResult(context: TraceContext, story: Story): Result | undefined 
   if (
     kind === 'Pod' &&
     (isBack ||
-      [...story.workloads].some((uid) => context.objects.has(uid)) ||
+      (removed === 1 && [...story.workloads].some((uid) => context.objects.has(uid))) ||
       (removed === 1 && story.has('not-replaced')))
   )
     return undefined
   if (isBack) return story.workloads.size > 0 ? undefined : { key: 'recreated', values: { kind, name } }
+  const prefixes = listAt(object, 'spec', 'volumeClaimTemplates').map(
+    (template) => `${stringAt(template, 'metadata', 'name')}-${name}-`,
+  )
+  const claims = context
+    .ofKind('PersistentVolumeClaim', object.metadata.namespace)
+    .filter((claim) => !isTerminating(claim) && prefixes.includes(claim.metadata.name.replace(/\d+$/, ''))).length
   const stranded = kind === 'Node' ? movablePods(context, name).length : 0
   const pods = kind === 'Pod' || kind === 'Node' ? 0 : story.deletedPods.size
   return {
@@ -116,6 +130,7 @@ function removalResult(context: TraceContext, story: Story): Result | undefined 
       name,
       others: removed - 1,
       pods,
+      claims,
       isOrphaning: +story.has('orphan'),
       users: podsUsing(context, object).length,
     },

@@ -25,7 +25,7 @@ export function podResult(pod: Pod, context: TraceContext, story: Story): Result
   if (
     before &&
     deepEqual(at(before, 'spec'), at(after, 'spec')) &&
-    story.steps.every(({ key }) => /^(label|update|pod-unaffected)$/.test(key))
+    story.steps.every(({ key }) => /^(label|annotate|update|pod-unaffected)$/.test(key))
   )
     return { key: 'pod-unaffected', values, focus }
   const restarts = (pod.status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0)
@@ -112,7 +112,8 @@ export function jobResult(job: KubeObject, context: TraceContext): Result {
   const values = { ...nameOf(job), succeeded, failed, limit: numberAt(job, 'spec', 'backoffLimit') }
   const failure = condition(job, 'Failed')
   if (failure) return { key: 'job-failed', values: { ...values, reason: failure.reason ?? '' } }
-  if (condition(job, 'Complete')) return { key: 'job-complete', values }
+  if (condition(job, 'Complete'))
+    return { key: 'job-complete', values: { ...values, completions: numberAt(job, 'spec', 'completions') } }
   if (at(job, 'spec', 'suspend')) return { key: 'suspended', values }
   // Without the count, which would outdate the result at each attempt.
   if (failed > 0) return { key: 'job-retrying', values: { ...nameOf(job), limit: values.limit }, patienceMs: 15_000 }
