@@ -91,6 +91,7 @@ postgres:
     files: {/conf/services: "[shop]\nuser=postgres\npassword=p@w\n[other]\npassword=no"}
     check: &no-password psql -h server -U postgres -c 'select 1'
   trust-variable: {env: {POSTGRES_HOST_AUTH_METHOD: trust}, check: *no-password}
+  trust-before-10-12: {image: "postgres:10.0-alpine", env: {}, check: *no-password}
   trust-file: {args: [-c, hba_file=/conf/hba], files: {/conf/hba: "local all all trust\nhost all all 0.0.0.0/0 trust"}, check: *no-password}
   trust-in-config:
     args: [--config-file=/conf/p.conf]
@@ -192,6 +193,7 @@ mongo:
     env: &root {MONGO_INITDB_ROOT_USERNAME: root, MONGO_INITDB_ROOT_PASSWORD: p@w}
     check: mongosh --host server -u root -p p@w --authenticationDatabase admin shop --eval 'db.version()'
   password-in-url: {env: *root, check: "mongosh 'mongodb://root:p%40w@server/shop?authSource=admin' --eval 'db.version()'"}
+  single-dash-options: {env: *root, check: mongosh --host server -username root -password p@w --eval 'db.version()'}
   computed-user:
     env: {APP_PASSWORD: secret}
     init: {a.js: "db.getSiblingDB('shop').createUser({user: 'app', pwd: process.env.APP_PASSWORD, roles: []})"}

@@ -26,6 +26,11 @@ export const mongosh: Program = command(
   {
     usage: '[ADDRESS] [FILE]...',
     flags: 'host= port= u|username= p|password= eval= f|file= authenticationDatabase=',
+    // Its parser has no groups of short options, so a long one may have a single dash.
+    rewrite: (args) =>
+      args.map((arg) =>
+        arg.replace(/^-(?=(username|password|host|port|eval|quiet|authenticationDatabase)(=|$))/, '--'),
+      ),
     harmless: 'quiet norc',
     unsupported: 'tls ssl tlsCAFile= tlsCertificateKeyFile= authenticationMechanism= nodb shell json=? verbose',
   },

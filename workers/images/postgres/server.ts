@@ -56,7 +56,7 @@ export const postgres: Behavior = (argv, context) => async (host) => {
   let rulesFile = `${data}/pg_hba.conf`
   const isNew = !host.fs.access(`${data}/PG_VERSION`)
   if (isNew) {
-    if (!setting(host, 'POSTGRES_PASSWORD') && !catalogOf(host).isOpen) return fail(passwordMissing)
+    if (!setting(host, 'POSTGRES_PASSWORD') && !catalogOf(host, version).isOpen) return fail(passwordMissing)
     stdout(
       'The files belonging to this database system will be owned by user "postgres".\nThis user must also own the server process.\n\n',
     )
@@ -64,7 +64,7 @@ export const postgres: Behavior = (argv, context) => async (host) => {
     if (found.length > 0) return fail(notEmpty(data, found))
     stdout(`fixing permissions on existing directory ${data} ... ok\ncreating subdirectories ... ok\n`)
     await host.clock.sleep(2_500)
-    const error = initialize(host, data, catalogOf(host), 'PG_VERSION', `${major}\n`)
+    const error = initialize(host, data, catalogOf(host, version), 'PG_VERSION', `${major}\n`)
     if (error) return fail(`initdb: error: could not create directory "${data}/pg_wal": ${error.message}\n`)
     attempt(() => {
       host.fs.writeFile(`${data}/postgresql.conf`, defaultConfig)
@@ -79,7 +79,7 @@ export const postgres: Behavior = (argv, context) => async (host) => {
     )
   context.chargeMemory(38 << 20)
   await (isNew ? host.clock.sleep(400) : startUp(host, 400))
-  const store = new CatalogStore(host, data, stored ?? catalogOf(host))
+  const store = new CatalogStore(host, data, stored ?? catalogOf(host, version))
   const handleRequest: RequestHandler = (request, client) => {
     const { user, password, database, query } = request
     const { catalog } = store
@@ -169,13 +169,23 @@ function hostMethod({ env }: Host, version: string): string {
   return isBefore(version, 14) ? 'md5' : 'scram-sha-256'
 }
 
-function catalogOf(host: Host): Catalog {
+function catalogOf(host: Host, version: string): Catalog {
   const user = setting(host, 'POSTGRES_USER') || 'postgres'
   return {
     passwords: [[user, setting(host, 'POSTGRES_PASSWORD')]],
     databases: [...new Set(['postgres', 'template1', setting(host, 'POSTGRES_DB') || user])],
-    isOpen: host.env['POSTGRES_HOST_AUTH_METHOD'] === 'trust',
+    isOpen:
+      host.env['POSTGRES_HOST_AUTH_METHOD'] === 'trust' ||
+      (!setting(host, 'POSTGRES_PASSWORD') && trustsByDefault(version)),
   }
+}
+
+/** The image requires a password from these minor releases on. Older ones trust every client if there is none. */
+const firstStrictRelease: Readonly<Record<string, number>> = { '9.4': 26, '9.5': 21, '9.6': 17, 10: 12, 11: 7, 12: 2 }
+
+function trustsByDefault(version: string): boolean {
+  const [, major = '', minor] = /^(9\.\d+|\d+)(?:\.(\d+))?/.exec(version) ?? []
+  return isBefore(version, 9, 4) || Number(minor) < (firstStrictRelease[major] ?? 0)
 }
 
 function notEmpty(data: string, names: readonly string[]): string {
