@@ -9,6 +9,9 @@ import { checkTypes, root, run } from './tools.mjs'
 /** The runners' JSON reports, with the duration of every test, stay here until the next run. */
 const reports = join(root, 'node_modules', '.cache', 'test-reports')
 
+/** The simulation allocates many short-lived objects, and spends less time collecting them in a larger young generation. */
+const youngHeap = '--max-semi-space-size=64'
+
 const vitest = (project, flags, env = {}) => ({
   start: (report) =>
     run(
@@ -18,7 +21,7 @@ const vitest = (project, flags, env = {}) => ({
         report,
         ...flags,
       ],
-      env,
+      { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} ${youngHeap}`, ...env },
     ),
   read: vitestResults,
 })
