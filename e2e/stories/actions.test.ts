@@ -44,3 +44,10 @@ it('does not present a stand-in’s guess as a warning of the kubelet', async ()
   expect(keys).toContain('workload-ready')
   expect(keys).not.toContain('warning')
 })
+
+it('does not blame a corrected image for the error of the one before', async () => {
+  const { narrator, act } = await narratedRun(1)
+  await act({ type: 'exec', line: 'kubectl run web --image=nginx:2.3.5' }, 60_000)
+  await act({ type: 'exec', line: 'kubectl set image pod web web=nginx' }, 20_000)
+  expect(narrator.book.stories.at(-1)?.steps.map(({ key }) => key)).toEqual(['update', 'pull', 'start', 'ready'])
+})

@@ -195,7 +195,8 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
   ),
   restart: step(
     'The container is restarted',
-    (v) => `The kubelet on ${v['node']} starts the container ${v['container']} again, in the same pod.`,
+    (v) =>
+      `The kubelet on ${v['node']} starts the container ${v['container']} again, in the same pod${v['policy'] ? `, because its restartPolicy is ${v['policy']}` : ''}.`,
   ),
   redefined: step(
     'The kubelet replaces a container',
@@ -204,7 +205,7 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
   'back-off': step(
     'The kubelet backs off',
     (v) =>
-      `The container ${v['container']} of ${v['name']} has stopped again, so the kubelet waits ${v['seconds']} seconds before it restarts it.`,
+      `The container ${v['container']} of ${v['name']} has stopped again, so the kubelet waits ${v['seconds']} seconds before it restarts it: CrashLoopBackOff.`,
   ),
   'probe-failed': step(
     'A probe fails',

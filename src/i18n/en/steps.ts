@@ -32,15 +32,17 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
     'A controller creates a Job',
     (v) => `The schedule “${v['schedule']}” is due, so the CronJob controller creates Job ${v['name']}.`,
   ),
-  'create-pod': step(
-    'A controller creates the pod',
-    (v) =>
-      `The ${controller(v)} finds ${pick(v['ownerKind'], { DaemonSet: 'a node without its pod', Job: 'work to do' }, 'too few pods')} and creates ${v['name']}${andMore(v) ? `, the first of ${v['count']}` : ''}. It is Pending.`,
+  'create-pod': step('A controller creates the pod', (v) =>
+    v['pinnedTo']
+      ? `The DaemonSet controller keeps one pod on each node ${v['selector'] ? `with ${v['selector']}` : 'that its tolerations and affinity allow'}, and creates ${v['name']} for ${v['pinnedTo']}.`
+      : `The ${controller(v)} finds ${v['ownerKind'] === 'Job' ? 'the Job incomplete' : 'too few pods'} and creates ${v['name']}${andMore(v) ? `, the first of ${v['count']}` : ''}. It is Pending.`,
   ),
   schedule: step('The scheduler filters and scores', (v) =>
-    v['feasible'] === 1
-      ? `The scheduler filters the nodes: only ${v['node']} fits, so no scoring is needed.`
-      : `The scheduler filters the nodes (${v['feasible']} of ${v['evaluated']} fit), scores them, and picks ${v['node']}.`,
+    v['isPinned']
+      ? `The DaemonSet has tied the pod to ${v['node']}, so the scheduler only checks that it fits there.`
+      : v['feasible'] === 1
+        ? `The scheduler filters the nodes: only ${v['node']} fits, so no scoring is needed.`
+        : `The scheduler filters the nodes (${v['feasible']} of ${v['evaluated']} fit), scores them, and picks ${v['node']}.`,
   ),
   unschedulable: step('No node fits', (v) => `The scheduler finds no node for the pod: ${v['message']}`),
   bind: step(

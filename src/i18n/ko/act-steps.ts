@@ -181,7 +181,8 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
   ),
   restart: step(
     '컨테이너 재시작',
-    (v) => `${v['node']}의 kubelet이 같은 파드에서 ${v['container']} 컨테이너를 다시 시작합니다.`,
+    (v) =>
+      `${v['policy'] ? `restartPolicy가 ${v['policy']}이므로 ` : ''}${v['node']}의 kubelet이 같은 파드에서 ${v['container']} 컨테이너를 다시 시작합니다.`,
   ),
   redefined: step(
     'kubelet이 컨테이너 교체',
@@ -189,7 +190,8 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
   ),
   'back-off': step(
     '재시작 대기',
-    (v) => `${v['name']}의 ${v['container']} 컨테이너가 또 멈춰 kubelet이 ${v['seconds']}초 기다린 뒤 재시작합니다.`,
+    (v) =>
+      `${v['name']}의 ${v['container']} 컨테이너가 또 멈춰 kubelet이 ${v['seconds']}초 기다린 뒤 재시작합니다(CrashLoopBackOff).`,
   ),
   'probe-failed': step(
     '프로브 실패',

@@ -34,15 +34,17 @@ export const steps: typeof english = {
       '컨트롤러가 잡 생성',
       (v) => `“${v['schedule']}” 일정이 되어 크론잡 컨트롤러가 ${v['name']} 잡을 만듭니다.`,
     ),
-    'create-pod': step(
-      '컨트롤러가 파드 생성',
-      (v) =>
-        josa`파드가 부족하므로 ${kindName(v['ownerKind'])} 컨트롤러가 ${pods(v)}를 만듭니다. 아직 Pending 상태입니다.`,
+    'create-pod': step('컨트롤러가 파드 생성', (v) =>
+      v['pinnedTo']
+        ? `데몬셋 컨트롤러는 ${v['selector'] || '조건에 맞는'} 노드마다 파드를 하나씩 두므로 ${v['pinnedTo']}에 둘 ${v['name']} 파드를 만듭니다.`
+        : josa`파드가 부족하므로 ${kindName(v['ownerKind'])} 컨트롤러가 ${pods(v)}를 만듭니다. 아직 Pending 상태입니다.`,
     ),
     schedule: step('스케줄러가 필터링과 점수 계산', (v) =>
-      v['feasible'] === 1
-        ? `스케줄러의 필터를 ${v['node']} 노드만 통과해 점수를 매길 필요가 없습니다.`
-        : josa`스케줄러가 노드를 필터링하고(${v['evaluated']}개 중 ${v['feasible']}개 통과) 점수를 매겨 ${v['node']}를 고릅니다.`,
+      v['isPinned']
+        ? `데몬셋이 파드를 ${v['node']}에 고정했으므로 스케줄러는 그 노드에 맞는지만 확인합니다.`
+        : v['feasible'] === 1
+          ? `스케줄러의 필터를 ${v['node']} 노드만 통과해 점수를 매길 필요가 없습니다.`
+          : josa`스케줄러가 노드를 필터링하고(${v['evaluated']}개 중 ${v['feasible']}개 통과) 점수를 매겨 ${v['node']}를 고릅니다.`,
     ),
     unschedulable: step('알맞은 노드 없음', (v) => `스케줄러가 파드에 맞는 노드를 찾지 못합니다. ${v['message']}`),
     bind: step(

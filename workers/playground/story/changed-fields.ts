@@ -8,6 +8,8 @@ type Difference = { readonly path: readonly string[]; readonly value: unknown }
 
 const bookkeeping =
   /^(resourceVersion|generation|managedFields|kubectl\.kubernetes\.io\/last-applied-configuration|deployment\.kubernetes\.io\/revision|deprecated\.daemonset\.template\.generation)$/
+/** Of many changes, these are named first. */
+const decisive = /^(image$|replicas|selector|nodeSelector|affinity|tolerations|updateStrategy)/
 const maxValueLength = 40
 
 /** `value` is the new one if a single short field has changed, and never that of a Secret. */
@@ -16,6 +18,7 @@ export function changedFields(before: KubeObject, after: KubeObject): { fields: 
   const inBody = all.filter(({ path }) => path[0] !== 'metadata')
   // The API server fills in a Service's other fields when its type changes.
   const ofType = inBody.filter(({ path }) => after.kind === 'Service' && path.join('.') === 'spec.type')
+  inBody.sort((a, b) => +decisive.test(fieldName(b.path)) - +decisive.test(fieldName(a.path)))
   const found = [ofType, inBody].find((some) => some.length > 0) ?? all
   const only = found.length === 1 && after.kind !== 'Secret' ? found[0]?.value : undefined
   const value = typeof only === 'string' || typeof only === 'number' || typeof only === 'boolean' ? String(only) : ''

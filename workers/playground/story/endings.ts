@@ -111,7 +111,9 @@ function choose(results: readonly Result[]): Result[] {
   const waiting = results.find(({ patienceMs }) => patienceMs !== undefined)
   if (waiting && main.patienceMs === undefined) return [main, waiting]
   const other = others.find(({ key }) => /^(workload|service|job)-/.test(key))
-  return other ? [other, main] : [main]
+  if (!other) return [main]
+  // What became of a deleted pod's workload matters more than that the pod is gone.
+  return main.key === 'gone' && main.values['kind'] !== 'Node' ? [main, other] : [other, main]
 }
 
 function isSame(result: Result, other: Pick<Result, 'key' | 'values'>): boolean {

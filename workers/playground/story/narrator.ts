@@ -95,6 +95,9 @@ export class Narrator {
       case 'decision':
         return this.#seeDecision(record)
       case 'runtime':
+        if (record.change === 'pulling') this.#context.pulling.add(record.pod.uid)
+        else if (record.change === 'pull-failed' || record.change === 'started')
+          this.#context.pulling.delete(record.pod.uid)
         return this.#seePod(record, record.pod.uid, narrateRuntime)
       case 'state':
         if (record.source.endsWith('/kubelet/container') || record.source.endsWith('/kubelet/volumes'))

@@ -48,6 +48,8 @@ export class TraceContext {
   readonly decisions = new Map<string, RecordOf<'decision'>>()
   /** Why each pod's volumes or sandbox last failed, by UID. Its status does not say. */
   readonly warnings = new Map<string, string>()
+  /** The pods for which a pull is in progress. Their status keeps the error of an earlier one meanwhile. */
+  readonly pulling = new Set<string>()
   readonly #byKind = new Map<string, Map<string, KubeObject>>()
   /** Recent API requests that change something, oldest first. */
   readonly #requests: Message[] = []
@@ -72,7 +74,7 @@ export class TraceContext {
     const kind = builtInKind(object)
     const ofKind = this.#byKind.get(kind) ?? new Map<string, KubeObject>()
     this.#byKind.set(kind, ofKind)
-    if (isGone) for (const map of [this.objects, ofKind, this.decisions, this.warnings]) map.delete(uid)
+    if (isGone) for (const map of [this.objects, ofKind, this.decisions, this.warnings, this.pulling]) map.delete(uid)
     else for (const map of [this.objects, ofKind]) map.set(uid, object)
   }
 

@@ -51,10 +51,11 @@ export function narrateRuntime(story: Story, context: TraceContext, record: Reco
     if (change === 'pulling') add('pull', { image }, [runtime, 'registry/registry'])
     if (change === 'created') add('image-present', { image }, [runtime])
   }
-  if (change === 'pulling' && story.has('redefined')) add('pull', { image }, [runtime, 'registry/registry'])
+  if (change === 'pulling' && story.subjects.get(uid)?.before) add('pull', { image }, [runtime, 'registry/registry'])
   if (change === 'started') {
     const hasRun = story.steps.some(({ values }) => values['container'] === container && values['name'] === name)
-    if (hasRun && uid === failing) add('restart')
+    if (hasRun && uid === failing)
+      add('restart', { policy: story.has('redefined') ? '' : (spec?.restartPolicy ?? pod.spec.restartPolicy ?? '') })
     else if (uid === starting || story.subjects.has(uid))
       add(isInit ? 'init' : 'start', { mounted: mountedBy(pod, container) })
   }

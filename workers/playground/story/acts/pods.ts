@@ -9,7 +9,16 @@ import type { Pod } from '../../../apis/core/types.ts'
 import type { SchedulingView } from '../../../contract/scheduling.ts'
 import type { WalkthroughStepKey } from '../../../contract/walkthrough.ts'
 import { isInfrastructureNamespace } from '../../infrastructure-namespaces.ts'
-import { condition, isReady, isTerminating, isWorkload, numberAt, replicasOf } from '../object-facts.ts'
+import {
+  condition,
+  isReady,
+  isTerminating,
+  isWorkload,
+  labelPairs,
+  numberAt,
+  replicasOf,
+  shortList,
+} from '../object-facts.ts'
 import { movablePods } from '../results/nodes.ts'
 import type { Story } from '../story.ts'
 import type { Change, RecordOf, TraceContext } from '../trace-context.ts'
@@ -45,6 +54,10 @@ function narrateCreation(story: Story, context: TraceContext, change: Change<Pod
   if (owner?.kind === 'Node')
     return story.once('mirror-pod', write, { name, node: owner.metadata.name }, context.focusOn(change))
   const isRetry = owner?.kind === 'Job' && numberAt(owner, 'status', 'failed') > 0 && story.has('exited', 'oom-killed')
+  const pinnedTo = pinnedNodeOf(pod)
+  // A DaemonSet's pod is replaced on its own node.
+  const vacated = story.steps.find(({ key }) => key === 'stop')?.values['node']
+  if (pinnedTo && vacated && vacated !== pinnedTo) return
   if (story.kind === 'rollout' || !(isRetry || story.follows('starting', uid))) return
   if (!owner || !isWorkload(owner) || actor !== 'kube-controller-manager') return
   const lost = story.deletedPods.size > 0 || story.has('release')
@@ -53,10 +66,18 @@ function narrateCreation(story: Story, context: TraceContext, change: Change<Pod
     name,
     owner: owner.metadata.name,
     ownerKind: owner.kind ?? '',
+    pinnedTo,
+    selector: shortList(labelPairs(pod.spec.nodeSelector)),
     count: numberAt(decision, 'create') || 1,
   }
   const key = isRetry ? 'retry-pod' : lost ? 'replace' : 'create-pod'
   story.once(key, write, values, context.focusOn(change, owner.metadata.uid))
+}
+
+/** The node that the DaemonSet controller has made this pod for, or ''. */
+function pinnedNodeOf(pod: Pod): string {
+  const terms = pod.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms
+  return (controllerOf(pod)?.kind === 'DaemonSet' && terms?.[0]?.matchFields?.[0]?.values?.[0]) || ''
 }
 
 function narrateDeletion(story: Story, context: TraceContext, change: Change<Pod>): void {
@@ -168,6 +189,7 @@ export function narrateScheduling(story: Story, context: TraceContext, record: R
   const { uid = '', name, namespace } = pod.metadata
   const key = chosen === '' ? 'unschedulable' : 'schedule'
   if (!story.wants(key) || isLeftOver(story, pod)) return
+  if (chosen !== '' && pinnedNodeOf(pod) && story.followed.stopping && story.followed.starting !== uid) return
   const isNew = story.workloads.has(context.workloadOf(pod).metadata.uid ?? '')
   if (chosen === '' ? !isNew : story.kind === 'rollout' || !story.follows('starting', uid)) return
   story.addWorkload(context.workloadOf(pod))
@@ -179,6 +201,7 @@ export function narrateScheduling(story: Story, context: TraceContext, record: R
   const values = {
     name,
     node: chosen,
+    isPinned: +(pinnedNodeOf(pod) !== ''),
     evaluated,
     feasible,
     message: withoutPreemption(message),

@@ -29,7 +29,7 @@ export function narrateEndpoints(story: Story, context: TraceContext, change: Ch
     story.once('endpoint-removed', change.write, values, focus(lost.metadata.uid ?? ''))
   }
   // A replacement's way back into the Service goes without saying.
-  if (story.has('replace') || (story.kind === 'pod' && !story.subjects.has(uid))) return
+  if (story.has('replace')) return
   const gained = context.pod(is.find((pod) => !was.includes(pod) && (starting ?? pod) === pod))
   if (gained)
     story.once(

@@ -44,7 +44,7 @@ export function quotaResult(quota: KubeObject): Result {
   const usage = Object.keys(at(quota, 'status', 'hard') ?? {}).map(
     (key) => `${key} ${stringAt(quota, 'status', 'used', key) || '?'}/${stringAt(quota, 'status', 'hard', key)}`,
   )
-  return { key: 'quota', values: { ...nameOf(quota), usage: shortList(usage) } }
+  return { key: 'quota', values: { ...nameOf(quota), usage: shortList(usage, 4) } }
 }
 
 export function autoscalerResult(autoscaler: KubeObject, context: TraceContext): Result {

@@ -160,6 +160,7 @@ function holdupOf(pod: Pod, context: TraceContext): Holdup {
     const { state, lastState, ready, name } = container
     const { reason = '', message = '' } = state?.waiting ?? {}
     if (ready) continue
+    if (/Image/.test(reason) && context.pulling.has(pod.metadata.uid ?? '')) break
     if (/Image/.test(reason)) return held('image', patience.none, container.image)
     if (/^Create/.test(reason)) return held('config', patience.none, message)
     const ended = state?.terminated ?? lastState?.terminated
