@@ -4,6 +4,7 @@ import { wantsRepeatedCheck } from '../../../../lesson/engine/next.ts'
 import type { LessonEvent } from '../../../../lesson/engine/protocol.ts'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import { keepRun, lessonApi, onInput } from '../../../bridge/commands.ts'
+import { onNewTerminalOutput } from '../../../bridge/terminal-output.ts'
 import { currentCluster, onFrame, type ReadonlyMirror } from '../../../state/cluster/cluster-store.ts'
 import { usePlayback } from '../../../state/time/playback.ts'
 import { markSettling, markStalled, noteLearnerInput, usePlayer } from './player-store.ts'
@@ -26,6 +27,8 @@ export function startLiveCheck(
   if (!lesson.repeatsChecks) return () => undefined
   let isStopped = false
   let isRunning = false
+  /** A story holds virtual time, so the check that follows an input or the end of a command does not wait for a gap. */
+  let isDue = false
   let hasChanged = false
   let last = { atMs: Number.NEGATIVE_INFINITY, wallMs: 0 }
   let inputMs = Number.NEGATIVE_INFINITY
@@ -38,7 +41,8 @@ export function startLiveCheck(
   }
   const poll = async (cluster: ReadonlyMirror): Promise<void> => {
     if (isRunning || performance.now() - last.wallMs < minGapMs || !isWanted()) return
-    const { nowMs } = cluster
+    // The check reads the cluster, which can be ahead of the picture.
+    const { headMs: nowMs } = cluster
     const pods = podsOf(cluster)
       .map(({ uid, record }) => `${uid} ${record}`)
       .join()
@@ -47,9 +51,10 @@ export function startLiveCheck(
     const isSettling = nowMs - inputMs < graceMs.input || hasChangingPods(cluster, sinceMs)
     markSettling(isSettling)
     const quietMs = nowMs - Math.max(change.atMs, inputMs)
-    if (nowMs - last.atMs < Math.min(gapMs.max, Math.max(gapMs.min, quietMs / 10))) return
+    if (!isDue && nowMs - last.atMs < Math.min(gapMs.max, Math.max(gapMs.min, quietMs / 10))) return
     isRunning = true
-    // A walkthrough holds virtual time, and with it the check.
+    isDue = false
+    // A pause or slow motion holds up the check.
     const timer = setTimeout(() => isWanted() && markStalled(hasChanged), stalledMs)
     // The learner may go back in time or reset the step meanwhile. A later run then follows.
     const result = await lessonApi()
@@ -64,11 +69,14 @@ export function startLiveCheck(
     if (result && isWanted()) void dispatch({ type: 'checked', page, result, isRepeat: true })
   }
   const stops = [
+    onNewTerminalOutput(({ event }) => {
+      isDue ||= event?.type === 'exit' && usePlayback.getState().speed === 'story'
+    }),
     onFrame((cluster) => void poll(cluster)),
     onInput((input) => {
       inputMs = currentCluster().nowMs
-      // A story holds the time shown, and the check must not wait for that.
-      last = { atMs: Number.NEGATIVE_INFINITY, wallMs: performance.now() }
+      isDue = true
+      last.wallMs = performance.now()
       const isChanging = isChange({ ...input, atMs: inputMs })
       hasChanged ||= isChanging
       noteLearnerInput(isChanging && input.type !== 'exec' && input.type !== 'stdin')
