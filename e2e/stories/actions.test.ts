@@ -51,3 +51,14 @@ it('does not blame a corrected image for the error of the one before', async () 
   await act({ type: 'exec', line: 'kubectl set image pod web web=nginx' }, 20_000)
   expect(narrator.book.stories.at(-1)?.steps.map(({ key }) => key)).toEqual(['update', 'pull', 'start', 'ready'])
 })
+
+it('says that a ReplicaSet deletes the surplus pod that it has adopted', async () => {
+  const { narrator, act } = await narratedRun(1)
+  await act({ type: 'exec', line: 'kubectl create deployment web --image=nginx' }, 20_000)
+  const hash = '$(kubectl get rs -o name | cut -d- -f2)'
+  await act({ type: 'exec', line: `kubectl run extra --image=nginx -l app=web,pod-template-hash=${hash}` }, 20_000)
+  expect(narrator.book.stories.at(-1)?.steps.find(({ key }) => key === 'delete-pod')?.values).toMatchObject({
+    name: 'extra',
+    why: 'surplus',
+  })
+})

@@ -77,7 +77,10 @@ export function viewOfStep({ kind, subject, steps, index }: Walkthrough, objects
     (object) => object.kind === 'PersistentVolumeClaim' && object.name === step.values['claim'],
   )
   if (namedClaim && kind === 'change') return about('storage', namedClaim)
-  if (step.key === 'unschedulable' || (step.key === 'pod-waiting' && step.values['why'] === 'unschedulable')) {
+  if (
+    step.key === 'unschedulable' ||
+    (step.key === 'pod-waiting' && /^(unschedulable|claim|storage-class)$/.test(String(step.values['why'])))
+  ) {
     const claim = String(passed.findLast(({ key }) => key === 'unschedulable')?.values['claim'] ?? '')
     return claim && pod ? about('storage', { namespace: pod.namespace, name: claim }) : about('scheduler', pod)
   }

@@ -139,6 +139,8 @@ export type Obstacle =
   | 'probe'
   | 'starting'
   | 'refused'
+  | 'claim'
+  | 'storage-class'
   | 'predecessor'
   | 'missing'
   | 'no-controller'

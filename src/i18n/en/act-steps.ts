@@ -55,10 +55,10 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
     )
     return `${actor(v)} deletes ${object(v)}. It is Terminating${until}.`
   }),
-  finalize: step(
-    'The last finalizer is removed',
-    (v) =>
-      `${v['actor'] === 'kube-controller-manager' && /^(orphan|foregroundDeletion)$/.test(String(v['finalizers'])) ? 'The garbage collector' : actor(v)} removes the last finalizer of ${object(v)}, so the API server completes its deletion.`,
+  finalize: step('The last finalizer is removed', (v) =>
+    v['actor'] === 'kube-controller-manager' && v['finalizers'] === 'kubernetes.io/pvc-protection'
+      ? `No running pod uses the claim ${v['name']}, so the protection controller removes its finalizer, and the claim is deleted.`
+      : `${v['actor'] === 'kube-controller-manager' && /^(orphan|foregroundDeletion)$/.test(String(v['finalizers'])) ? 'The garbage collector' : actor(v)} removes the last finalizer of ${object(v)}, so the API server completes its deletion.`,
   ),
   cordon: step(
     'The node is cordoned',

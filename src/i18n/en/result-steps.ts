@@ -17,6 +17,8 @@ function obstacle({ pod, detail, why }: Values): string {
     probe: `${pod} runs, but is not Ready until its probe passes.`,
     starting: `${pod} is not Ready yet.`,
     refused: 'The API server refuses the others, and the controller keeps trying.',
+    claim: `${pod} stays Pending until a claim ${detail} is bound to a volume.`,
+    'storage-class': `${pod} stays Pending: its claim has no volume, and there is no StorageClass ${detail}.`,
     predecessor: `Its controller waits until ${pod} is gone.`,
     missing: 'Its controller has not created the others.',
     'no-controller': 'Nothing acts on the change, because no controller manager runs.',
@@ -158,7 +160,7 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   ingress: step('The Ingress is stored', (v) =>
     v['address']
       ? `An ingress controller has published Ingress ${v['name']} at ${v['address']}.`
-      : `Ingress ${v['name']} is a set of rules for an ingress controller. ${v['classes'] === 0 ? 'This cluster has no IngressClass, and nothing' : 'None'} has given it an address yet.`,
+      : `Ingress ${v['name']} is a set of rules for an ingress controller. ${v['classes'] === 0 ? 'This cluster has no IngressClass, and nothing' : 'None'} has given the Ingress an address yet.`,
   ),
   'network-policy': step('The policy selects pods', (v) => {
     if (v['count'] === 0) return `NetworkPolicy ${v['name']} selects no pod at present, so it restricts nothing.`
@@ -258,7 +260,7 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   gone: step('It is gone', (v) => {
     const gone = `${v['kind']} ${v['name']}${v['others'] === 0 ? ' is' : ` and ${count(v['others'], 'other object')} are`} gone`
     if (v['pods'] !== 0)
-      return `${gone}, and ${count(v['pods'], 'pod')} ${v['pods'] === 1 ? 'was' : 'were'} deleted as a result.${v['claims'] ? ` It leaves ${count(v['claims'], 'claim')}, with the data.` : ''}`
+      return `${gone}, and ${count(v['pods'], 'pod')} ${v['pods'] === 1 ? 'was' : 'were'} deleted as a result.${v['claims'] ? ` It leaves ${count(v['claims'], 'claim')} behind.` : ''}`
     if (v['isOrphaning']) return `${gone}. Its dependents stay, without an owner.`
     if (v['users'] !== 0) return `${gone}, but ${uses(v['users'])} it. Running containers keep what they have read.`
     return `${gone}.${pick(v['kind'], { Pod: '', Node: '', Service: ' A Service owns no pods, so none is deleted.', NetworkPolicy: ' Its rules no longer apply.', HorizontalPodAutoscaler: ' Its target keeps the replicas that it has.', RoleBinding: ' It grants nothing any more.', ClusterRoleBinding: ' It grants nothing any more.' }, ' No pod was deleted with it.')}`

@@ -1,11 +1,13 @@
 import type { Topic } from '../../../workers/contract/lesson.ts'
 import type { WalkthroughStepKey } from '../../../workers/contract/walkthrough.ts'
-import { pick, type Step, step } from '../step.ts'
+import { pick, type Step, step, type Values } from '../step.ts'
 import { actSteps } from './act-steps.ts'
 import { plainError } from './errors.ts'
 import { hopSteps } from './hop-steps.ts'
 import { resultSteps } from './result-steps.ts'
 import { actor, andMore, controller, count } from './step-phrases.ts'
+
+const toleration = (v: Values): string => (v['tolerated'] ? ` The pod tolerates ${v['tolerated']}.` : '')
 
 const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
   ...actSteps,
@@ -41,8 +43,8 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
     v['isPinned']
       ? `The DaemonSet has tied the pod to ${v['node']}, so the scheduler only checks that it fits there.`
       : v['feasible'] === 1
-        ? `The scheduler filters the nodes: only ${v['node']} fits, so no scoring is needed.`
-        : `The scheduler filters the nodes (${v['feasible']} of ${v['evaluated']} fit), scores them, and picks ${v['node']}.`,
+        ? `The scheduler filters the nodes: only ${v['node']} fits, so no scoring is needed.${toleration(v)}`
+        : `The scheduler filters the nodes (${v['feasible']} of ${v['evaluated']} fit), scores them, and picks ${v['node']}.${toleration(v)}`,
   ),
   unschedulable: step('No node fits', (v) => `The scheduler finds no node for the pod: ${v['message']}`),
   bind: step(

@@ -19,6 +19,8 @@ function obstacle({ pod, detail, why }: Values): string {
     probe: `${pod} 파드는 실행 중이지만 프로브를 통과해야 Ready가 됩니다.`,
     starting: `${pod} 파드는 아직 Ready가 아닙니다.`,
     refused: '나머지는 API 서버가 거부해 컨트롤러가 계속 재시도합니다.',
+    claim: `${pod} 파드는 ${detail} 클레임이 볼륨에 바인딩될 때까지 Pending 상태입니다.`,
+    'storage-class': `클레임에 볼륨이 없고 ${detail} 스토리지클래스도 없어 ${pod} 파드가 Pending 상태입니다.`,
     predecessor: `컨트롤러는 ${pod} 파드가 사라지기를 기다립니다.`,
     missing: '나머지는 컨트롤러가 아직 만들지 않았습니다.',
     'no-controller': '실행 중인 컨트롤러 매니저가 없어 변경이 처리되지 않습니다.',
@@ -249,7 +251,7 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   gone: step('삭제 완료', (v) => {
     const gone = josa`${object(v)}${v['others'] === 0 ? '' : ` 외 오브젝트 ${v['others']}개`}가 사라졌습니다.`
     if (v['pods'] !== 0)
-      return `${gone} 파드 ${v['pods']}개도 함께 삭제되었습니다.${v['claims'] ? ` 클레임 ${v['claims']}개와 데이터는 남습니다.` : ''}`
+      return `${gone} 파드 ${v['pods']}개도 함께 삭제되었습니다.${v['claims'] ? ` 클레임 ${v['claims']}개는 남습니다.` : ''}`
     if (v['isOrphaning']) return `${gone} 종속 오브젝트는 소유자 없이 남습니다.`
     if (v['users'] !== 0)
       return `${gone} 파드 ${v['users']}개가 이를 쓰며, 실행 중인 컨테이너는 이미 읽은 값을 유지합니다.`

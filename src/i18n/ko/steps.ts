@@ -1,5 +1,5 @@
 import type { steps as english } from '../en/steps.ts'
-import { step } from '../step.ts'
+import { step, type Values } from '../step.ts'
 import { actSteps } from './act-steps.ts'
 import { plainError } from './errors.ts'
 import { hopSteps } from './hop-steps.ts'
@@ -7,6 +7,8 @@ import { josa } from './josa.ts'
 import { kindName } from './kind-name.ts'
 import { resultSteps } from './result-steps.ts'
 import { actor, object, pods } from './step-phrases.ts'
+
+const toleration = (v: Values): string => (v['tolerated'] ? ` 파드에 ${v['tolerated']} 톨러레이션이 있습니다.` : '')
 
 export const steps: typeof english = {
   sentences: {
@@ -43,8 +45,8 @@ export const steps: typeof english = {
       v['isPinned']
         ? `데몬셋이 파드를 ${v['node']}에 고정했으므로 스케줄러는 그 노드에 맞는지만 확인합니다.`
         : v['feasible'] === 1
-          ? `스케줄러의 필터를 ${v['node']} 노드만 통과해 점수를 매길 필요가 없습니다.`
-          : josa`스케줄러가 노드를 필터링하고(${v['evaluated']}개 중 ${v['feasible']}개 통과) 점수를 매겨 ${v['node']}를 고릅니다.`,
+          ? `스케줄러의 필터를 ${v['node']} 노드만 통과해 점수를 매길 필요가 없습니다.${toleration(v)}`
+          : josa`스케줄러가 노드를 필터링하고(${v['evaluated']}개 중 ${v['feasible']}개 통과) 점수를 매겨 ${v['node']}를 고릅니다.${toleration(v)}`,
     ),
     unschedulable: step('알맞은 노드 없음', (v) => `스케줄러가 파드에 맞는 노드를 찾지 못합니다. ${v['message']}`),
     bind: step(

@@ -23,7 +23,7 @@ import { movablePods } from '../results/nodes.ts'
 import type { Story } from '../story.ts'
 import type { Change, RecordOf, TraceContext } from '../trace-context.ts'
 import { addRolloutMove, isCurrentRevision } from './controllers.ts'
-import { isLeftOver, startsDeletion } from './writes.ts'
+import { isLeftOver, startsDeletion, taintsOf } from './writes.ts'
 
 /** By the reason of the condition DisruptionTarget. */
 const disruptions: Readonly<Record<string, WalkthroughStepKey>> = {
@@ -95,7 +95,7 @@ function narrateDeletion(story: Story, context: TraceContext, change: Change<Pod
   const owner = context.ownerOf(pod)
   const values = { name, node, actor, owner: owner?.metadata.name ?? '', ownerKind: controllerOf(pod)?.kind ?? '' }
   const focus = context.focusOn(change)
-  if (story.subjects.has(uid)) {
+  if (story.subjects.get(uid)?.after === pod) {
     const seconds = pod.metadata.deletionGracePeriodSeconds ?? 0
     if (write.verb !== 'deleted' && story.kind === 'deletion')
       story.add('terminating', write, { name, seconds }, { path: origin?.path.slice(-1) ?? [], objects: [uid] })
@@ -202,6 +202,9 @@ export function narrateScheduling(story: Story, context: TraceContext, record: R
     name,
     node: chosen,
     isPinned: +(pinnedNodeOf(pod) !== ''),
+    tolerated: shortList(
+      taintsOf(context.find('Node', chosen)).filter((taint) => !taint.endsWith(':PreferNoSchedule')),
+    ),
     evaluated,
     feasible,
     message: withoutPreemption(message),
@@ -214,5 +217,5 @@ export function narrateScheduling(story: Story, context: TraceContext, record: R
 function withoutPreemption(message: string): string {
   return message
     .replace(/^0\/\d+ nodes are available: /, '')
-    .replace(/ (no new claims to deallocate|preemption:).*/s, '')
+    .replace(/ (no new claims to deallocate|preemption:|(?<=\. )not found).*/s, '')
 }

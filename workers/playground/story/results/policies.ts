@@ -57,8 +57,9 @@ export function autoscalerResult(autoscaler: KubeObject, context: TraceContext):
     max: numberAt(autoscaler, 'spec', 'maxReplicas'),
   }
   const focus = { objects: [target?.metadata.uid] }
-  if (condition(autoscaler, 'ScalingActive')) return { key: 'autoscaler', values, focus }
-  const failure = condition(autoscaler, 'ScalingActive', 'False') ?? condition(autoscaler, 'AbleToScale', 'False')
+  if (condition(autoscaler, 'ScalingActive') && !condition(autoscaler, 'AbleToScale', 'False'))
+    return { key: 'autoscaler', values, focus }
+  const failure = condition(autoscaler, 'AbleToScale', 'False') ?? condition(autoscaler, 'ScalingActive', 'False')
   const hasNoMetrics =
     failure?.reason === 'FailedGetResourceMetric' && !context.find('APIService', 'v1beta1.metrics.k8s.io')
   const message = (failure?.message ?? '').replace(/^.*: /, '')

@@ -3,6 +3,7 @@ import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { at, stringAt } from '../../../apimachinery/json-value.ts'
 import { controllerOf, type KubeObject } from '../../../apimachinery/object.ts'
 import { isPodTerminal } from '../../../apis/core/pod/conditions.ts'
+import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import type { Obstacle } from '../../../contract/walkthrough.ts'
 import { hasNewTemplate, isInteractive } from '../acts/writes.ts'
@@ -149,6 +150,14 @@ function holdupOf(pod: Pod, context: TraceContext): Holdup {
   if (!spec.nodeName) {
     const unscheduled = condition(pod, 'PodScheduled', 'False')
     if (spec.schedulingGates?.length) return held('gated', patience.none)
+    for (const name of unscheduled ? claimsOf(pod) : []) {
+      const claim = context.find('PersistentVolumeClaim', name, pod.metadata.namespace)
+      if (stringAt(claim, 'status', 'phase') === 'Bound') continue
+      const className = stringAt(claim, 'spec', 'storageClassName')
+      const storageClass = context.find('StorageClass', className)
+      if (className && !storageClass) return held('storage-class', patience.short, className)
+      if (at(storageClass, 'volumeBindingMode') !== 'WaitForFirstConsumer') return held('claim', patience.short, name)
+    }
     if (unscheduled) return held('unschedulable', status?.nominatedNodeName ? patience.long : patience.short)
     return context.decisions.has(pod.metadata.uid ?? '')
       ? held('starting', patience.long)
