@@ -57,7 +57,7 @@ test('the next figure is ready before it is seen, and waits for the reader', asy
   await expect.poll(clock).toBeGreaterThan(waitedAtMs)
 })
 
-test('on a phone, a figure works by keyboard, and so does its markup in a blank page', async ({
+test('on a phone, a figure works by keyboard, and so does its markup in a blank page @soak', async ({
   page,
   troubles: _,
 }) => {

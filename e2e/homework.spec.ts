@@ -218,7 +218,7 @@ test('an embedded lesson sends the hand-in to its host page', async ({ page, bas
   ])
 })
 
-test("an assignment's exam is handed in with its partial credit, and verified", async ({ page, troubles: _ }) => {
+test("an assignment's exam is handed in with its partial credit, and verified @soak", async ({ page, troubles: _ }) => {
   const index = {
     title: 'Namespaces',
     details: { steps: [{ text: 'a.md', verify: 'a.sh' }] },

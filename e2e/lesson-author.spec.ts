@@ -48,7 +48,7 @@ test('a run becomes a lesson that travels as a zip or as a link, also into a san
   await expect(frame.locator('.lesson')).toContainText('The check passed.')
 })
 
-test('a lesson made in mid-rollout checks the desired state, with the view, traffic and prediction chosen', async ({
+test('a lesson made in mid-rollout checks the desired state, with the view, traffic and prediction chosen @soak', async ({
   page,
   troubles: _,
 }) => {

@@ -1,6 +1,6 @@
 import { exec, expect, setSpeed, test } from './visit.ts'
 
-test('a mistyped image is named, and the step can be tried again', async ({ page, troubles: _ }) => {
+test('a mistyped image is named, and the step can be tried again @soak', async ({ page, troubles: _ }) => {
   await page.goto('?lesson=first-pod&seed=1')
   const status = page.locator('.lesson-status')
   await page.locator('.lesson-prediction button').first().click({ timeout: 90_000 })

@@ -163,7 +163,7 @@ test('a task waits while correct work takes effect, and a quiz replies to a wron
   await expect(panel(page)).toContainText('You have completed this lesson.')
 })
 
-test("a step marks its manifest, applies the learner's edit, and is compared with the step before", async ({
+test("a step marks its manifest, applies the learner's edit, and is compared with the step before @soak", async ({
   page,
   troubles: _,
 }) => {
@@ -213,7 +213,10 @@ test('a troubleshooting lesson hides the diagram until it is solved, and then re
   await expect(page.getByRole('button', { name: 'Continue from here' }).first()).toBeVisible()
 })
 
-test('the review shows the moments of an attempt, which survives the model answer', async ({ page, troubles: _ }) => {
+test('the review shows the moments of an attempt, which survives the model answer @soak', async ({
+  page,
+  troubles: _,
+}) => {
   await page.goto('?lesson=service-without-endpoints&seed=1')
   await isReady(page)
   await exec(page, 'echo my-attempt')
@@ -419,7 +422,7 @@ test('an exam keeps its tasks over a reload, gives partial credit when time is u
   })
 })
 
-test('the review of an exam task plays a model answer that changes hosts', async ({ page, troubles: _ }) => {
+test('the review of an exam task plays a model answer that changes hosts @soak', async ({ page, troubles: _ }) => {
   test.setTimeout(300_000)
   await page.addInitScript(() => {
     const tasks = [{ key: 'cka-upgrade-worker', title: { en: 'Upgrade' }, domain: 'troubleshooting' }]

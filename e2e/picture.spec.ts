@@ -120,7 +120,10 @@ test('a clip has the chosen size, theme and length, and leaves the page as it wa
   expect([await now(), await diagram(page).boundingBox()]).toEqual([nowMs, box])
 })
 
-test('a clip opens on its own action, with automatic captions, the author’s or none', async ({ page, troubles: _ }) => {
+test('a clip opens on its own action, with automatic captions, the author’s or none @soak', async ({
+  page,
+  troubles: _,
+}) => {
   await page.setViewportSize({ width: 1366, height: 650 })
   await visit(page, { seed: 5 })
   await exec(page, 'kubectl create deployment web --image=nginx; sleep 10')

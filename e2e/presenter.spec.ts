@@ -29,7 +29,7 @@ test('a presenter drives the page from a second window: commands on the stage, t
   await expect(diagram(page)).toBeVisible()
 })
 
-test('a class: a link opens the scenario, the teacher steps back and forth, and the class goes another way', async ({
+test('a class: a link opens the scenario, the teacher steps back and forth, and the class goes another way @soak', async ({
   page,
   context,
   troubles: _,

@@ -42,7 +42,7 @@ kubectl create pdb keep-all --selector=app=queue --min-available=2; kubectl roll
   await expect(button('Watch: Drain')).toBeHidden()
 })
 
-test('Watch plays the failed requests at Auto speed, and stops after them', async ({ page, troubles: _ }) => {
+test('Watch plays the failed requests at Auto speed, and stops after them @soak', async ({ page, troubles: _ }) => {
   test.slow()
   await visit(page)
   await exec(
