@@ -28,6 +28,8 @@ test('Next and Back follow one pod from Apply to Ready, with a spotlight on each
     ['A controller creates a ReplicaSet', 'kube-controller-manager'],
     ['A controller creates the pod', 'kube-controller-manager'],
     ['The scheduler filters and scores', 'kube-scheduler'],
+    // The file's second document is a Service.
+    ['An object is created', 'kubectl'],
     ['The scheduler binds the pod', 'kube-scheduler'],
     ['The kubelet takes over', 'kubelet'],
     ['containerd pulls the image', 'containerd'],
@@ -42,7 +44,7 @@ test('Next and Back follow one pod from Apply to Ready, with a spotlight on each
   await expect(pods(page, 'hello-web').and(page.locator('[data-spotlit]'))).toHaveCount(1)
   await press(page, 'Back')
   await expect(currentTitle(page)).toHaveText('The container starts')
-  for (let presses = 0; presses < 7; presses++) await page.keyboard.press(',')
+  for (let presses = 0; presses < 8; presses++) await page.keyboard.press(',')
   await expect(currentTitle(page)).toHaveText('etcd stores it')
   await expect(pods(page, 'hello-web', '')).toHaveCount(0)
   await expect(titles(page)).toHaveText(steps.map(([title]) => title))

@@ -59,7 +59,8 @@ const workloadKinds = /^(Deployment|StatefulSet|DaemonSet|CronJob|Job|ReplicaSet
 /** The view for the step at `index`. `objects` are the cluster's at that step, by UID. */
 export function viewOfStep({ kind, subject, steps, index }: Walkthrough, objects: Objects): StepView {
   const step = steps[index]
-  if (!step) return diagram
+  // No view of the pod has the action's other objects.
+  if (!step || step.key === 'create') return diagram
   const passed = steps.slice(0, index + 1)
   // The objects of this step come first, then those of the steps before it.
   const named = passed.toReversed().flatMap((one) => objectsOf(one, objects))
