@@ -25,10 +25,10 @@ export function useBlockOutcome(code: string): { readonly outcome: BlockOutcome;
 /** Returns the function that cancels it. */
 function onBlockEnd(code: string, listener: (outcome: BlockOutcome) => void): () => void {
   const { lesson, attempt } = usePlayer.getState()
-  const sinceMs = currentCluster().nowMs
+  let sinceMs = currentCluster().nowMs
   const query = async () => lessonApi().observeCommands(sinceMs)
   // A query fails while the worker is being replaced. Acting in the past discards the later commands.
-  const earlier = usePlayback.getState().isPast ? Promise.resolve([]) : query().catch(() => [])
+  let earlier = usePlayback.getState().isPast ? Promise.resolve([]) : query().catch(() => [])
   let timer: ReturnType<typeof setTimeout> | undefined
   let isStopped = false
   const update = async (): Promise<void> => {
@@ -39,7 +39,12 @@ function onBlockEnd(code: string, listener: (outcome: BlockOutcome) => void): ()
     stop()
     listener(outcome)
   }
-  const unsubscribe = onFrame(() => {
+  const unsubscribe = onFrame(({ headMs }) => {
+    // The step was being reset, so the time shown at the click belonged to the discarded run.
+    if (headMs < sinceMs) {
+      sinceMs = Math.min(sinceMs, attempt?.entries[attempt.page]?.from.atMs ?? 0)
+      earlier = Promise.resolve([])
+    }
     timer ??= setTimeout(() => void update(), throttleMs)
   })
   const stop = (): void => {
