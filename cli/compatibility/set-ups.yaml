@@ -91,7 +91,7 @@ postgres:
     files: {/conf/services: "[shop]\nuser=postgres\npassword=p@w\n[other]\npassword=no"}
     check: &no-password psql -h server -U postgres -c 'select 1'
   trust-variable: {env: {POSTGRES_HOST_AUTH_METHOD: trust}, check: *no-password}
-  trust-before-10-12: {image: "postgres:10.0-alpine", env: {}, check: *no-password}
+  trust-before-10-12: {image: "postgres:10.0-alpine", env: {POSTGRES_PASSWORD: ""}, check: *no-password}
   trust-file: {args: [-c, hba_file=/conf/hba], files: {/conf/hba: "local all all trust\nhost all all 0.0.0.0/0 trust"}, check: *no-password}
   trust-in-config:
     args: [--config-file=/conf/p.conf]
