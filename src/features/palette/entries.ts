@@ -3,7 +3,8 @@
 import type { Target } from '../../../workers/contract/target.ts'
 import type { ObjectView } from '../../../workers/contract/views.ts'
 import { type FaultChoice, faultChoices, requestFault } from '../../bridge/faults.ts'
-import type { Messages } from '../../i18n/text.ts'
+import { paletteText } from '../../i18n/bundled/palette.ts'
+import { type Messages, textOf } from '../../i18n/text.ts'
 import type { Action } from '../../state/action.ts'
 import { currentCluster } from '../../state/cluster/cluster-store.ts'
 import { runInTerminal } from '../../state/input/command-request.ts'
@@ -26,15 +27,16 @@ const perGroup = 7
 const passing = new Set(['events', 'leases', 'endpointslices'])
 
 export function entryGroups(query: string, actions: readonly Action[], text: Messages): readonly EntryGroup[] {
+  const palette = textOf(paletteText)
   const headings = {
-    time: text.palette.groupTime,
-    view: text.palette.groupView,
-    cluster: text.palette.groupCluster,
-    chaos: text.palette.groupChaos,
-    examples: text.palette.groupExamples,
-    terminal: text.palette.groupKubectl,
-    panels: text.palette.groupPanels,
-    help: text.palette.groupHelp,
+    time: palette.groupTime,
+    view: palette.groupView,
+    cluster: palette.groupCluster,
+    chaos: palette.groupChaos,
+    examples: palette.groupExamples,
+    terminal: palette.groupKubectl,
+    panels: palette.groupPanels,
+    help: palette.groupHelp,
   } as const satisfies Record<Action['group'], string>
   const isBlank = query.trim() === ''
   const ofActions = (group: Action['group']): EntryGroup => ({
@@ -62,7 +64,7 @@ export function entryGroups(query: string, actions: readonly Action[], text: Mes
   ]
   const found = groups.filter((group) => group.entries.length > 0)
   if (isBlank) return found
-  const command = commandGroup(query, text)
+  const command = commandGroup(query)
   return /^(kubectl|k)\s/.test(query.trim()) ? [command, ...found] : [...found, command]
 }
 
@@ -72,6 +74,7 @@ function actionEntry(action: Action, text: Messages): Entry {
 }
 
 function thingGroups(query: string, text: Messages): EntryGroup[] {
+  const palette = textOf(paletteText)
   const cluster = currentCluster()
   const objects = bestMatches(
     filter(cluster.objects.values(), (object) => !passing.has(object.plural)),
@@ -92,26 +95,27 @@ function thingGroups(query: string, text: Messages): EntryGroup[] {
     perGroup,
   )
   return [
-    { name: 'objects', heading: text.palette.groupObjects, entries: objects },
+    { name: 'objects', heading: palette.groupObjects, entries: objects },
     {
       name: 'machines',
-      heading: text.palette.groupMachines,
+      heading: palette.groupMachines,
       entries: machines.map((name) => goTo({ type: 'machine', name }, name, '')),
     },
     {
       name: 'programs',
-      heading: text.palette.groupPrograms,
+      heading: palette.groupPrograms,
       entries: components.map(({ id, name, machine }) => goTo({ type: 'component', id }, name, machine)),
     },
-    { name: 'faults', heading: text.palette.groupChaos, entries: faults },
+    { name: 'faults', heading: palette.groupChaos, entries: faults },
   ]
 }
 
-function commandGroup(query: string, text: Messages): EntryGroup {
+function commandGroup(query: string): EntryGroup {
+  const palette = textOf(paletteText)
   const line = query.trim()
   const perform = () => runInTerminal(line)
-  const entry = { id: 'run-typed', label: text.palette.runInTerminal(line), hint: '', perform }
-  return { name: 'typed', heading: text.palette.groupKubectl, entries: [entry] }
+  const entry = { id: 'run-typed', label: palette.runInTerminal(line), hint: '', perform }
+  return { name: 'typed', heading: palette.groupKubectl, entries: [entry] }
 }
 
 function faultEntry(choice: FaultChoice, text: Messages): Entry {

@@ -1,6 +1,7 @@
 import { Command } from 'cmdk'
 import { Search } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
+import { paletteText } from '../../i18n/bundled/palette.ts'
 import { currentText, useText } from '../../i18n/text.ts'
 import type { Action } from '../../state/action.ts'
 import { Dialog } from '../../ui/dialog.tsx'
@@ -13,7 +14,7 @@ const longestQuery = 500
 
 /** Everything that can be done, found and run, by typing a few letters of it. */
 export function Palette({ actions, onClose }: { readonly actions: readonly Action[]; readonly onClose: () => void }) {
-  const text = useText('palette')
+  const text = useText(paletteText)
   const app = useText('app')
   const field = useRef<HTMLInputElement>(null)
   const [query, setQuery] = useState('')
