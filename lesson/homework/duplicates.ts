@@ -1,7 +1,7 @@
 // Finds hand-ins that repeat another. Two students can have the same name, so only an exact repeat is left out.
 
-import { canonicalJson } from '../../workers/apimachinery/json-value.ts'
-import { sha256 } from '../../workers/lib/hash.ts'
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { groupOf, type Submission } from './class-table.ts'
 import type { HandIn, LessonWork } from './hand-in.ts'
 import { readableRuns } from './packed-runs.ts'
@@ -68,9 +68,14 @@ function fingerprintsOfWork({ steps, runs }: LessonWork): string[] {
       const own = inputs.filter(
         (one, at) => one.type !== 'script' && !setUps.some(({ from, to }) => at >= from && at < to),
       )
-      return own.length > 0 ? sha256(canonicalJson([seed, own])) : []
+      return own.length > 0 ? bytesToHex(sha256(utf8ToBytes(JSON.stringify([seed, own], withSortedKeys)))) : []
     })
   return [runs, ...typed]
+}
+
+function withSortedKeys(_: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
 function isSameStudent(a: HandIn, b: HandIn): boolean {
