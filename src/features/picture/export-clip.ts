@@ -1,4 +1,5 @@
-import { currentText } from '../../i18n/text.ts'
+import { pictureErrors } from '../../i18n/bundled/picture-errors.ts'
+import { textOf } from '../../i18n/text.ts'
 import type { ClipEncoder } from './clip-encoder.ts'
 import { type ClipRange, frameTimes } from './clip-range.ts'
 import { createSurface, paintSvg } from './paint-svg.ts'
@@ -37,6 +38,6 @@ export async function exportClip(format: ClipFormat, { range, onProgress, ...opt
 async function createEncoder(format: ClipFormat, surface: CanvasRenderingContext2D): Promise<ClipEncoder> {
   if (format === 'gif') return (await import('./gif-encoder.ts')).gifEncoder(surface)
   const encoder = await (await import('./video-encoder.ts')).videoEncoder(surface.canvas)
-  if (!encoder) throw new Error(currentText().picture.noVideo)
+  if (!encoder) throw new Error(textOf(pictureErrors).noVideo)
   return encoder
 }

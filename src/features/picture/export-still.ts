@@ -1,5 +1,6 @@
 import { recording } from '../../bridge/commands.ts'
-import { currentText } from '../../i18n/text.ts'
+import { pictureErrors } from '../../i18n/bundled/picture-errors.ts'
+import { textOf } from '../../i18n/text.ts'
 import { createSurface, paintSvg } from './paint-svg.ts'
 import type { PictureOptions } from './picture-options.ts'
 import { withPictureSession } from './picture-session.ts'
@@ -26,7 +27,7 @@ export function exportStill(format: StillFormat, options: PictureOptions = {}, s
     )
     await paintSvg(surface, await pictureAt())
     const png = await new Promise<Blob | null>((resolve) => surface.canvas.toBlob(resolve, 'image/png'))
-    if (!png) throw new Error(currentText().picture.tooLarge)
+    if (!png) throw new Error(textOf(pictureErrors).tooLarge)
     return png
   })
 }

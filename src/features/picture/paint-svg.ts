@@ -1,11 +1,12 @@
-import { currentText } from '../../i18n/text.ts'
+import { pictureErrors } from '../../i18n/bundled/picture-errors.ts'
+import { textOf } from '../../i18n/text.ts'
 import { faces } from './faces.ts'
 
 /** A canvas in main memory, because encoders read every frame back. */
 export function createSurface(width: number, height: number): CanvasRenderingContext2D {
   const canvas = Object.assign(document.createElement('canvas'), { width, height })
   const context = canvas.getContext('2d', { willReadFrequently: true })
-  if (!context) throw new Error(currentText().picture.tooLarge)
+  if (!context) throw new Error(textOf(pictureErrors).tooLarge)
   return context
 }
 

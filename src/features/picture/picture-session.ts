@@ -4,7 +4,8 @@
 import { showPaused, showTime } from '../../bridge/await-playback.ts'
 import * as commands from '../../bridge/commands.ts'
 import { refreshWalkthrough } from '../../bridge/walkthrough.ts'
-import { currentText } from '../../i18n/text.ts'
+import { pictureErrors } from '../../i18n/bundled/picture-errors.ts'
+import { textOf } from '../../i18n/text.ts'
 import { useConnection } from '../../state/cluster/connection.ts'
 import { overrideAppearance, usePreferences } from '../../state/preferences.ts'
 import { usePlayback } from '../../state/time/playback.ts'
@@ -53,7 +54,7 @@ async function runSession<T>(options: SessionOptions, task: (session: PictureSes
   try {
     await nextFrame()
     const pane = mainPane()
-    if (!pane) throw new Error(currentText().picture.noDiagram)
+    if (!pane) throw new Error(textOf(pictureErrors).noDiagram)
     // A still of a stopped worker's last picture is still worth saving.
     const isLive = useConnection.getState().connection.phase === 'live'
     if (isLive) restorePlayback = await holdPlayback(clipRate > 0)
