@@ -26,7 +26,8 @@ const inNode = {
 /** Without timings from an earlier run, Vitest starts small files last. These are small but run longest. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification) => (/\/(scenarios|conformance)\.test\.ts$/.test(moduleId) ? 0 : 1)
+    const rank = ({ moduleId }: TestSpecification) =>
+      /\/(scenarios|conformance\.full)\.test\.ts$/.test(moduleId) ? 0 : 1
     return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
   }
 }

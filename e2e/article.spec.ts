@@ -1,4 +1,4 @@
-// "How Kubernetes works" in the built site. article.test.ts checks what each figure does.
+// "How Kubernetes works" in the built site. article.full.test.ts checks what each figure does.
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { figures } from '../embed/article/figures.ts'

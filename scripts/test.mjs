@@ -36,32 +36,8 @@ const playwright = (...flags) => ({
 /** Vitest leaves one core free by default, but these tests are CPU-bound and none depends on timing. */
 const allCores = '--maxWorkers=100%'
 
-/** The files of the `node` project that `unit` leaves to `unit-full`. */
-const slowUnitTests = [
-  'cli/commands/check.test.ts',
-  'cli/compatibility/compatibility.test.ts',
-  'cli/conformance/conformance.test.ts',
-  'cli/lessons/built-in-rest.test.ts',
-  'cli/lessons/grading.test.ts',
-  'cli/lessons/homework-replay.test.ts',
-  'cli/lessons/problems.test.ts',
-  'cli/lessons/recorded-steps.test.ts',
-  'cli/rehearsal.test.ts',
-  'e2e/add-ons.test.ts',
-  'e2e/article.test.ts',
-  'e2e/components.test.ts',
-  'e2e/docs.test.ts',
-  'e2e/kubeadm.test.ts',
-  'e2e/released/format-2-runs.test.ts',
-  'e2e/released/released.test.ts',
-  'e2e/released/surface-0.3.0.test.ts',
-  'e2e/stories/actions.test.ts',
-  'e2e/stories/stories.property.test.ts',
-  'workers/clients/kubectl/examples/examples.test.ts',
-  'workers/control-plane/kube-apiserver/hostile-text.test.ts',
-  'workers/playground/problems/causes/table.test.ts',
-  'workers/playground/problems/verdicts.test.ts',
-]
+/** A file of the `node` project with this in its name is slow, and `unit` leaves it to `unit-full`. */
+const slowMark = '.full.'
 
 /** These need bubblewrap, which cannot run in a default Docker container, so they have their own step. */
 const sandboxTests = ['cli/conformance/sandboxed-kubectl.test.ts']
@@ -75,11 +51,11 @@ const steps = {
   lint: { start: () => [run(['biome', 'ci', '.']), run(['oxlint', '--type-aware'])].every(Boolean) },
   knip: { start: () => run(['knip']) },
   // No retry: a property test that fails once has found a bug.
-  unit: vitest('node', [allCores], { WHEELHOUSE_EXCLUDE: [...slowUnitTests, ...sandboxTests].join() }),
+  unit: vitest('node', [allCores], { WHEELHOUSE_EXCLUDE: [`**/*${slowMark}*`, ...sandboxTests].join() }),
   browser: vitest('browser', ['--retry', '1']),
   build: { start: () => run(['node', 'scripts/build.mjs']) },
   e2e: playwright('--grep', core, '--grep-invert', '@soak'),
-  'unit-full': vitest('node', [allCores, ...slowUnitTests]),
+  'unit-full': vitest('node', [allCores, slowMark]),
   sandbox: vitest('node', sandboxTests),
   package: { needs: 'build', ...vitest('package', [allCores]) },
   'e2e-full': playwright('--grep-invert', `${core}|@soak`),

@@ -60,5 +60,5 @@ it.each(course)('the teaching lesson $id has a view for each step, proved predic
   expect(pages.at(-1)?.type).toBe('finish')
 })
 
-// built-in-rest.test.ts plays the others.
+// built-in-rest.full.test.ts plays the others.
 playLessons(lessons.filter(({ id }) => sampleLessons.includes(id)))

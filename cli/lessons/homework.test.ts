@@ -1,4 +1,4 @@
-// The pure parts of homework: links, the hand-in format, duplicates and the CSV. homework-replay.test.ts has the replays.
+// The pure parts of homework: links, the hand-in format, duplicates and the CSV. homework-replay.full.test.ts has the replays.
 import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'

@@ -1,4 +1,4 @@
-// cli/lessons/problems.test.ts covers the faults of the incidents and lessons. These are the faults of pasted manifests.
+// cli/lessons/problems.full.test.ts covers the faults of the incidents and lessons. These are the faults of pasted manifests.
 import { beforeAll, expect, it } from 'vitest'
 import type { Problem } from '../../contract/problems.ts'
 import type { Recording } from '../../contract/recording.ts'

@@ -1,5 +1,5 @@
 // The examples in kubectl's help. `[path]` starts a command, `#` describes an example, and the lines after it are the example.
-// examples.test.ts runs each of them, in this order.
+// examples.full.test.ts runs each of them, in this order.
 export const exampleText: string = String.raw`
 [create]
 # Create the objects in a file

@@ -53,7 +53,7 @@ it('is listed in the manual', async () => {
   )
   await expect(`# Causes of problems
 
-<!-- Generated from workers/playground/problems/causes by: npx vitest run causes/table.test.ts -t manual -u -->
+<!-- Generated from workers/playground/problems/causes by: npx vitest run causes/table.full.test.ts -t manual -u -->
 
 Look up the \`cause\` of a [problem](applications.md#problems) here. The SDK, \`wheelhouse check --json\` and a lesson's
 [\`expect\`](authoring.md#when-waiting-cannot-help) use these names, and a released name does not change.
