@@ -1,14 +1,14 @@
 import type { Messages } from '../i18n/text.ts'
 
-/** Something that a person can do, as data: buttons, shortcuts and the palette all read it. */
+/** A user action. Buttons, keyboard shortcuts and the command palette share this definition. */
 export type Action = {
   readonly name: string
   readonly label: (text: Messages) => string
-  /** A second, fainter line. */
+  /** Secondary text, shown below the label. */
   readonly hint?: (text: Messages) => string
-  /** Keys as `Space`, `.`, `?`, `Mod K` (Ctrl or ⌘); absent: no shortcut. */
+  /** The keyboard shortcut, such as `Space`, `.`, `?` or `Mod K` (Ctrl or ⌘). */
   readonly keys?: string
-  /** Heading under which help and palette list it. */
+  /** The heading under which the help and the command palette list the action. */
   readonly group: 'time' | 'view' | 'cluster' | 'examples' | 'terminal' | 'chaos' | 'panels' | 'help'
   readonly perform: () => void
 }

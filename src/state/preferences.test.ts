@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 
-/** What a visitor with this in storage gets. */
+/** The preferences that are loaded from this stored text. */
 async function preferencesFrom(stored: string) {
   vi.resetModules()
   vi.stubGlobal('localStorage', { getItem: () => stored, setItem: () => undefined })

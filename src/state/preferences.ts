@@ -1,4 +1,4 @@
-// What the reader prefers, kept in localStorage when there is one.
+// User preferences, stored in localStorage if it is available.
 
 import { create } from 'zustand'
 import { detectLanguage, type Language } from '../i18n/language.ts'
@@ -6,16 +6,16 @@ import { readLocal, updateLocal } from './storage/local-json.ts'
 import { useMedia } from './use-media.ts'
 
 export type Theme = 'light' | 'dark'
-/** How deep explanations go: plain words, every message, or down to the functions of Kubernetes. */
+/** The level of detail of explanations: plain language, every message, or the Kubernetes functions involved. */
 export type Depth = 'beginner' | 'practitioner' | 'source'
 export type Preferences = {
   readonly theme: Theme | 'system'
   readonly language: Language
-  /** Whether Korean texts say 마스터 for 컨트롤 플레인. */
+  /** Whether Korean text uses 마스터 instead of 컨트롤 플레인. */
   readonly saysMaster: boolean
   readonly motion: 'full' | 'reduced' | 'system'
   readonly contrast: 'normal' | 'high' | 'system'
-  /** How large everything but the diagram is drawn: for the back row. */
+  /** The scale of everything except the diagram, for use on a projector. */
   readonly scale: number
   readonly depth: Depth
   /** Text sizes in px. */
@@ -36,7 +36,7 @@ export function setPreference(change: Partial<Preferences>): void {
   updateLocal(key, (stored) => ({ ...(stored as object), ...change }))
 }
 
-/** The theme in force. */
+/** The effective theme. */
 export function useTheme(): Theme {
   const theme = usePreferences((preferences) => preferences.theme)
   return themeOf(theme, useMedia(darkSystem))
@@ -46,14 +46,14 @@ export function currentTheme(): Theme {
   return themeOf(usePreferences.getState().theme, matchMedia(darkSystem).matches)
 }
 
-/** Whether lines and letters are to stand out more than they do in a chart room. */
+/** Whether high contrast is on, by preference or by system setting. */
 export function useIsContrastHigh(): boolean {
   const contrast = usePreferences((preferences) => preferences.contrast)
   const isWanted = useMedia('(prefers-contrast: more)')
   return contrast === 'system' ? isWanted : contrast === 'high'
 }
 
-/** Another one whenever the tokens have other colours: for canvases, which have to read them. */
+/** A key that changes whenever the color tokens do, so that canvases know to read them again. */
 export function useColouring(): string {
   return `${useTheme()} ${useIsContrastHigh() ? 'high' : 'normal'}`
 }
@@ -65,7 +65,7 @@ export function isMotionReduced(): boolean {
   return reducedMotion.matches
 }
 
-/** Asked for every picture. */
+/** Cached, because it is read for every animation frame. */
 let reducedMotion: MediaQueryList | undefined
 
 const darkSystem = '(prefers-color-scheme: dark)'
@@ -91,7 +91,7 @@ function read(): Preferences {
   return sane({ ...defaults, ...(readLocal(key) as Partial<Preferences>) }, defaults)
 }
 
-/** Whatever lies in storage, only known values get through. */
+/** Replaces invalid stored values with the defaults. */
 function sane(read: Preferences, defaults: Preferences): Preferences {
   return {
     theme: ['light', 'dark', 'system'].includes(read.theme) ? read.theme : defaults.theme,

@@ -1,10 +1,10 @@
-// A newer build of the page that waits to take over.
+// A newer build of the page that is waiting to be activated.
 import { create } from 'zustand'
 
 type Update = {
-  /** Brings it in; undefined: there is none. */
+  /** Activates the new build. Undefined if there is none. */
   readonly update: (() => void) | undefined
-  /** The reader has agreed. */
+  /** The user has accepted the update. */
   readonly isWanted: boolean
 }
 

@@ -1,7 +1,7 @@
 import { loadLanguage } from '../i18n/text.ts'
 import { type Preferences, setPreference, usePreferences } from './preferences.ts'
 
-/** Has the page speak as the reader prefers, from now on otherwise if they say so. Resolves when the texts are there. */
+/** Applies the language preferences, after storing `change` if it is given. Resolves when the messages have loaded. */
 export function speak(change?: Partial<Pick<Preferences, 'language' | 'saysMaster'>>): Promise<void> {
   if (change) setPreference(change)
   const { language, saysMaster } = usePreferences.getState()

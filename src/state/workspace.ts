@@ -1,11 +1,11 @@
-// Which panels are open, how large they are, and which dialog lies over the page.
+// The open panels, their sizes and the open dialog.
 import { create } from 'zustand'
 import { readLocal, writeLocal } from './storage/local-json.ts'
 
 /** Where a panel docks. On a phone all panels are tabs. */
 export type Dock = 'right' | 'bottom'
 
-/** What lies together on the diagram: pods by their machine alone, in bays by namespace or owner, or machines by zone. */
+/** How the diagram is grouped: pods by machine only, pods by namespace or owner within a machine, or machines by zone. */
 export const groupings = ['machine', 'namespace', 'owner', 'zone'] as const
 export type Grouping = (typeof groupings)[number]
 
@@ -28,7 +28,7 @@ export type Workspace = {
   readonly isStage: boolean
   /** The tab of the phone layout; `diagram` or a panel's name. */
   readonly phone: string
-  /** The dialog that is open, by name: `palette`, `help`, `share`…; undefined: none. */
+  /** The name of the open dialog, if any, such as `palette`, `help` or `share`. */
   readonly overlay: string | undefined
 }
 

@@ -1,5 +1,5 @@
-// The read-only mirror of the cluster that the page draws. Frames are its only source. What moves is drawn from every
-// frame; words and cards, which cost a layout of the page, some times a second.
+// The page's read-only mirror of the cluster, updated only by frames. Animations read every frame. Text and cards cause a page
+// layout, so they update only a few times a second.
 
 import { create } from 'zustand'
 import type { Frame } from '../../../workers/contract/frame.ts'
@@ -23,12 +23,12 @@ let mirror: Mirror = createMirror()
 
 const useStore = create<ReadonlyMirror>(() => ({ ...mirror }))
 const listeners = new Set<(cluster: ReadonlyMirror) => void>()
-/** Whether the latest frame is one that text is refreshed for. */
+/** Whether the latest frame triggers a text refresh. */
 let isRefreshDue = true
-/** Ends the showing of what is new together with the clock, which goes on while time passes. */
+/** Stops the periodic store updates, which run on the shared timer while virtual time advances. */
 let stopShowing: (() => void) | undefined
 
-/** Watches a part of the mirror. The selector must return a value of the mirror or a primitive. */
+/** Subscribes to part of the mirror. The selector must return a value stored in the mirror, or a primitive. */
 export function useCluster<T>(selector: (cluster: ReadonlyMirror) => T): T {
   return useStore(selector)
 }
@@ -42,7 +42,7 @@ export function shownCluster(): ReadonlyMirror {
   return useStore.getState()
 }
 
-/** Whether there is much to draw. */
+/** Whether enough messages are in flight to make rendering expensive. */
 export function isBusy(): boolean {
   return mirror.messages.size >= manyMessages
 }
@@ -54,8 +54,8 @@ export function onFrame(listener: (cluster: ReadonlyMirror) => void): () => void
 }
 
 /**
- * Calls `listener` after the frames that text is refreshed for. Of routine frames, which change little but counters,
- * that is one a second, and none in a hidden tab.
+ * Calls `listener` after each frame that triggers a text refresh. Routine frames, which mostly change counters, trigger one a
+ * second, and none in a hidden tab.
  */
 export function onRefresh(listener: () => void): () => void {
   return onFrame(() => isRefreshDue && listener())
@@ -82,7 +82,7 @@ function withoutMutedMessages(frame: Frame): Frame {
   return { ...frame, messages: frame.messages.filter((message) => !isBackgroundTraffic(message)) }
 }
 
-/** Forgets everything, as when another cluster takes the place of this one. */
+/** Clears the mirror, for example when another cluster replaces this one. */
 export function resetCluster(): void {
   mirror = createMirror()
   isRefreshDue = true
@@ -97,7 +97,7 @@ function showAtOnce(): void {
   show()
 }
 
-/** While much goes on, every other beat is left to the trace. */
+/** Under load, skips every other tick so that the trace panel can render in it. */
 function showInTurn(_nowMs: number, beat: number): void {
   if (beat % 2 === 0 || !isBusy()) show()
 }
@@ -116,6 +116,6 @@ export const useNode = (name: string): ObjectView | undefined =>
   useStore((cluster) => cluster.objects.get(cluster.nodes.get(name) ?? ''))
 
 const none: readonly string[] = []
-/** uids of all objects of a kind, oldest first. */
+/** The UIDs of all objects of a kind, oldest first. */
 export const useObjectsOf = (plural: string): readonly string[] =>
   useStore((cluster) => cluster.byPlural.get(plural) ?? none)

@@ -1,4 +1,4 @@
-// How the page stands with the Web Worker in which the cluster lives.
+// The state of the page's connection to the Web Worker that runs the cluster.
 import { create } from 'zustand'
 
 /** `moved`: another tab has taken over the exam. */
@@ -8,9 +8,9 @@ export type Connection =
   /** With `keepsPicture`, the page still shows the run that is being replaced. */
   | { readonly phase: 'starting'; readonly keepsPicture?: boolean }
   | { readonly phase: 'live' }
-  /** It hung or crashed, and is being brought back. */
+  /** The worker hung or crashed, and is restarting. */
   | { readonly phase: 'restarting'; readonly why: 'hung' | 'crashed' }
-  /** It is back; told until the reader has seen it. */
+  /** The worker has restarted, and the notice about it is still shown. */
   | { readonly phase: 'restored' }
   /** There is no worker until the user decides how to continue. */
   | { readonly phase: 'failed'; readonly message: string; readonly why?: StopReason }

@@ -1,4 +1,4 @@
-// Folds frames into the mirror: what changed since the frame before.
+// Applies frames to the mirror. A frame holds the changes since the previous one.
 import type { Frame } from '../../../workers/contract/frame.ts'
 import type { MachineView, SandboxView } from '../../../workers/contract/views.ts'
 import { longestGapMs } from '../time/virtual-clock.ts'
@@ -6,17 +6,17 @@ import type { Flight, Mirror } from './mirror.ts'
 import { isSystemNamespace } from './namespaces.ts'
 import { routeOf } from './route.ts'
 
-/** How long a message is to be seen at least, and a pod to fly, in real ms. */
+/** The minimum time for which a message is visible, and the duration of a pod's flight, in real ms. */
 const seenForMs = 520
 const flightMs = 900
-/** In faster time than this, in virtual ms a real ms, pods do not fly. */
+/** Above this playback rate, pods move without animation. */
 const fastestFlight = 20
-/** The picture is about that much behind the newest frame, in real ms. */
+/** Approximately how far the diagram lags behind the newest frame, in real ms. */
 const behindMs = 40
-/** Bounds of what is kept for looking at. */
+/** Limits on the messages and trace lines that are kept for display. */
 const maxMessages = 3000
 const maxTrace = 20_000
-/** After so many the colours begin anew. */
+/** The size of the palette. Colors repeat after this many. */
 const colourCount = 11
 
 export function foldFrame(mirror: Mirror, frame: Frame): void {
@@ -118,7 +118,7 @@ function removeSandbox(mirror: Mirror, id: string): void {
   if (mirror.sandboxes.get(key)?.id === id) mirror.sandboxes.delete(key)
 }
 
-/** Tells holds apart that look other than before: a pod came, went, or is in another state, or the machine or its node is. */
+/** Increments the version of each hold that needs a redraw, because one of its pods, its machine or its Node changed. */
 function countHolds(mirror: Mirror, frame: Frame): void {
   const changed = new Set<string>(frame.machines.map(({ name }) => name))
   for (const { uid, name, pod, node } of frame.objects)
@@ -131,7 +131,7 @@ function countChange({ holdVersions }: Mirror, hold: string): void {
   holdVersions.set(hold, (holdVersions.get(hold) ?? 0) + 1)
 }
 
-/** Pods leave their places and take others. Each hold that changes is copied once. */
+/** Moves pods between slots. Each changed hold is copied once. */
 function foldBerths(mirror: Mirror, frame: Frame): void {
   const changed = new Map<string, string[]>()
   const placesIn = (hold: string): string[] => {
@@ -139,7 +139,7 @@ function foldBerths(mirror: Mirror, frame: Frame): void {
     changed.set(hold, places)
     return places
   }
-  /** Returns the place in the anchorage that the pod left, or -1. */
+  /** Returns the slot that the pod vacated among the unscheduled pods, or -1. */
   const leave = (uid: string): number => {
     const hold = mirror.holdOf.get(uid)
     if (hold === undefined) return -1
@@ -158,7 +158,7 @@ function foldBerths(mirror: Mirror, frame: Frame): void {
     places[place] = uid
     mirror.holdOf.set(uid, hold)
     const fromPlace = left[index] ?? -1
-    // A pod seen for the first time when it is bound already was pending for less than a frame: it still flies.
+    // A pod that is already bound when it first appears was pending for less than a frame. Animate it anyway.
     const wasSeenPending = fromPlace >= 0 || (frame.number > 1 && (mirror.objects.get(uid)?.owner ?? '') !== '')
     if (hold === '' || !wasSeenPending || frame.rate > fastestFlight || frame.isJump || frame.isHeld) continue
     flights.push({
@@ -188,7 +188,7 @@ function foldMessages(mirror: Mirror, frame: Frame, previousMs: number): void {
   const goneBefore = frame.nowMs - Math.max(gapMs, 4 * behindMs * Math.max(frame.rate, 0.001))
   const isLinked = (machine: string) => mirror.machines.get(machine)?.partition === 'none'
   for (const { id, sentAtMs, shownForMs, held } of mirror.messages.values()) {
-    // Over a link that is repaired, what was held back goes as a new message.
+    // When a link is restored, a held message is sent again as a new one.
     const isOver = held
       ? held.untilMs < frame.nowMs || held.between.every(isLinked)
       : sentAtMs + shownForMs < goneBefore
@@ -196,13 +196,13 @@ function foldMessages(mirror: Mirror, frame: Frame, previousMs: number): void {
   }
 }
 
-/** Time was jumped over: nothing of what moved then moves now. */
+/** Cancels all animations after a jump in time. */
 function letGoOfMotion(mirror: Mirror): void {
   mirror.messages.clear()
   mirror.flights = []
 }
 
-/** Stepping shows what is under way in truth: not what was shown longer than it took. */
+/** When stepping, keeps only the messages that are really in flight, and drops those whose display time was extended. */
 function keepWhatIsUnderWay(mirror: Mirror): void {
   for (const [id, message] of mirror.messages) {
     const travelMs = message.arrivesAtMs - message.sentAtMs
@@ -213,7 +213,7 @@ function keepWhatIsUnderWay(mirror: Mirror): void {
 
 function foldFlights(mirror: Mirror, { nowMs, rate }: Frame): void {
   const landedBefore = nowMs - behindMs * rate
-  // A flight that began in fast time would hang in the air when time slows down.
+  // A flight that began at high speed would appear frozen when playback slows down.
   const hangsBeyond = rate > 0 ? nowMs + 3 * flightMs * rate : Infinity
   // At high speed a pod is Ready before its flight ends. A paused diagram shows it on its node.
   const hasLanded = (uid: string): boolean => rate === 0 && mirror.objects.get(uid)?.pod?.look === 'ready'

@@ -1,5 +1,5 @@
-// The page's copy of what frames have told so far. Maps are changed in place as frames are folded in (see follow-cluster);
-// the values in them never are, so that whoever watches one value sees a new one exactly when it changed.
+// The page's copy of the cluster state, accumulated from frames (see follow-cluster.ts). Maps are mutated in place, but their
+// values are immutable, so a subscriber can detect a change by identity.
 import type {
   ComponentView,
   MachineView,
@@ -11,60 +11,60 @@ import type {
 import type { Route } from './route.ts'
 
 export type Mirror = {
-  /** Number of the last frame; 0: none yet. */
+  /** The number of the latest frame, or 0 before the first. */
   frame: number
   nowMs: number
-  /** What the cluster has come to: later than `nowMs` while the past is looked at. */
+  /** The simulation's current time. It is later than `nowMs` while the past is shown. */
   headMs: number
-  /** The oldest moment that can be looked at. */
+  /** The earliest time that can be shown. */
   recordedFromMs: number
-  /** The moment that the cluster runs to as fast as can be. */
+  /** The time to which the simulation is fast-forwarding. */
   goalMs: number | undefined
-  /** Virtual ms a real ms; 0: paused. */
+  /** Virtual ms per real ms, or 0 while paused. */
   rate: number
   readonly machines: Map<string, MachineView>
   /** Names of all machines, in topology order. A new list when a machine is added, changed or removed. */
   machineNames: readonly string[]
   readonly components: Map<string, ComponentView>
-  /** Ids of the components of a machine. */
+  /** Component IDs by machine name. */
   readonly componentsOf: Map<string, readonly string[]>
   readonly objects: Map<string, ObjectView>
-  /** uids by plural, oldest first. A new list when one came or went. */
+  /** UIDs by resource plural, oldest first. A list is replaced when an object is added or removed. */
   readonly byPlural: Map<string, readonly string[]>
-  /** uid of the Node object, by name. */
+  /** Node UIDs by name. */
   readonly nodes: Map<string, string>
-  /** By `machine/pod uid`; a static pod's is found by the uid of its mirror pod once there is one. */
+  /** Keyed by `machine/pod UID`. A static pod's sandbox uses the UID of its mirror pod once that exists. */
   readonly sandboxes: Map<string, SandboxView>
-  /** Under which key a sandbox lies, by its id. */
+  /** The keys of `sandboxes`, by sandbox ID. */
   readonly sandboxKeys: Map<string, string>
   /**
-   * Where pods lie, by machine name ('' is the anchorage, for pods without a node): place i holds the pod of that uid,
-   * or '' when it is free. A new list when it changes.
+   * A hold is a machine's list of pod slots. Keyed by machine name, with '' for unscheduled pods. Each slot has a pod's UID, or
+   * '' if it is free. A list is replaced when it changes.
    */
   readonly holds: Map<string, readonly string[]>
   readonly holdOf: Map<string, string>
-  /** Counts up, by machine, with whatever changes what its hold looks like. */
+  /** A counter for each machine, incremented whenever its hold needs a redraw. */
   readonly holdVersions: Map<string, number>
-  /** Colour of an owner, by the uid of the topmost owner: 0 to 10. */
+  /** Color indexes from 0 to 10, by the UID of the top-level owner. */
   readonly colours: Map<string, number>
-  /** Colour of a namespace, by name; the system's have none. */
+  /** Color indexes by namespace. System namespaces have none. */
   readonly namespaceColours: Map<string, number>
-  /** Messages that are still to be seen, by id. */
+  /** The visible messages, by ID. */
   readonly messages: Map<number, ShownMessage>
-  /** Pods on their way from the anchorage to the machine that they were bound to. */
+  /** Pods that are being animated from the unscheduled area to their node. */
   flights: readonly Flight[]
-  /** Newest last; bounded. A new list with every frame that brings lines. */
+  /** A bounded list, oldest first. It is replaced by each frame that adds lines. */
   trace: readonly TraceLine[]
   traceFallenOut: number
 }
 
-/** A message with the virtual time that it takes on the picture: long enough to be seen. */
+/** A message and its display duration in virtual time, which is extended so that it stays visible. */
 export type ShownMessage = MessageView & { readonly shownForMs: number; readonly route: Route }
 
 export type Flight = {
   readonly uid: string
   readonly machine: string
-  /** Its place in the anchorage. */
+  /** The pod's slot among the unscheduled pods. */
   readonly fromPlace: number
   readonly startedAtMs: number
   readonly endsAtMs: number

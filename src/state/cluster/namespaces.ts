@@ -1,4 +1,4 @@
-/** Names that begin like this are kept for Kubernetes itself. */
+/** The prefix `kube-` is reserved for Kubernetes. */
 export function isSystemNamespace(name: string): boolean {
   return name.startsWith('kube-')
 }

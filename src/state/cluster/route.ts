@@ -1,19 +1,19 @@
 import type { MessageView } from '../../../workers/contract/views.ts'
 
-/** What a message has in common with others, as keys: thousands are sorted by them for every picture. */
+/** Precomputed keys for grouping messages. Thousands of messages are grouped for each animation frame. */
 export type Route = {
-  /** The same for messages to and fro. */
+  /** Shared by all messages between two endpoints, in either direction. */
   readonly wire: string
-  /** The same for those in one direction. */
+  /** Shared by the messages in one direction. */
   readonly way: string
-  /** The same for those of one shape among these. */
+  /** Shared by the messages of one shape in one direction. */
   readonly stream: string
 }
 
 const mostKnown = 5000
 const known = new Map<string, Route>()
 
-/** As a rule the very same texts for the same route, which are compared without being read. */
+/** Routes are cached, so equal keys are usually the same string instance and compare quickly. */
 export function routeOf({ from, to, shape }: Pick<MessageView, 'from' | 'to' | 'shape'>): Route {
   const stream = `${from}>${to}>${shape}`
   const kept = known.get(stream)

@@ -42,7 +42,7 @@ export function typeOnLessonMachine(script: string): void {
   request({ line: script, isNewTab: false, typed: { interrupts: false, isAutomatic: false, needsLessonMachine: true } })
 }
 
-/** Takes what waits to be run, oldest first. */
+/** Removes and returns the queued commands, oldest first. */
 export function takeCommands(): readonly CommandRequest[] {
   const { waiting } = useCommandRequests.getState()
   if (waiting.length > 0) useCommandRequests.setState({ waiting: [] })

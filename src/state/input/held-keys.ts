@@ -1,4 +1,4 @@
-// Holds what the user types between asking for the terminal and its taking the focus, so that no key is lost or fires a shortcut.
+// Buffers keystrokes from when the user opens the terminal until it has the focus, so that none is lost or fires a shortcut.
 
 const sequences: Readonly<Record<string, string>> = {
   Enter: '\r',
@@ -22,7 +22,7 @@ export function takeHeldKeys(): string[] {
   return held.splice(0)
 }
 
-/** Escape discards what is held. Returns the function that stops it. */
+/** Escape discards the buffered keys. Returns a function that removes the listeners. */
 export function holdTerminalKeys(isTerminalPending: () => boolean): () => void {
   const hold = (event: Event, data: string | undefined): void => {
     if (data === undefined || !isTerminalPending()) return

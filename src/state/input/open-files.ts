@@ -1,4 +1,4 @@
-// The files in the manifest editor, for those who link to a line. The widget has no workspace to show one in.
+// The files in the manifest editor, for features that link to a line. The widget has no workspace in which to show one.
 import { create } from 'zustand'
 
 export const useOpenFiles = create<{ readonly hasWorkspace: boolean; readonly names: readonly string[] }>(() => ({

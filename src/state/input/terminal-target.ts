@@ -4,7 +4,7 @@ import type { Target } from '../../../workers/contract/target.ts'
 import type { MachineRole } from '../../../workers/contract/topology.ts'
 import { currentCluster } from '../cluster/cluster-store.ts'
 
-/** The others stand for services and people outside the cluster. */
+/** The other roles represent services and users outside the cluster. */
 const sshRoles: readonly MachineRole[] = ['control-plane', 'worker', 'etcd', 'load-balancer']
 
 /** Empty for the laptop, where every tab starts. Undefined if the target has no shell. */

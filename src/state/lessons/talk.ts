@@ -65,7 +65,7 @@ export function talkCommandOf(event: Key, isTyping: boolean): TalkCommand | unde
   return event.key === ' ' && event.shiftKey ? 'back' : commandsByKey[letterOf(event)]
 }
 
-/** Returns the function that stops it. */
+/** Returns a function that removes the listener. */
 export function listenToTalkKeys(perform: (command: TalkCommand) => void): () => void {
   const onKeyDown = (event: KeyboardEvent): void => {
     const target = event.target instanceof Element ? event.target : document.body

@@ -1,4 +1,4 @@
-// The tour: whether it is under way, and whether this browser has seen it.
+// Whether the tour is in progress, and whether it has been offered in this browser.
 import { create } from 'zustand'
 import { changeWorkspace } from '../workspace.ts'
 
@@ -7,7 +7,7 @@ const key = 'wheelhouse.toured'
 type Tour = {
   readonly isOpen: boolean
   readonly stop: number
-  /** The newest step list from before the last stop started one. */
+  /** The ID of the newest step list before the tour's last stop started its own. */
   readonly lastListId?: number | undefined
 }
 
@@ -23,7 +23,7 @@ export function endTour(): void {
   useTour.setState({ isOpen: false })
 }
 
-/** True once it was taken or turned down, and where nothing can be remembered: an invitation that comes each time annoys. */
+/** True once the tour was taken or declined. Also true without storage, so that the invitation does not appear on every visit. */
 export function isTourKnown(): boolean {
   try {
     return localStorage.getItem(key) !== null
@@ -36,7 +36,7 @@ export function rememberTour(): void {
   try {
     localStorage.setItem(key, '1')
   } catch {
-    // No storage: then there was no invitation either.
+    // Without storage, no invitation was shown.
   }
 }
 

@@ -1,9 +1,9 @@
-// Which steps of a chain are told at which depth, and in which words. Pure.
+// Pure functions that select the steps of a causal chain to show at each explanation depth.
 import type { CauseStep, FactKey } from '../../../workers/contract/causes.ts'
 import type { LazyMessages } from '../../i18n/lazy-text.ts'
 import type { Depth } from '../preferences.ts'
 
-/** What a beginner is told of: doings, decisions, what came to be. */
+/** The facts shown to beginners: actions, decisions and their results. */
 const plain: ReadonlySet<FactKey> = new Set<FactKey>([
   'applied',
   'typed',
@@ -39,7 +39,7 @@ const plain: ReadonlySet<FactKey> = new Set<FactKey>([
   'machine',
   'lost',
 ])
-/** What only the code knows of: how the API server keeps things, and answers that nobody waits for. */
+/** Implementation details: the API server's storage operations, and routine responses. */
 const inner: ReadonlySet<FactKey> = new Set<FactKey>([
   'store',
   'stored',
@@ -48,7 +48,7 @@ const inner: ReadonlySet<FactKey> = new Set<FactKey>([
   'cri-answer',
   'registry-answer',
 ])
-/** Programs that come and go with what a person did, which is told. */
+/** Programs that start and exit with a user action, which already has its own step. */
 const knownOtherwise = new Set(['kubectl', 'bash', 'visitors'])
 const isBookkeeping = new Set(['Event', 'Lease', 'EndpointSlice', 'Endpoints'])
 /** Calls of the container runtime that a beginner can follow. */
@@ -56,13 +56,13 @@ const plainCalls = new Set(['RunPodSandbox', 'PullImage', 'StartContainer', 'Sto
 
 export function isVisibleStep({ fact }: Pick<CauseStep, 'fact'>, depth: Depth): boolean {
   if (depth === 'source') return true
-  // Events tell what is told already, Leases that all is well.
+  // Events repeat other steps, and Leases are only heartbeats.
   if (isBookkeeping.has(String(fact.values['kind'] ?? '')) && fact.key !== 'refusal') return false
   if (depth === 'practitioner')
     return !inner.has(fact.key) || (fact.key === 'cri-answer' && fact.values['error'] !== '')
   if (fact.key === 'process') return !knownOtherwise.has(String(fact.values['program']))
   if (fact.key === 'cri') return plainCalls.has(String(fact.values['call']))
-  // That something isn't there yet is no refusal to somebody who is about to make it.
+  // A 404 is expected when a client checks for an object before creating it.
   if (fact.key === 'refusal') return fact.values['status'] !== 404
   if (fact.key === 'reported') return fact.values['phase'] !== ''
   return plain.has(fact.key)
@@ -70,7 +70,10 @@ export function isVisibleStep({ fact }: Pick<CauseStep, 'fact'>, depth: Depth): 
 
 export type VisibleStep = { readonly step: CauseStep; readonly hiddenBefore: number }
 
-/** The steps that are told, each with how many were left out before it. The last one always is: it was asked about. */
+/**
+ * The visible steps, each with the number of hidden steps before it. The last step is the one being explained, so it is always
+ * visible.
+ */
 export function visibleSteps(steps: readonly CauseStep[], depth: Depth): readonly VisibleStep[] {
   const visible: VisibleStep[] = []
   let hidden = 0

@@ -37,7 +37,7 @@ export function writeLocal(key: string, value: unknown): boolean {
   return save(key, { base: storedText(key), changes: [() => value], value })
 }
 
-/** Calls `listener` when another tab changes such a key. Returns the function that stops it. */
+/** Calls `listener` when another tab changes a matching key. Returns a function that unsubscribes. */
 export function watchLocal(wanted: string | RegExp, listener: () => void): () => void {
   const onStorage = ({ key }: StorageEvent): void => {
     if (key === null || (typeof wanted === 'string' ? key === wanted : wanted.test(key))) listener()

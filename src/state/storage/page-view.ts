@@ -1,23 +1,23 @@
-// How the page is looked at, as far as a session or a link keeps it: camera, panels, the file in hand, what is selected.
-// Each part is known by whoever shows it; they meet here.
+// The view state that a session or a link stores: camera, panels, open file and selection. Each feature owns its part and
+// registers it here.
 import type { Target } from '../../../workers/contract/target.ts'
 import { select, targetKey, useSelection } from '../views/selection.ts'
 import { homeView, openView, useShownView } from '../views/shown-view.ts'
 import { changeWorkspace, type Grouping, useWorkspace } from '../workspace.ts'
 
 export type PageView = {
-  /** The point of the chart in the middle, and how large it is drawn; absent: all of it is in sight. */
+  /** The diagram's center and zoom. If absent, the whole diagram is fitted to the pane. */
   readonly camera?: CameraView
-  /** What lies together on the diagram; absent: pods by their machine alone. */
+  /** How the diagram is grouped. The default is by machine. */
   readonly grouping?: Grouping
   readonly file?: { readonly name: string; readonly text: string }
-  /** The name of a focused view; absent: the diagram. */
+  /** The name of a focused view. The default is the diagram. */
   readonly view?: string
   readonly right?: string
   readonly bottom?: string
-  /** What is marked: `object:uid`, `component:worker-1/kubelet`. */
+  /** The marked target, such as `object:uid` or `component:worker-1/kubelet`. */
   readonly marker?: string
-  /** The moment that is looked at, when it is not the end. */
+  /** The virtual time shown, unless it is the end of the run. */
   readonly atMs?: number
 }
 export type CameraView = { readonly x: number; readonly y: number; readonly zoom: number }
@@ -26,10 +26,10 @@ type Part<T> = { readonly read: () => T | undefined; readonly show: (value: T) =
 type Parts = { camera?: Part<CameraView>; file?: Part<{ readonly name: string; readonly text: string }> }
 
 const parts: Parts = {}
-/** Asked for before the part was there to show it. */
+/** A view that was requested before its parts had registered. */
 const waiting: PageView[] = []
 
-/** A part of the page says how it is looked at, and takes what it is to show. */
+/** Registers the functions that read and restore one part of the view state. */
 export function offerPart<K extends keyof Parts>(name: K, part: NonNullable<Parts[K]>): void {
   parts[name] = part as Parts[K]
   const view = waiting[0]
@@ -65,7 +65,7 @@ export function showPageView(view: PageView): void {
   if (view.view !== undefined) openView(view.view)
   if (right !== undefined || bottom !== undefined)
     changeWorkspace({ ...(right !== undefined && { right }), ...(bottom !== undefined && { bottom }) })
-  // A camera looks at one arrangement.
+  // A camera position is valid only for the grouping with which it was saved.
   if (camera || grouping) changeWorkspace({ grouping: grouping ?? 'machine' })
   if (camera) parts.camera?.show(camera)
   if (file) parts.file?.show(file)

@@ -3,7 +3,7 @@ import type { CameraView, PageView } from './page-view.ts'
 
 const longest = { name: 120, text: 1_000_000, key: 300 }
 
-/** Whatever comes from outside, only what is a view gets through. */
+/** Parses an untrusted value, and keeps only valid view fields. */
 export function readPageView(value: unknown): PageView {
   if (typeof value !== 'object' || value === null) return {}
   const { camera, grouping, file, right, bottom, marker, atMs, view } = value as Readonly<Record<string, unknown>>

@@ -1,4 +1,4 @@
-// The session that this tab works on: a run with a name, kept in the browser's storage when there is any.
+// This tab's session: a named run, saved in browser storage if that is available.
 import { create } from 'zustand'
 import type { HistoryGap } from '../../../recording/history-gap.ts'
 import type { Replayed } from '../../../workers/contract/recording.ts'
@@ -6,25 +6,25 @@ import { readLocal, writeLocal } from './local-json.ts'
 
 export type SessionHead = {
   readonly id: string
-  /** '' until the reader has given it one: then it is called after its first action. */
+  /** '' until the user names the session. An unnamed session is labeled with its first action. */
   readonly name: string
   /** Real time, in ms since 1970. */
   readonly savedAt: number
-  /** How much a person did in it, and what came first. */
+  /** The number of user actions. `first` describes the first one. */
   readonly actions: number
   readonly first: string
-  /** Virtual time that it has come to. */
+  /** The virtual time that the run has reached. */
   readonly nowMs: number
 }
 
 export type SessionState = {
   readonly id: string
   readonly name: string
-  /** `no-storage`: it is gone with the tab, as in a sandboxed frame. */
+  /** `no-storage`: the session is lost when the tab closes, as in a sandboxed frame. */
   readonly kept: 'not-yet' | 'kept' | 'no-storage'
 }
 
-/** What the reader is to be told about the run that was opened, or could be. */
+/** A notice about a run that was opened or can be opened. */
 export type RunNotice =
   | {
       readonly type: 'opened'
@@ -33,10 +33,10 @@ export type RunNotice =
       readonly actions: number
       readonly replayed: Replayed
       readonly gap: HistoryGap | undefined
-      /** The reader's own run, which is kept. */
+      /** The user's previous session, which remains saved. */
       readonly previous: SessionHead | undefined
     }
-  /** A link or a file that is no run; `at` says where it is wrong. */
+  /** The link or file is not a valid run. `at` locates the error. */
   | { readonly type: 'unreadable'; readonly from: 'link' | 'file'; readonly at: string }
   /** A dropped directory or archive was copied to the laptop, or could not be. */
   | {
@@ -46,9 +46,9 @@ export type RunNotice =
       /** The pictures and other large files that were left out. */
       readonly skipped?: readonly string[]
     }
-  /** The run in hand cannot be kept, and would be lost. */
+  /** The current run cannot be saved, and would be lost. */
   | { readonly type: 'would-lose'; readonly go: () => void }
-  /** There is an earlier session to go on with. */
+  /** An earlier session can be resumed. */
   | { readonly type: 'last'; readonly session: SessionHead }
 
 export const useSession = create<SessionState>(() => ({ id: newSessionId(), name: '', kept: 'not-yet' }))
@@ -64,7 +64,7 @@ export function newSessionId(): string {
 
 const lastKey = 'wheelhouse.last-session'
 
-/** Remembers the newest session apart from the others, so that it can be offered without looking through them. */
+/** Stores the newest session's summary separately, so that it can be offered without reading all sessions. */
 export function rememberLast(session: SessionHead | undefined): void {
   writeLocal(lastKey, session)
 }
@@ -73,7 +73,7 @@ export function lastSession(): SessionHead | undefined {
   return readSessionHead(readLocal(lastKey))
 }
 
-/** Whatever lies in storage, only what is a head gets through. */
+/** Validates a stored value. Undefined if it is not a session summary. */
 export function readSessionHead(value: unknown): SessionHead | undefined {
   if (typeof value !== 'object' || value === null) return undefined
   const { id, name, savedAt, actions, first, nowMs } = value as Readonly<Record<string, unknown>>
@@ -90,16 +90,16 @@ export function readSessionHead(value: unknown): SessionHead | undefined {
 }
 
 const tabKey = 'wheelhouse.tab'
-/** The run as it was when the page went, which may be newer than what the browser's storage has of it. */
+/** The run at the time the page was unloaded, which may be newer than the saved session. */
 export type LeftRun = {
-  /** The virtual time that it had come to. */
+  /** The virtual time that the run had reached. */
   readonly headMs: number
   readonly recording?: unknown
   readonly view?: unknown
   /** `savedAt` of this tab's last writes. */
   readonly writtenAt?: unknown
 }
-/** What a tab was opened with, so that a reload brings its session back and another address does not. */
+/** A tab's session and URL. A reload restores the session, and navigating to another URL does not. */
 type Tab = {
   readonly id: string
   readonly name?: string
@@ -108,7 +108,7 @@ type Tab = {
   readonly left?: LeftRun
 }
 
-/** False: there is no storage, or not enough of it. */
+/** Returns false if storage is unavailable or full. */
 export function rememberTab(id: string, left?: LeftRun): boolean {
   try {
     const { search, hash } = location
@@ -124,11 +124,11 @@ export function forgetTab(): void {
   try {
     sessionStorage.removeItem(tabKey)
   } catch {
-    // No storage: there is nothing to forget.
+    // Without storage, there is nothing to remove.
   }
 }
 
-/** The session that was open in this tab at this address, and how it was left. */
+/** The session that this tab had open at the current URL, and its state at unload. */
 export function sessionOfTab(): { readonly id: string; readonly name: string; readonly left: LeftRun } | undefined {
   try {
     const tab = JSON.parse(sessionStorage.getItem(tabKey) ?? '{}') as Partial<Tab>

@@ -1,6 +1,6 @@
 import type { Frame } from '../../../workers/contract/frame.ts'
 
-/** A frame that tells of no change. */
+/** A frame with no changes. */
 export function emptyFrame(): Frame {
   return {
     number: 0,

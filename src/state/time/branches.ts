@@ -8,9 +8,9 @@ export type Branch = {
   /** `A`, `B`…, in order of appearance. */
   readonly name: string
   readonly recording: Recording
-  /** What it came to, for comparing; not kept over a reload. */
+  /** The branch's outcome, for comparisons. It does not survive a reload. */
   readonly outcome?: RunOutcome
-  /** Where it and the current branch part. */
+  /** The time at which it diverges from the current branch. */
   readonly partedAtMs: number
 }
 
@@ -29,11 +29,11 @@ export type Branches = {
   readonly current: string
   /** Stored with the branches, so that a reload does not take a rehearsal for the user's own run. */
   readonly rehearsal?: WatchedRehearsal | undefined
-  /** A run was just left for another: shown until the reader has seen it. */
+  /** The notice about the latest branch switch, until it is dismissed. */
   readonly notice: { readonly type: 'forked' | 'undone' | 'returned'; readonly atMs: number } | undefined
 }
 
-/** What a session keeps of them. */
+/** The branch state that is saved with a session. */
 export type SavedBranches = Pick<Branches, 'others' | 'current' | 'rehearsal'>
 
 const maxBranches = 8
@@ -41,12 +41,12 @@ const alone: Branches = { others: [], current: 'A', rehearsal: undefined, notice
 
 export const useBranches = create<Branches>(() => alone)
 
-/** Another run altogether: it has one branch. */
+/** Resets to a single branch, for a different run. */
 export function forgetBranches(): void {
   useBranches.setState(alone)
 }
 
-/** The branches of a session that is opened again. */
+/** Restores the branches of a reopened session. */
 export function restoreBranches({ others, current, rehearsal }: SavedBranches): void {
   useBranches.setState({ others, current, rehearsal, notice: undefined })
 }
@@ -59,7 +59,7 @@ export function dismissNotice(): void {
   useBranches.setState({ notice: undefined })
 }
 
-/** Keeps the current branch, as it is left for a new one. */
+/** Saves the current branch and starts a new one. */
 export function leaveBranch(left: Omit<Branch, 'name'>, type: 'forked' | 'undone'): void {
   const { others, current } = useBranches.getState()
   const kept = [...others, { ...left, name: current }].slice(-maxBranches)

@@ -1,4 +1,4 @@
-// How time passes in the cluster, and the virtual time that the page shows.
+// The playback state, and the virtual time that the page shows.
 import { create } from 'zustand'
 import type { Frame } from '../../../workers/contract/frame.ts'
 import type { Speed } from '../../../workers/contract/playback.ts'
@@ -14,7 +14,7 @@ export type Playback = {
   readonly isPast: boolean
   /** The picture is behind only because a story is playing. */
   readonly isTrailing: boolean
-  /** The cluster runs ahead as fast as can be. */
+  /** The simulation is fast-forwarding. */
   readonly isAhead: boolean
   readonly hasTraffic: boolean
 }

@@ -1,7 +1,7 @@
-// One timer for everything that counts or creeps with virtual time: what changes together is drawn in one frame.
+// One timer for all counters and progress indicators that follow virtual time, so that they render in the same frame.
 import { shownMs } from './playback.ts'
 
-/** Digits that change faster are a blur. */
+/** Digits that change faster than this are unreadable. */
 const everyMs = 100
 
 const listeners = new Set<(nowMs: number, beat: number) => void>()
@@ -10,8 +10,8 @@ let reportedMs = Number.NaN
 let beat = 0
 
 /**
- * Calls `listener` now, and then some times a second while the virtual time that is shown changes. `beat` counts these times,
- * so that what is dear to draw can take turns.
+ * Calls `listener` now, and then several times a second while the displayed virtual time changes. `beat` counts the ticks, so
+ * that expensive renderers can alternate.
  */
 export function onShownTime(listener: (nowMs: number, beat: number) => void): () => void {
   listener(shownMs(), beat)

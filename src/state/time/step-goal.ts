@@ -1,4 +1,4 @@
-// What time is stepped by: the steps of a list, messages, choices, or changes of what is selected.
+// The unit of stepping: a walkthrough step, a message, a decision, or a change of the selected target.
 import { create } from 'zustand'
 import type { StepGoal } from '../../../workers/contract/playback.ts'
 import { useSelection } from '../views/selection.ts'
@@ -12,7 +12,7 @@ export function setStepKind(kind: StepKind): void {
   useStepKind.setState({ kind })
 }
 
-/** The goal in force. With nothing selected, there is no change to wait for: then it is the next message. */
+/** The effective goal. Stepping by change needs a selection, and falls back to the next message without one. */
 export function stepGoal(): StepGoal {
   const { kind } = useStepKind.getState()
   const { target } = useSelection.getState()

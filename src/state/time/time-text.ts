@@ -1,4 +1,4 @@
-/** Virtual time as `1:02:03.456`, hours only when there are any. */
+/** Formats virtual time as `1:02:03.456`. Zero hours are omitted. */
 export function timeText(ms: number, digits = 3): string {
   const whole = Math.max(0, ms)
   const hours = Math.floor(whole / 3_600_000)

@@ -1,7 +1,7 @@
 // Virtual time between frames, as a pure function of the last frames and the wall clock.
 import type { Frame } from '../../../workers/contract/frame.ts'
 
-/** The picture goes from one virtual time to another while some real time passes, and then waits for the next frame. */
+/** The displayed time is interpolated between two virtual times over a real duration, and then holds until the next frame. */
 export type VirtualClock = {
   readonly fromMs: number
   readonly toMs: number
@@ -11,15 +11,15 @@ export type VirtualClock = {
 
 export const startClock: VirtualClock = { fromMs: 0, toMs: 0, atWallMs: 0, overMs: 0 }
 
-/** Frames come this often at least and at most, for the eye, in real ms. */
+/** The bounds on the interpolation time between two frames, in real ms. */
 const shortestMs = 8
 export const longestGapMs = 280
-/** How long a single step takes to be shown, in real ms. */
+/** The duration of a single step's animation, in real ms. */
 const stepMs = 620
 
 /**
- * The picture follows one frame behind the cluster: it never shows what has not happened yet, and never goes back.
- * After a step it first jumps to where the message that arrived was sent, so that its whole way is seen.
+ * The display lags one frame behind the simulation, so it never extrapolates or runs backward. After a step, it first jumps to
+ * the send time of the delivered message, so that the message's whole path is animated.
  */
 export function followClock(clock: VirtualClock, frame: Frame, wallMs: number): VirtualClock {
   const shown = virtualNow(clock, wallMs)
@@ -40,7 +40,7 @@ export function virtualNow({ fromMs, toMs, atWallMs, overMs }: VirtualClock, wal
   return part >= 1 ? toMs : fromMs + (toMs - fromMs) * part
 }
 
-/** When the message was sent that arrived last in this frame; -Infinity: none arrived. */
+/** The send time of the last message that arrived in this frame, or -Infinity if none arrived. */
 function lastSentBefore(frame: Frame): number {
   let sent = -Infinity
   let arrived = -Infinity

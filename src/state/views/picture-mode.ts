@@ -1,5 +1,5 @@
-// What the page does differently while it is drawn into a picture: it answers every seek at once, and counts the answers
-// that are still outstanding, so that no frame of a clip mixes two moments.
+// The page's mode while an image or a clip is exported. It handles every seek immediately and tracks pending queries, so that no
+// frame of a clip mixes two points in time.
 import { create } from 'zustand'
 import type { Cue } from '../time/cues.ts'
 

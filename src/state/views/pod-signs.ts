@@ -1,11 +1,11 @@
 import type { PodLook } from '../../../workers/contract/views.ts'
 
-/** A sign for each state of a pod, so that colour alone tells nothing: lines in a square of 16. */
+/** An icon for each pod state, so that color is not the only indicator. Each is an SVG path in a 16×16 box. */
 export const podSigns: Readonly<Record<PodLook | 'orphan', string>> = {
   pending: 'M4 2.5h8M4 13.5h8M5 2.5c0 3 6 4 6 5.5s-6 2.5-6 5.5M11 2.5c0 3-6 4-6 5.5s6 2.5 6 5.5',
   creating: 'M8 2v8M4.5 7 8 10.5 11.5 7M3 13.5h10',
   running: 'M5 3.2v9.6L12.8 8z',
-  // In relative steps, so that one path can have it in many places.
+  // Uses relative commands, so that one path can repeat the icon at many positions.
   ready: 'm2.8 8.6 3.6 3.4 6.8-7.6',
   backoff: 'M12.8 8a4.8 4.8 0 1 1-1.6-3.6M11.6 1.6v3.2H8.4',
   terminating: 'M8 8V4.2M8 8l2.6 1.6M8 1.8a6.2 6.2 0 1 0 .01 0z',

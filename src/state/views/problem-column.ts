@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 
-/** Counts the requests to bring the map's list of problems into sight. The map may not be loaded yet when one is made. */
+/** Counts the requests to reveal the map's list of problems. The map may not be loaded yet when one is made. */
 export const useProblemColumn = create<{ readonly requests: number }>(() => ({ requests: 0 }))
 
 export function requestProblemColumn(): void {

@@ -1,19 +1,19 @@
-// What is selected: one thing for the whole page, and what the diagram should look for.
+// The page's single selection, and the diagram's search and highlight state.
 import { create } from 'zustand'
 import type { Target } from '../../../workers/contract/target.ts'
 import { showPanel, useWorkspace } from '../workspace.ts'
 
 export type Selection = {
   readonly target: Target | undefined
-  /** The trace record whose causes are shown; 0: none. */
+  /** The trace record whose causes are shown, or 0. */
   readonly record: number
-  /** The page of the inspector that is open; it stays so for the next thing. */
+  /** The open page of the Inspector. It stays open when the selection changes. */
   readonly page: string
   /** Text that dims everything on the diagram that does not match it. */
   readonly search: string
-  /** uid of the object under the pointer or reached by the arrow keys; '': none. */
+  /** The UID of the object that is hovered or has the keyboard focus, or ''. */
   readonly pointed: string
-  /** The group whose pods stand out on the diagram; undefined: all are alike. */
+  /** The group whose pods are highlighted on the diagram, if any. */
   readonly group: string | undefined
 }
 
@@ -34,11 +34,11 @@ export function openPage(page: string): void {
   useSelection.setState({ page })
 }
 
-/** Selects a thing and opens the inspector on it, at a page of its own if it has that. */
+/** Selects a target and opens the Inspector, optionally at a given page. */
 export function inspectTarget(target: Target, page?: string): void {
   select(target)
   if (page !== undefined) openPage(page)
-  // On a phone the diagram stays in sight; it offers the way to the inspector itself.
+  // On a phone the diagram stays visible, because it has its own link to the Inspector.
   const isOnDiagram = useWorkspace.getState().phone === 'diagram'
   showPanel('right', 'inspector', isOnDiagram)
 }
@@ -61,12 +61,12 @@ export function point(uid: string): void {
   if (useSelection.getState().pointed !== uid) useSelection.setState({ pointed: uid })
 }
 
-/** Has the pods of a group stand out. */
+/** Highlights the pods of a group. */
 export function lightGroup(group: string | undefined): void {
   useSelection.setState({ group })
 }
 
-/** A target as one string, to compare and to name things on the diagram: `object:uid`, `component:worker-1/kubelet`. */
+/** A string key for comparing targets and identifying them on the diagram: `object:uid`, `component:worker-1/kubelet`. */
 export function targetKey(target: Target | undefined): string {
   switch (target?.type) {
     case undefined:

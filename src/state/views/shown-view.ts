@@ -38,7 +38,7 @@ export function openView(name: string): void {
       comparedBranch: '',
     })
   const path = [...trail, from].filter((one) => one !== homeView)
-  // Going from one pod to another, say, is a step sideways and not a level deeper.
+  // A view of the same type, such as another pod, replaces its entry in the trail instead of adding a level.
   const known = path.findIndex((one) => one.split(':')[0] === name.split(':')[0])
   useShownView.setState({ name, trail: known < 0 ? path.slice(-maxTrail) : path.slice(0, known), isPinned: true })
 }

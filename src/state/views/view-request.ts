@@ -1,16 +1,15 @@
-// What an action asks of a view that it doesn't know: to fit the diagram, to put the cursor into the search, to look at
-// a thing.
+// Requests from actions to views that they cannot import, such as fitting the diagram, focusing the search or revealing a target.
 import { create } from 'zustand'
 
 export type ViewRequest =
   | { readonly type: 'fit' }
   | { readonly type: 'zoom'; readonly factor: number }
   | { readonly type: 'search' }
-  /** Shows the legend, or hides it. */
+  /** Toggles the legend. */
   | { readonly type: 'legend' }
-  /** Puts the cursor on a line of the reader's file. */
+  /** Moves the cursor to a line of the user's file. */
   | { readonly type: 'source'; readonly file: string; readonly line: number }
-  /** Moves the diagram so that a thing is in sight; its key as in `targetKey`. */
+  /** Pans the diagram to a target. `key` is its `targetKey`. */
   | { readonly type: 'reveal'; readonly key: string }
 
 export const useViewRequest = create<{ readonly request: ViewRequest | undefined; readonly count: number }>(() => ({
