@@ -11,6 +11,7 @@ import { measureEtcd } from './bench/etcd-bench.ts'
 import { measureFirstCommand } from './bench/first-command-bench.ts'
 import { measureFirstScreen } from './bench/first-screen-bench.ts'
 import { measureHomework } from './bench/homework-bench.ts'
+import { measureHostileInput } from './bench/hostile-input-bench.ts'
 import { measureLessons } from './bench/lesson-bench.ts'
 import type { Measure } from './bench/measure.ts'
 import { measurePage } from './bench/page-bench.ts'
@@ -38,6 +39,7 @@ const sources: readonly Source[] = [
   measureScheduler,
   measureCluster,
   measureCold,
+  measureHostileInput,
   measureProblems,
   measureStories,
   measureReopen,

@@ -23,3 +23,7 @@ export function heapBytes(): number {
   gc()
   return process.memoryUsage().heapUsed
 }
+
+export function median(values: readonly number[]): number {
+  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN
+}

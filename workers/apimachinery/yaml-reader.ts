@@ -86,14 +86,8 @@ function read(text: string, library: YamlLibrary, isText: (field: string, text: 
       const builder = new Builder(lines, library, isText, aliased)
       const value = builder.build(document.contents as Node, '', 0)
       if (value === null) continue
-      const line = builder.lines.get('') ?? 1
-      documents.push({
-        index,
-        line,
-        value,
-        duplicates: builder.duplicates,
-        lineOf: (field) => nearest(builder.lines, field),
-      })
+      const line = builder.lineOf(document.contents as Node)
+      documents.push({ index, line, value, duplicates: builder.duplicates, lineOf: lineFinder(builder.fields, line) })
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error
       errors.push({ index, line: error.line, message: error.message })
@@ -139,7 +133,7 @@ function controlCharacter(text: string): Excess | undefined {
 
 /** Turns nodes into values, noting where each field stands. */
 class Builder {
-  readonly lines = new Map<string, number>()
+  readonly fields: FieldLine[] = []
   readonly duplicates: { field: string; key: string; line: number }[] = []
   readonly #counter: LineCounter
   readonly #library: YamlLibrary
@@ -162,14 +156,13 @@ class Builder {
   }
 
   build(node: Node | null, path: string, depth: number): unknown {
-    const line = this.#lineOf(node)
+    const line = this.lineOf(node)
     if (this.#aliasDepth > 0 && ++this.#aliased.count > yamlLimits.aliasedValues)
       throw new Unreadable(
         line,
         `document contains excessive aliasing: ${overLimit(yamlLimits.aliasedValues, 'repeated values')}`,
       )
     if (depth > maxDepth) throw new Unreadable(line, `exceeded max depth of ${maxDepth}`)
-    if (!this.lines.has(path)) this.lines.set(path, line)
     if (node === null) return null
     if (isAlias(node)) {
       const target = this.#anchors.get(node.source)
@@ -181,10 +174,17 @@ class Builder {
       return value
     }
     if ('anchor' in node && typeof node.anchor === 'string') this.#anchors.set(node.anchor, node)
-    if (isSeq(node))
-      return node.items.map((item, index) => this.build(item as Node | null, `${path}[${index}]`, depth + 1))
+    if (isSeq(node)) return this.#buildList(node.items as readonly (Node | null)[], path, depth)
     if (isMap(node)) return this.#buildMap(node.items as readonly { key: unknown; value: unknown }[], path, depth)
     return isScalar(node) ? this.#scalar(node, path, line) : null
+  }
+
+  #buildList(items: readonly (Node | null)[], path: string, depth: number): unknown[] {
+    return items.map((item, index) => {
+      const field = `${path}[${index}]`
+      this.fields.push([field, this.lineOf(item)])
+      return this.build(item, field, depth + 1)
+    })
   }
 
   #buildMap(items: readonly { key: unknown; value: unknown }[], path: string, depth: number): Mapping {
@@ -192,7 +192,7 @@ class Builder {
     const object: Record<string, unknown> = Object.create(null)
     const merged: Mapping[] = []
     for (const { key: keyNode, value: valueNode } of items) {
-      const line = this.#lineOf(keyNode as Node | null)
+      const line = this.lineOf(keyNode as Node | null)
       if (isScalar(keyNode) && keyNode.value === '<<' && keyNode.type === 'PLAIN') {
         merged.push(...this.#merge(valueNode as Node | null, path, depth, line))
         continue
@@ -200,7 +200,7 @@ class Builder {
       const key = this.#key(keyNode as Node | null, line)
       const field = path === '' ? key : `${path}.${key}`
       if (Object.hasOwn(object, key)) this.duplicates.push({ field, key, line })
-      this.lines.set(field, line)
+      this.fields.push([field, line])
       object[key] = this.build((valueNode ?? null) as Node | null, field, depth + 1)
     }
     for (const source of merged)
@@ -238,7 +238,7 @@ class Builder {
     return value
   }
 
-  #lineOf(node: Node | null): number {
+  lineOf(node: Node | null): number {
     const offset = node?.range?.[0]
     return offset === undefined ? 1 : this.#counter.linePos(offset).line
   }
@@ -290,12 +290,19 @@ function resolveNewer(text: string): unknown {
   return momentOf(text) ?? resolvePlain(text)
 }
 
-function nearest(lines: ReadonlyMap<string, number>, field: string): number {
-  for (let path = field; path !== ''; path = path.replace(/(\.[^.[\]]*|\[[^\]]*\]|^[^.[\]]*)$/, '')) {
-    const line = lines.get(path)
-    if (line !== undefined) return line
+type FieldLine = readonly [field: string, line: number]
+
+/** Builds its index on first use: hashing every path costs more than expanding an alias does, and few callers need a line. */
+function lineFinder(fields: FieldLine[], firstLine: number): (field: string) => number {
+  let lines: ReadonlyMap<string, number> | undefined
+  return (field) => {
+    lines ??= new Map(fields.splice(0))
+    for (let path = field; path !== ''; path = path.replace(/(\.[^.[\]]*|\[[^\]]*\]|^[^.[\]]*)$/, '')) {
+      const line = lines.get(path)
+      if (line !== undefined) return line
+    }
+    return firstLine
   }
-  return lines.get('') ?? 1
 }
 
 /** An error of ours in the words of Go's parser: what it says, and where. */
@@ -315,6 +322,7 @@ const syntaxWords: Readonly<Record<string, SyntaxWords>> = {
   BAD_SCALAR_START: { text: 'found character that cannot start any token' },
   BAD_DQ_ESCAPE: { text: 'found unknown escape character' },
   UNEXPECTED_TOKEN: { text: "did not find expected '-' indicator", byParser: true },
+  RESOURCE_EXHAUSTION: { text: `exceeded max depth of ${maxDepth}` },
   BAD_DIRECTIVE: { text: 'found unknown directive name' },
 }
 

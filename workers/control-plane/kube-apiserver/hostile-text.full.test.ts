@@ -212,9 +212,7 @@ it('YAML that refers to itself, over and over, or is broken', () =>
       '.inf',
       '{a: .nan, metadata: {name: .inf}}',
     ]
-    const began = process.cpuUsage()
     expect(faults(await everywhere(send, texts))).toEqual([])
-    expect(process.cpuUsage(began).user / 1000).toBeLessThan(20_000)
   }))
 
 it('names and versions that are none', () =>
