@@ -100,15 +100,60 @@ describe('docker build', () => {
     [['FROM alpine', 'COPY src/b.env /'], '"/src/b.env": not found'],
     [['FROM alpine', 'COPY ../.profile /'], '"/.profile": not found'],
     [['FROM alpine', 'USER bob', 'RUN id'], 'unable to find user bob'],
-    [['FROM golang', 'RUN go build .'], 'ERROR: go is not supported in this simulation'],
-    [['FROM node:alpine', 'RUN npm ci 2>/dev/null || true'], 'ERROR: npm is not supported in this simulation'],
-    [
-      ['FROM debian', 'RUN apt-get update && apt-get install -y gcc'],
-      'ERROR: the package gcc is not supported in this',
-    ],
+    [['FROM alpine', 'RUN ecoh hi'], 'exit code: 127'],
+    [['FROM alpine', 'RUN pip install flask'], 'exit code: 127'],
+    [['FROM python', 'RUN pip install -r absent.txt'], 'Could not open requirements file'],
+    [['FROM golang', 'RUN go build .', 'RUN exit 3'], 'exit code: 3'],
+    [['FROM golang', 'RUN go build . && exit 4'], 'exit code: 4'],
+    [['FROM golang', 'RUN go build .', 'COPY absent /'], '"/absent": not found'],
+    [['FROM alpine AS a', 'FROM alpine', 'COPY --from=a /absent /'], '"/absent": not found'],
   ])('fails for %j, and leaves nothing behind', async (lines, message) => {
     expect(await build('docker build -t failed', ...lines)).toContain(message)
     expect(await builder('docker ps -aq; docker images -q failed')).toBe('')
+  })
+
+  it.each([
+    [
+      ['FROM python', 'RUN pip install gunicorn && echo rest > /a', 'CMD cat /a; gunicorn'],
+      'pip is not simulated',
+      /^rest\ngunicorn is not simulated/,
+    ],
+    [
+      ['FROM debian', 'RUN apt-get update && apt-get install -y gcc jq', 'CMD jq -n 1+1'],
+      'the package gcc is not simulated',
+      /^2$/,
+    ],
+    [['FROM alpine', 'RUN apk add gcc jq', 'CMD jq -n 1+1'], 'the package gcc is not simulated', /^2$/],
+    [
+      [
+        'FROM golang AS a',
+        'RUN go build -o /clock',
+        'RUN chmod +x /clock',
+        'FROM scratch',
+        'COPY --from=a /clock /',
+        'CMD ["/clock"]',
+      ],
+      '/clock is a placeholder',
+      /clock is not simulated. A stand-in runs/,
+    ],
+    [
+      [
+        'FROM ruby AS a',
+        'RUN jekyll build',
+        'FROM nginx',
+        'COPY --from=a /site /usr/share/nginx/html',
+        'CMD cat /usr/share/nginx/html/index.html',
+      ],
+      '/site is a placeholder',
+      /^A stand-in page/,
+    ],
+  ])('makes a stand-in layer for %j', async (lines, reason, log) => {
+    expect(await build('docker build -q -t partial', ...lines)).toContain('The image has stand-in layers')
+    expect(await builder('docker build app')).toContain(`WARNING: stand-in layer: ${reason}`)
+    expect(await builder('docker history partial')).toContain(`stand-in layer: ${reason}`)
+    expect(await builder('id=$(docker run -d partial); sleep 1; docker logs $id; docker rm -f $id >/dev/null')).toMatch(
+      log,
+    )
   })
 
   it.each([

@@ -76,7 +76,12 @@ export type CopyOperation = {
   readonly mode?: number | string | undefined
 }
 
-export type CachedStep = { readonly created: string; readonly layer?: ImageLayer | undefined }
+export type CachedStep = {
+  readonly created: string
+  readonly layer?: ImageLayer | undefined
+  /** Why it is a stand-in layer. */
+  readonly standIn?: string | undefined
+}
 
 export type RegistryHost = {
   readonly url: string

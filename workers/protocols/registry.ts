@@ -38,6 +38,15 @@ export const builtLocallyHeader = 'x-simulation-built-locally'
 /** A label of the container that runs a step of a build, where no stand-in may pretend to succeed. */
 export const buildStepLabel = 'wheelhouse/build-step'
 
+/** On an image whose build skipped something that the simulation lacks. Files and programs of the real image may be missing. */
+export const standInLayerLabel = 'wheelhouse/stand-in-layer'
+
+export function hasStandInLayer(labels: Readonly<Record<string, string>> | undefined): boolean {
+  return labels?.[standInLayerLabel] !== undefined
+}
+
+export const standInProgram = 'stand-in'
+
 /** The accounts of a stand-in's image are unknown. A name that a Dockerfile uses gets the conventional non-root ID. */
 export const unknownAccountId = 65_532
 

@@ -319,6 +319,7 @@ export type ContainerScope = {
   program(name: string): Program | undefined
   /** PID 1 ignores signals that it has no handler for, unless its language runtime installs default ones, as Go's does. */
   readonly initHandlesSignals?: boolean
+  readonly isBuildStep?: boolean
   readonly appArmorLabel?: string
   readonly isolation?: Isolation
   readonly memoryBytes?: number

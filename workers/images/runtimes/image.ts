@@ -1,6 +1,7 @@
 // Images of programming languages, and hello-world. Programs in those languages are not run here.
 
 import { notSupported, notSupportedPlural } from '../../apimachinery/not-supported.ts'
+import { isInBuildStep } from '../../os/admin/is-in-container.ts'
 import { absolutePath } from '../../os/fs/path.ts'
 import { systemGroups, systemUsers } from '../../os/fs/skeleton.ts'
 import type { HttpRequest, HttpResponse } from '../../protocols/http.ts'
@@ -64,8 +65,15 @@ const pythonHttpServer: Behavior = (argv) => async (host) => {
 }
 
 const notInstalled: Behavior = (argv) => async (host) => {
+  const requirements = argv.find((_, at) => /^(-r|--requirement)$/.test(argv[at - 1] ?? ''))
+  if (requirements && !requirements.includes('://') && !host.fs.access(requirements)) {
+    host.stdio.stderr(
+      `ERROR: Could not open requirements file: [Errno 2] No such file or directory: '${requirements}'\n`,
+    )
+    return 1
+  }
   host.stdio.error(`${notSupported(argv[0] ?? '')}: nothing was installed.\n`)
-  return 1
+  return isInBuildStep(host) ? 0 : 1
 }
 
 const hello: Behavior = () => async (host) => {

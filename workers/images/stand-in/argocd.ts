@@ -3,8 +3,8 @@ import { encodeBase64 } from '../../apimachinery/base64.ts'
 import { secrets } from '../../apis/resources.ts'
 import { inClusterConfig } from '../../client-go/kubeconfig.ts'
 import { RestClient } from '../../client-go/rest-client.ts'
+import { standInProgram } from '../../protocols/registry.ts'
 import type { Behavior, ImageBehavior } from '../behavior.ts'
-import { standInProgram } from './assumed-files.ts'
 import { standIn } from './server.ts'
 
 const argocd: Behavior = (argv, context) => async (host) => {

@@ -7,11 +7,9 @@ import type { FileSystem } from '../../os/fs/file-system.ts'
 import type { ImageEntry, ImageFiles } from '../../os/fs/image.ts'
 import { absolutePath } from '../../os/fs/path.ts'
 import type { ContainerConfig, Mount } from '../../protocols/cri.ts'
-import { buildStepLabel } from '../../protocols/registry.ts'
+import { buildStepLabel, standInProgram } from '../../protocols/registry.ts'
 import type { ContainerContext } from '../behavior.ts'
 import type { ImageContents } from '../image-contents.ts'
-
-export const standInProgram = 'stand-in'
 
 const executable: ImageEntry = { text: binary(standInProgram), mode: 0o755 }
 const script: ImageEntry = { text: `#!/bin/sh\nexec ${standInProgram} "$@"\n`, mode: 0o755 }

@@ -27,12 +27,8 @@ export function standIn(subject?: string): Behavior {
   return (argv, context) => async (host) => {
     const { config } = context
     const notice = `${subject ?? context.image} is not simulated.`
-    if (config.labels[buildStepLabel]) {
-      host.stdio.error(
-        `${notSupported(argv[0] ?? '', 'a build cannot run compilers, interpreters or other programs without a model')}\n`,
-      )
-      return 1
-    }
+    // The step becomes a stand-in layer, and the rest of its script runs.
+    if (config.labels[buildStepLabel]) return host.stdio.error(`${notSupported(argv[0] ?? '')}\n`)
     if (context.isExec(host))
       return host.stdio.error(`${argv[0]}: ${notice} This stand-in command does nothing and succeeds.\n`)
     const behavior = behaviorOf(context)

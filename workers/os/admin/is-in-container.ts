@@ -7,3 +7,8 @@ export function containerOf(host: Host): ContainerScope | undefined {
 export function isInContainer(host: Host): boolean {
   return containerOf(host) !== undefined
 }
+
+/** In a RUN step, a program reports what the simulation lacks and goes on. The step then becomes a stand-in layer. */
+export function isInBuildStep(host: Host): boolean {
+  return containerOf(host)?.isBuildStep === true
+}

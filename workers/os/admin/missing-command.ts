@@ -13,10 +13,6 @@ const wellKnown = new Set(
   ),
 )
 
-export function isWellKnownCommand(name: string): boolean {
-  return wellKnown.has(name)
-}
-
 /**
  * Records a command that was not found, unless installing it would help. Returns a line to add to the real error if the command
  * is well known. In a container, a missing command is taken to be missing from the real image too.

@@ -3,6 +3,7 @@ import { notSupported } from '../../apimachinery/not-supported.ts'
 import { type Commands, command, Failure, unsupported } from '../admin/command.ts'
 import { configLines } from '../kernel/config-files.ts'
 import { Installer } from './installer.ts'
+import { installableNames } from './missing-package.ts'
 import { packagesAt } from './repositories.ts'
 
 const apk = command(
@@ -33,7 +34,7 @@ const apk = command(
     if (verb === 'update') return print(`OK: ${installer.available.length} distinct packages available`)
     // The repository has one version of each package.
     if (verb === 'upgrade') return print(`OK: ${installer.installed.length} packages`)
-    const wanted = names.map((name) => {
+    const wanted = installableNames(invocation.host, installer, names).map((name) => {
       const found = installer.candidate(name)
       if (!found)
         throw new Failure(

@@ -7,7 +7,7 @@ import { dirname } from '../fs/path.ts'
 import { removeAll, unpackAndConfigure } from './dpkg.ts'
 import { fetchFile } from './fetch-file.ts'
 import { Installer } from './installer.ts'
-import { reportMissingPackage } from './missing-package.ts'
+import { installableNames, reportMissingPackage } from './missing-package.ts'
 import { aptListPath, type InstalledPackage, type Package } from './package.ts'
 import { fileNameOf } from './package-file.ts'
 import { packagesAt } from './repositories.ts'
@@ -150,21 +150,23 @@ const install =
     begin(invocation, installer)
     const isFile = (word: string) => /^\.{0,2}\/.*\.deb$/.test(word)
     const local = await installer.readArchives(operands.filter(isFile))
-    const wanted = operands
-      .filter((word) => !isFile(word))
-      .flatMap((word) => {
-        const current = installer.find(word.replace(/=.*/, ''))
-        const reinstalls = again || options.has('reinstall')
-        const found =
-          current?.name === word && !installer.candidate(word) && !reinstalls
-            ? undefined
-            : resolve(invocation, installer, word)
-        if (!current && options.has('only-upgrade'))
-          print(`Skipping ${word}, it is not installed and only upgrades are requested.`)
-        else if (found && (found.version !== current?.version || reinstalls)) return [found]
-        else print(`${current?.name} is already the newest version (${current?.version}).`)
-        return []
-      })
+    const wanted = installableNames(
+      invocation.host,
+      installer,
+      operands.filter((word) => !isFile(word)),
+    ).flatMap((word) => {
+      const current = installer.find(word.replace(/=.*/, ''))
+      const reinstalls = again || options.has('reinstall')
+      const found =
+        current?.name === word && !installer.candidate(word) && !reinstalls
+          ? undefined
+          : resolve(invocation, installer, word)
+      if (!current && options.has('only-upgrade'))
+        print(`Skipping ${word}, it is not installed and only upgrades are requested.`)
+      else if (found && (found.version !== current?.version || reinstalls)) return [found]
+      else print(`${current?.name} is already the newest version (${current?.version}).`)
+      return []
+    })
     return commit(invocation, installer, [...local, ...wanted], [])
   }
 

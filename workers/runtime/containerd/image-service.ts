@@ -8,7 +8,7 @@ import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import { underlay } from '../../os/fs/image.ts'
 import type { Inode } from '../../os/fs/inode.ts'
 import type { CachedStep, ContainerdResponse, ImageCall, StoredImage } from '../../protocols/containerd.ts'
-import { unknownAccountId } from '../../protocols/registry.ts'
+import { hasStandInLayer, unknownAccountId } from '../../protocols/registry.ts'
 import type { Host } from '../../simulation/host.ts'
 import { ContainerError, type RunningContainer } from './core/container.ts'
 import { contentsOf, standInKind } from './core/image-programs.ts'
@@ -66,7 +66,8 @@ export async function handleImageCall(host: Host, namespace: Namespace, call: Im
     case 'Build.Copy': {
       const root = rootOf(call.image)
       const fs = workingCopy(root)
-      orFail('cannot copy to', () => copyFiles(fs, call, call.image.standIn === 'image' ? unknownAccountId : undefined))
+      const hasUnknownAccounts = call.image.standIn === 'image' || hasStandInLayer(call.image.config.Labels)
+      orFail('cannot copy to', () => copyFiles(fs, call, hasUnknownAccounts ? unknownAccountId : undefined))
       return { type: call.type, layer: packLayer(changedFiles(fs.root.inode, root)) }
     }
     case 'Build.Cache':

@@ -10,16 +10,17 @@ import type {
   CopyOperation,
   CopySource,
   ImageConfig,
-  ImageLayer,
   StoredImage,
 } from '../../../protocols/containerd.ts'
+import { standInLayerLabel } from '../../../protocols/registry.ts'
 import { ClientError, call } from '../../../runtime-client/connection.ts'
 import type { Client } from '../client.ts'
 import { type BuildContext, extracted, fromContext, fromImage, fromUrl, textSource } from './copy-sources.ts'
 import { type Dockerfile, type Instruction, parseList, type Stage } from './dockerfile.ts'
 import { applyToConfig, commandLine, environmentOf } from './image-config.ts'
 import type { Progress } from './progress.ts'
-import { runStep, scriptOf } from './run-step.ts'
+import { runStep, type StepResult, scriptOf } from './run-step.ts'
+import { hasUnknownFiles, placeholderFor, placeholderText } from './stand-in-layer.ts'
 import { expand, expandVariables, splitPair, splitWords, type Variables } from './words.ts'
 
 export type BuildOptions = {
@@ -42,8 +43,10 @@ type Step = {
   readonly config: ImageConfig
   /** What the step's files depend on, besides the steps before it. */
   readonly inputs?: unknown
-  makeLayer?(): Promise<ImageLayer>
+  makeLayer?(): Promise<StepResult>
 }
+
+type PlannedCopy = CopyOperation & Pick<StepResult, 'standIn'>
 
 const platformArgs = ['BUILD', 'TARGET'].flatMap((side) =>
   Object.entries({ PLATFORM: 'linux/amd64', OS: 'linux', ARCH: 'amd64' }).map(
@@ -123,13 +126,15 @@ export class Builder {
       JSON.stringify([makeLayer && client.name !== 'podman' ? cacheKey : image.id, instruction.text, inputs ?? config]),
     )
     const cached = this.#options.usesCache ? (await call(client, { type: 'Build.Cache', key })).step : undefined
-    const step = cached ?? { layer: await makeLayer?.(), created: client.host.clock.microTimestamp() }
+    const step = cached ?? { ...(await makeLayer?.()), created: client.host.clock.microTimestamp() }
     if (!cached) await call(client, { type: 'Build.Cache', key, step })
     const author = instruction.name === 'MAINTAINER' && { author: instruction.rest }
+    const comment = step.standIn && `stand-in layer: ${step.standIn}`
+    if (comment) this.#options.progress.output('stderr', `WARNING: ${comment}\n`)
     const next = deriveImage(
       image,
-      config,
-      { created: step.created, created_by: instruction.text, ...author },
+      comment ? { ...config, Labels: { ...config.Labels, [standInLayerLabel]: 'true' } } : config,
+      { created: step.created, created_by: instruction.text, ...author, ...(comment && { comment }) },
       step.layer,
     )
     this.#options.progress.done(next, cached !== undefined)
@@ -140,16 +145,17 @@ export class Builder {
     const { network, progress } = this.#options
     const { name } = instruction
     const config = applyToConfig(image.config, instruction, variables) ?? image.config
-    const copy = async (operation: CopyOperation): Promise<Step> => {
+    const copy = async ({ standIn, ...operation }: PlannedCopy): Promise<Step> => {
       const { layer } = await call(this.#client, { type: 'Build.Copy', image, ...operation })
-      return { config, inputs: layer.digest, makeLayer: async () => layer }
+      return { config, inputs: layer.digest + (standIn ?? ''), makeLayer: async () => ({ layer, standIn }) }
     }
     switch (name) {
       case 'RUN': {
         const command = commandLine(config, scriptOf(instruction))
         const env = Object.fromEntries([...args].filter(([key]) => !environmentOf(config).has(key)))
         const inputs = [command, env, config.Env, config.User, config.WorkingDir]
-        return { config, inputs, makeLayer: () => runStep(this.#client, { image, command, env, network }, progress) }
+        const step = { image, command, env, network, hasMounts: 'mount' in instruction.flags }
+        return { config, inputs, makeLayer: () => runStep(this.#client, step, progress) }
       }
       case 'COPY':
       case 'ADD':
@@ -185,7 +191,7 @@ export class Builder {
     instruction: Instruction,
     stage: Stage,
     variables: Variables,
-  ): Promise<CopyOperation> {
+  ): Promise<PlannedCopy> {
     const { name, rest, flags, heredocs } = instruction
     const words = (parseList(rest) ?? splitWords(rest)).map((word) => expand(word, variables))
     const target = words.pop() ?? ''
@@ -203,21 +209,36 @@ export class Builder {
     const { from } = flags
     const source = this.#findStage(from, stage)
     const image = source ? (await this.build(source)).image : from ? await this.#options.resolveImage(from) : undefined
+    const path = absolutePath(config.WorkingDir || '/', target)
+    const destination = /(^|\/)\.{0,2}$/.test(target) && path !== '/' ? `${path}/` : path
     const sources: CopySource[] = []
+    let standIn: string | undefined
+    const placeholder = (word: string): CopySource => {
+      standIn = `${word} is a placeholder`
+      return placeholderFor(word, destination, stage)
+    }
     for (const word of words) {
       const heredoc = heredocs.find((one) => one.name === /^<<-?(.*)/.exec(word)?.[1])
       if (heredoc)
         sources.push(
           textSource(heredoc.name, heredoc.expands ? expandVariables(heredoc.text, variables) : heredoc.text),
         )
-      else if (image) sources.push(...(await fromImage(this.#client, image, word)))
-      else if (name === 'COPY') sources.push(...fromContext(this.#options.context, word))
-      else if (/^https?:\/\//.test(word)) sources.push(await fromUrl(this.#client, word))
+      else if (image) {
+        const isIncomplete = hasUnknownFiles(image)
+        const found = await fromImage(this.#client, image, word, isIncomplete)
+        if (
+          isIncomplete &&
+          found.some(({ files }) => files[0]?.type === 'directory' || files[0]?.data === placeholderText)
+        )
+          standIn = `${word} may be incomplete`
+        sources.push(...(isIncomplete && found.length === 0 ? [placeholder(word)] : found))
+      } else if (name === 'COPY') sources.push(...fromContext(this.#options.context, word))
+      else if (/^https?:\/\//.test(word))
+        sources.push((await fromUrl(this.#client, word)) ?? placeholder(word.replace(/[?#].*/, '')))
       else sources.push(...fromContext(this.#options.context, word).map(extracted))
     }
-    const path = absolutePath(config.WorkingDir || '/', target)
-    const destination = /(^|\/)\.{0,2}$/.test(target) && path !== '/' ? `${path}/` : path
     return {
+      standIn,
       sources,
       destination,
       owner,

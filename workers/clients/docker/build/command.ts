@@ -7,6 +7,7 @@ import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
 import { basename } from '../../../os/fs/path.ts'
 import { readInput } from '../../../os/read-input.ts'
 import type { StoredImage } from '../../../protocols/containerd.ts'
+import { hasStandInLayer } from '../../../protocols/registry.ts'
 import { ClientError, call } from '../../../runtime-client/connection.ts'
 import { parsePairs } from '../../../runtime-client/container-config.ts'
 import { saveImages } from '../../../runtime-client/image-archive.ts'
@@ -139,6 +140,10 @@ export async function build(
     if (stages.some(({ steps }) => steps.some((step) => step.name === 'HEALTHCHECK')))
       output.stderr(
         'WARNING: HEALTHCHECK is stored in the image, but has no effect in this simulation. Kubernetes ignores it too.\n',
+      )
+    if (hasStandInLayer(image.config.Labels))
+      host.stdio.stderr(
+        `WARNING: The image has stand-in layers, which '${name} history' lists. A program that they would have produced runs as a stand-in.\n`,
       )
     if (isPodman || flags.bool('quiet')) print(client, printedId(client, image.id))
     return destination.pushes ? tags : []

@@ -20,6 +20,13 @@ export function textSource(name: string, data: string, mode = 0o644): CopySource
   return { name, files: [{ ...attributes, type: 'file', data, mode }] }
 }
 
+export function directorySource(name: string, children: readonly CopySource[]): CopySource {
+  const files = children.flatMap((child) =>
+    child.files.map((file) => ({ ...file, path: `/${child.name}${file.path}` })),
+  )
+  return { name, files: [{ ...attributes, type: 'directory', data: '', mode: 0o755 }, ...files] }
+}
+
 /** The files belong to root. */
 export function fromContext({ fs, isIgnored }: BuildContext, pattern: string): CopySource[] {
   const sources = attempt(() => selectFiles(fs, [pattern], isIgnored))
@@ -30,14 +37,18 @@ export function fromContext({ fs, isIgnored }: BuildContext, pattern: string): C
     : new ClientError(`error from sender: open ${sources.path.slice(1)}: ${sources.message.toLowerCase()}`)
 }
 
-export async function fromImage(client: Client, image: StoredImage, pattern: string): Promise<readonly CopySource[]> {
+export async function fromImage(
+  client: Client,
+  image: StoredImage,
+  pattern: string,
+  mayBeMissing: boolean,
+): Promise<readonly CopySource[]> {
   const { sources } = await call(client, { type: 'Images.Read', image, patterns: [pattern] }).catch(
     (error: ClientError) => {
       const path = /^lstat (.*): no such file/.exec(error.message)?.[1]
       if (path === undefined) throw error
-      throw image.standIn === 'image'
-        ? new ClientError(notSupported(`copying ${path} from ${image.repository}, whose files are unknown,`))
-        : notFound(path)
+      if (mayBeMissing) return { sources: [] }
+      throw notFound(path)
     },
   )
   return sources
@@ -47,13 +58,15 @@ function notFound(path: string): ClientError {
   return new ClientError(`failed to compute cache key: "${path}": not found`)
 }
 
-export async function fromUrl({ host }: Client, url: string): Promise<CopySource> {
+/** Undefined for a URL outside the simulated internet. */
+export async function fromUrl({ host }: Client, url: string): Promise<CopySource | undefined> {
   if (/\.git(#|$)/.test(url)) throw new ClientError(notSupported('ADD of a Git repository'))
   try {
     return textSource(basename(url.replace(/[?#].*/, '')) || '__unnamed__', await download(host, url), 0o600)
   } catch (error) {
     if (!(error instanceof DownloadError)) throw error
-    throw new ClientError(`failed to load cache key: ${error.message}${error.notice ? `\n${error.notice}` : ''}`)
+    if (error.notice) return undefined
+    throw new ClientError(`failed to load cache key: ${error.message}`)
   }
 }
 

@@ -19,7 +19,7 @@ it.each([
   ['FROM a\nFORM b', 'line 2: unknown instruction: FORM'],
   ['FROM a b', 'FROM requires either one or three arguments'],
   ['FROM a\nRUN <<EOF\nb', 'unterminated heredoc'],
-  ['FROM a\nRUN --mount=type=cache b', 'RUN --mount is not supported in this simulation'],
+  ['FROM a\nRUN --network=none b', 'RUN --network is not supported in this simulation'],
 ])('rejects %j', (source, message) => {
   expect(() => parseDockerfile(source)).toThrow(message)
 })

@@ -27,12 +27,13 @@ export type Dockerfile = { readonly globalArgs: readonly Instruction[]; readonly
 
 /** The supported flags of each instruction. `--link` changes only what a real cache can reuse. */
 const instructionFlags: ReadonlyMap<string, string> = new Map([
-  ...'ARG CMD ENTRYPOINT ENV EXPOSE LABEL MAINTAINER RUN SHELL STOPSIGNAL USER VOLUME WORKDIR'
+  ...'ARG CMD ENTRYPOINT ENV EXPOSE LABEL MAINTAINER SHELL STOPSIGNAL USER VOLUME WORKDIR'
     .split(' ')
     .map((name) => [name, ''] as const),
   ['ADD', 'chown chmod link'],
   ['COPY', 'from chown chmod link'],
   ['FROM', 'platform'],
+  ['RUN', 'mount'],
   ['HEALTHCHECK', 'interval timeout start-period start-interval retries'],
 ])
 

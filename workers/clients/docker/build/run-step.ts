@@ -1,7 +1,6 @@
 // RUN: a command in a temporary container, whose changes become a layer.
-import { notSupported, parseNotSupported } from '../../../apimachinery/not-supported.ts'
-import { isWellKnownCommand } from '../../../os/admin/missing-command.ts'
-import type { ContainerSpec, ImageLayer, StoredImage } from '../../../protocols/containerd.ts'
+import { parseNotSupported } from '../../../apimachinery/not-supported.ts'
+import type { CachedStep, ContainerSpec, StoredImage } from '../../../protocols/containerd.ts'
 import { buildStepLabel } from '../../../protocols/registry.ts'
 import { ClientError, call } from '../../../runtime-client/connection.ts'
 import { emptyConfig, envList } from '../../../runtime-client/container-config.ts'
@@ -9,13 +8,17 @@ import { stream } from '../../../runtime-client/streams.ts'
 import type { Client } from '../client.ts'
 import type { Instruction } from './dockerfile.ts'
 import type { Progress } from './progress.ts'
+import { explainFailure } from './stand-in-layer.ts'
 
 export type RunStep = {
   readonly image: StoredImage
   readonly command: readonly string[]
   readonly env: Readonly<Record<string, string>>
   readonly network: ContainerSpec['network']
+  readonly hasMounts: boolean
 }
+
+export type StepResult = Omit<CachedStep, 'created'>
 
 /** A here-document by itself is the script. After a command, it is left to the shell. */
 export function scriptOf({ rest, heredocs }: Instruction): string {
@@ -27,9 +30,9 @@ export function scriptOf({ rest, heredocs }: Instruction): string {
 
 export async function runStep(
   client: Client,
-  { image, command, env, network }: RunStep,
+  { image, command, env, network, hasMounts }: RunStep,
   progress: Progress,
-): Promise<ImageLayer> {
+): Promise<StepResult> {
   const { host, namespace } = client
   const id = host.random.hex(64)
   const name = `build-${id.slice(0, 12)}`
@@ -50,10 +53,10 @@ export async function runStep(
     await call(client, { type: 'Containers.Delete', id })
   }
   let isCanceled = false
-  let missing: string | undefined
+  let lastOutput = ''
   const onOutput = (kind: 'stdout' | 'stderr', text: string, isUnsupported?: true): void => {
-    missing = /([^\s:]+): (?:command )?not found\n/.exec(text)?.[1] ?? missing
-    // It is reported once, as the build's error.
+    lastOutput = (lastOutput + text).slice(-1000)
+    // It is reported once, in the step's warning.
     if (!(isUnsupported && parseNotSupported(text))) progress.output(kind, text)
   }
   await call(client, { type: 'Containers.Create', spec, image })
@@ -65,18 +68,15 @@ export async function runStep(
     const code = await stream(client, { type: 'Tasks.Start', id, attach: { stdin: false }, namespace }, { onOutput })
     if (isCanceled) throw new ClientError('Canceled: context canceled', 130)
     const { layer, unsupported } = await call(client, { type: 'Containers.Diff', id })
-    // Even if the script went on, the image would silently lack the result.
-    if (unsupported)
-      throw new ClientError(
-        parseNotSupported(unsupported.message) ? unsupported.message : notSupported(unsupported.feature),
-      )
-    if (code === 127 && missing && !missing.includes('/') && (isWellKnownCommand(missing) || image.standIn))
-      throw new ClientError(notSupported(missing))
-    if (code !== 0)
+    const skipped = unsupported && `${unsupported.feature} is not simulated`
+    if (code === 0) return { layer, standIn: skipped ?? (hasMounts ? 'RUN --mount is not simulated' : undefined) }
+    const reason = skipped ?? explainFailure(image, lastOutput, hasMounts)
+    const alwaysFails = /(&&|;|\n)\s*(exit [1-9]\d*|false)\s*$/.test(command.at(-1) ?? '')
+    if (!reason || alwaysFails)
       throw new ClientError(
         `process ${JSON.stringify(command.join(' '))} did not complete successfully: exit code: ${code}`,
       )
-    return layer
+    return { layer, standIn: `${reason}, and its script stopped with exit code ${code}` }
   } finally {
     await remove()
     for (const signal of ['INT', 'TERM']) host.onSignal(signal, undefined)

@@ -13,14 +13,14 @@ import {
 } from '../../../images/image-contents.ts'
 import { behaviorOf } from '../../../images/images.ts'
 import { alpine } from '../../../images/operating-systems/image.ts'
-import { assumedFiles, standInProgram, watchForMissingFiles } from '../../../images/stand-in/assumed-files.ts'
+import { assumedFiles, watchForMissingFiles } from '../../../images/stand-in/assumed-files.ts'
 import { standIn } from '../../../images/stand-in/server.ts'
 import { binaries } from '../../../os/fs/executable.ts'
 import { buildImage } from '../../../os/fs/image.ts'
 import { debian } from '../../../os/packages/system-image.ts'
 import { toolNames } from '../../../os/tools/catalog.ts'
 import type { StoredImage } from '../../../protocols/containerd.ts'
-import { registeredLabel, versionLabel } from '../../../protocols/registry.ts'
+import { hasStandInLayer, registeredLabel, standInProgram, versionLabel } from '../../../protocols/registry.ts'
 import { applyLayers } from '../layers/layer-files.ts'
 
 export { withMachineParts } from '../runc/confinement.ts'
@@ -47,7 +47,8 @@ export function standInKind(image: StoredImage): ImageBehavior['standIn'] {
   const base = withoutLayers(image)
   if (!base.config.Labels?.[registeredLabel] && componentContents(base)) return undefined
   const model = modelOf(base)
-  return model.modeledTags?.every((tag) => !base.repoTags[0]?.endsWith(`:${tag}`)) ? 'image' : model.standIn
+  const kind = model.standIn ?? (hasStandInLayer(image.config.Labels) ? 'scripts' : undefined)
+  return model.modeledTags?.every((tag) => !base.repoTags[0]?.endsWith(`:${tag}`)) ? 'image' : kind
 }
 
 function withoutLayers({ base, ...image }: StoredImage): StoredImage {
@@ -57,7 +58,17 @@ function withoutLayers({ base, ...image }: StoredImage): StoredImage {
 const layeredContents = memoize((image: StoredImage): ImageContents => {
   const base = withoutLayers(image)
   const contents = componentContents(base) ?? modelContents(base)
-  return { ...contents, root: applyLayers(contents.root, image.layers ?? []) }
+  const root = applyLayers(contents.root, image.layers ?? [])
+  if (!hasStandInLayer(image.config.Labels)) return { ...contents, root }
+  // A skipped step may have produced any program, but hardly a shell or an everyday tool.
+  const mayExist = (command: string): boolean =>
+    /^\S+$/.test(command) && !['sh', 'bash', ...toolNames.debian].includes(command.replace(/^(\/usr)?\/bin\//, ''))
+  return {
+    ...contents,
+    root,
+    commands: { [standInProgram]: (argv, context) => standIn(argv[0])(argv, context), ...contents.commands },
+    assumeProgram: (command) => contents.assumeProgram(command) ?? (mayExist(command) ? standInProgram : undefined),
+  }
 })
 
 export function contentsOf(image: StoredImage): ImageContents {

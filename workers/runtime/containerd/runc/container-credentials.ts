@@ -7,7 +7,7 @@ import { capabilityNames } from '../../../os/kernel/capabilities.ts'
 import { findGroup, findUser, readGroups } from '../../../os/users/accounts.ts'
 import type { StoredImage } from '../../../protocols/containerd.ts'
 import type { ContainerConfig, ContainerUser } from '../../../protocols/cri.ts'
-import { unknownAccountId } from '../../../protocols/registry.ts'
+import { hasStandInLayer, unknownAccountId } from '../../../protocols/registry.ts'
 import { InitError } from './root-fs.ts'
 
 const defaultCapabilities =
@@ -26,7 +26,7 @@ export function containerCredentials(fs: FileSystem, config: ContainerConfig, im
   // The models of public images do not all have their user's account.
   const isUnknown =
     !account && image.history && image.config.User !== image.base?.config.User && !/^(\d+|root)$/.test(name)
-  if (isUnknown && image.standIn !== 'image')
+  if (isUnknown && image.standIn !== 'image' && !hasStandInLayer(image.config.Labels))
     throw new InitError(`unable to find user ${name}: no matching entries in passwd file`)
   const fallbackId = isUnknown ? unknownAccountId : 0
   const denied = confinement?.deniedWrites.map(globToRegExp)

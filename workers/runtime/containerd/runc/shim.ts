@@ -22,6 +22,7 @@ import {
   type StandInWarning,
   standInWarningsDirectory,
 } from '../../../protocols/cri.ts'
+import { buildStepLabel } from '../../../protocols/registry.ts'
 import type {
   ChildProcess,
   ContainerScope,
@@ -135,6 +136,10 @@ export class Shim implements ContainerScope, ContainerContext {
     const { config, base } = this.#bundle.image
     // A Dockerfile's LABEL does not change the version of the base image's program.
     return base ? { ...config.Labels, ...base.config.Labels } : (config.Labels ?? {})
+  }
+
+  get isBuildStep(): boolean {
+    return buildStepLabel in this.config.labels
   }
 
   isExec(host: Host): boolean {
