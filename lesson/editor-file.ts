@@ -1,7 +1,12 @@
-// The manifest that a step shows in the editor.
+// The manifest or program that a step shows in the editor.
+import type { LessonFile } from '../workers/contract/lesson.ts'
+import { planDeploy } from './deploy/plan-deploy.ts'
+import { isProgram } from './file-language.ts'
 
-export function applyCommand(name: string): string {
-  return `kubectl apply -f ${name}`
+/** What Apply or Deploy types once `text` is saved. */
+export function applyCommand(file: LessonFile, text = file.solution ?? file.text): string {
+  const { name, deploy } = file
+  return deploy ?? (isProgram(name) ? planDeploy({ name, text }).script : `kubectl apply -f ${name}`)
 }
 
 /** The numbers, from 1, of the first line that contains each mark and of the YAML nested below that line. */

@@ -1,9 +1,10 @@
 // Reads a Killercoda scenario and our additions under the key `wheelhouse`. docs/authoring.md describes the format.
 import { topologyKind } from '../recording/topologies.ts'
-import type { Lesson, LessonCluster, LessonPage } from '../workers/contract/lesson.ts'
+import type { Lesson, LessonCluster, LessonPage, LessonScript } from '../workers/contract/lesson.ts'
 import { readAssets } from './assets.ts'
 import { commandsIn } from './code-blocks.ts'
 import { applyCommand } from './editor-file.ts'
+import { isProgram } from './file-language.ts'
 import { descriptionScripts } from './image-descriptions.ts'
 import { JsonField } from './json-field.ts'
 import { decodeText, LessonError, type LessonFiles, lessonLimits, parseJson } from './lesson-files.ts'
@@ -144,6 +145,11 @@ function readPage(
   const commands = commandsIn(text.en)
   const view = ours.get('view').optional((one) => readView(reader, one))
   const editor = ours.get('editor').optional((one) => readFile(reader, one))
+  const attempt = (one: JsonField): LessonScript => {
+    const read = reader.script(one)
+    if (!editor || !isProgram(editor.name)) return read
+    return { ...read, text: read.text.replace(/^# deploy$/gm, () => applyCommand(editor)) }
+  }
   return {
     type,
     title: reader.translated(field.get('title'), ours.get('title')),
@@ -155,17 +161,11 @@ function readPage(
     verify: file('verify'),
     commands,
     solution:
-      script('solution')?.text ??
+      ours.get('solution').optional(attempt)?.text ??
       solutionIn(text.en) ??
-      (isNative ? (commands ?? (editor && applyCommand(editor.name))) : undefined),
-    alternatives: ours
-      .get('alternatives')
-      .oneOrMore()
-      .map((one) => reader.script(one)),
-    wrong: ours
-      .get('wrong')
-      .oneOrMore()
-      .map((one) => reader.script(one)),
+      (isNative ? (commands ?? (editor && applyCommand(editor))) : undefined),
+    alternatives: ours.get('alternatives').oneOrMore().map(attempt),
+    wrong: ours.get('wrong').oneOrMore().map(attempt),
     // A hint inside a section for another value of a variable is empty.
     hints: ours
       .get('hints')

@@ -1,6 +1,7 @@
 // The structured keys of a page: questions, traffic, the editor's file and the comparison.
 import type { TrafficFault } from '../workers/contract/fault.ts'
 import type { Expectation, GoalField, LessonFile, LessonPage, Quiz } from '../workers/contract/lesson.ts'
+import { isProgram } from './file-language.ts'
 import type { JsonField } from './json-field.ts'
 import { baseName } from './lesson-files.ts'
 import type { LessonReader } from './lesson-reader.ts'
@@ -56,7 +57,7 @@ export function readTraffic(reader: LessonReader, field: JsonField): TrafficFaul
 }
 
 export function readFile(reader: LessonReader, field: JsonField): LessonFile {
-  field.only('file', 'mark', 'solution')
+  field.only('file', 'mark', 'solution', 'deploy')
   const { name: path, text } = reader.file(field.get('file'))
   const name = baseName(path)
   if (!/^\w[\w.-]*$/.test(name)) field.get('file').fail('must have a name of letters, digits, dots and hyphens')
@@ -68,7 +69,12 @@ export function readFile(reader: LessonReader, field: JsonField): LessonFile {
       const mark = reader.string(one)
       return text.includes(mark) || solution?.includes(mark) ? mark : one.fail(`matches no line of ${path}`)
     })
-  return { name, text, marks, solution }
+  const deploy = field
+    .get('deploy')
+    .optional((one) =>
+      isProgram(name) ? reader.script(one).text.trim() : one.fail('needs a JavaScript file or a Dockerfile'),
+    )
+  return { name, text, marks, solution, ...(deploy && { deploy }) }
 }
 
 export function readComparison(

@@ -119,7 +119,7 @@ function stepSlides(
       : editedLines(file)
   // A command may need the manifest, so none runs before all of that has been shown.
   const shown = hasSingleRun || unseen.length > 0 ? [] : opening.map((draft) => commandsOn(draft, page))
-  const { parts, rest } = splitSolution(solution ?? '', shown, file && applyCommand(file.name))
+  const { parts, rest } = splitSolution(solution ?? '', shown, file && applyCommand(file))
   const hasRest = solution !== undefined && (rest !== '' || !parts.some(Boolean))
   const drafts: Draft[] = [
     ...opening.flatMap((draft, at): Draft[] =>
@@ -144,7 +144,7 @@ function commandsOn({ type, text, script }: Draft, page: LessonPage): string {
   const inline = (text.match(/`[^`]+`/g) ?? []).filter((span) => page.text.en.includes(`${span}{{exec`))
   const commands = [...inline.map((span) => span.slice(1, -1)), ...(script ? [script] : [])]
   const applies = commands.length === 0 && asksToApply(text) && (type === 'change' || !page.prediction)
-  return page.file && applies ? applyCommand(page.file.name) : commands.join('\n')
+  return page.file && applies ? applyCommand(page.file) : commands.join('\n')
 }
 
 /** The whole script, if it has a command that no slide shows. */
@@ -152,11 +152,12 @@ function unseenCommands(script: string, opening: readonly Draft[], { file, comma
   const lines = abridgeScript(script).split('\n')
   const needsSlide = (line: string): boolean =>
     !/^sleep \d+$/.test(line) &&
-    line !== (file && applyCommand(file.name)) &&
+    line !== (file && applyCommand(file)) &&
     !opening.some(
       ({ text, code }) => text.includes(`\`${line}\``) || (code?.type === 'command' && code.lines.includes(line)),
     )
-  const isApplyOnly = file !== undefined && commands === undefined && lines.length === 1
+  const isApplyOnly =
+    file !== undefined && commands === undefined && (lines.length === 1 || script === applyCommand(file))
   return isApplyOnly || !lines.some(needsSlide) ? [] : codeParts('command', lines)
 }
 

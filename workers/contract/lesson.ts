@@ -29,7 +29,7 @@ export type Quiz = {
   readonly explanation: LessonText | undefined
 }
 
-/** A manifest that is written to the home directory and shown in the editor. */
+/** A manifest or program that is written to the home directory and shown in the editor. */
 export type LessonFile = {
   readonly name: string
   readonly text: string
@@ -37,6 +37,8 @@ export type LessonFile = {
   readonly marks: readonly string[]
   /** The text after the learner's edit. */
   readonly solution: string | undefined
+  /** Replaces the commands that Deploy types. */
+  readonly deploy?: string
 }
 
 /** The field that a goal depends on. It is shown beside the expected value, and does not affect the check. */

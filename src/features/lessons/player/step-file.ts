@@ -33,7 +33,7 @@ export function openFile(lesson: Lesson, file: LessonFile): void {
   }
   const apply = async (): Promise<void> => {
     await save()
-    if (isSaved()) typeOnLessonMachine(applyCommand(file.name))
+    if (isSaved()) typeOnLessonMachine(applyCommand(file, own.savedText))
   }
   open = own
   connectLessonFile({ reload, save, apply })
