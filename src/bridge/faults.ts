@@ -1,30 +1,34 @@
 // What can be broken and repaired about a thing, as data: the chaos panel, the palette and the diagram all offer it. A fault
 // that costs more than a moment is asked about first.
+
 import { create } from 'zustand'
 import type { Fault } from '../../workers/contract/fault.ts'
 import type { Target } from '../../workers/contract/target.ts'
 import type { ObjectView } from '../../workers/contract/views.ts'
-import type { Messages } from '../i18n/text.ts'
+import { chaosText } from '../i18n/bundled/chaos.ts'
+import { textOf } from '../i18n/text.ts'
 import { currentCluster } from '../state/cluster/cluster-store.ts'
 import { openOverlay } from '../state/workspace.ts'
 import { chaos } from './commands.ts'
 
 export type FaultChoice = {
   readonly name: string
-  readonly label: (text: Messages) => string
+  readonly label: () => string
   readonly fault: Fault
   /** Said when it is done. */
-  readonly done: (text: Messages) => string
+  readonly done: () => string
   /** Asked before; undefined: done at once. */
-  readonly confirm?: (text: Messages) => string
+  readonly confirm?: () => string
 }
 
 export type FaultState = {
   /** The fault that waits for a yes. */
   readonly asked: FaultChoice | undefined
   /** What became of the last one, for those who listen. */
-  readonly said: ((text: Messages) => string) | undefined
+  readonly said: (() => string) | undefined
 }
+
+const text = () => textOf(chaosText)
 
 export const useFaults = create<FaultState>(() => ({ asked: undefined, said: undefined }))
 
@@ -45,7 +49,7 @@ export async function performFault(choice: FaultChoice): Promise<void> {
     useFaults.setState({ said: choice.done })
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
-    useFaults.setState({ said: (text) => text.chaos.failed(message) })
+    useFaults.setState({ said: () => text().failed(message) })
   }
 }
 
@@ -107,21 +111,23 @@ function traffic(target: string, perSecond: number): FaultChoice {
   const name = target.replace(/^service\//, '').replace(/(^|\/)default\//, '$1')
   return {
     name: `traffic-${target}-${perSecond}`,
-    label: ({ chaos: text }) => (perSecond > 0 ? text.actionVisit(name) : text.actionNoVisits),
+    label: () => (perSecond > 0 ? text().actionVisit(name) : text().actionNoVisits),
     fault: { type: 'traffic', target, perSecond },
-    done: ({ chaos: { done } }) => (perSecond > 0 ? done.visits(name) : done.noVisits),
+    done: () => (perSecond > 0 ? text().done.visits(name) : text().done.noVisits),
   }
 }
 
 export function power(machine: string, isControlPlane: boolean, on: boolean): FaultChoice {
   return {
     name: `power-${machine}`,
-    label: (text) => text.chaos.actionPower(machine, !on),
+    label: () => text().actionPower(machine, !on),
     fault: { type: 'power', machine, on },
-    done: (text) => (on ? text.chaos.done.powerOn(machine) : text.chaos.done.powerOff(machine)),
+    done: () => (on ? text().done.powerOn(machine) : text().done.powerOff(machine)),
     ...(!on && {
-      confirm: ({ chaos: text }: Messages) =>
-        isControlPlane ? `${text.confirmPowerOff(machine)} ${text.confirmControlPlane}` : text.confirmPowerOff(machine),
+      confirm: () =>
+        isControlPlane
+          ? `${text().confirmPowerOff(machine)} ${text().confirmControlPlane}`
+          : text().confirmPowerOff(machine),
     }),
   }
 }
@@ -131,47 +137,47 @@ export type Partition = 'none' | 'both' | 'outgoing' | 'incoming'
 export function partition(machine: string, wanted: Partition, isControlPlane: boolean): FaultChoice {
   return {
     name: `partition-${machine}`,
-    label: (text) => text.chaos.actionPartition(machine, wanted === 'none'),
+    label: () => text().actionPartition(machine, wanted === 'none'),
     fault: { type: 'partition', machine, direction: wanted === 'none' ? 'both' : wanted, cut: wanted !== 'none' },
-    done: (text) => text.chaos.done.network(machine, text.chaos.networkNames[wanted]),
-    ...(wanted === 'both' && isControlPlane && { confirm: (text: Messages) => text.chaos.confirmPartition(machine) }),
+    done: () => text().done.network(machine, text().networkNames[wanted]),
+    ...(wanted === 'both' && isControlPlane && { confirm: () => text().confirmPartition(machine) }),
   }
 }
 
 export function slowLink(machine: string, extraMs: number, loss: number): FaultChoice {
   return {
     name: `slow-${machine}`,
-    label: (text) => text.chaos.slowness,
+    label: () => text().slowness,
     fault: { type: 'slow-link', machine, extraMs, loss },
-    done: ({ chaos: text }) =>
-      text.done.network(machine, text.slownessNames[extraMs === 0 ? 'none' : loss === 0 ? 'slow' : 'lossy']),
+    done: () =>
+      text().done.network(machine, text().slownessNames[extraMs === 0 ? 'none' : loss === 0 ? 'slow' : 'lossy']),
   }
 }
 
 export function cordon(node: string, cordoned: boolean): FaultChoice {
   return {
     name: `cordon-${node}`,
-    label: (text) => text.chaos.actionCordon(node, !cordoned),
+    label: () => text().actionCordon(node, !cordoned),
     fault: { type: 'cordon', node, cordoned },
-    done: (text) => (cordoned ? text.chaos.done.cordoned(node) : text.chaos.done.uncordoned(node)),
+    done: () => (cordoned ? text().done.cordoned(node) : text().done.uncordoned(node)),
   }
 }
 
 export function crash(program: string, machine: string, isControlPlane: boolean): FaultChoice {
   return {
     name: `crash-${machine}-${program}`,
-    label: (text) => text.chaos.actionCrash(program, machine),
+    label: () => text().actionCrash(program, machine),
     fault: { type: 'crash', machine, program },
-    done: (text) => text.chaos.done.crash(program, machine),
-    ...(isControlPlane && { confirm: (text: Messages) => text.chaos.confirmCrash(program, machine) }),
+    done: () => text().done.crash(program, machine),
+    ...(isControlPlane && { confirm: () => text().confirmCrash(program, machine) }),
   }
 }
 
 export function unit(name: string, machine: string, running: boolean): FaultChoice {
   return {
     name: `unit-${machine}-${name}`,
-    label: (text) => (running ? text.chaos.start(name) : text.chaos.stop(name)),
+    label: () => (running ? text().start(name) : text().stop(name)),
     fault: { type: 'unit', machine, unit: name, running },
-    done: ({ chaos: text }) => (running ? text.done.unitStarted(name, machine) : text.done.unitStopped(name, machine)),
+    done: () => (running ? text().done.unitStarted(name, machine) : text().done.unitStopped(name, machine)),
   }
 }

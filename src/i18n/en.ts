@@ -1,8 +1,6 @@
 // All English texts: one line a feature.
 import { app } from './en/app.ts'
-import { chaos } from './en/chaos.ts'
 import { diagram } from './en/diagram.ts'
-import { editor } from './en/editor.ts'
 import { lessonFrame } from './en/lesson-frame.ts'
 import { palette } from './en/palette.ts'
 import { picture } from './en/picture.ts'
@@ -13,9 +11,7 @@ import { views } from './en/views.ts'
 
 export const en = {
   app,
-  chaos,
   diagram,
-  editor,
   lessonFrame,
   palette,
   picture,

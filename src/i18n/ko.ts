@@ -2,9 +2,7 @@
 // when neither the page's own face nor the reader's system has the letters.
 import '@fontsource-variable/noto-sans-kr/wght.css'
 import { app } from './ko/app.ts'
-import { chaos } from './ko/chaos.ts'
 import { diagram } from './ko/diagram.ts'
-import { editor } from './ko/editor.ts'
 import { lessonFrame } from './ko/lesson-frame.ts'
 import { palette } from './ko/palette.ts'
 import { picture } from './ko/picture.ts'
@@ -20,8 +18,6 @@ export const ko: Messages = {
   terminal,
   palette,
   picture,
-  editor,
-  chaos,
   diagram,
   lessonFrame,
   timeline,

@@ -63,7 +63,7 @@ export const panels: readonly PanelSpec[] = [
   {
     name: 'editor',
     dock: 'right',
-    label: (text) => text.editor.panel,
+    label: (text) => text.app.panelEditor,
     icon: <FileCode2 />,
     Panel: lazy(async () => ({
       default: (await import('../../features/manifest-editor/editor-panel.tsx')).EditorPanel,
@@ -96,7 +96,7 @@ export const panels: readonly PanelSpec[] = [
   {
     name: 'chaos',
     dock: 'right',
-    label: (text) => text.chaos.panel,
+    label: (text) => text.app.panelChaos,
     icon: <Zap />,
     Panel: lazy(async () => ({ default: (await import('../../features/chaos/chaos-panel.tsx')).ChaosPanel })),
   },

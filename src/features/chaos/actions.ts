@@ -3,7 +3,7 @@ import type { Action } from '../../state/action.ts'
 import { currentCluster } from '../../state/cluster/cluster-store.ts'
 
 export const chaosActions: readonly Action[] = [
-  { name: 'mend', label: (text) => text.chaos.healAll, group: 'chaos', perform: () => void restoreAll() },
+  { name: 'mend', label: (text) => text.app.actionRestoreAll, group: 'chaos', perform: () => void restoreAll() },
 ]
 
 export async function restoreAll(): Promise<void> {

@@ -1,6 +1,7 @@
 import { HeartPulse, ShieldCheck, Zap } from 'lucide-react'
 import { useFaults } from '../../bridge/faults.ts'
-import { currentText, useLanguage, useText } from '../../i18n/text.ts'
+import { chaosText } from '../../i18n/bundled/chaos.ts'
+import { useLanguage, useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster/cluster-store.ts'
 import { Button } from '../../ui/button.tsx'
 import { restoreAll } from './actions.ts'
@@ -13,7 +14,7 @@ const mostMachines = 60
 
 /** Everything that can be broken, machine by machine, and one button that repairs it all. */
 export function ChaosPanel() {
-  const text = useText('chaos')
+  const text = useText(chaosText)
   useLanguage()
   const names = useCluster((cluster) => cluster.machineNames)
   const broken = useCluster((cluster) => repairsOf(cluster).length)
@@ -31,7 +32,7 @@ export function ChaosPanel() {
         )}
       </div>
       <p className="chaos-said" role="status">
-        {said?.(currentText())}
+        {said?.()}
       </p>
       <ul aria-label={text.machines}>
         {names.slice(0, mostMachines).map((name) => (

@@ -10,6 +10,7 @@ import {
   requestFault,
   slowLink,
 } from '../../bridge/faults.ts'
+import { chaosText } from '../../i18n/bundled/chaos.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCluster, useMachine, useNode } from '../../state/cluster/cluster-store.ts'
 import { Badge } from '../../ui/badge.tsx'
@@ -28,7 +29,7 @@ const slownesses: Readonly<Record<Slowness, { extraMs: number; loss: number }>> 
 
 /** One machine: its power in sight, the finer faults one click away. */
 export function MachineFaults({ name }: { readonly name: string }) {
-  const text = useText('chaos')
+  const text = useText(chaosText)
   const id = useId()
   const machine = useMachine(name)
   const node = useNode(name)?.node
@@ -95,7 +96,7 @@ export function MachineFaults({ name }: { readonly name: string }) {
 }
 
 function Network({ machine, isControlPlane }: { readonly machine: MachineView; readonly isControlPlane: boolean }) {
-  const text = useText('chaos')
+  const text = useText(chaosText)
   const slowness: Slowness = machine.extraLatencyMs === 0 ? 'none' : machine.extraLatencyMs < 400 ? 'slow' : 'lossy'
   const slow = (to: Slowness): FaultChoice => slowLink(machine.name, slownesses[to].extraMs, slownesses[to].loss)
   return (
@@ -121,7 +122,7 @@ function Network({ machine, isControlPlane }: { readonly machine: MachineView; r
 }
 
 function Programs({ machine }: { readonly machine: MachineView }) {
-  const text = useText('chaos')
+  const text = useText(chaosText)
   const ids = useCluster((cluster) => cluster.componentsOf.get(machine.name) ?? none)
   if (!machine.on || ids.length === 0) return null
   return (

@@ -1,4 +1,5 @@
 import { crash, requestFault, unit } from '../../bridge/faults.ts'
+import { chaosText } from '../../i18n/bundled/chaos.ts'
 import { useText } from '../../i18n/text.ts'
 import { useComponent } from '../../state/cluster/cluster-store.ts'
 import { Badge } from '../../ui/badge.tsx'
@@ -7,7 +8,7 @@ import { units } from './broken.ts'
 
 /** One program of a machine: crash it, or stop and start it where systemd runs it. */
 export function ProgramFaults({ id, isControlPlane }: { readonly id: string; readonly isControlPlane: boolean }) {
-  const text = useText('chaos')
+  const text = useText(chaosText)
   const component = useComponent(id)
   if (component === undefined) return null
   const { name, machine, alive, restarts } = component

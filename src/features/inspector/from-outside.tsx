@@ -1,4 +1,5 @@
 import type { ObjectView } from '../../../workers/contract/views.ts'
+import { chaosText } from '../../i18n/bundled/chaos.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster/cluster-store.ts'
 import { runInTerminal } from '../../state/input/command-request.ts'
@@ -8,7 +9,7 @@ import { Section } from './sections.tsx'
 
 /** Sends traffic to a Service, an Ingress or a Gateway, and exposes a Service that is reachable only inside the cluster. */
 export function FromOutside({ object }: { readonly object: ObjectView }) {
-  const text = useText('chaos')
+  const text = useText(chaosText)
   const isInCloud = useCluster(({ machines }) => [...machines.values()].some(({ role }) => role === 'cloud'))
   const { uid, name, namespace, service } = object
   const traffic = <FaultButtons target={{ type: 'object', uid }} title={text.traffic} />

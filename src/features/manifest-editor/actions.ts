@@ -10,7 +10,7 @@ const showEditor = () => showPanel('right', 'editor')
 export const editorActions: readonly Action[] = [
   {
     name: 'apply',
-    label: (text) => text.editor.actionApply,
+    label: (text) => text.app.actionApply,
     keys: 'Mod Enter',
     group: 'cluster',
     perform: () => {
@@ -20,7 +20,7 @@ export const editorActions: readonly Action[] = [
   },
   {
     name: 'dry-run',
-    label: (text) => text.editor.actionDryRun,
+    label: (text) => text.app.actionDryRun,
     group: 'cluster',
     perform: () => {
       showEditor()
@@ -29,7 +29,7 @@ export const editorActions: readonly Action[] = [
   },
   {
     name: 'examples',
-    label: (text) => text.editor.actionExamples,
+    label: (text) => text.app.actionExamples,
     group: 'cluster',
     perform: () => {
       showEditor()
@@ -38,7 +38,7 @@ export const editorActions: readonly Action[] = [
   },
   {
     name: 'new-manifest',
-    label: (text) => text.editor.actionNew,
+    label: (text) => text.app.actionNewManifest,
     group: 'cluster',
     perform: () => {
       showEditor()

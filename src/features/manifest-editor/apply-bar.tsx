@@ -1,6 +1,7 @@
 import { CircleAlert, CircleCheck, LoaderCircle, Pause, Play, TriangleAlert } from 'lucide-react'
 import { useState } from 'react'
 import { useStore } from 'zustand'
+import { editorText } from '../../i18n/bundled/editor.ts'
 import { useText } from '../../i18n/text.ts'
 import { usePlayback } from '../../state/time/playback.ts'
 import { shopFile } from '../../state/welcome.ts'
@@ -14,7 +15,7 @@ import { useEditorStatus } from './problems.ts'
 
 /** Problems and the cursor's place on one side, Apply on the other. */
 export function ApplyBar({ goTo }: { readonly goTo: (line: number, column: number) => void }) {
-  const text = useText('editor')
+  const text = useText(editorText)
   const { problems, line, column } = useEditorStatus()
   const isSaved = useStore(manifestFiles.store, (state) => state.saved)
   const isApplying = useApplied((state) => state.applying !== '')

@@ -1,7 +1,7 @@
-import type { Messages } from '../../i18n/text.ts'
+import type { EditorText } from '../../i18n/bundled/editor.ts'
 
 /** Returns a sentence about the first file that was not opened. */
-export async function openDroppedFiles(files: FileList, text: Messages['editor']): Promise<string | undefined> {
+export async function openDroppedFiles(files: FileList, text: EditorText): Promise<string | undefined> {
   // A drop's list is emptied when its event ends.
   const dropped = [...files]
   return (await import('./open-files.ts')).openFiles(dropped, text)

@@ -1,5 +1,6 @@
 import { lazy, type RefObject, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
+import { editorText } from '../../i18n/bundled/editor.ts'
 import { useLanguage, useText } from '../../i18n/text.ts'
 import { usePreferences } from '../../state/preferences.ts'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
@@ -14,7 +15,7 @@ type Phase = 'waiting' | 'loading' | 'ready' | 'failed'
 
 /** The text of the file in sight: first as it is, then, when somebody comes near it, with Monaco around it. */
 export function CodeArea({ editor }: { readonly editor: RefObject<CodeEditor | undefined> }) {
-  const text = useText('editor')
+  const text = useText(editorText)
   const language = useLanguage()
   const size = usePreferences(({ editorSize, scale }) => Math.round(editorSize * scale))
   const content = useStore(manifestFiles.store, (state) => state.files.find((file) => file.id === state.active)?.text)

@@ -1,8 +1,9 @@
 // The text area: a Monaco editor that shows the file in sight and keeps step with the files, the last Apply and the page's
 // theme. Loaded when the editor is first needed.
 
+import type { EditorText } from '../../i18n/bundled/editor.ts'
 import { editorChecksText } from '../../i18n/bundled/editor-checks.ts'
-import { type Messages, textOf } from '../../i18n/text.ts'
+import { textOf } from '../../i18n/text.ts'
 import { openOverlay } from '../../state/workspace.ts'
 import { applyActiveFile, useApplied } from './apply-results.ts'
 import { type Checks, inWords } from './checker-words.ts'
@@ -16,7 +17,7 @@ import { listProblems, type Problem, reportCursor } from './problems.ts'
 import { clearFixedMarks, markProblems, resultDecorations } from './result-marks.ts'
 
 export type CodeEditor = {
-  setText(text: Messages['editor']): void
+  setText(text: EditorText): void
   setFontSize(px: number): void
   /** Puts the cursor there and brings it into sight. */
   goTo(line: number, column: number): void
@@ -27,7 +28,7 @@ export type CodeEditor = {
 export function createCodeEditor(host: HTMLElement): CodeEditor {
   const editor = monaco.editor.create(host, editorOptions())
   const marks = editor.createDecorationsCollection()
-  let text: Messages['editor'] | undefined
+  let text: EditorText | undefined
   let shown = ''
 
   const activeFile = () => {

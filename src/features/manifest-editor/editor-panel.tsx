@@ -1,5 +1,6 @@
 import { type DragEvent, lazy, type RefObject, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
+import { editorText } from '../../i18n/bundled/editor.ts'
 import { useText } from '../../i18n/text.ts'
 import { clearViewRequest, useViewRequest } from '../../state/views/view-request.ts'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
@@ -20,7 +21,7 @@ const ExamplesDialog = lazy(async () => ({ default: (await import('./examples-di
 
 /** Manifests: files in tabs, a text area that knows Kubernetes, and Apply with its results. */
 export function EditorPanel() {
-  const text = useText('editor')
+  const text = useText(editorText)
   const hasFile = useStore(manifestFiles.store, (state) => state.active !== '')
   const isGalleryOpen = useGallery((gallery) => gallery.isOpen)
   const [notice, setNotice] = useState('')

@@ -1,4 +1,5 @@
 import { BookOpen, FilePlus2 } from 'lucide-react'
+import { editorText } from '../../i18n/bundled/editor.ts'
 import { useText } from '../../i18n/text.ts'
 import { Button } from '../../ui/button.tsx'
 import { newFile } from './file-tabs.tsx'
@@ -6,7 +7,7 @@ import { openGallery } from './gallery.ts'
 
 /** What stands in the editor's place when no file is open. */
 export function EmptyEditor() {
-  const text = useText('editor')
+  const text = useText(editorText)
   return (
     <div className="editor-empty">
       <h3>{text.empty}</h3>

@@ -1,6 +1,7 @@
 import { BookOpen, Download, FilePlus2, FolderOpen, PencilLine, RotateCcw, X } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
+import { editorText } from '../../i18n/bundled/editor.ts'
 import { useText } from '../../i18n/text.ts'
 import { Button } from '../../ui/button.tsx'
 import { classNames } from '../../ui/class-names.ts'
@@ -14,7 +15,7 @@ import type { ManifestFile } from './saved-files.ts'
 
 /** The open files, and what can be done with files. */
 export function FileTabs({ onNotice }: { readonly onNotice: (notice: string) => void }) {
-  const text = useText('editor')
+  const text = useText(editorText)
   const { files, active, closed } = useStore(manifestFiles.store)
   const [renaming, setRenaming] = useState('')
   const list = useRef<HTMLUListElement>(null)
@@ -131,7 +132,7 @@ export function newFile(): void {
 }
 
 function NameField({ file, onDone }: { readonly file: ManifestFile; readonly onDone: () => void }) {
-  const text = useText('editor')
+  const text = useText(editorText)
   const field = useRef<HTMLInputElement>(null)
   useEffect(() => {
     field.current?.focus()

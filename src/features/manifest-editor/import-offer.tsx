@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
+import { editorText } from '../../i18n/bundled/editor.ts'
 import { useText } from '../../i18n/text.ts'
 import { openOverlay } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
@@ -7,7 +8,7 @@ import { manifestFiles } from './manifest-files.ts'
 
 /** Shown when the active file has Node objects as a cluster reports them. */
 export function ImportOffer(): ReactNode {
-  const text = useText('editor')
+  const text = useText(editorText)
   const isDump = useStore(manifestFiles.store, ({ files, active }) => {
     const content = files.find(({ id }) => id === active)?.text ?? ''
     return content.includes('allocatable') && /\bkind"?: ?"?Node\b/.test(content)

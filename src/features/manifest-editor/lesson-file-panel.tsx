@@ -1,6 +1,7 @@
 import { Play } from 'lucide-react'
 import { type ReactNode, useContext, useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
+import { editorText } from '../../i18n/bundled/editor.ts'
 import { useText } from '../../i18n/text.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
 import { editLessonFile, useLessonFile } from '../../state/lessons/lesson-file.ts'
@@ -12,7 +13,7 @@ import './lesson-file-panel.css'
 
 /** The manifest of a lesson's step. It is a file on the lesson's machine, and Apply runs kubectl on it. */
 export function LessonFilePanel(): ReactNode {
-  const text = useText('editor')
+  const text = useText(editorText)
   const name = useLesson(({ fileName }) => fileName)
   const size = usePreferences(({ editorSize, scale }) => Math.round(editorSize * scale))
   const toolbar = useContext(ToolbarSlot)

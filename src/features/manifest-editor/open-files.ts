@@ -1,8 +1,9 @@
 // Files from the reader's disk: texts are opened, each in a tab of its own, and all else is put on the laptop. So is a text
 // that is too large for the editor.
+
 import { limits } from '../../../recording/limits.ts'
 import { putFile } from '../../bridge/commands.ts'
-import type { Messages } from '../../i18n/text.ts'
+import type { EditorText } from '../../i18n/bundled/editor.ts'
 import { rememberBatch } from './file-batch.ts'
 import { manifestFiles } from './manifest-files.ts'
 import { longestText } from './saved-files.ts'
@@ -12,7 +13,7 @@ const maxFiles = 50
 const maxMegabytes = (limits.inputLength / 4e6) * 3
 
 /** Returns a sentence about the first file that was not opened. */
-export async function openFiles(files: readonly File[], text: Messages['editor']): Promise<string | undefined> {
+export async function openFiles(files: readonly File[], text: EditorText): Promise<string | undefined> {
   let notice = files.length > maxFiles ? text.tooMany(maxFiles) : undefined
   const ids: string[] = []
   const uploads: { readonly name: string; readonly bytes: Uint8Array }[] = []

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { editorText } from '../../i18n/bundled/editor.ts'
 import { useText } from '../../i18n/text.ts'
 import { Button } from '../../ui/button.tsx'
 import './plain-editor.css'
@@ -13,7 +14,7 @@ export function PlainEditor(props: {
   readonly onApply: (isDryRun: boolean) => void
   readonly onRetry: () => void
 }): ReactNode {
-  const text = useText('editor')
+  const text = useText(editorText)
   return (
     <div className="plain-editor">
       <textarea

@@ -1,6 +1,8 @@
 // The marks that an Apply leaves in the text: at each document what came of it, and at each refused field the reason.
+
 import type { DocumentResult } from '../../../workers/contract/documents.ts'
-import { currentText } from '../../i18n/text.ts'
+import { editorText } from '../../i18n/bundled/editor.ts'
+import { textOf } from '../../i18n/text.ts'
 import type { Applied } from './apply-results.ts'
 import { monaco } from './monaco.ts'
 
@@ -31,7 +33,7 @@ export function resultDecorations(
 }
 
 export function outcomeText(result: DocumentResult, dryRun: boolean): string {
-  const text = currentText().editor
+  const text = textOf(editorText)
   const sign = { created: '+', configured: '~', unchanged: '=', invalid: '!', failed: '!' }[result.outcome]
   const outcome = text[result.outcome]
   return `${sign} ${dryRun ? text.wouldBe(outcome) : outcome}`

@@ -1,6 +1,7 @@
 import { Crosshair, GitMerge } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { DocumentResult } from '../../../workers/contract/documents.ts'
+import { editorText } from '../../i18n/bundled/editor.ts'
 import { useText } from '../../i18n/text.ts'
 import { currentCluster } from '../../state/cluster/cluster-store.ts'
 import { select, targetKey } from '../../state/views/selection.ts'
@@ -29,7 +30,7 @@ export function ResultRows(props: {
 }
 
 function ResultRow(props: { readonly result: DocumentResult; readonly goTo: (line: number, column: number) => void }) {
-  const text = useText('editor')
+  const text = useText(editorText)
   const { result } = props
   const isBad = isRejected(result)
   const line = result.problems[0]?.line ?? result.line

@@ -1,7 +1,9 @@
 import { X } from 'lucide-react'
 import { lazy } from 'react'
 import { useStore } from 'zustand'
-import { type Messages, useText } from '../../i18n/text.ts'
+import type { EditorText } from '../../i18n/bundled/editor.ts'
+import { editorText } from '../../i18n/bundled/editor.ts'
+import { useText } from '../../i18n/text.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
 import { type Applied, clearApplied, useApplied } from './apply-results.ts'
@@ -12,7 +14,7 @@ const ResultRows = lazy(async () => ({ default: (await import('./result-rows.tsx
 
 /** What came of the last Apply of the file in sight, one line a document, and the same in a sentence for those who listen. */
 export function ResultsStrip({ goTo }: { readonly goTo: (line: number, column: number) => void }) {
-  const text = useText('editor')
+  const text = useText(editorText)
   const id = useStore(manifestFiles.store, (state) => state.active)
   const file = useStore(manifestFiles.store, (state) => state.files.find((candidate) => candidate.id === state.active))
   const applied = useApplied((state) => state.applied.get(id))
@@ -43,12 +45,12 @@ export function ResultsStrip({ goTo }: { readonly goTo: (line: number, column: n
   )
 }
 
-function sentence(text: Messages['editor'], file: string, applied: Applied): string {
+function sentence(text: EditorText, file: string, applied: Applied): string {
   const what = summary(text, applied)
   return applied.dryRun ? text.announcedDryRun(file, what) : text.announced(file, what)
 }
 
-function summary(text: Messages['editor'], { failure, results }: Applied): string {
+function summary(text: EditorText, { failure, results }: Applied): string {
   if (failure !== '') return text.applyFailed(failure)
   if (results.length === 0) return text.nothingToApply
   const outcomes = ['created', 'configured', 'unchanged', 'invalid', 'failed'] as const

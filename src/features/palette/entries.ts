@@ -54,7 +54,7 @@ export function entryGroups(query: string, actions: readonly Action[], text: Mes
   const groups: EntryGroup[] = [
     ofActions('cluster'),
     ofActions('time'),
-    ...(isBlank ? [] : thingGroups(query, text)),
+    ...(isBlank ? [] : thingGroups(query)),
     ofActions('examples'),
     ofActions('terminal'),
     ofActions('chaos'),
@@ -73,7 +73,7 @@ function actionEntry(action: Action, text: Messages): Entry {
   return { id: name, label: action.label(text), hint: action.hint?.(text) ?? '', perform, ...(keys && { keys }) }
 }
 
-function thingGroups(query: string, text: Messages): EntryGroup[] {
+function thingGroups(query: string): EntryGroup[] {
   const palette = textOf(paletteText)
   const cluster = currentCluster()
   const objects = bestMatches(
@@ -89,7 +89,7 @@ function thingGroups(query: string, text: Messages): EntryGroup[] {
     ...components.map(({ id }): Target => ({ type: 'component', id })),
   ]
   const faults = bestMatches(
-    targets.flatMap((target) => faultChoices(target)).map((choice) => faultEntry(choice, text)),
+    targets.flatMap((target) => faultChoices(target)).map(faultEntry),
     searched,
     query,
     perGroup,
@@ -118,8 +118,8 @@ function commandGroup(query: string): EntryGroup {
   return { name: 'typed', heading: palette.groupKubectl, entries: [entry] }
 }
 
-function faultEntry(choice: FaultChoice, text: Messages): Entry {
-  return { id: choice.name, label: choice.label(text), hint: '', perform: () => requestFault(choice) }
+function faultEntry(choice: FaultChoice): Entry {
+  return { id: choice.name, label: choice.label(), hint: '', perform: () => requestFault(choice) }
 }
 
 function goTo(target: Target, label: string, hint: string): Entry {

@@ -1,5 +1,4 @@
 export const chaos = {
-  panel: 'Chaos',
   intro: 'Inject a fault and watch the cluster detect it and recover. Every fault can be undone.',
   quiet: 'No active faults.',
   broken: (count: string) => (count === '1' ? '1 active fault' : `${count} active faults`),

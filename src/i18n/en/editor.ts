@@ -1,5 +1,4 @@
 export const editor = {
-  panel: 'Manifests',
   files: 'Open files',
   text: (file: string) => `Manifest ${file}`,
   closeFile: (file: string) => `Close ${file}`,
@@ -61,11 +60,7 @@ export const editor = {
   applyFailed: (message: string) => `Not applied: ${message}`,
   isDump: 'This file describes a cluster. You can start a copy of it.',
   importDump: 'Import…',
-  actionApply: 'Apply the manifest',
-  actionDryRun: 'Dry run the manifest',
-  actionExamples: 'Browse the examples',
   actionOpenExample: (title: string) => `Example: ${title}`,
-  actionNew: 'New manifest',
   keyboardHint: 'Tab inserts spaces. Press Ctrl+M (Control+Shift+M on a Mac) to make Tab move the focus.',
   descriptionComment: 'Edit this to match the real images.\nThen apply it and restart the pods.',
 }

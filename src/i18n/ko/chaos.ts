@@ -1,8 +1,8 @@
-import type { Messages } from '../messages.ts'
+import type { chaos as english } from '../en/chaos.ts'
+import type { Translated } from '../messages.ts'
 import { josa } from './josa.ts'
 
-export const chaos: Messages['chaos'] = {
-  panel: '카오스',
+export const chaos: Translated<typeof english> = {
   intro: '장애를 일으킨 뒤 클러스터가 감지하고 복구하는 과정을 확인하세요. 모든 장애는 되돌릴 수 있습니다.',
   quiet: '현재 장애가 없습니다.',
   broken: (count) => `장애 ${count}건`,

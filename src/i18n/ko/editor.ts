@@ -1,7 +1,7 @@
-import type { Messages } from '../messages.ts'
+import type { editor as english } from '../en/editor.ts'
+import type { Translated } from '../messages.ts'
 
-export const editor: Messages['editor'] = {
-  panel: '매니페스트',
+export const editor: Translated<typeof english> = {
   files: '열린 파일',
   text: (file) => `매니페스트 ${file}`,
   closeFile: (file) => `${file} 닫기`,
@@ -62,11 +62,7 @@ export const editor: Messages['editor'] = {
   applyFailed: (message) => `적용하지 못했습니다: ${message}`,
   isDump: '클러스터 정보가 담긴 파일입니다. 복사본 클러스터를 시작할 수 있습니다.',
   importDump: '가져오기…',
-  actionApply: '매니페스트 적용',
-  actionDryRun: '매니페스트 드라이런',
-  actionExamples: '예제 둘러보기',
   actionOpenExample: (title) => `예제: ${title}`,
-  actionNew: '새 매니페스트',
   keyboardHint:
     'Tab 키는 공백을 입력합니다. Ctrl+M(Mac에서는 Control+Shift+M)을 누르면 Tab 키로 포커스를 옮길 수 있습니다.',
   descriptionComment: '실제 이미지에 맞게 수정하세요.\n적용을 누른 뒤 파드를 재시작하세요.',

@@ -1,11 +1,12 @@
 import { draftImageDescription } from '../../bridge/commands.ts'
-import { currentText } from '../../i18n/text.ts'
+import { editorText } from '../../i18n/bundled/editor.ts'
+import { textOf } from '../../i18n/text.ts'
 import { showFile } from '../storage/page-view.ts'
 import { showPanel } from '../workspace.ts'
 
 /** Opens an ImageDescription of these images in the editor, filled in from their pods. */
 export async function describeImages(images: readonly string[]): Promise<void> {
-  const comment = currentText().editor.descriptionComment.replaceAll(/^/gm, '# ')
+  const comment = textOf(editorText).descriptionComment.replaceAll(/^/gm, '# ')
   showFile('images.yaml', `${comment}\n${await draftImageDescription(images)}`)
   showPanel('right', 'editor')
 }
