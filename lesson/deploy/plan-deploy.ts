@@ -41,7 +41,7 @@ function planMount(main: SourceFile, files: readonly SourceFile[]): DeployPlan {
     `kubectl create configmap ${name} ${sources} --dry-run=client -o yaml | kubectl apply -f -`,
     applyCommand({ ...needsOf(files), name, image: 'node:24-alpine', source: { command, checksum: checksum(files) } }),
   ]
-  return { files, script: commands.join(' &&\n') }
+  return { files, script: commands.join(' && ') }
 }
 
 function planBuild(dockerfile: SourceFile, all: readonly SourceFile[]): DeployPlan {
@@ -63,7 +63,7 @@ function planBuild(dockerfile: SourceFile, all: readonly SourceFile[]): DeployPl
     `podman save -o ${context}.tar ${image} && minikube image load ${context}.tar`,
     applyCommand({ ...needs, name, image, port: needs.port ?? (exposed || undefined) }),
   ]
-  return { files, image, script: commands.join(' &&\n') }
+  return { files, image, script: commands.join(' && ') }
 }
 
 function applyCommand(spec: ProgramSpec): string {
