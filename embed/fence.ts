@@ -1,6 +1,7 @@
 // The text of a `wheelhouse` code block, as the attributes and blocks of <wheelhouse-cluster>, and back. Everything that is
 // not a manifest or a command is a comment, so the block stays valid where it is shown as code.
 
+import { allParts, parseParts } from '../lesson/parts.ts'
 import { commandEnd } from '../lesson/shell-lines.ts'
 import { parseViewName, viewSyntax } from '../lesson/view-name.ts'
 import { viewable } from './options.ts'
@@ -47,6 +48,7 @@ const isView = (name: string): boolean => viewable.some((one) => one === name) |
 const rules: Readonly<Record<string, Rule>> = {
   view: [[...new Set([...viewable, ...viewSyntax])].join(', '), (value) => value.split(/[\s,]+/).every(isView)],
   traffic: ['service/NAME, ingress/NAME, gateway/NAME', (value) => parseTrafficTarget(value) !== undefined],
+  parts: [['none', ...allParts].join(', '), (value) => parseParts(value) !== undefined],
   src: ['#w1:…', (value) => /#w\d+:[^&#\s]+$/.test(value)],
   manifest: url,
   poster: url,

@@ -1,4 +1,5 @@
 // What the widget's address asks for. Whatever is written there, only known values get through.
+import { type Parts, parseParts } from '../lesson/parts.ts'
 import { parseViewName } from '../lesson/view-name.ts'
 
 export const viewable = ['diagram', 'architecture', 'editor', 'terminal', 'objects', 'inspector', 'trace'] as const
@@ -20,6 +21,7 @@ export type Options = {
   readonly view: readonly Viewable[]
   /** Without a choice by the author, the widget shows the view of each step of a walkthrough. */
   readonly isViewChosen: boolean
+  readonly parts: Parts
   readonly language: 'en' | 'ko'
   readonly theme: 'light' | 'dark' | 'system'
   /** When the cluster is to run: when it comes into sight, or when it is clicked. */
@@ -67,6 +69,7 @@ export function optionsOf(search: string, languages: readonly string[], hash = '
   return {
     view: view.length === 0 ? ['diagram'] : view,
     isViewChosen: view.length > 0,
+    parts: parseParts(query.get('parts') ?? ''),
     language: oneOf(query.get('lang'), ['en', 'ko']) ?? (languages[0]?.startsWith('ko') ? 'ko' : 'en'),
     theme: oneOf(query.get('theme'), ['light', 'dark', 'system']) ?? 'system',
     start: oneOf(query.get('start'), ['seen', 'click']) ?? 'seen',

@@ -1,4 +1,5 @@
 // The running widget: a cluster in a Web Worker, the diagram and the panels that were asked for.
+
 import { createRoot, type Root } from 'react-dom/client'
 import { defaultRecording } from '../src/app/runs/default-recording.ts'
 import * as commands from '../src/bridge/commands.ts'
@@ -10,6 +11,7 @@ import { currentCluster, followCluster, resetCluster } from '../src/state/cluste
 import { overrideAppearance } from '../src/state/preferences.ts'
 import { showPageView } from '../src/state/storage/page-view.ts'
 import { markBooting, usePlayback } from '../src/state/time/playback.ts'
+import { listParts } from '../src/state/views/drawn-parts.ts'
 import { homeView, openView } from '../src/state/views/shown-view.ts'
 import type { Speed } from '../workers/contract/playback.ts'
 import type { Recording } from '../workers/contract/recording.ts'
@@ -45,6 +47,7 @@ export async function run(
   const { isPlayer } = options
   isPausedAtStart = options.isPaused
   showCaptions(options.hasCaptions)
+  listParts(options.parts)
   overrideAppearance({ theme: options.theme, language: options.language })
   const { recording, view } = await askedFor(scene).catch(() => {
     throw new Error(embedText[options.language].notARun)

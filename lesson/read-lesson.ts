@@ -11,7 +11,7 @@ import { decodeText, LessonError, type LessonFiles, lessonLimits, parseJson } fr
 import { LessonReader } from './lesson-reader.ts'
 import { lessonTopology } from './lesson-topology.ts'
 import { solutionIn } from './published-solution.ts'
-import { readCaptions, readMoment } from './read-presentation-keys.ts'
+import { readCaptions, readMoment, readPane, readParts } from './read-presentation-keys.ts'
 import {
   readComparison,
   readExpectation,
@@ -27,9 +27,9 @@ import { readVariables } from './variables.ts'
 import { parseViewName, unknownViewMessage } from './view-name.ts'
 
 const lessonKeys =
-  'title description minutes revision introduces topology workers login host user troubleshooting domain exams weight docs variables captions intro steps finish'
+  'title description minutes revision introduces topology workers login host user troubleshooting domain exams weight docs variables captions parts intro steps finish'
 const pageKeys =
-  'title fault solution alternatives wrong hints quiz predict proof expect goals focus view speed moment captions traffic editor compare notes explanation'
+  'title fault solution alternatives wrong hints quiz predict proof expect goals focus view speed moment captions parts pane traffic editor compare notes explanation'
 /** The keys that 0.2.0 rejects. A lesson with one of them was written for checks that repeat. */
 const repeatingKeys =
   'revision host exams weight docs alternatives predict proof view speed traffic editor compare'.split(' ')
@@ -58,6 +58,7 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
           {
             ...readPage(reader, type, field, addition, ours.isPresent),
             captions: readCaptions(ours.get('captions'), addition.get('captions')),
+            parts: readParts(ours.get('parts'), addition.get('parts')),
           },
         ]
       : []
@@ -186,6 +187,7 @@ function readPage(
     speed: ours.get('speed').optional(readSpeed),
     moment: ours.get('moment').optional((one) => readMoment(reader, one)),
     file: editor,
+    pane: ours.get('pane').optional((one) => readPane(one, view, editor !== undefined)),
     comparison: ours.get('compare').optional((one) => readComparison(reader, one, view)),
     proof: script('proof'),
     expectation: ours.get('expect').optional(readExpectation),

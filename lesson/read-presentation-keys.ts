@@ -1,8 +1,10 @@
-// The keys that decide what the picture dwells on and leaves out: `moment` and `captions`.
-import type { Captions, Topic } from '../workers/contract/lesson.ts'
+// The keys that decide what the picture dwells on and leaves out: `moment`, `captions`, `parts` and `pane`.
+
+import type { Captions, Pane, Topic } from '../workers/contract/lesson.ts'
 import type { Moment, MomentType } from '../workers/contract/moment.ts'
 import type { JsonField } from './json-field.ts'
 import type { LessonReader } from './lesson-reader.ts'
+import { allParts, type Parts } from './parts.ts'
 
 /** What follows the colon in each name; '' for a type without a subject. */
 const subjects: Readonly<Record<MomentType, string>> = {
@@ -36,4 +38,19 @@ export function readCaptions(...fields: readonly JsonField[]): Captions {
     }
   }
   return captions
+}
+
+/** The page's list replaces the lesson's. */
+export function readParts(ofLesson: JsonField, ofPage: JsonField): Parts {
+  const [inherited, own] = [ofLesson, ofPage].map((field) =>
+    field.optional((list) => list.items().map((part) => part.choice(allParts))),
+  )
+  return own ?? inherited
+}
+
+export function readPane(field: JsonField, view: string | undefined, hasEditor: boolean): Pane {
+  const pane = field.choice<Pane>(['view', 'editor', 'terminal', 'problems'])
+  if (pane === 'editor' && !hasEditor) field.fail('needs the key editor')
+  if (pane === 'problems' && !/^app(:|$)/.test(view ?? '')) field.fail('needs the view app')
+  return pane
 }

@@ -3,11 +3,12 @@ import { lazy, type ReactNode, useEffect, useState } from 'react'
 import { followWalkthrough } from '../bridge/walkthrough.ts'
 import { useLazyText } from '../i18n/lazy-text.ts'
 import { useLesson } from '../state/lessons/lesson.ts'
-import { stepSentence } from '../state/narration/omitted-topics.ts'
+import { isMerged, stepSentence } from '../state/narration/omitted-topics.ts'
 import { useTour } from '../state/narration/tour.ts'
 import { useWalkthrough } from '../state/narration/walkthrough.ts'
 import { usePlayback } from '../state/time/playback.ts'
 import { useStepKind } from '../state/time/step-goal.ts'
+import { useDrawnParts } from '../state/views/drawn-parts.ts'
 import { showPanel } from '../state/workspace.ts'
 import { classNames } from '../ui/class-names.ts'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
@@ -98,20 +99,23 @@ function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingFo
   const isLesson = useLesson(({ mode }) => mode !== 'none')
   const captions = useLesson((lesson) => lesson.captions)
   const isTrailing = usePlayback((playback) => playback.isTrailing)
+  const parts = useDrawnParts()
   if (!text) return null
   const { current, outages } = view
-  const step = isWaitingForNext ? undefined : current?.steps[current.index]
+  const captioned = (end?: number) => current?.steps.slice(0, end).filter((one) => !isMerged(one, parts)) ?? []
+  const passed = captioned((current?.index ?? 0) + 1)
+  const step = isWaitingForNext ? undefined : passed.at(-1)
   const isOtherTopic = isWaitingForNext || (current?.isActive && current.kind !== 'node-failure')
   const outage = isOtherTopic ? undefined : (outages.find(({ node }) => node === current?.subject) ?? outages[0])
   const sentence = (): string => {
     if (notice) return text[notice]
     if (isWaitingForNext) return text.starting
-    if (step && current?.isActive) return stepSentence(step, text, captions)
+    if (step && current?.isActive) return stepSentence(step, text, captions, parts)
     if (outage) return text.outage.summary(outage.node, text.outage.actual[outage.actual], outage.reported)
-    return step ? stepSentence(step, text, captions) : ''
+    return step ? stepSentence(step, text, captions, parts) : ''
   }
   const isIdle = !current?.isActive && !isWaitingForNext
-  const position = current && step && `${current.index + 1}${current.isDone ? `/${current.steps.length}` : ''}`
+  const position = current && step && `${passed.length}${current.isDone ? `/${captioned().length}` : ''}`
   return (
     <section className={isIdle ? 'caption is-idle' : 'caption'} aria-label={text.caption}>
       {position && isEmbedded && <span className="caption-number">{position}</span>}
@@ -134,7 +138,9 @@ function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingFo
       )}
       <Sentence isEmbedded={isEmbedded}>{sentence()}</Sentence>
       {outage && <SkipWait outage={outage} />}
-      {step && current?.isActive && <StepPacing sentence={sentence()} isEmbedded={isEmbedded} />}
+      {step && current?.isActive && (
+        <StepPacing sentence={sentence()} isMerged={step !== current.steps[current.index]} isEmbedded={isEmbedded} />
+      )}
       {(isTrailing || (current?.isActive && current.isPaced)) && !isEmbedded && <SkipStory />}
       {(current || isWaitingForNext) && !isLesson && <StepButtons isEmbedded={isEmbedded} />}
     </section>

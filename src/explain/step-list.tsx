@@ -2,7 +2,9 @@ import { History } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { followWalkthrough, moveWalkthrough } from '../bridge/walkthrough.ts'
 import { useLazyText } from '../i18n/lazy-text.ts'
+import { isMerged, stepSentence, stepTitle } from '../state/narration/omitted-topics.ts'
 import { useWalkthrough } from '../state/narration/walkthrough.ts'
+import { useDrawnParts } from '../state/views/drawn-parts.ts'
 import { classNames } from '../ui/class-names.ts'
 import { Menu } from '../ui/menu.tsx'
 import { CommandText } from './command-text.tsx'
@@ -20,9 +22,12 @@ export function StepList({ isEmbedded = false }: { readonly isEmbedded?: boolean
   const text = useLazyText('steps')
   const { view, notice } = useWalkthrough()
   const { current, lists, outages } = view
+  const parts = useDrawnParts()
   if (!text) return null
   if (!current) return <p className="step-list-note">{text.empty}</p>
   const outage = current.kind === 'node-failure' && outages.find(({ node }) => node === current.subject)
+  const listed = current.steps.map((step, index) => ({ ...step, index })).filter((step) => !isMerged(step, parts))
+  const shownIndex = listed.findLast(({ index }) => index <= current.index)?.index
   const startMs = current.steps[0]?.atMs ?? 0
   return (
     <div className="step-list">
@@ -47,8 +52,8 @@ export function StepList({ isEmbedded = false }: { readonly isEmbedded?: boolean
       </header>
       {outage && <OutageComparison outage={outage} />}
       <ol aria-label={text.kinds[current.kind]}>
-        {current.steps.map(({ key, record, atMs, values }, index) => {
-          const isCurrent = index === current.index
+        {listed.map(({ key, record, atMs, values, index }, position) => {
+          const isCurrent = index === shownIndex
           return (
             <li
               key={`${key} ${record} ${atMs} ${values['direction']}`}
@@ -57,13 +62,15 @@ export function StepList({ isEmbedded = false }: { readonly isEmbedded?: boolean
               aria-current={isCurrent ? 'step' : undefined}
             >
               <button type="button" onClick={() => void moveWalkthrough({ type: 'go', list: current.id, index })}>
-                <span className="step-number">{index + 1}</span>
-                <span className="step-title">{text.sentences[key].title}</span>
+                <span className="step-number">{position + 1}</span>
+                <span className="step-title">{stepTitle({ key, values }, text, parts)}</span>
                 <span className="step-time">{elapsedText(atMs - startMs)}</span>
               </button>
               {isCurrent && (
                 <p>
-                  <GlossaryText isEmbedded={isEmbedded}>{text.sentences[key].text(values)}</GlossaryText>
+                  <GlossaryText isEmbedded={isEmbedded}>
+                    {stepSentence({ key, values }, text, undefined, parts)}
+                  </GlossaryText>
                   {values['rule'] && (
                     <code className="step-rule">
                       <CommandText>{String(values['rule'])}</CommandText>

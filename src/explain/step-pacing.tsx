@@ -21,10 +21,15 @@ export function waitForNext(): void {
   writeLocal(seenKey, undefined)
 }
 
-type Props = { readonly sentence: string; readonly isEmbedded: boolean }
+type Props = {
+  readonly sentence: string
+  /** The sentence is that of an earlier step, and has been read. */
+  readonly isMerged: boolean
+  readonly isEmbedded: boolean
+}
 
 /** Holds the step for as long as `sentence` takes to read, with a countdown bar and a button to stop the countdown. */
-export function StepPacing({ sentence, isEmbedded }: Props): ReactNode {
+export function StepPacing({ sentence, isMerged, isEmbedded }: Props): ReactNode {
   const text = useLazyText('steps')
   const current = useWalkthrough(({ view }) => view.current)
   const isPlaying = usePlayback(({ playing }) => playing)
@@ -36,7 +41,7 @@ export function StepPacing({ sentence, isEmbedded }: Props): ReactNode {
   const hasNext = useLesson(({ mode }) => mode === 'none') && !isEmbedded
   const isFirstEver = isHeld && hasNext && !isTyped && current?.kind !== 'change' && readLocal(seenKey) === undefined
   const waitsForNext = !isLast && isPlaying && (isFirstEver || manualId === id)
-  const holdMs = waitsForNext ? Number.POSITIVE_INFINITY : readingTimeMs(sentence)
+  const holdMs = waitsForNext ? Number.POSITIVE_INFINITY : isMerged ? 0 : readingTimeMs(sentence)
 
   useEffect(() => {
     if (isFirstEver) writeLocal(seenKey, true)

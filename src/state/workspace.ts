@@ -55,10 +55,11 @@ export const useWorkspace = create<Workspace>(() => ({
   overlay: undefined,
 }))
 
-/** The height of the open bottom dock in px, with panels drawn at `scale`. By default it takes up to 40% of the window. */
-export function bottomDockSize(scale: number): number {
+/** The height of the open bottom dock in px, with panels drawn at `scale`. Until the user resizes it, it takes `share` of the window, or else up to 40%. */
+export function bottomDockSize(scale: number, share?: number): number {
   const { bottomSize } = useWorkspace.getState()
   if (bottomSize !== undefined) return bottomSize * scale
+  if (share !== undefined) return Math.max(130 * scale, Math.round(share * innerHeight))
   return Math.max(
     minDefaultBottomSize * scale,
     Math.min(400, Math.round(0.4 * innerHeight), innerHeight - minSpaceAboveDock),

@@ -19,6 +19,24 @@ export type ExamDomain = CkaDomain | 'design' | 'deployment' | 'observability' |
 export type Topic = 'probes' | 'replicasets' | 'resources' | 'rollouts' | 'taints'
 export type Captions = { readonly isShown: boolean; readonly omitted: readonly Topic[] }
 
+/** What the diagram can draw besides the laptop, the control plane's box, the workers and their pods. */
+export type Part =
+  | 'kube-apiserver'
+  | 'etcd'
+  | 'kube-scheduler'
+  | 'kube-controller-manager'
+  | 'kubelet'
+  | 'containerd'
+  | 'kube-proxy'
+  | 'registry'
+  | 'kube-system'
+  | 'Deployment'
+  | 'ReplicaSet'
+  | 'Service'
+
+/** The pane that a page gives the most room. */
+export type Pane = 'view' | 'editor' | 'terminal' | 'problems'
+
 export type Quiz = {
   readonly question: LessonText
   readonly choices: readonly Localized[]
@@ -92,6 +110,10 @@ export type LessonPage = {
   readonly speed: Speed | undefined
   readonly moment?: Moment | undefined
   readonly captions?: Captions
+  /** Undefined draws everything. */
+  readonly parts?: readonly Part[] | undefined
+  /** Undefined for the default of `mainPane`. */
+  readonly pane?: Pane | undefined
   readonly file: LessonFile | undefined
   /** The labels of the previous page's branch and of this one, which starts from the same moment. */
   readonly comparison: readonly [Localized, Localized] | undefined

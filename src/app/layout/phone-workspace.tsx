@@ -23,7 +23,8 @@ const StatusBar = lazy(async () => ({
 
 /**
  * On a phone: one panel at a time, chosen from the tabs at the bottom. A lesson keeps the diagram above that panel, or its
- * instructions above a terminal that has no diagram to go with it or has an editor open.
+ * instructions above a terminal that has no diagram to go with it or has an editor open. A file that the learner
+ * must edit is above the instructions, and has its own tab to itself.
  */
 export function PhoneWorkspace(): ReactNode {
   const text = useText('app')
@@ -31,6 +32,7 @@ export function PhoneWorkspace(): ReactNode {
   const panels = usePanels()
   const mode = useLesson((lesson) => lesson.mode)
   const isConcealed = useLesson((lesson) => lesson.isConcealed)
+  const isEditorMain = useLesson((lesson) => lesson.pane === 'editor')
   const isEditing = useTerminal((terminal) => activeTab(terminal)?.file !== undefined)
   const lesson = panels.find(({ name }) => name === 'lesson')
   const panel = panels.find(({ name }) => name === wanted) ?? lesson ?? (isConcealed ? panels[0] : undefined)
@@ -47,7 +49,9 @@ export function PhoneWorkspace(): ReactNode {
     </div>
   )
   const showsInstructions = panel?.name === 'terminal' && (isConcealed || isEditing)
-  const above = lesson && (showsInstructions ? <lesson.Panel /> : !isConcealed && diagram)
+  const editor = isEditorMain ? panels.find(({ name }) => name === 'file') : undefined
+  const main = editor && panel === lesson ? <editor.Panel /> : !isConcealed && panel !== editor && diagram
+  const above = lesson && (showsInstructions ? <lesson.Panel /> : main)
   return (
     <div className={classNames('phone-workspace', above && panel === lesson && 'is-reading')}>
       <LessonTraffic isSlim />

@@ -11,6 +11,7 @@ import { PanelBoundary } from './panel-boundary.tsx'
 import { PanelTabs } from './panel-tabs.tsx'
 import { PanelsMenu } from './panels-menu.tsx'
 import { setStage } from './stage.ts'
+import { useDockShare } from './use-dock-share.ts'
 import { usePanelScale } from './use-panel-scale.ts'
 
 /** The diagram with the panels docked beside and below it. */
@@ -21,6 +22,8 @@ export function Workspace() {
   const isContrastHigh = useIsContrastHigh()
   // Panels that are drawn larger take more room.
   const scale = usePanelScale()
+  const dockShare = useDockShare()
+  const isEditing = useLesson(({ pane }) => pane === 'editor')
   const { isStage, rightSize, ...docks } = useWorkspace()
   const isRightOpen = docks.isRightOpen && !isStage
   const isBottomOpen = docks.isBottomOpen && !isStage
@@ -54,11 +57,15 @@ export function Workspace() {
       onResize={(size) => changeWorkspace({ rightSize: size / scale })}
       second={isRightOpen ? <PanelTabs dock="right" aside={<PanelsMenu extra={[hideRight]} />} /> : null}
       first={
-        <div className="dock-column" data-terminal-area={isLesson || undefined}>
+        <div
+          className="dock-column"
+          data-editing={(isEditing && isBottomOpen && docks.bottom === 'file') || undefined}
+          data-terminal-area={isLesson || undefined}
+        >
           <SplitView
             label={text.resizeBottom}
             direction="column"
-            size={isBottomOpen ? bottomDockSize(scale) : undefined}
+            size={isBottomOpen ? bottomDockSize(scale, dockShare) : undefined}
             min={110}
             max={1000}
             onResize={(size) => changeWorkspace({ bottomSize: size / scale })}

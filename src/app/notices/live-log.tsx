@@ -4,8 +4,9 @@ import { followWalkthrough } from '../../bridge/walkthrough.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useText } from '../../i18n/text.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
-import { stepSentence } from '../../state/narration/omitted-topics.ts'
+import { isMerged, stepSentence } from '../../state/narration/omitted-topics.ts'
 import { useWalkthrough } from '../../state/narration/walkthrough.ts'
+import { useDrawnParts } from '../../state/views/drawn-parts.ts'
 
 /** Announces each caption to screen readers. */
 export function LiveLog() {
@@ -24,5 +25,6 @@ export function LiveLog() {
 function StepSentence({ step }: { readonly step: WalkthroughStep }): ReactNode {
   const text = useLazyText('steps')
   const captions = useLesson((lesson) => lesson.captions)
-  return text && <p>{stepSentence(step, text, captions)}</p>
+  const parts = useDrawnParts()
+  return text && !isMerged(step, parts) && <p>{stepSentence(step, text, captions, parts)}</p>
 }

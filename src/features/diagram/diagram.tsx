@@ -1,4 +1,5 @@
 import { lazy, type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react'
+import { isDrawn } from '../../../lesson/parts.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster/cluster-store.ts'
 import { useIsOpening } from '../../state/cluster/connection.ts'
@@ -12,6 +13,7 @@ import type { Drawn } from './canvas/messages/draw-messages.ts'
 import { MessageLayer } from './canvas/messages/message-layer.tsx'
 import { useCards } from './cards/use-cards.tsx'
 import { DiagramTools } from './controls/diagram-tools.tsx'
+import { PartsToggle } from './controls/parts-toggle.tsx'
 import { boxStyle } from './layout/geometry.ts'
 import type { View } from './layout/model.ts'
 import { useLayout } from './layout/use-layout.ts'
@@ -69,7 +71,7 @@ export function Diagram({ surface: Surface, view = 'cluster', caption, controls,
   const hasStarted = layout.machines.size > 0
   const isFar = useViewport(({ zoom }) => isOverview(layout, zoom))
   const services = useHighlightedServices()
-  const hasBands = services !== '' && view === 'cluster'
+  const hasBands = services !== '' && view === 'cluster' && isDrawn(layout.drawnParts, 'Service')
   const onPointerOver = usePointed(active)
   const hasSpotlight = useSpotlight(({ isDimmed }) => isDimmed)
   const hasSubject = useSpotlight(({ keys }) => keys.size > 0)
@@ -95,6 +97,7 @@ export function Diagram({ surface: Surface, view = 'cluster', caption, controls,
       className={classNames(
         'diagram',
         `is-${layout.variant}`,
+        layout.drawnParts && 'has-closed-parts',
         hasSpotlight && 'has-spotlight',
         isOpening && 'is-opening',
       )}
@@ -131,6 +134,7 @@ export function Diagram({ surface: Surface, view = 'cluster', caption, controls,
           </>
         )}
       </div>
+      {!replacement && <PartsToggle />}
       {footer}
       {(view === 'cluster' || caption) && (
         <div className="diagram-bar">

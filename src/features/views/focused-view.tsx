@@ -1,7 +1,7 @@
 // The frame of every focused view: a header with the way back and the direct actions, the picture, and the traffic strip.
 
 import { ChevronLeft, Pin } from 'lucide-react'
-import { lazy, type ReactNode, Suspense, use, useEffect, useRef } from 'react'
+import { lazy, type ReactNode, Suspense, use, useEffect, useLayoutEffect, useRef } from 'react'
 import { parseViewName, viewSyntax } from '../../../lesson/view-name.ts'
 import type { ViewName } from '../../../workers/contract/view-models/view-result.ts'
 import { kitText } from '../../i18n/bundled/views/kit.ts'
@@ -44,7 +44,12 @@ type FocusedViewProps = {
   readonly hasNavigation?: boolean
 }
 
-export function FocusedView({ name, hasNavigation = true }: FocusedViewProps): ReactNode {
+type MissingProps = {
+  /** Called when the view has nothing to draw, because its subject does not exist. */
+  readonly onMissing?: (() => void) | undefined
+}
+
+export function FocusedView({ name, hasNavigation = true, onMissing }: FocusedViewProps & MissingProps): ReactNode {
   const pane = useRef<HTMLDivElement>(null)
   const size = useSize(pane)
   const isComparing = useShownView(({ comparedBranch }) => comparedBranch !== '')
@@ -65,7 +70,12 @@ export function FocusedView({ name, hasNavigation = true }: FocusedViewProps): R
             <Suspense>
               <ViewScaleContext value={scale}>
                 <NavigationContext value={hasNavigation}>
-                  <KnownView name={name} view={{ ...view, type: view.type }} hasNavigation={hasNavigation} />
+                  <KnownView
+                    onMissing={onMissing}
+                    name={name}
+                    view={{ ...view, type: view.type }}
+                    hasNavigation={hasNavigation}
+                  />
                 </NavigationContext>
               </ViewScaleContext>
             </Suspense>
@@ -78,8 +88,10 @@ export function FocusedView({ name, hasNavigation = true }: FocusedViewProps): R
   )
 }
 
-function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName & { readonly type: FocusedType } }) {
-  const { name, view, hasNavigation } = props
+function KnownView(
+  props: Required<FocusedViewProps> & MissingProps & { readonly view: ViewName & { readonly type: FocusedType } },
+) {
+  const { name, view, hasNavigation, onMissing } = props
   const text = useText(kitText)
   const labels = useText('views')
   const loading = definitions.get(view.type) ?? (catalog[view.type]() as Promise<ViewDefinition<FocusedType>>)
@@ -93,6 +105,10 @@ function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName
   const isTalk = useLesson((lesson) => lesson.isTalk)
   const { Actions } = definition
   const { content, traffic, atMs = 0 } = result ?? {}
+  const isMissing = result !== undefined && !content && !definition.Placeholder && comparedBranch === ''
+  useLayoutEffect(() => {
+    if (isMissing) onMissing?.()
+  }, [isMissing, onMissing])
   const running = traffic?.perSecond ? traffic.target : undefined
   const idleTargets = content?.trafficTargets?.filter((target) => target !== running) ?? []
   const label = viewLabel(name, labels)
@@ -137,6 +153,16 @@ function KnownView(props: Required<FocusedViewProps> & { readonly view: ViewName
       </p>
     </CommandContext>
   )
+}
+
+/** Calls `onFound` when the view has something to draw. */
+export function AwaitSubject({ name, onFound }: { readonly name: string; readonly onFound: () => void }): null {
+  const result = useViewResult(parseViewName(name) ?? { type: 'diagram', subject: '' })
+  const isFound = useShownView(({ comparedBranch }) => comparedBranch !== '') || Boolean(result?.content)
+  useEffect(() => {
+    if (isFound) onFound()
+  }, [isFound, onFound])
+  return null
 }
 
 function Breadcrumb() {

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import type { ViewResult } from '../../../workers/contract/view-models/view-result.ts'
 import { kitText } from '../../i18n/bundled/views/kit.ts'
 import { useText } from '../../i18n/text.ts'
+import { useLesson } from '../../state/lessons/lesson.ts'
 import type { FocusedType } from './catalog.ts'
 import { Stage } from './kit/stage.tsx'
 import type { ViewDefinition } from './kit/view-definition.ts'
@@ -19,6 +20,7 @@ export type ViewPictureProps = {
 export function ViewPicture({ definition: { Body, Placeholder }, result, label }: ViewPictureProps): ReactNode {
   const text = useText(kitText)
   const problems = useVisibleProblems(result)
+  const isLesson = useLesson(({ mode }) => mode !== 'none')
   const { content, traffic, atMs } = result
   return (
     <>
@@ -34,8 +36,12 @@ export function ViewPicture({ definition: { Body, Placeholder }, result, label }
         </Stage>
       ) : (
         <div className="view-empty" role="status">
-          <strong>{text.missing(label)}</strong>
-          <span>{text.missingHint}</span>
+          {!(isLesson && Placeholder) && (
+            <>
+              <strong>{text.missing(label)}</strong>
+              <span>{text.missingHint}</span>
+            </>
+          )}
           {Placeholder && <Placeholder result={result} />}
         </div>
       )}

@@ -11,6 +11,8 @@ export const diagram = {
   unscheduled: 'Unscheduled pods',
   noUnscheduled: 'None waiting for a node',
   workerNode: 'Worker node',
+  managesCluster: 'Manages the cluster',
+  showEverything: 'Show everything',
   minimap: 'Minimap',
   stage: 'Stage mode',
   exitStage: 'Exit stage mode',

@@ -1,7 +1,8 @@
-import type { Topic } from '../../../workers/contract/lesson.ts'
+import type { Part, Topic } from '../../../workers/contract/lesson.ts'
 import type { WalkthroughStepKey } from '../../../workers/contract/walkthrough.ts'
 import { pick, type Step, step, type Values } from '../step.ts'
 import { actSteps } from './act-steps.ts'
+import { renamePart, withoutParts } from './closed-parts.ts'
 import { plainError } from './errors.ts'
 import { hopSteps } from './hop-steps.ts'
 import { resultSteps } from './result-steps.ts'
@@ -221,9 +222,10 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
 }
 
 /** Sentences for a lesson that has not taught a topic yet. */
-export type SimplerSentences = Partial<Record<Topic, Partial<Record<WalkthroughStepKey, Step['text']>>>>
+export type SimplerSentences = Partial<Record<Topic | Part, Partial<Record<WalkthroughStepKey, Step['text']>>>>
 
 const without = {
+  ...withoutParts,
   taints: {
     taint: (v) => `${v['node']} may come back, so the cluster waits before it gives up on the pods there.`,
     evict: (v) => `The wait is over: the cluster gives up on ${v['name']}, and marks it Terminating.`,
@@ -249,6 +251,7 @@ const without = {
 export const steps = {
   sentences,
   without,
+  renamePart,
   kinds: {
     pod: 'Follow one pod',
     rollout: 'Rolling update',

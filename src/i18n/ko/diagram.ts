@@ -10,6 +10,8 @@ export const diagram: Messages['diagram'] = {
   unscheduled: '스케줄 대기 파드',
   noUnscheduled: '없음',
   workerNode: '워커 노드',
+  managesCluster: '클러스터를 관리',
+  showEverything: '모두 표시',
   minimap: '미니맵',
   stage: '스테이지 모드',
   exitStage: '스테이지 모드 종료',

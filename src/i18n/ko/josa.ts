@@ -50,7 +50,7 @@ function endingOf(text: string): Ending {
  *
  * @example josa`${pod}를 ${node}로 옮깁니다` // web을 worker-3으로 옮깁니다
  */
-export function josa(parts: TemplateStringsArray, ...values: readonly unknown[]): string {
+export function josa(parts: readonly string[], ...values: readonly unknown[]): string {
   let text = parts[0] ?? ''
   for (const [index, value] of values.entries()) {
     text += String(value)

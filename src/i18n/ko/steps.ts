@@ -1,6 +1,7 @@
 import type { steps as english } from '../en/steps.ts'
 import { step, type Values } from '../step.ts'
 import { actSteps } from './act-steps.ts'
+import { renamePart, withoutParts } from './closed-parts.ts'
 import { plainError } from './errors.ts'
 import { hopSteps } from './hop-steps.ts'
 import { josa } from './josa.ts'
@@ -211,7 +212,9 @@ export const steps: typeof english = {
       (v) => `${v['node']}의 장애가 복구되어 kubelet이 다시 하트비트를 보낼 수 있습니다.`,
     ),
   },
+  renamePart,
   without: {
+    ...withoutParts,
     taints: {
       taint: (v) => josa`${v['node']}가 돌아올 수도 있으므로 클러스터는 그곳의 파드를 바로 포기하지 않고 기다립니다.`,
       evict: (v) => josa`기다리는 시간이 끝났습니다. 클러스터가 ${v['name']}를 포기하고 Terminating으로 표시합니다.`,

@@ -1,6 +1,6 @@
 // What the rest of the page needs to know about the lesson in progress. The player is in src/features/lessons.
 import { create } from 'zustand'
-import type { Captions, Topic } from '../../../workers/contract/lesson.ts'
+import type { Captions, Pane, Topic } from '../../../workers/contract/lesson.ts'
 import type { Moment } from '../../../workers/contract/moment.ts'
 
 export type LessonFrame = {
@@ -11,6 +11,10 @@ export type LessonFrame = {
   readonly hidesProblems: boolean
   /** What the step leaves out of captions and views. */
   readonly captions: Captions | undefined
+  /** The pane that gets the room. */
+  readonly pane: Pane | undefined
+  /** What the diagram outlines. */
+  readonly focus: readonly string[]
   /** The event that the step is about. */
   readonly moment: Moment | undefined
   /** The machine that terminal tabs log in to. Undefined until the lesson is set up. */
@@ -32,6 +36,8 @@ export const noLesson: LessonFrame = {
   isConcealed: false,
   hidesProblems: false,
   captions: undefined,
+  pane: undefined,
+  focus: [],
   moment: undefined,
   login: undefined,
   notes: '',

@@ -30,6 +30,8 @@ export type PodGroup = {
   /** Ready pods, or a Job's successful ones. */
   readonly ready: number
   readonly slots: readonly PodSlot[]
+  /** The claims from a StatefulSet's templates, including those that have outlived their pods. */
+  readonly claims?: readonly ObjectName[]
   /** Slots beyond those listed. */
   readonly omitted: number
 }

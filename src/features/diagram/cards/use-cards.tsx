@@ -1,5 +1,7 @@
 import { type ReactNode, useMemo } from 'react'
+import { isDrawn } from '../../../../lesson/parts.ts'
 import type { CardBox, Layout, PlacedMachine } from '../layout/model.ts'
+import { hasWorkloads } from '../layout/objects/workload-rows.ts'
 import type { Card } from '../viewport/surface.ts'
 import { CardFrame } from './card-frame.tsx'
 import { ControlPlaneCard } from './machines/control-plane-card.tsx'
@@ -47,8 +49,8 @@ function cardsOf(layout: Layout, machines: readonly PlacedMachine[]): readonly C
         'objects',
         objects,
         <>
-          <WorkloadList card={objects} />
-          <ServiceList card={objects} />
+          {hasWorkloads(objects) && <WorkloadList card={objects} />}
+          {isDrawn(layout.drawnParts, 'Service') && <ServiceList card={objects} />}
         </>,
       ),
     )

@@ -1,7 +1,9 @@
 // Lays out the cluster for the size of its pane. Text has a fixed minimum size, so a small pane gets less spacing and
 // detail instead of a smaller zoom.
 
+import { isDrawn, type Parts } from '../../../../lesson/parts.ts'
 import { bottom, clamp, move, type Rect, rect, type Size } from './geometry.ts'
+import { closeWorker } from './machines/closed-parts.ts'
 import { controlPlaneTier, type Tier } from './machines/control-plane-tier.ts'
 import { withEtcd, workerParts } from './machines/machine-parts.ts'
 import { busHeight, gutterWidth, type WorkerGrid, workerGrid } from './machines/worker-grid.ts'
@@ -20,6 +22,7 @@ export type LayoutOptions = Partial<PodMode> & {
 }
 
 const margin = 10
+const minColumnWidth = 172
 const zoneHeader = 22
 /** The pane that shows the default cluster comfortably at zoom 1. */
 const referencePane: Size = { width: 960, height: 470 }
@@ -39,6 +42,9 @@ type Input = {
   readonly hasZones: boolean
   readonly etcdHosts: ReadonlySet<string>
   readonly view: View
+  readonly drawnParts: Parts
+  /** Whether workloads or Services are drawn. */
+  readonly hasObjects: boolean
 }
 
 /** One candidate arrangement, in px of the pane divided by `zoom`. */
@@ -59,22 +65,34 @@ export function layOut(machines: readonly Machine[], pane: Size, options: Layout
     showsSystem = false,
     textScale = 1,
     zones,
+    drawnParts,
     etcdHosts = new Set<string>(),
   } = options
   const groups = new Map<string, Machine[]>()
   const others: Machine[] = []
   for (const { name, role } of machines.toSorted((a, b) => naturalOrder.compare(a.name, b.name))) {
+    if (!isDrawn(drawnParts, role)) continue
     const zone = zones?.get(name) ?? ''
     if (role === 'worker') {
       if (!groups.has(zone)) groups.set(zone, [])
       groups.get(zone)?.push({ name, role })
     } else if (view === 'cluster' || (role !== 'registry' && role !== 'visitors')) others.push({ name, role })
   }
-  const input = { others, groups, view, etcdHosts, hasZones: [...groups.keys()].some((zone) => zone !== '') }
+  const hasObjects =
+    view === 'cluster' && ['Deployment', 'ReplicaSet', 'Service'].some((kind) => isDrawn(drawnParts, kind))
+  const input = {
+    drawnParts,
+    hasObjects,
+    others,
+    groups,
+    view,
+    etcdHosts,
+    hasZones: [...groups.keys()].some((zone) => zone !== ''),
+  }
   const chosen = choosePlan(input, pane, textScale)
   const cropped = options.canCropTop ? croppedPlan(input, pane, chosen) : undefined
   const cropTop = cropped ? (cropped.height - chosen.height) * cropped.zoom : 0
-  return { view, grouping, showsSystem, cropTop, ...place(input, cropped ?? chosen) }
+  return { view, grouping, showsSystem, drawnParts, cropTop, ...place(input, cropped ?? chosen) }
 }
 
 /** The plan for a taller pane, if that lets one row of workers name their pods. */
@@ -102,17 +120,24 @@ function choosePlan(input: Input, pane: Size, textScale: number): Plan {
   return plan(input, pane, reduced, pane.height / reduced >= 600 ? 0.5 : 0)
 }
 
-function plan({ others, groups, hasZones, view }: Input, pane: Size, zoom: number, spacing: number): Plan {
+function plan(
+  { others, groups, hasZones, hasObjects, drawnParts }: Input,
+  pane: Size,
+  zoom: number,
+  spacing: number,
+): Plan {
   const minWidth = 2 * margin + 112 * Math.max(3, others.filter(({ role }) => role === 'control-plane').length)
   const width = clamp(pane.width / zoom, minWidth, 1400)
   const height = pane.height / zoom
   const isNarrow = Math.round(width) < minWidePane.width
-  const hasColumn = view === 'cluster' && width >= 660 && height < width
-  const columnWidth = hasColumn ? clamp(width * 0.225, 172, 230) : 0
+  const hasColumn = hasObjects && width >= 660 && height < width
+  const columnWidth = hasColumn ? clamp(width * 0.225, minColumnWidth, 230) : 0
   const mainWidth = width - 2 * margin - (hasColumn ? columnWidth + 14 : 0)
-  const tier = controlPlaneTier(others, { x: margin, y: margin, width: mainWidth }, isNarrow, spacing)
+  const tier = controlPlaneTier(others, { x: margin, y: margin, width: mainWidth }, isNarrow, spacing, drawnParts)
   const top = tier.bottom + 6 + 10 * spacing + (hasZones ? zoneHeader : 0)
-  const reserved = view === 'cluster' && !hasColumn && height >= 540 ? 170 : 0
+  // Closed parts leave room for the strip of unscheduled pods.
+  const forStrip = drawnParts && height - top >= 170 && (hasObjects || !hasFreeCorner(tier, width)) ? 36 : 0
+  const reserved = hasColumn ? 0 : hasObjects && height >= 540 ? 170 : forStrip
   const workerArea = rect(
     margin - gutterWidth / 2,
     top,
@@ -143,7 +168,7 @@ function place(input: Input, chosen: Plan): Omit<Layout, 'view' | 'cropTop' | ke
   )
   const { unscheduled, objects } =
     input.view === 'cluster'
-      ? placeObjects(chosen, bottom(workerBounds) / scale)
+      ? placeObjects(input, chosen, bottom(workerBounds) / scale)
       : { unscheduled: undefined, objects: undefined }
   return {
     variant: chosen.isNarrow ? 'narrow' : 'wide',
@@ -153,21 +178,27 @@ function place(input: Input, chosen: Plan): Omit<Layout, 'view' | 'cropTop' | ke
     objects,
     workerBounds,
     coastY: (tier.bottom + 7) * scale,
-    bounds: rect(0, 0, width * scale, Math.max(bottom(workerBounds), objects ? bottom(objects) : 0) + margin * scale),
+    bounds: rect(
+      0,
+      0,
+      width * scale,
+      Math.max(bottom(workerBounds), bottom(objects ?? unscheduled ?? workerBounds)) + margin * scale,
+    ),
     scale,
     zoom: chosen.zoom / scale,
   }
 }
 
 function placeWorkers(
-  { groups, hasZones, etcdHosts }: Input,
+  { groups, hasZones, etcdHosts, drawnParts }: Input,
   { grid, workerArea }: Plan,
 ): { readonly workers: readonly PlacedMachine[]; readonly zones: readonly Zone[]; readonly workerBounds: Rect } {
   const { cell, scale } = grid
-  const parts = workerParts(
+  const full = workerParts(
     { width: Math.floor(cell.width - gutterWidth), height: Math.floor(cell.height - busHeight) },
     grid.form,
   )
+  const parts = closeWorker(full, drawnParts)
   const width = grid.columns.reduce((sum, columns) => sum + columns * cell.width, 0)
   const area = scaled(workerArea, scale)
   const workerBounds = rect(area.x + (area.width - width) / 2, area.y, width, grid.rows * cell.height)
@@ -198,10 +229,17 @@ function placeWorkers(
   return { workers, zones, workerBounds }
 }
 
+/** Whether the unscheduled pods fit to the right of the control plane. */
+function hasFreeCorner({ slots }: Tier, width: number): boolean {
+  return slots.every(({ x, parts }) => x + parts.width < width - minColumnWidth - 2 * margin)
+}
+
 function placeObjects(
-  { width, height, columnWidth, grid }: Plan,
+  { hasObjects, drawnParts }: Input,
+  { width, height, grid, tier, ...chosen }: Plan,
   workersBottom: number,
 ): Pick<Layout, 'unscheduled' | 'objects'> {
+  const columnWidth = !hasObjects && hasFreeCorner(tier, width) ? minColumnWidth : chosen.columnWidth
   const isBelow = columnWidth === 0
   const strip = isBelow
     ? rect(margin, workersBottom + margin, width - 2 * margin, 30)
@@ -211,7 +249,9 @@ function placeObjects(
   const rest = clamp(height - margin - top, 124, isBelow ? 320 : Math.max(workersBottom - top, 470))
   return {
     unscheduled: { ...scaled(strip, grid.scale), podArea },
-    objects: { ...scaled({ ...strip, y: top, height: rest }, grid.scale), isBelow },
+    objects: hasObjects
+      ? { ...scaled({ ...strip, y: top, height: rest }, grid.scale), isBelow, drawnParts }
+      : undefined,
   }
 }
 

@@ -1,5 +1,6 @@
 // The result of layout. Workers have scale 1. In a large cluster all other cards are scaled up, so that the control plane
 // keeps its size on screen while the viewport zooms out to fit the workers.
+import type { Parts } from '../../../../lesson/parts.ts'
 import type { MachineRole } from '../../../../workers/contract/topology.ts'
 import type { ObjectView } from '../../../../workers/contract/views.ts'
 import type { Grouping } from '../../../state/workspace.ts'
@@ -9,7 +10,7 @@ import type { Rect, Size } from './geometry.ts'
 export type View = 'cluster' | 'architecture'
 
 /** How pods are arranged within a machine. */
-export type PodMode = { readonly grouping: Grouping; readonly showsSystem: boolean }
+export type PodMode = { readonly grouping: Grouping; readonly showsSystem: boolean; readonly drawnParts?: Parts }
 
 /** A card's box in diagram coordinates. Its content is drawn `scale` times its CSS size. */
 export type CardBox = Rect & { readonly scale: number }
@@ -23,6 +24,8 @@ export type MachineParts = Size & {
   readonly cards: Readonly<Record<string, Rect>>
   readonly podArea: Rect
   readonly nameplate?: Rect
+  /** What stands for the closed components: a ship's bridge, or the whole control plane. Absent if none is closed. */
+  readonly closedBox?: Rect
 }
 
 export type PlacedMachine = Machine &
@@ -48,7 +51,7 @@ export type Layout = PodMode & {
   /** `podArea` is in card coordinates. */
   readonly unscheduled: (CardBox & { readonly podArea: Rect }) | undefined
   /** Workloads and Services: stacked beside the machines, or side by side below them. */
-  readonly objects: (CardBox & { readonly isBelow: boolean }) | undefined
+  readonly objects: (CardBox & { readonly isBelow: boolean; readonly drawnParts?: Parts }) | undefined
   readonly workerBounds: Rect
   readonly coastY: number
   readonly bounds: Rect
@@ -61,7 +64,12 @@ export type Layout = PodMode & {
 }
 
 /** One end of a wire: a component, a pod or a whole machine. */
-export type End = { readonly machine: PlacedMachine; readonly name: string; readonly box: Rect }
+export type End = {
+  readonly machine: PlacedMachine
+  readonly name: string
+  readonly box: Rect
+  readonly isClosed?: boolean
+}
 
 /** The parts of the cluster store that determine where objects are drawn. */
 export type SceneSource = {

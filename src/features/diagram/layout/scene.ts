@@ -1,7 +1,9 @@
 // Where each machine, component and object is drawn. Cards, canvases and keyboard navigation share these boxes.
+import { isDrawn } from '../../../../lesson/parts.ts'
 import type { ServiceView } from '../../../../workers/contract/views.ts'
 import { backendsOf } from '../../../state/cluster/gateways.ts'
 import { move, type Rect } from './geometry.ts'
+import { componentEnd } from './machines/closed-parts.ts'
 import type { End, Layout, SceneSource } from './model.ts'
 import { serviceRows } from './objects/service-rows.ts'
 import { workloadRows } from './objects/workload-rows.ts'
@@ -36,8 +38,10 @@ function podsOn(
 
 /** Where a pod's flight to its node starts: its slot among the unscheduled pods, or the scheduler if those are hidden. */
 export function unscheduledBox({ unscheduled, machines, bounds }: Layout, slot: number): Rect {
-  if (!unscheduled)
-    return [...machines.values()].find(({ role }) => role === 'control-plane')?.cards['kube-scheduler'] ?? bounds
+  if (!unscheduled) {
+    const plane = [...machines.values()].find(({ role }) => role === 'control-plane')
+    return (plane && componentEnd(plane, 'kube-scheduler')?.box) ?? bounds
+  }
   const { podArea } = unscheduled
   return move(move(slotBox(podArea, podGrid(podArea, slot + 1), slot), podArea), unscheduled)
 }
@@ -49,7 +53,7 @@ export function serviceBox(
   uid: string,
   focus: readonly string[] = [],
 ): Rect | undefined {
-  if (!objects) return undefined
+  if (!objects || !isDrawn(objects.drawnParts, 'Service')) return undefined
   const panel = serviceRows(objects, source, focus)
   return move((panel.rows.find((row) => row.uid === uid) ?? panel).box, objects)
 }
@@ -78,7 +82,7 @@ export function endOf(layout: Layout, source: SceneSource, id: string): End | un
   const machine = layout.machines.get(slash < 0 ? id : id.slice(0, slash))
   if (!machine) return undefined
   const name = slash < 0 ? '' : id.slice(slash + 1)
-  return { machine, name, box: machine.cards[name] ?? machine.podArea }
+  return componentEnd(machine, name) ?? { machine, name, box: machine.podArea }
 }
 
 /** `focus` is as in `workloadRows`. */

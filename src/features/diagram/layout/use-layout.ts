@@ -1,7 +1,9 @@
 import { type RefObject, useLayoutEffect, useMemo, useState } from 'react'
+import { controlPlaneComponents } from '../../../../lesson/parts.ts'
 import { currentCluster, type ReadonlyMirror, useCluster } from '../../../state/cluster/cluster-store.ts'
 import { useLesson } from '../../../state/lessons/lesson.ts'
 import { usePreferences } from '../../../state/preferences.ts'
+import { useDrawnParts } from '../../../state/views/drawn-parts.ts'
 import { useWorkspace } from '../../../state/workspace.ts'
 import type { Size } from './geometry.ts'
 import { layOut } from './layout.ts'
@@ -16,8 +18,9 @@ export function useLayout(pane: RefObject<HTMLElement | null>, view: View): Layo
   const grouping = useWorkspace((workspace) => (view === 'cluster' ? workspace.grouping : 'machine'))
   const showsSystem = useWorkspace((workspace) => view === 'cluster' && workspace.showsSystem)
   const textScale = usePreferences((preferences) => preferences.scale)
-  // On a phone, a lesson's text takes half of the screen.
-  const canCropTop = useLesson(({ mode }) => mode !== 'none')
+  const drawnParts = useDrawnParts()
+  // On a phone, a lesson's text takes half of the screen. The top stays if it is small, or if the step is about it.
+  const canCropTop = useLesson(({ mode, focus }) => mode !== 'none' && !focus.some(isAboveWorkers)) && !drawnParts
   // One string, so that the layout is recomputed only when a node changes its zone.
   const zoneKey = useCluster((cluster) =>
     grouping === 'zone' ? names.map((name) => zoneOf(cluster, name)).join() : '',
@@ -38,9 +41,15 @@ export function useLayout(pane: RefObject<HTMLElement | null>, view: View): Layo
       textScale,
       zones,
       canCropTop,
+      drawnParts,
       etcdHosts: new Set(etcdKey.split(',')),
     })
-  }, [names, size, view, grouping, showsSystem, textScale, zoneKey, etcdKey, canCropTop])
+  }, [names, size, view, grouping, showsSystem, textScale, zoneKey, etcdKey, canCropTop, drawnParts])
+}
+
+function isAboveWorkers(name: string): boolean {
+  const role = currentCluster().machines.get(name)?.role ?? 'worker'
+  return role !== 'worker' || controlPlaneComponents.some((component) => component === name)
 }
 
 function useSize(pane: RefObject<HTMLElement | null>): Size | undefined {

@@ -40,7 +40,7 @@ export function HandInButton(): ReactNode {
     assignedSeed(key, seed).then((assigned) => setIsAssigned(assigned !== undefined), reportError)
   }, [key, seed])
   return (
-    <div className="lesson-row">
+    <div className={isAssigned ? 'lesson-row lesson-hand-in' : 'lesson-row'}>
       <Button
         variant={isAssigned ? 'primary' : 'quiet'}
         size={isAssigned ? 'medium' : 'small'}

@@ -1,9 +1,10 @@
 // Starts and leaves lessons. The player follows the page's session: it shows a lesson whenever the session has an attempt.
 
-import { type Attempt, isOutdated, newAttempt, solvedCount } from '../../../../lesson/engine/attempt.ts'
+import { type Attempt, isOutdated, isPredicting, newAttempt, solvedCount } from '../../../../lesson/engine/attempt.ts'
 import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
 import { isDiagnosis, isPresentable, isTeaching } from '../../../../lesson/lesson-kind.ts'
 import { lessonRecording } from '../../../../lesson/lesson-topology.ts'
+import { mainPane } from '../../../../lesson/main-pane.ts'
 import { readLesson } from '../../../../lesson/read-lesson.ts'
 import type { Recording } from '../../../../workers/contract/recording.ts'
 import { play, setSpeed, stopWorker } from '../../../bridge/commands.ts'
@@ -15,6 +16,7 @@ import { endTour } from '../../../state/narration/tour.ts'
 import { usePreferences } from '../../../state/preferences.ts'
 import { newSessionId, rememberTab, useSession } from '../../../state/storage/session.ts'
 import { usePlayback } from '../../../state/time/playback.ts'
+import { listParts } from '../../../state/views/drawn-parts.ts'
 import { changeWorkspace, closeOverlay, useWorkspace } from '../../../state/workspace.ts'
 import { useProgress } from '../catalog/progress.ts'
 import { assignedSeed } from '../homework/assignment-store.ts'
@@ -221,16 +223,26 @@ function setAddress(query: Readonly<Record<string, string>>): void {
 
 function publish(): void {
   const { lesson, attempt, activity } = usePlayer.getState()
+  const page = attempt && lesson?.pages[attempt.page]
+  listParts(page?.parts)
   if (!attempt) return clearLesson()
-  const page = lesson?.pages[attempt.page]
+  const isPassed = attempt.passed.includes(attempt.page)
+  const pane = page && !attempt.isTalk ? mainPane(page) : undefined
+  // A diagnosis could answer the open prediction, or the question of a step that hides its captions.
+  const hasOpenQuestion =
+    lesson !== undefined &&
+    pane !== 'problems' &&
+    !isPassed &&
+    (isPredicting(lesson, attempt) || page?.captions?.isShown === false)
   const notes = attempt.exam === 'running' ? undefined : page?.notes
-  const isDiagnosing =
-    lesson !== undefined && isDiagnosis(lesson, attempt.page) && !attempt.passed.includes(attempt.page)
+  const isDiagnosing = lesson !== undefined && isDiagnosis(lesson, attempt.page) && !isPassed
   publishStep({
     mode: attempt.exam === 'running' ? 'exam' : 'lesson',
     isConcealed: attempt.isConcealed,
     isTalk: attempt.isTalk === true,
-    hidesProblems: attempt.exam === 'running' || !lesson || isDiagnosing,
+    hidesProblems: attempt.exam === 'running' || !lesson || isDiagnosing || hasOpenQuestion,
+    pane: isPassed && pane === 'editor' ? 'view' : pane,
+    focus: page?.focus ?? [],
     // A task is concealed instead, and whoever reveals it asks for the captions.
     captions: isDiagnosing && isTeaching(lesson) ? { omitted: [], ...page?.captions, isShown: false } : page?.captions,
     moment: page?.moment,

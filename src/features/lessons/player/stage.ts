@@ -1,9 +1,11 @@
 // Arranges the page for a step: its view, its comparison, its file and its check. The lesson's panel may be hidden meanwhile.
+
 import { hasActed } from '../../../../lesson/engine/learner-inputs.ts'
 import type { Effect, LessonEvent } from '../../../../lesson/engine/protocol.ts'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import { snapshot } from '../../../bridge/commands.ts'
 import { compareBranch, homeView, openView, pinAsTopView } from '../../../state/views/shown-view.ts'
+import { showPanel } from '../../../state/workspace.ts'
 import { localize } from '../text/localize.ts'
 import { startLiveCheck } from './live-check.ts'
 import { pacePage, useReplay } from './moment.ts'
@@ -29,6 +31,7 @@ export function enterPage(
   // The worker may be replaced meanwhile, and the page is then entered again.
   if (lesson.isNative) void pacePage(index).catch(() => undefined)
   if (page.file) openFile(lesson, page.file)
+  if (page.pane === 'terminal' || page.pane === 'problems') showPanel('bottom', 'terminal', true)
   stopCheck?.()
   stopCheck = page.verify && startLiveCheck(lesson, index, sinceMs, dispatch)
   compareBranch(

@@ -6,6 +6,7 @@ import type { AppCard } from '../../../../workers/contract/view-models/app.ts'
 import { appText } from '../../../i18n/bundled/views/app.ts'
 import { trafficText } from '../../../i18n/bundled/views/traffic.ts'
 import { useText } from '../../../i18n/text.ts'
+import { useLesson } from '../../../state/lessons/lesson.ts'
 import { useSelection } from '../../../state/views/selection.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
@@ -17,7 +18,7 @@ import { useMapState } from './map-store.ts'
 import { movingRequests, observedArrows } from './moving-requests.ts'
 import { RemoveShopButton } from './remove-shop-button.tsx'
 import { SideColumn } from './side-column.tsx'
-import { enlargement, sideWidth, useArrangement } from './use-arrangement.ts'
+import { enlargement, useArrangement } from './use-arrangement.ts'
 import { useMapGraph } from './use-map-graph.ts'
 import './app.css'
 
@@ -31,7 +32,8 @@ function AppBody(props: ViewProps<'app'>): ReactNode {
   const folded = whole.map(foldCard)
   const arrows = standingArrows(model.arrows, whole)
   const arrangement = useArrangement(useMapGraph(whole, arrows), useMapGraph(folded, arrows))
-  const { pane, size, scale, isList, isSideOpen, isFolded, placement } = arrangement
+  const { pane, size, scale, isList, isSideOpen, sideWidth, isFolded, placement } = arrangement
+  const isSideFirst = useLesson((lesson) => lesson.pane === 'problems')
   const cards = isFolded ? folded : whole
 
   const selectedUid = useSelection(({ target }) => (target?.type === 'object' ? target.uid : ''))
@@ -105,7 +107,7 @@ function AppBody(props: ViewProps<'app'>): ReactNode {
       <div
         className="map-side"
         hidden={!isSideOpen}
-        style={isList ? undefined : { width: sideWidth, zoom: enlargement(scale) }}
+        style={isList ? { order: isSideFirst ? -1 : 0 } : { width: sideWidth, zoom: enlargement(scale) }}
       >
         <SideColumn {...props} />
       </div>

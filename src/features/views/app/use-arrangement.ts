@@ -1,6 +1,8 @@
 // Divides the pane between the map and the side column. To keep text readable, rows are folded first, and the side column
 // is closed next.
+
 import { useEffect, useMemo } from 'react'
+import { useLesson } from '../../../state/lessons/lesson.ts'
 import { useStage } from '../kit/stage.tsx'
 import type { Size } from '../kit/use-size.ts'
 import { useViewScale } from '../kit/view-scale.ts'
@@ -18,12 +20,13 @@ type Arrangement = {
   readonly placement: Placement
   readonly isList: boolean
   readonly isSideOpen: boolean
+  readonly sideWidth: number
   readonly isFolded: boolean
 }
 
 /** The same as the container query in app.css. */
 const maxListWidth = 560
-export const sideWidth = 310
+const usualSideWidth = 310
 const footerHeight = 26
 const readableZoom = 0.92
 
@@ -35,7 +38,11 @@ export function enlargement(scale: number): number {
 export function useArrangement(whole: MapGraph, folded: MapGraph): Arrangement {
   const { width, height } = useStage()
   const scale = useViewScale()
-  const isSideChosen = useMapState((state) => state.isSideChosen)
+  const stepPane = useLesson((lesson) => lesson.pane)
+  // A lesson's application is small, and leaves room for what the checks say about it.
+  const isSideWide = stepPane === 'problems' || (stepPane !== undefined && whole.nodes.length <= 2)
+  const sideWidth = Math.max(usualSideWidth, isSideWide ? (0.62 * width * scale) / enlargement(scale) : 0)
+  const isSideChosen = useMapState((state) => state.isSideChosen ?? (isSideWide || undefined))
   const isFoldChosen = useMapState((state) => state.isFoldChosen)
   const arrangement = useMemo((): Arrangement => {
     const pane = { width: width * scale, height: height * scale }
@@ -44,7 +51,7 @@ export function useArrangement(whole: MapGraph, folded: MapGraph): Arrangement {
       const { nodes, edges } = isFolded ? folded : whole
       const placement = layOutList(nodes, edges, width - 2 * margin.x)
       const size = { width, height: placement.height + 2 * margin.y }
-      return { pane, size, scale, placement, isList: true, isSideOpen: true, isFolded }
+      return { pane, size, scale, sideWidth, placement, isList: true, isSideOpen: true, isFolded }
     }
     const factor = enlargement(scale)
     const arrange = (isSideOpen: boolean, isFolded: boolean): Arrangement => {
@@ -52,7 +59,7 @@ export function useArrangement(whole: MapGraph, folded: MapGraph): Arrangement {
       const room = roomIn(size)
       const { nodes, edges } = isFolded ? folded : whole
       const placement = layOutMap(nodes, edges, { width: room.width / factor, height: room.height / factor })
-      return { pane, size, scale, placement, isList: false, isSideOpen, isFolded }
+      return { pane, size, scale, sideWidth, placement, isList: false, isSideOpen, isFolded }
     }
     const options = (isSideChosen === undefined ? [true, false] : [isSideChosen]).flatMap((isSideOpen) =>
       (isFoldChosen === undefined ? [false, true] : [isFoldChosen]).map((isFolded) => ({ isSideOpen, isFolded })),
@@ -64,7 +71,7 @@ export function useArrangement(whole: MapGraph, folded: MapGraph): Arrangement {
       if (tried && zoomToFit(tried.placement, roomIn(tried.size)) >= readableZoom) return tried
     }
     return arrange(isSideChosen ?? false, isFoldChosen ?? true)
-  }, [whole, folded, width, height, scale, isSideChosen, isFoldChosen])
+  }, [whole, folded, width, height, scale, sideWidth, isSideChosen, isFoldChosen])
   const { isSideOpen } = arrangement
   useEffect(() => reportSideColumn(isSideOpen), [isSideOpen])
   return arrangement

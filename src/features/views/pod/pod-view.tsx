@@ -6,7 +6,7 @@ import type { ContainerModel, PodModel, VolumeModel } from '../../../../workers/
 import { usePlainSentence } from '../../../explain/problems/sentence-text.ts'
 import { podText } from '../../../i18n/bundled/views/pod.ts'
 import { useText } from '../../../i18n/text.ts'
-import { useIsOmitted } from '../../../state/lessons/lesson.ts'
+import { useIsOmitted, useLesson } from '../../../state/lessons/lesson.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { Card } from '../kit/card.tsx'
 import { useStage } from '../kit/stage.tsx'
@@ -35,7 +35,11 @@ function PodBody({ model, atMs, problems }: ViewProps<'pod'>): ReactNode {
   const layout = layOutPod(stage, model, focus)
   const { cards, listed, lanes, hasInitColumn, hasVolumes } = layout
   const wording = useIsOmitted('probes') ? { ...text, readyUnprobed: text.started } : text
-  const { tone, words } = podSummary(model, focus, atMs, wording, plain(problems?.[0]?.title))
+  // Where the learner is to find the cause, the view says no more than `kubectl get` does.
+  const hidesCause = useLesson(({ hidesProblems, captions }) => hidesProblems && captions?.isShown === false)
+  const { tone, words } = hidesCause
+    ? podSummary({ ...model, problem: '' }, { ...focus, message: '' }, atMs, wording)
+    : podSummary(model, focus, atMs, wording, plain(problems?.[0]?.title))
   const initial = containers.filter(isInitial)
   const isDeleted = deletedAtMs !== undefined
   const mounted = containers.flatMap(({ mounts }) => mounts.map(({ volume }) => volume))

@@ -8,6 +8,7 @@ import { useText } from '../../../i18n/text.ts'
 import { useSpotlight } from '../../../state/narration/spotlight.ts'
 import { Card } from '../kit/card.tsx'
 import { PodCounts, type PodSize, PodTile } from '../kit/pod-tile.tsx'
+import { ClaimRow } from './claim-row.tsx'
 import { NodeFrame } from './node-frame.tsx'
 
 type GroupCardProps = {
@@ -116,6 +117,7 @@ export function GroupCard(props: GroupCardProps): ReactNode {
         ) : (
           pods
         )}
+        {group.claims && <ClaimRow claims={group.claims} />}
       </Card>
     </div>
   )

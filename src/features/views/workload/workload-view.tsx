@@ -22,6 +22,7 @@ import './workload.css'
 
 export const workloadView: ViewDefinition<'workload'> = { Body: WorkloadBody, Actions: WorkloadActions }
 
+const claimRowHeight = 28
 const clients = 'clients'
 /** The area of one cell, with its gap. */
 const cellArea = 27 * 27
@@ -35,7 +36,7 @@ function WorkloadBody({ model, atMs, traffic, problems }: ViewProps<'workload'>)
   const [populated, another] = groups.filter(({ slots }) => slots.length > 0)
   const nodes = another ? undefined : model.nodes
   const { arrangement, podSize, isLow } = layOutWorkload(
-    stage,
+    { ...stage, height: stage.height - (groups[0]?.claims ? claimRowHeight : 0) },
     groups.map(({ slots }) => slots.length),
     nodes?.map(({ name }) => populated?.slots.filter(({ pod }) => pod?.node === name).length ?? 0),
     budget !== undefined,

@@ -70,7 +70,19 @@ export function groupOf(context: ViewContext, owner: Workload, revisionIndex: nu
       }),
     ),
     omitted: Math.max(0, slots.length - maxSlots),
+    ...(owner.spec.volumeClaimTemplates && { claims: claimsOf(context, owner).map(nameOf) }),
   }
+}
+
+function claimsOf(context: ViewContext, { metadata, spec }: Workload): readonly KubeObject[] {
+  const prefixes = (spec.volumeClaimTemplates ?? []).map((template) => `${template.metadata?.name}-${metadata.name}`)
+  return context
+    .list('PersistentVolumeClaim')
+    .filter(
+      ({ metadata: { name, namespace } }) =>
+        namespace === metadata.namespace && prefixes.includes(/^(.*)-\d+$/.exec(name)?.[1] ?? ''),
+    )
+    .sort((a, b) => ordinalOf(a.metadata.name) - ordinalOf(b.metadata.name))
 }
 
 type Slot = { readonly key: string; readonly label: string; readonly pod?: Pod | undefined }

@@ -25,6 +25,7 @@ export type Workload = KubeObject & {
     readonly strategy?: Strategy
     readonly updateStrategy?: Strategy
     readonly ordinals?: { readonly start?: number }
+    readonly volumeClaimTemplates?: readonly { readonly metadata?: { readonly name?: string } }[]
     readonly paused?: boolean
     readonly suspend?: boolean
     readonly completions?: number

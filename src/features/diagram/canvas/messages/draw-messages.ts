@@ -8,7 +8,7 @@ import { colorOf } from '../../layout/pods/groups.ts'
 import { tileName } from '../../layout/pods/tile-name.ts'
 import { endOf, podBox, unscheduledBox } from '../../layout/scene.ts'
 import { pointAt, type WirePath } from '../../layout/wires/wire-path.ts'
-import { pathBetween } from '../../layout/wires/wires.ts'
+import { isInternal, pathBetween } from '../../layout/wires/wires.ts'
 import type { Palette } from '../palette.ts'
 import { drawCount, drawLabels, labelScale, writeName } from './draw-labels.ts'
 import type { DrawOptions } from './draw-options.ts'
@@ -88,7 +88,7 @@ function cachedPath(
   const known = paths.get(key)
   if (known) return known
   const [from, to] = [endOf(layout, scene, message.from), endOf(layout, scene, message.to)]
-  if (!from || !to || from === to) return undefined
+  if (!from || !to || from === to || isInternal(from, to)) return undefined
   const way = pathBetween(from, to)
   paths.set(key, way)
   return way

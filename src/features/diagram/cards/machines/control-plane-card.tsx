@@ -1,4 +1,6 @@
+import { ShipWheel } from 'lucide-react'
 import { lazy } from 'react'
+import { controlPlaneComponents, isDrawn } from '../../../../../lesson/parts.ts'
 import { useText } from '../../../../i18n/text.ts'
 import { useSelection } from '../../../../state/views/selection.ts'
 import { classNames } from '../../../../ui/class-names.ts'
@@ -12,6 +14,7 @@ import { PodArea } from '../pods/pod-area.tsx'
 import { useSelectable } from '../use-selectable.ts'
 import { CapacityGauge } from './capacity-gauge.tsx'
 import { OutageBadge } from './outage-badge.tsx'
+import { useIsActing } from './use-is-acting.ts'
 import { useMachineState } from './use-machine-state.ts'
 import './control-plane-card.css'
 
@@ -30,9 +33,18 @@ export function ControlPlaneCard({ placed: { name, parts } }: { readonly placed:
   const { nameplate, cards, width } = parts
   const manager = cards['kube-controller-manager']
   const isSlim = width < 176
-  const isHighlighted = selectable['data-selected'] || selectable['data-spotlit']
+  const isClosed = !isSlim && !controlPlaneComponents.every((component) => isDrawn(layout.drawnParts, component))
+  const isHighlighted = useIsActing(name, parts) || selectable['data-selected'] || selectable['data-spotlit']
   return (
-    <div className={classNames('control-plane', `is-${tone}`, isSlim && 'is-slim', isHighlighted && 'is-highlighted')}>
+    <div
+      className={classNames(
+        'control-plane',
+        `is-${tone}`,
+        isSlim && 'is-slim',
+        isClosed && 'is-closed',
+        isHighlighted && 'is-highlighted',
+      )}
+    >
       <div className="control-plane-frame" />
       <button
         type="button"
@@ -42,9 +54,11 @@ export function ControlPlaneCard({ placed: { name, parts } }: { readonly placed:
         aria-label={`${text.machine(name)}. ${status}`}
         data-tooltip={`${name} · ${status}`}
       >
-        <i />
+        {isClosed ? <ShipWheel aria-hidden="true" /> : <i />}
         <strong>{fittingName(name, width - 14, Math.max(12, minFont))}</strong>
-        {!isSlim && !outage && <span className="card-note">{status}</span>}
+        {!isSlim && !outage && (
+          <span className="card-note">{isClosed && status === text.ready ? text.managesCluster : status}</span>
+        )}
       </button>
       {width >= 470 && layout.view === 'cluster' && (
         <div className="control-plane-gauges card-note" style={{ height: nameplate?.height }}>
@@ -57,7 +71,10 @@ export function ControlPlaneCard({ placed: { name, parts } }: { readonly placed:
       ))}
       <PodArea machine={name} box={parts.podArea} isGhost={tone === 'off'} />
       {outage && (
-        <OutageBadge outage={outage} style={{ inset: parts.form === 'row' ? '4px 8px auto 136px' : 'auto 0 -8px' }} />
+        <OutageBadge
+          outage={outage}
+          style={{ inset: parts.form === 'row' && !isClosed ? '4px 8px auto 136px' : 'auto 0 -8px' }}
+        />
       )}
       <LazyBoundary>
         {layout.showsSystem && isManagerSelected && manager && <ControllerList machine={name} box={manager} />}

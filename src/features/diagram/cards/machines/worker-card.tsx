@@ -11,6 +11,7 @@ import { PodArea } from '../pods/pod-area.tsx'
 import { useSelectable } from '../use-selectable.ts'
 import { CapacityGauge } from './capacity-gauge.tsx'
 import { type BadgePlacement, OutageBadge } from './outage-badge.tsx'
+import { useIsActing } from './use-is-acting.ts'
 import { useMachineState } from './use-machine-state.ts'
 import './worker-card.css'
 
@@ -20,8 +21,10 @@ export function WorkerCard({ placed: { name, parts } }: { readonly placed: Place
   const { layout, detail, minFont } = useCard()
   const { tone, status, isCordoned, outage } = useMachineState(name)
   const selectable = useSelectable({ type: 'machine', name })
+  const isActing = useIsActing(name, parts)
   const className = classNames(
     'ship',
+    isActing && 'is-acting',
     `is-${tone}`,
     (selectable['data-selected'] || selectable['data-spotlit']) && 'is-highlighted',
   )
@@ -33,8 +36,11 @@ export function WorkerCard({ placed: { name, parts } }: { readonly placed: Place
   }
   const { nameplate, cards, podArea, width } = parts
   const kubelet = cards['kubelet']
+  const deckY = (nameplate?.y ?? 0) - 2
+  const fullBridge =
+    parts.closedBox ?? (kubelet && rect(kubelet.x - 4, kubelet.y - 3, kubelet.width + 8, deckY - kubelet.y + 3))
 
-  if (detail === 'overview' || !nameplate || !kubelet) {
+  if (detail === 'overview' || !nameplate || !fullBridge) {
     const { hull, bridge } = overviewShape(parts)
     const fontSize = Math.max(minFont, Math.min(hull.height * 0.55, width / 7))
     return (
@@ -49,18 +55,13 @@ export function WorkerCard({ placed: { name, parts } }: { readonly placed: Place
     )
   }
 
-  const deckY = nameplate.y - 2
   const isTall = nameplate.height >= 32
   const isWide = isTall && width >= 200
-  const isArchitecture = layout.view === 'architecture'
+  const hasGauges = layout.objects !== undefined
   const isPlain = status === text.ready && !outage
   return (
     <div className={className}>
-      <Ship
-        size={parts}
-        bridge={rect(kubelet.x - 4, kubelet.y - 3, kubelet.width + 8, deckY - kubelet.y + 3)}
-        isCordoned={isCordoned}
-      />
+      <Ship size={parts} bridge={fullBridge} hasWindows={parts.closedBox !== undefined} isCordoned={isCordoned} />
       {Object.entries(cards).map(([component, box]) => (
         <ComponentCard key={component} machine={name} name={component} box={box} />
       ))}
@@ -70,17 +71,17 @@ export function WorkerCard({ placed: { name, parts } }: { readonly placed: Place
         {...button}
         style={{
           ...boxStyle(nameplate),
-          ...((!isPlain || isArchitecture || detail !== 'full') && { width: width - 26 }),
+          ...((!isPlain || !hasGauges || detail !== 'full') && { width: width - 26 }),
         }}
       >
         <strong>{name}</strong>
         {!outage && (isTall || width >= 150) && (
           <span className="card-note" style={{ flexBasis: isTall ? '100%' : 0 }}>
-            {isArchitecture && isPlain && width >= 190 ? text.workerNode : status}
+            {!hasGauges && isPlain && width >= 190 ? text.workerNode : status}
           </span>
         )}
       </button>
-      {isWide && isPlain && !isArchitecture && (
+      {isWide && isPlain && hasGauges && (
         <div className="ship-gauges card-note" style={{ top: deckY + 6 }}>
           <CapacityGauge machine={name} resource="cpu" />
           <CapacityGauge machine={name} resource="memory" />
@@ -107,10 +108,12 @@ function Ship({
   size,
   bridge,
   isCordoned,
+  hasWindows,
 }: {
   readonly size: Size
   readonly bridge: Rect
   readonly isCordoned: boolean
+  readonly hasWindows?: boolean
 }) {
   const { width, height } = size
   const deckY = bridge.y + bridge.height
@@ -120,6 +123,13 @@ function Ship({
   return (
     <svg className="ship-drawing" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
       <rect className="ship-bridge" {...bridge} />
+      {hasWindows && (
+        <path
+          className="ship-windows"
+          d={`M${bridge.x + 8} ${bridge.y + 12}h${bridge.width - 16}`}
+          pathLength={bridge.width > 70 ? 19 : 11}
+        />
+      )}
       <path className="ship-roof" d={`M${bridge.x - 1} ${bridge.y}l4 -5h${bridge.width - 6}l4 5z`} />
       <circle className="ship-lamp" cx={right(bridge) - 10} cy={bridge.y - 6} r="3.5" />
       <path className="ship-hull" d={hullPath(size, deckY)} />

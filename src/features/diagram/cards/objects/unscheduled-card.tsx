@@ -1,6 +1,7 @@
 import { useText } from '../../../../i18n/text.ts'
 import { useCluster } from '../../../../state/cluster/cluster-store.ts'
 import { boxStyle, type Rect } from '../../layout/geometry.ts'
+import { useCard } from '../card-frame.tsx'
 import { PodArea } from '../pods/pod-area.tsx'
 import './objects.css'
 
@@ -8,6 +9,8 @@ import './objects.css'
 export function UnscheduledCard({ podArea }: { readonly podArea: Rect }) {
   const text = useText('diagram')
   const isEmpty = useCluster((cluster) => (cluster.holds.get('')?.length ?? 0) === 0)
+  const { layout } = useCard()
+  if (isEmpty && !layout.objects) return null
   return (
     <>
       <div className="object-panel is-unscheduled">

@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { isDrawn } from '../../../../../lesson/parts.ts'
 import { useText } from '../../../../i18n/text.ts'
 import {
   currentCluster,
@@ -37,7 +38,7 @@ export function WorkloadList({ card }: { readonly card: NonNullable<Layout['obje
   return (
     <>
       <PanelFrame title={text.title} panel={panel} />
-      {panel.rows.length === 0 && (
+      {panel.rows.length === 0 && isDrawn(card.drawnParts, 'ReplicaSet') && (
         <p
           className="object-hint card-note"
           style={{ left: panelPadding, top: titleHeight, width: panel.box.width - 2 * panelPadding }}
@@ -114,7 +115,12 @@ function OwnedPods({ uid, box }: ObjectRow) {
   const all = useObjectsOf('pods')
   // Adopting or releasing a pod changes the owner's status, but not the list of pods.
   const owner = useObject(uid)
-  const pods = useMemo(() => all.filter((pod) => currentCluster().objects.get(pod)?.owner === owner?.uid), [all, owner])
+  const pods = useMemo(() => {
+    const { objects } = currentCluster()
+    const ownerOf = (child: string): string => objects.get(child)?.owner ?? ''
+    // A Deployment has this row when its ReplicaSets are closed.
+    return all.filter((pod) => ownerOf(owner?.kind === 'Deployment' ? ownerOf(pod) : pod) === owner?.uid)
+  }, [all, owner])
   const color = useOwnerColor(uid)
   const capacity = Math.floor((box.width - 34) / markStep)
   const shown = pods.length <= capacity ? pods : pods.slice(0, capacity - 2)

@@ -1,7 +1,9 @@
 // Places every machine that is not a worker: control planes side by side, external machines to their left or above them.
+import type { Parts } from '../../../../../lesson/parts.ts'
 import type { MachineRole } from '../../../../../workers/contract/topology.ts'
 import { center, type Point, type Rect, right } from '../geometry.ts'
 import type { Machine, MachineParts } from '../model.ts'
+import { closeControlPlane } from './closed-parts.ts'
 import { controlPlaneParts, externalParts } from './machine-parts.ts'
 
 /** Without `busY`, the machine uses the bus above the first row of workers. */
@@ -17,6 +19,7 @@ export function controlPlaneTier(
   area: Omit<Rect, 'height'>,
   isNarrow: boolean,
   spacing: number,
+  drawnParts: Parts,
 ): Tier {
   const withRole = (role: MachineRole): readonly Machine[] => machines.filter((machine) => machine.role === role)
   const [planes, members, externals] = [withRole('control-plane'), withRole('etcd'), externalRoles.flatMap(withRole)]
@@ -41,24 +44,34 @@ export function controlPlaneTier(
   addRow(members, spacing >= 0.5 ? 53 : 39)
 
   const step = (width + gap) / Math.max(1, planes.length)
-  const parts = controlPlaneParts(step - gap, {
+  const full = controlPlaneParts(step - gap, {
     hasEtcd: members.length === 0,
     hasCloud: withRole('cloud').length > 0,
     spacing,
   })
+  const parts = closeControlPlane(full, drawnParts, spacing)
+  // A single closed box is centered above the workers, and the machines at its side follow it.
+  const inset = planes.length === 1 ? Math.max(0, area.x + (area.width - parts.width) / 2 - x) : 0
+  const sideInset = Math.max(0, inset - 70)
   for (const [index, machine] of planes.entries())
-    slots.push({ ...machine, x: x + index * step, y, parts, gutterX: x + index * step - gap / 2 })
+    slots.push({ ...machine, x: x + inset + index * step, y, parts, gutterX: x + sideInset + index * step - gap / 2 })
   const bottom = y + parts.height
   if (!hasSide) return { slots, bottom }
 
   const sideStep = Math.min(72, (bottom - area.y + 6) / externals.length)
-  const hubY = y + center(parts.cards['kube-apiserver'] ?? parts.podArea).y
+  const hubY = y + center(parts.cards['kube-apiserver'] ?? parts.closedBox ?? parts.podArea).y
   for (const [index, machine] of externals.entries()) {
     const height = Math.min(sideStep - 6, machine.role === 'visitors' ? 42 : 59)
     const own = externalParts(machine.role, { width: sideWidth, height })
     const isApiClient = machine.role === 'laptop' || machine.role === 'load-balancer'
     const top = externals.length === 1 ? hubY - center(own.podArea).y : area.y + (index + 1) * sideStep - 6 - height
-    slots.push({ ...machine, x: area.x, y: top, parts: own, gutterX: x - (isApiClient ? gap / 2 : 13) })
+    slots.push({
+      ...machine,
+      x: area.x + sideInset,
+      y: top,
+      parts: own,
+      gutterX: x + sideInset - (isApiClient ? gap / 2 : 13),
+    })
   }
   return { slots, bottom }
 }

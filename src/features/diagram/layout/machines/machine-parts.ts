@@ -1,10 +1,10 @@
 // The inside of each kind of machine card, for the size that the card is given.
+import { nodeComponents } from '../../../../../lesson/parts.ts'
 import type { MachineRole } from '../../../../../workers/contract/topology.ts'
 import { bottom, clamp, type Rect, rect, type Size } from '../geometry.ts'
 import type { MachineParts } from '../model.ts'
 import { textWidth } from '../text-width.ts'
 
-const nodeComponents = ['kubelet', 'containerd', 'kube-proxy']
 const externalComponents: Partial<Record<MachineRole, string>> = { laptop: 'kubectl', 'load-balancer': 'haproxy' }
 
 /** Space for the waves below a ship's hull. */
@@ -76,7 +76,7 @@ export function controlPlaneParts(width: number, { hasEtcd, hasCloud, spacing }:
 }
 
 /** Fills a row. Each card gets the width of its name; etcd, whose subtitle is longer than its name, gets more of the rest. */
-function spread(names: readonly string[], row: Rect, gap: number): Record<string, Rect> {
+export function spread(names: readonly string[], row: Rect, gap: number): Record<string, Rect> {
   const available = row.width - gap * (names.length - 1)
   const needed = (name: string): number => textWidth(name, 13) + 10
   const share = (name: string): number => (name === 'etcd' ? 2.4 : 1)

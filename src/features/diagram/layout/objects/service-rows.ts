@@ -1,4 +1,5 @@
 // Places the Gateways and Services on the objects card. Names are never shortened: chips wrap, and those that do not fit are counted.
+import { isDrawn } from '../../../../../lesson/parts.ts'
 import { gatewaysPlural } from '../../../../state/cluster/gateways.ts'
 import { bottom, type Rect, rect, right } from '../geometry.ts'
 import type { Layout, SceneSource } from '../model.ts'
@@ -27,6 +28,11 @@ export function serviceRows(
   focus: readonly string[] = [],
 ): ObjectPanel<ObjectRow> {
   const [cardWidth, cardHeight] = [card.width / card.scale, card.height / card.scale]
+  if (!isDrawn(card.drawnParts, 'Service')) {
+    // An empty box just outside the card leaves all of it to the workloads.
+    const box = card.isBelow ? rect(cardWidth + 6, 0, 0, cardHeight) : rect(0, cardHeight + 6, cardWidth, 0)
+    return { box, rows: [], hiddenCount: 0 }
+  }
   const width = card.isBelow ? Math.round(cardWidth * 0.42) : cardWidth
   const maxHeight = Math.max(
     chipHeight,
@@ -34,7 +40,9 @@ export function serviceRows(
       titleHeight -
       panelPadding,
   )
-  const all = [gatewaysPlural, 'services'].flatMap((plural) => source.byPlural.get(plural) ?? [])
+  const all = [gatewaysPlural, 'services']
+    .flatMap((plural) => source.byPlural.get(plural) ?? [])
+    .filter((uid) => isDrawn(card.drawnParts, 'kube-system') || !isSystemObject(source.objects.get(uid)))
   const first = all.slice(0, maxChips)
   const own = first.filter((uid) => !isSystemObject(source.objects.get(uid)))
   const chips = (uids: readonly string[], isPacked: boolean): readonly ObjectRow[] =>

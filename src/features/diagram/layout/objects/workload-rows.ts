@@ -1,4 +1,5 @@
 // Places the ownership trees (Deployment → ReplicaSet → pods) on the objects card, in as much detail as fits.
+import { isDrawn } from '../../../../../lesson/parts.ts'
 import { bottom, rect } from '../geometry.ts'
 import type { Layout, SceneSource } from '../model.ts'
 import { isSystemObject } from '../pods/groups.ts'
@@ -37,6 +38,7 @@ export function workloadRows(
 ): ObjectPanel<WorkloadRow> {
   const services = serviceRows(card, source, focus).box
   const box = card.isBelow ? rect(0, 0, services.x - 6, services.height) : rect(0, 0, services.width, services.y - 6)
+  if (!hasWorkloads(card)) return { box, rows: [], hiddenCount: 0 }
   const wanted = new Set(
     focus.flatMap((uid) => [uid, source.objects.get(uid)?.owner ?? '', source.objects.get(uid)?.root ?? '']),
   )
@@ -62,7 +64,7 @@ export function workloadRows(
       y = ownY + gap
       if (type === 'pods' || density === 'collapsed') return
       const { kind } = source.objects.get(uid) ?? {}
-      if (depth === 0 && (kind === 'Deployment' || kind === 'CronJob'))
+      if (depth === 0 && ((kind === 'Deployment' && isDrawn(card.drawnParts, 'ReplicaSet')) || kind === 'CronJob'))
         for (const child of childrenOf(uid, density === 'two-owners' ? 2 : maxChildren))
           add(child, 'owner', 1, density, ownY)
       else if (density === 'full' || density === 'compact') add(uid, 'pods', depth + 1, density, ownY)
@@ -104,6 +106,10 @@ export function workloadRows(
         collapsed,
       )
     : panelOf(shown, stack(shown, 'two-owners', 'collapsed').filter(fits))
+}
+
+export function hasWorkloads({ drawnParts }: NonNullable<Layout['objects']>): boolean {
+  return isDrawn(drawnParts, 'Deployment') || isDrawn(drawnParts, 'ReplicaSet')
 }
 
 /** System workloads and old ReplicaSets that are scaled to zero are left out, unless they are in `focus`. */

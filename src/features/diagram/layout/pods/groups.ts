@@ -1,4 +1,5 @@
 // Groups pods by namespace or top-level owner. Results are cached per list of slots.
+import { isDrawn } from '../../../../../lesson/parts.ts'
 import type { ObjectView, ServiceView } from '../../../../../workers/contract/views.ts'
 import type { ReadonlyMirror } from '../../../../state/cluster/cluster-store.ts'
 import { isSystemNamespace } from '../../../../state/cluster/namespaces.ts'
@@ -44,8 +45,14 @@ export function isSystemObject(
 const known = new WeakMap<readonly string[], { readonly grouping: Grouping; readonly podList: PodList }>()
 
 /** A machine's pods in drawing order: by slot, or by group. Sections always include the system pods. */
-export function podListOf(source: GroupSource, { grouping, showsSystem }: PodMode, slots: readonly string[]): PodList {
+export function podListOf(
+  source: GroupSource,
+  { grouping, showsSystem, drawnParts }: PodMode,
+  slots: readonly string[],
+): PodList {
   if (!isSectioned(grouping) && showsSystem) return { uids: slots, groups: [] }
+  if (!isSectioned(grouping) && !isDrawn(drawnParts, 'kube-system'))
+    return { uids: slots.filter((uid) => !isSystemObject(source.objects.get(uid))), groups: [] }
   const cached = known.get(slots)
   if (cached?.grouping === grouping) return cached.podList
   const podList = isSectioned(grouping) ? sorted(source, grouping, slots) : withMutedSystem(source, slots)

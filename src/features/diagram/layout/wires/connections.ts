@@ -1,8 +1,10 @@
 // The permanent connections between components. Each points from the client to the server, except between etcd members.
+
 import type { MachineRole } from '../../../../../workers/contract/topology.ts'
+import { componentEnd } from '../machines/closed-parts.ts'
 import type { End, Layout, PlacedMachine } from '../model.ts'
 import type { WirePath } from './wire-path.ts'
-import { pathBetween } from './wires.ts'
+import { isInternal, pathBetween } from './wires.ts'
 
 export type Connection = { readonly id: string; readonly from: End; readonly to: End; readonly path: WirePath }
 
@@ -12,8 +14,9 @@ const localClients = ['kube-scheduler', 'kube-controller-manager', 'cloud-contro
 export function connectionsOf(layout: Layout, machines: readonly PlacedMachine[]): readonly Connection[] {
   const others = [...layout.machines.values()].filter(({ role }) => role !== 'worker')
   const on = (machine: PlacedMachine, name: string): readonly End[] => {
-    const box = machine.cards[name]
-    return box ? [{ machine, name, box }] : []
+    const end = componentEnd(machine, name)
+    // One wire to the API and one to the registry stand for all of a closed box's.
+    return end && (!end.isClosed || /^(kube-apiserver|kubelet|containerd)$/.test(name)) ? [end] : []
   }
   const all = (role: MachineRole, name: string): readonly End[] =>
     others.flatMap((machine) => (machine.role === role ? on(machine, name) : []))
@@ -24,7 +27,9 @@ export function connectionsOf(layout: Layout, machines: readonly PlacedMachine[]
     const laterMembers = members.slice(members.findIndex((member) => member.machine === machine) + 1)
     const connect = (name: string, servers: readonly End[]): readonly Connection[] =>
       on(machine, name).flatMap((from) =>
-        servers.map((to) => ({ id: `${componentId(from)} ${componentId(to)}`, from, to, path: pathBetween(from, to) })),
+        servers
+          .filter((to) => !isInternal(from, to))
+          .map((to) => ({ id: `${componentId(from)} ${componentId(to)}`, from, to, path: pathBetween(from, to) })),
       )
     switch (machine.role) {
       case 'laptop':

@@ -6,6 +6,11 @@ import { toWirePath, type WirePath } from './wire-path.ts'
 /** Image pulls and application traffic run this far below the API traffic on a bus. */
 const dataLane = 6
 
+/** What a closed component does within its machine is not drawn. */
+export function isInternal(from: End, to: End): boolean {
+  return from.machine === to.machine && Boolean(from.isClosed || to.isClosed)
+}
+
 /** The route is the same in both directions. */
 export function pathBetween(from: End, to: End): WirePath {
   const isDownward = from.box.y === to.box.y ? from.box.x < to.box.x : from.box.y < to.box.y
@@ -56,13 +61,14 @@ function isApiEndpoint({ name }: End): boolean {
 }
 
 /** From the edge of a card to the point from which the wire runs vertically to the bus. */
-function exit({ machine, name, box }: End, other: End): readonly Point[] {
+function exit({ machine, name, box, isClosed }: End, other: End): readonly Point[] {
   const { gutterX, role, parts, cards, scale } = machine
   const middle = center(box)
   if (gutterX === undefined) return [{ x: middle.x, y: bottom(box) }]
   if (role === 'worker' && (!(name in cards) || (name === 'kubelet' && parts.form === 'row')))
     return [{ x: middle.x, y: box.y }]
   if (role === 'control-plane') {
+    if (isClosed && other.machine.gutterX === undefined) return [{ x: middle.x, y: box.y }]
     if (name === 'kube-apiserver' && parts.form === 'row' && other.machine.role === 'worker')
       return [{ x: Math.min(center(machine).x, right(box) - 6 * scale), y: bottom(box) }]
     if (Object.values(cards).some((card) => card.y === box.y && card.x < box.x)) {

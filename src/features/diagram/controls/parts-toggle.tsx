@@ -1,0 +1,16 @@
+import type { ReactNode } from 'react'
+import { useText } from '../../../i18n/text.ts'
+import { showEverything, usePartChoice } from '../../../state/views/drawn-parts.ts'
+
+/** Opens the parts that a lesson or a figure has left closed. */
+export function PartsToggle(): ReactNode {
+  const text = useText('diagram')
+  const { listed, showsEverything } = usePartChoice()
+  if (!listed) return null
+  return (
+    <label className="parts-toggle">
+      <input type="checkbox" checked={showsEverything} onChange={({ target }) => showEverything(target.checked)} />
+      {text.showEverything}
+    </label>
+  )
+}

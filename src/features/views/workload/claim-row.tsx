@@ -1,0 +1,30 @@
+import { HardDrive } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { ObjectName } from '../../../../workers/contract/view-models/object-name.ts'
+import { kitText } from '../../../i18n/bundled/views/kit.ts'
+import { useText } from '../../../i18n/text.ts'
+import { useTarget } from '../kit/use-target.ts'
+
+const maxClaims = 4
+
+/** A StatefulSet's claims, below its pods. */
+export function ClaimRow({ claims }: { readonly claims: readonly ObjectName[] }): ReactNode {
+  const { more } = useText(kitText)
+  return (
+    <div className="workload-claims">
+      {claims.slice(0, maxClaims).map((claim) => (
+        <Claim key={claim.uid} {...claim} />
+      ))}
+      {claims.length > maxClaims && <span className="view-note">{more(claims.length - maxClaims)}</span>}
+    </div>
+  )
+}
+
+function Claim({ uid, kind, name }: ObjectName): ReactNode {
+  return (
+    <button type="button" data-tooltip={`${kind} ${name}`} {...useTarget({ type: 'object', uid })}>
+      <HardDrive role="img" aria-label={kind} />
+      <span>{name}</span>
+    </button>
+  )
+}
