@@ -34,6 +34,10 @@ test('a lesson has room for its diagram and terminal, and an editor leaves the i
   await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
   expect((await diagram(page).boundingBox())?.height).toBeGreaterThanOrEqual(360)
   await expect.poll(() => page.locator('.xterm-rows > div').count()).toBeGreaterThanOrEqual(11)
+  const components = diagram(page).locator('.component-name')
+  await expect(components).toHaveText(['kubectl'])
+  await page.getByRole('checkbox', { name: 'Show everything' }).check()
+  await expect(components.filter({ hasText: 'kubelet' })).toHaveCount(3)
 
   await page.setViewportSize({ width: 390, height: 750 })
   await expect(page.getByRole('heading', { name: 'Wheelhouse' })).toBeInViewport()

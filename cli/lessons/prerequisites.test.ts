@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { mainPath } from '../../lesson/catalog.ts'
+import { allParts, isDrawn } from '../../lesson/parts.ts'
 import { readLesson } from '../../lesson/read-lesson.ts'
 import type { Lesson } from '../../workers/contract/lesson.ts'
 import { estimateMinutes } from './estimate-minutes.ts'
@@ -78,6 +79,17 @@ describe('the built-in course', () => {
 
   it('needs no term or field before the lesson that introduces it', () => {
     expect(prerequisiteFaults([...path, ...optional])).toEqual([])
+  })
+
+  it.each(allParts)('draws %s from the lesson that introduces it on', (part) => {
+    const terms: Record<string, string> = {
+      'kube-apiserver': 'API server',
+      'kube-scheduler': 'scheduler',
+      'kube-controller-manager': 'controller manager',
+    }
+    const first = path.findIndex(({ introduces }) => introduces?.includes(terms[part] ?? part))
+    const drawing = path.filter(({ pages }) => pages.some(({ parts }) => isDrawn(parts, part)))
+    expect(drawing.map(({ id }) => id)).toEqual(path.slice(first).map(({ id }) => id))
   })
 
   it('keeps history off the main path', () => {

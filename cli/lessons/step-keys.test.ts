@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { markedLines } from '../../lesson/editor-file.ts'
 import { branchPoint } from '../../lesson/engine/learner-inputs.ts'
 import { isTeaching } from '../../lesson/lesson-kind.ts'
+import { mainPane } from '../../lesson/main-pane.ts'
 import { splitAtPrediction } from '../../lesson/quiz.ts'
 import { readLesson } from '../../lesson/read-lesson.ts'
 import { testLesson } from '../../workers/lessons/test-lesson.ts'
@@ -29,6 +30,23 @@ it.each([
 ])('a lesson with the step %j repeats its checks: %s', (step, expected) => {
   const lesson = read([step])
   expect([lesson.repeatsChecks, isTeaching(lesson)]).toEqual([expected, expected])
+})
+
+it.each([
+  [{}, 'view'],
+  [{ editor: { file: 'one/a.yaml' } }, 'view'],
+  [{ editor: { file: 'one/a.yaml', solution: 'one/a.yaml' } }, 'editor'],
+  [{ view: 'app', pane: 'problems' }, 'problems'],
+])('the main pane of %j is the %s', (step, pane) => {
+  expect(read([step]).pages.map(mainPane)).toEqual([pane])
+})
+
+it.each([
+  [{ pane: 'editor' }, 'pane needs the key editor'],
+  [{ pane: 'problems', view: 'apply:deployment/a' }, 'pane needs the view app'],
+  [{ parts: ['kublet'] }, /parts\[0\].*kubelet/],
+])('rejects the layout %j', (step, message) => {
+  expect(() => read([step])).toThrow(message)
 })
 
 it('reads a prediction, traffic and a file', () => {

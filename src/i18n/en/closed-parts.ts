@@ -6,7 +6,9 @@ import { object } from './step-phrases.ts'
 /** The sentences that `renamePart` would make false or clumsy. */
 export const withoutParts = {
   'kube-scheduler': { schedule: (v: Values) => `The control plane picks ${v['node']} for the pod.` },
-  etcd: { store: (v: Values) => `The control plane stores ${object(v)}. So far, only its record has changed.` },
+  etcd: {
+    store: (v: Values) => `The control plane records what you want for ${object(v)}. Nothing has acted on it yet.`,
+  },
   kubelet: { kubelet: (v: Values) => `${v['node']} learns of the pod and begins to set it up.` },
   containerd: {
     'image-present': (v: Values) => `${v['node']} already has the image ${v['image']}, and downloads nothing.`,

@@ -3,7 +3,7 @@ import type { Captions } from '../../../workers/contract/lesson.ts'
 import type { WalkthroughStepKey } from '../../../workers/contract/walkthrough.ts'
 import { steps as en } from '../../i18n/en/steps.ts'
 import { steps as ko } from '../../i18n/ko/steps.ts'
-import { stepSentence } from './omitted-topics.ts'
+import { isMerged, stepSentence, stepTitle } from './omitted-topics.ts'
 
 const captions: Captions = { isShown: true, omitted: ['probes', 'replicasets', 'taints'] }
 const values = { ownerKind: 'ReplicaSet', message: '1 node(s) had untolerated taint(s)' }
@@ -29,4 +29,25 @@ it.each(keys)('words the step %s without an omitted topic, in both languages', (
     expect(stepSentence({ key, values }, text, undefined)).toMatch(terms)
     expect(stepSentence({ key, values }, text, captions)).not.toMatch(terms)
   }
+})
+
+it.each([en, ko])('names a closed component only where its own state is the subject (%#)', (text) => {
+  const names =
+    /API server|API 서버|etcd|scheduler|스케줄러|kubelet|containerd|kube-proxy|(Deployment|ReplicaSet|EndpointSlice) controller|(디플로이먼트|레플리카셋) 컨트롤러/
+  const naming = (Object.keys(text.sentences) as WalkthroughStepKey[])
+    .map((key) => ({ key, values: { ...values, node: 'worker-1' } }))
+    .filter((step) => !isMerged(step, []) && !/^(node-(kubelet-down|unready|restored)|machine)$/.test(step.key))
+    .flatMap((step) => [stepSentence(step, text, undefined, []), stepTitle(step, text, [])])
+    .filter((sentence) => names.test(sentence))
+  expect(naming).toEqual([])
+})
+
+it.each([
+  [en, [], 'worker-2 starts the container etcd.'],
+  [en, ['kubelet'], 'The kubelet on worker-2 starts the container etcd.'],
+  [ko, [], 'worker-2가 etcd 컨테이너를 시작합니다.'],
+] as const)('lets the node act for its closed parts, and keeps the user’s names (%#)', (text, parts, sentence) => {
+  expect(stepSentence({ key: 'start', values: { node: 'worker-2', container: 'etcd' } }, text, undefined, parts)).toBe(
+    sentence,
+  )
 })

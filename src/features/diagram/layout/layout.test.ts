@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest'
+import { allParts } from '../../../../lesson/parts.ts'
 import type { MachineRole } from '../../../../workers/contract/topology.ts'
 import { fitted } from '../viewport/framing.ts'
 import { overlaps, type Rect, rect } from './geometry.ts'
 import { layOut } from './layout.ts'
 import { podGrid, slotBox } from './pods/pod-grid.ts'
 import { panes } from './testing/panes.ts'
+import { connectionsOf } from './wires/connections.ts'
 
 const machine = (name: string, role: MachineRole) => ({ name, role })
 const cluster = (workers: number) => [
@@ -159,3 +161,19 @@ test.each([
     expect(podGrid(worker.podArea, 2).detail).toMatch(/^words?$/)
   }
 })
+
+test.each(['wide', 'narrow'] as const)(
+  'closed parts have no card, and their machines stay connected (%s)',
+  (variant) => {
+    for (const drawnParts of [[], ...allParts.map((part) => [part])]) {
+      const layout = layOut(cluster(2), panes[variant], { drawnParts })
+      const machines = [...layout.machines.values()]
+      const components = drawnParts.filter((part) => !/^[A-Z]|kube-system/.test(part))
+      expect(new Set(machines.flatMap(({ cards }) => Object.keys(cards)))).toEqual(new Set(['kubectl', ...components]))
+      const boxes = [...machines, layout.unscheduled, layout.objects].filter((box) => box !== undefined)
+      expect(boxes.filter((a) => boxes.some((b) => a !== b && overlaps(a, b)))).toEqual([])
+      const toPlane = connectionsOf(layout, machines).filter(({ to }) => to.machine.role === 'control-plane')
+      expect(new Set(toPlane.map(({ from }) => from.machine.name))).toEqual(new Set(['laptop', 'worker-1', 'worker-2']))
+    }
+  },
+)

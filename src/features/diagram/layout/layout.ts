@@ -136,7 +136,8 @@ function plan(
   const tier = controlPlaneTier(others, { x: margin, y: margin, width: mainWidth }, isNarrow, spacing, drawnParts)
   const top = tier.bottom + 6 + 10 * spacing + (hasZones ? zoneHeader : 0)
   // Closed parts leave room for the strip of unscheduled pods.
-  const forStrip = drawnParts && height - top >= 170 && (hasObjects || !hasFreeCorner(tier, width)) ? 36 : 0
+  const forStrip =
+    drawnParts && (spacing > 0 || height - top >= 176) && (hasObjects || !hasFreeCorner(tier, width)) ? 36 : 0
   const reserved = hasColumn ? 0 : hasObjects && height >= 540 ? 170 : forStrip
   const workerArea = rect(
     margin - gutterWidth / 2,

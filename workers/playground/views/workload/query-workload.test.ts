@@ -63,6 +63,19 @@ it('keeps a place for each ordinal of a StatefulSet and each node of a DaemonSet
   ])
 })
 
+it('lists the claims of a StatefulSet, also after their pods are gone', async () => {
+  const labels = { app: 'carts' }
+  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+  const spec = {
+    selector: { matchLabels: labels },
+    template: { metadata: { labels }, spec: { containers: [{ name: 'db', image: 'nginx' }] } },
+    volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
+  }
+  const manifest = JSON.stringify({ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'carts' }, spec })
+  await run.sh(`echo '${manifest}' | kubectl create -f -; sleep 1; kubectl scale sts carts --replicas=0; sleep 35`)
+  expect((await model('carts')).groups).toMatchObject([{ slots: [], claims: [{ name: 'data-carts-0' }] }])
+})
+
 it('groups the pods of a CronJob by Job, and has no model for a deleted workload', async () => {
   await run.sh(`kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true; sleep 135`)
   const { groups, schedule } = await model('tick')
