@@ -115,15 +115,15 @@ describe('docker build', () => {
   it.each([
     [
       ['FROM python', 'RUN pip install gunicorn && echo rest > /a', 'CMD cat /a; gunicorn'],
-      'pip is not simulated',
+      'pip is not supported',
       /^rest\ngunicorn is not simulated/,
     ],
     [
       ['FROM debian', 'RUN apt-get update && apt-get install -y gcc jq', 'CMD jq -n 1+1'],
-      'the package gcc is not simulated',
+      'the package gcc is not supported',
       /^2$/,
     ],
-    [['FROM alpine', 'RUN apk add gcc jq', 'CMD jq -n 1+1'], 'the package gcc is not simulated', /^2$/],
+    [['FROM alpine', 'RUN apk add gcc jq', 'CMD jq -n 1+1'], 'the package gcc is not supported', /^2$/],
     [
       [
         'FROM golang AS a',

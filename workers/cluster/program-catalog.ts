@@ -78,6 +78,8 @@ const programs: Readonly<Record<string, Program>> = {
   kubelet: daemon('kubelet', kubelet, ({ disk }) => `Kubernetes ${releaseOf(disk, 'kubelet')}`),
   [`${oldEtcdDirectory}/etcd`]: etcdOf(oldEtcd),
   [`${oldEtcdDirectory}/etcdctl`]: etcdctlOf(oldEtcd),
+  apache2: lazy(async () => (await import('../images/server-packages.ts')).apache2),
+  nginx: lazy(async () => (await import('../images/server-packages.ts')).packagedNginx),
   helm: lazy(async () => (await import('../clients/helm/main.ts')).helm),
   kind: lazy(async () => (await import('../clients/kind/main.ts')).kind),
   'lesson-grade': lazy(async () => (await import('../clients/lesson-grade/main.ts')).grade),

@@ -4,14 +4,19 @@ import type { Host, Protocol, Server } from '../simulation/host.ts'
 /** `beforeExit` runs on SIGTERM, before the socket is removed. */
 export function serveSocket<P extends Protocol>(
   host: Host,
-  { protocol, path, gid = 0 }: { readonly protocol: P['name']; readonly path: string; readonly gid?: number },
+  {
+    protocol,
+    path,
+    uid = 0,
+    gid = 0,
+  }: { readonly protocol: P['name']; readonly path: string; readonly uid?: number | undefined; readonly gid?: number },
   server: Server<P>,
   beforeExit: (exit: () => void) => void = (exit) => exit(),
 ): void {
   const { disk, fs } = host
   host.network.listen<P>(protocol, `unix:${path}`, server)
   disk.write(path, '')
-  Object.assign(fs.tryLocate(path)?.inode ?? {}, { mode: 0o660, gid })
+  Object.assign(fs.tryLocate(path)?.inode ?? {}, { mode: 0o660, uid, gid })
   host.onTerminate(() =>
     beforeExit(() => {
       disk.remove(path)

@@ -129,13 +129,28 @@ export type PortBinding = {
   readonly protocol: 'tcp' | 'udp'
 }
 
+export type NamedNetwork = { readonly name: string; readonly id: string; readonly subnet: string }
+
+export function isPredefinedNetwork(name: string): boolean {
+  return name === 'bridge' || !hasBridge(name)
+}
+
+export function hasBridge(network: string): boolean {
+  return !/^(host$|none$|container:)/.test(network)
+}
+
 /** A container that belongs to no pod. */
 export type ContainerSpec = {
   readonly id: string
   readonly name: string
   readonly config: ContainerConfig
   readonly hostname: string
-  readonly network: 'bridge' | 'host' | 'none'
+  /** `bridge`, `host`, `none` or the name of a user-defined network. */
+  readonly network: string
+  /** More names on a user-defined network. */
+  readonly aliases?: readonly string[]
+  /** Containers to list in /etc/hosts, as `NAME[:ALIAS]`. */
+  readonly links?: readonly string[]
   readonly ports: readonly PortBinding[]
   readonly restart: 'no' | 'always' | 'unless-stopped' | 'on-failure'
   /** For `on-failure`; 0: no limit. */
@@ -144,7 +159,8 @@ export type ContainerSpec = {
 }
 
 export type ContainerInfo = Pick<ContainerSpec, 'id' | 'name' | 'config' | 'hostname' | 'ports' | 'restart'> & {
-  readonly network: ContainerSpec['network'] | `container:${string}`
+  /** As in the specification, or `container:ID`. */
+  readonly network: string
   readonly imageId: string
   /** The image's full name. */
   readonly image: string
@@ -187,6 +203,9 @@ export type ServerInfo = {
 export type ContainerdCall =
   | { readonly type: 'Server.Info' }
   | { readonly type: 'Namespaces.List' | 'Namespaces.Create' | 'Namespaces.Delete' }
+  | { readonly type: 'Networks.List' }
+  | { readonly type: 'Networks.Create'; readonly name: string; readonly networkId: string }
+  | { readonly type: 'Networks.Delete'; readonly name: string }
   | { readonly type: 'Images.List' }
   /** BuildKit keeps its base images apart from those that the client lists. */
   | {
@@ -225,6 +244,7 @@ export type ContainerdRequest = ContainerdCall & {
 export type ContainerdResponse =
   | { readonly type: 'Server.Info'; readonly info: ServerInfo }
   | { readonly type: 'Namespaces.List'; readonly names: readonly string[] }
+  | { readonly type: 'Networks.List'; readonly networks: readonly NamedNetwork[]; readonly defaultSubnet: string }
   | { readonly type: 'Images.List'; readonly images: readonly StoredImage[] }
   | { readonly type: 'Images.Pull'; readonly image: StoredImage; readonly isNew: boolean }
   | { readonly type: 'Containers.List'; readonly containers: readonly ContainerInfo[] }

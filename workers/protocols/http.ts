@@ -47,3 +47,6 @@ export type Udp = Omit<Tcp, 'name'> & { readonly name: 'udp' }
 
 /** An echo request to `IP:0`. The kernel replies. */
 export type Icmp = Omit<Tcp, 'name'> & { readonly name: 'icmp' }
+
+/** On a response that a stand-in made up: the name of its image. curl and wget turn it into a notice. */
+export const standInHeader = 'x-wheelhouse-stand-in'

@@ -284,7 +284,7 @@ export type RunningProgram = {
   readonly container: ContainerScope | undefined
   readonly fs: FileSystem
   readonly env: Host['env']
-  readonly options: Pick<StartOptions, 'args' | 'calledAs' | 'isTerminal' | 'stdout' | 'stderr'>
+  readonly options: Pick<StartOptions, 'args' | 'calledAs' | 'isTerminal' | 'showsNotices' | 'stdout' | 'stderr'>
   readonly machine: { readonly name: string }
 }
 
@@ -407,6 +407,8 @@ export type StartOptions = {
   readonly isTerminal?: boolean
   /** Whether standard output is a terminal; default: like standard input. */
   readonly isOutputTerminal?: boolean
+  /** Whether standard error goes to a person, who gets notices about the simulation; default: the parent's. */
+  readonly showsNotices?: boolean | undefined
   /**
    * Called when the program starts reading standard input. One that never reads consumes nothing from a shared input.
    */

@@ -5,10 +5,9 @@ import { deepEqual } from '../../apimachinery/deep-equal.ts'
 import { klogDate } from '../../apimachinery/log-dates.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { ConfigMap, Pod, Secret, Service } from '../../apis/core/types.ts'
-import type { EndpointSlice } from '../../apis/discovery/types.ts'
 import { ingressClasses, ingresses } from '../../apis/networking/resources.ts'
 import type { Ingress, IngressClass } from '../../apis/networking/types.ts'
-import { configMaps, endpointSlices, pods, secrets, services } from '../../apis/resources.ts'
+import { configMaps, pods, secrets, services } from '../../apis/resources.ts'
 import { EventRecorder } from '../../client-go/event-recorder.ts'
 import type { Informer } from '../../client-go/informer.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
@@ -29,12 +28,12 @@ import { ignoredAnnotations, ignoredOptions, type Options } from './annotations.
 import { passwordsIn } from './certificates.ts'
 import { Nginx } from './nginx.ts'
 import { ignoredPaths, serversOf } from './routes.ts'
+import { readsEndpoints, type ServiceEndpoints, watchEndpointSlices, watchEndpoints } from './service-endpoints.ts'
 
 /** nginx is configured anew three times in ten seconds at most. */
 const syncIntervalMs = 10_000 / 3
 /** How long it stays after it was asked to stop, so that who still sends requests finds somebody. */
 const graceMs = 10_000
-const serviceIndex = 'service'
 
 export async function runController(host: Host): Promise<number> {
   const flags = addonFlags(host, {
@@ -53,7 +52,7 @@ export async function runController(host: Host): Promise<number> {
   const config = { ...inClusterConfig(host), userAgent: 'nginx-ingress-controller/v1.15.1', qps: 0 }
   const client = new RestClient(host, config)
   const pod = await client.get<KubeObject & Pod>(pods, podNamespace, podName)
-  const controller = new Controller(host, client, pod, flags)
+  const controller = new Controller(host, client, pod, flags, await readsEndpoints(client, pod))
   host.onTerminate(() => host.spawn(() => controller.stop()))
   await controller.run()
   return 0
@@ -71,7 +70,7 @@ class Controller {
   readonly #ingresses: Informer<KubeObject & Ingress>
   readonly #classes: Informer<KubeObject & IngressClass>
   readonly #services: Informer<KubeObject & Service>
-  readonly #slices: Informer<KubeObject & EndpointSlice>
+  readonly #endpoints: ServiceEndpoints
   readonly #secrets: Informer<KubeObject & Secret>
   readonly #configMaps: Informer<KubeObject & ConfigMap>
   readonly #informers: InformerFactory
@@ -80,7 +79,13 @@ class Controller {
   #isSyncDue = false
   #syncedMs = Number.NEGATIVE_INFINITY
 
-  constructor(host: Host, client: RestClient, pod: KubeObject & Pod, flags: Readonly<Record<string, string>>) {
+  constructor(
+    host: Host,
+    client: RestClient,
+    pod: KubeObject & Pod,
+    flags: Readonly<Record<string, string>>,
+    usesEndpoints: boolean,
+  ) {
     this.#host = host
     this.#client = client
     this.#pod = pod
@@ -104,10 +109,7 @@ class Controller {
     this.#ingresses = this.#informers.informer(ingresses)
     this.#classes = this.#informers.informer(ingressClasses)
     this.#services = this.#informers.informer(services)
-    const serviceOf = ({ metadata }: EndpointSlice) => [
-      `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`,
-    ]
-    this.#slices = this.#informers.informer(endpointSlices, { indexers: { [serviceIndex]: serviceOf } })
+    this.#endpoints = (usesEndpoints ? watchEndpoints : watchEndpointSlices)(this.#informers)
     this.#secrets = this.#informers.informer(secrets)
     this.#configMaps = this.#informers.informer(configMaps)
   }
@@ -129,7 +131,7 @@ class Controller {
     }
     this.#classes.addHandler(sync)
     this.#services.addHandler(sync)
-    this.#slices.addHandler(sync)
+    this.#endpoints.informer.addHandler(sync)
     this.#secrets.addHandler(sync)
     const heed = (map: KubeObject) => {
       if (nameOf(map) !== this.#flags['configmap']) return
@@ -244,7 +246,7 @@ class Controller {
       ]) {
         if (!backend) continue
         const key = `${backend.namespace}/${backend.service.name}`
-        const slices = this.#slices.byIndex(serviceIndex, key)
+        const slices = this.#endpoints.slicesOf(key)
         endpoints.set(keyOf(backend), endpointsOf(this.#services.get(key), backend.service.port, slices))
       }
     this.#nginx.configuration = {

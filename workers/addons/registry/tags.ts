@@ -3,7 +3,7 @@ import type { KnownImage } from '../../images/known-image.ts'
 
 /** Tags that people write to make a pull fail, and misspellings of `latest`. */
 const impossible =
-  /^(no-?such|non-?exist|(does-?not|doesnt|not)-?(exist|found)|invalid|wrong|bad(tag|$|-)|broken|typo|missing|unknown|sometag|lates$|latests$|lastest$|latst$|v?9{3,}(\.|$))/i
+  /^(no-?such|non-?exist|(does-?not|doesnt|not)-?(exist|found)|(not|non)[-_.]?(an?[-_.]?)?(tag|version|real|valid|there|here|available|image|release)|does[_.]not|no[-_.]?(such|tag|version|exist)|nope$|bogus|invalid|wrong|bad(tag|$|-)|broken|typo|missing|unknown|sometag|lates$|latests$|lastest$|latst$|v?9{3,}(\.|$))/i
 /** What may follow a version after a dash. */
 const qualifier =
   /^(alpine[\d.]*|slim|perl|otel|oracle(linux\d+)?|debian|trixie|bookworm|bullseye|buster|stretch|noble|jammy|focal|bionic|musl|glibc|uclibc|(rc|beta|alpha)[\d.]*|\d+)$/

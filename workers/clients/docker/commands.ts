@@ -1,11 +1,14 @@
 // The subcommands that docker, nerdctl and podman share.
+
 import type { Command as CobraCommand } from '../../lib/cobra/command.ts'
 import { type Entry, fromTable } from '../../lib/cobra/command-table.ts'
+import { composeHint } from '../../os/admin/missing-command.ts'
 import type { Client, Command, Commands } from './client.ts'
 import { imageCommands } from './images.ts'
 import { build, commit, exportContainer, history } from './layers.ts'
 import { lifecycleCommands } from './lifecycle.ts'
-import { pruneBuildCache, pruneImages } from './prune.ts'
+import { networkCommands } from './networks.ts'
+import { pruneBuildCache, pruneContainers, pruneImages } from './prune.ts'
 import { registryCommands } from './registry.ts'
 import { inspect, reportCommands } from './reports.ts'
 
@@ -35,11 +38,25 @@ export const sharedCommands: Commands = {
   history,
   inspect: inspect(),
   container: {
-    commands: { ...containerCommands, ...otherReports, 'ls|list|ps': ps, inspect: inspect('container') } as Commands,
+    commands: {
+      ...containerCommands,
+      ...otherReports,
+      'ls|list|ps': ps,
+      prune: pruneContainers,
+      inspect: inspect('container'),
+    } as Commands,
   },
+  network: { commands: networkCommands },
   image: { commands: imageGroup },
   'builder|buildx': { commands: { build, prune: pruneBuildCache } },
 }
+
+/** What to do in place of a command that is not simulated. */
+export const alternatives: ReadonlyMap<string, string> = new Map([
+  ['compose', composeHint],
+  ['search', 'The registry has no index. Pull an image by its name.'],
+  ['connect', 'A container has one network. Choose it with "run --network".'],
+])
 
 /** The commands with the flags that the named client has. */
 export function commandTree(name: Client['name'], root: Entry<Client>): CobraCommand<Client> {

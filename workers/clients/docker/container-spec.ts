@@ -1,9 +1,11 @@
 // Turns the flags of `run` and `create` into a container specification. Like cli/command/container/opts.go.
+
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
 import { absolutePath } from '../../os/fs/path.ts'
 import { configLines } from '../../os/kernel/config-files.ts'
 import type { ContainerSpec, PortBinding, StoredImage } from '../../protocols/containerd.ts'
+import { hasBridge, isPredefinedNetwork } from '../../protocols/containerd.ts'
 import type { Mount } from '../../protocols/cri.ts'
 import type { FlagLists } from '../../runtime-client/command-line.ts'
 import { ClientError } from '../../runtime-client/connection.ts'
@@ -13,9 +15,9 @@ import { type Client, shortId } from './client.ts'
 export const specFlags: Required<FlagLists> = {
   flags: `cap-add:array cap-drop:array cpus:float entrypoint e|env:array env-file:array h|hostname i|interactive:bool l|label:array
     m|memory name network net pid privileged:bool p|publish:array P|publish-all:bool pull=missing read-only:bool restart=no rm:bool
-    t|tty:bool u|user v|volume:array w|workdir`,
+    t|tty:bool u|user v|volume:array w|workdir link:array network-alias:array`,
   unsupported:
-    'add-host dns device expose gpus health-cmd init:bool ip link log-driver mount platform=linux/amd64 security-opt tmpfs volumes-from',
+    'add-host dns device expose gpus health-cmd init:bool ip log-driver mount platform=linux/amd64 security-opt tmpfs volumes-from',
 }
 
 function parsePort(text: string): PortBinding {
@@ -64,8 +66,8 @@ function parseRestart(text: string): Pick<ContainerSpec, 'restart' | 'maxRestart
 
 export function parseNetwork(flags: Flags): ContainerSpec['network'] {
   const name = flags.string('network') || flags.string('net') || 'bridge'
-  if (name === 'bridge' || name === 'host' || name === 'none') return name
-  throw new ClientError(notSupported(`network "${name}"`, 'Supported: bridge, host, none.'))
+  if (name.includes(':')) throw new ClientError(notSupported(`network "${name}"`))
+  return name === 'default' ? 'bridge' : name
 }
 
 type Subject = { readonly id: string; readonly name: string; readonly reference: string; readonly image: StoredImage }
@@ -80,11 +82,16 @@ export function containerSpec(
   const network = parseNetwork(flags)
   const exposed = flags.bool('publish-all') ? Object.keys(image.config.ExposedPorts ?? {}) : []
   const ports = [...flags.all('publish'), ...exposed].map(parsePort)
-  if (ports.length > 0 && network !== 'bridge')
+  if (ports.length > 0 && !hasBridge(network))
     host.stdio.stderr(`WARNING: Published ports are discarded when using ${network} network mode\n`)
   if (!['', 'host'].includes(flags.string('pid'))) throw new ClientError(notSupported('a --pid other than host'))
   if (flags.bool('rm') && flags.string('restart') !== 'no')
     throw new ClientError('conflicting options: --restart and --rm')
+  const [links, aliases] = [flags.all('link'), flags.all('network-alias')]
+  if (aliases.length > 0 && isPredefinedNetwork(network))
+    throw new ClientError('network-scoped aliases are only supported for user-defined networks')
+  if (links.length > 0 && !hasBridge(network))
+    throw new ClientError(`conflicting options: ${network} type networking can't be used with links`)
   const fromFiles = flags.all('env-file').flatMap((path) => {
     const text = host.fs.tryRead(path)
     if (text === undefined) throw new ClientError(`open ${path}: no such file or directory`)
@@ -117,8 +124,9 @@ export function containerSpec(
     name,
     config,
     network,
+    ...(links.length + aliases.length > 0 && { links, aliases }),
     hostname: flags.string('hostname') || (network === 'host' ? host.hostname : shortId(id)),
-    ports: network === 'bridge' ? ports : [],
+    ports: hasBridge(network) ? ports : [],
     ...parseRestart(flags.string('restart')),
     autoRemove: flags.bool('rm'),
   }

@@ -11,7 +11,7 @@ import { type FlagLists, flagHelpLine, parseArguments } from '../../runtime-clie
 import { ClientError } from '../../runtime-client/connection.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { type Client, type Commands, report } from './client.ts'
-import { commandTree, sharedCommands } from './commands.ts'
+import { alternatives, commandTree, sharedCommands } from './commands.ts'
 import { info, listNamespaces, version } from './system.ts'
 
 const shared: Commands = { ...sharedCommands, info, version, system: { commands: { info } } }
@@ -86,7 +86,7 @@ function optionsFor(client: Client): ExecuteOptions<Client> {
       if (word !== 'help')
         throw new ClientError(
           mistypedCommand(typedPath(path), subcommands(path), word) ??
-            notSupported(`'${typedPath(path)} ${word}'`, `${supportedCommands(path)}.`),
+            notSupported(`'${typedPath(path)} ${word}'`, alternatives.get(word) ?? `${supportedCommands(path)}.`),
         )
       out(help(path))
       throw new Exit(0)

@@ -9,7 +9,7 @@ import { binaryVersion } from '../../os/packages/binary-version.ts'
 import { ClientError } from '../../runtime-client/connection.ts'
 import type { Program } from '../../simulation/host.ts'
 import { type Client, type Command, print, report, tryFindImage } from './client.ts'
-import { commandTree, imageGroup, sharedCommands } from './commands.ts'
+import { alternatives, commandTree, imageGroup, sharedCommands } from './commands.ts'
 import { build, imageTree } from './layers.ts'
 
 const engineFailureCode = 125
@@ -65,7 +65,11 @@ export const podman: Program = async (host) => {
         if (typo) throw new ClientError(typo)
         const list = `Supported commands: ${names.join(', ')}.`
         const hint = path.length === 1 ? "See 'podman --help'." : list
-        throw new ClientError(word ? notSupported(`'${commandPath(path)} ${word}'`, hint) : `missing command. ${list}`)
+        throw new ClientError(
+          word
+            ? notSupported(`'${commandPath(path)} ${word}'`, alternatives.get(word) ?? hint)
+            : `missing command. ${list}`,
+        )
       },
       onUsageError(problem) {
         throw new ClientError(`${problem}\nSee 'podman ${host.args[0]} --help'`)

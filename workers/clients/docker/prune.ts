@@ -1,14 +1,32 @@
-// image prune and builder prune.
+// The prune commands of containers, images and the builder.
 import type { Flags } from '../../lib/flags/pflag.ts'
 import { StandardInput } from '../../os/tools/standard-input.ts'
 import { call, listContainers, listImages } from '../../runtime-client/connection.ts'
 import { decimalSize } from '../../runtime-client/units.ts'
 import { type Client, type Command, print, printedId } from './client.ts'
 
-async function isConfirmed({ host }: Client, flags: Flags, what: string): Promise<boolean> {
+export async function isConfirmed({ host }: Client, flags: Flags, what: string): Promise<boolean> {
   if (flags.bool('force')) return true
   host.stdio.stdout(`WARNING! This will remove all ${what}.\nAre you sure you want to continue? [y/N] `)
   return /^y/i.test((await new StandardInput(host, () => {}).readLine()) ?? '')
+}
+
+export const pruneContainers: Command = {
+  flags: 'f|force:bool',
+  unsupported: 'filter',
+  async run(client, { flags }) {
+    if (!(await isConfirmed(client, flags, 'stopped containers'))) return
+    const stopped = (await listContainers(client)).filter(({ status }) => status === 'stopped' || status === 'created')
+    if (stopped.length > 0 && client.name !== 'podman') print(client, 'Deleted Containers:')
+    let freedBytes = 0
+    for (const { id, pod } of stopped) {
+      if (!pod) freedBytes += (await call(client, { type: 'Containers.Diff', id })).layer.size
+      await call(client, { type: 'Containers.Delete', id })
+      print(client, id)
+    }
+    if (client.name === 'docker')
+      print(client, `${stopped.length > 0 ? '\n' : ''}Total reclaimed space: ${decimalSize(freedBytes)}`)
+  },
 }
 
 export const pruneImages: Command = {

@@ -1,8 +1,10 @@
 // ps, stats, port and inspect.
+
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { goRegExp } from '../../lib/go-regexp.ts'
 import { layersOf, mediaTypesOf } from '../../oci/image-format.ts'
 import type { ContainerInfo, StoredImage } from '../../protocols/containerd.ts'
+import { hasBridge } from '../../protocols/containerd.ts'
 import { ClientError, DaemonError, forEach, listContainers } from '../../runtime-client/connection.ts'
 import { renderTemplate } from '../../runtime-client/go-format.ts'
 import { binarySize, humanDuration } from '../../runtime-client/units.ts'
@@ -37,7 +39,7 @@ function statusText({ host, name }: Client, { status, startedAtMs, finishedAtMs,
 
 function portsText({ name }: Client, { ports, exposedPorts, pids, network }: ContainerInfo): string {
   const published = ports.map((one) => `${one.hostIp}:${one.hostPort}->${one.containerPort}/${one.protocol}`)
-  const others = name === 'docker' && network === 'bridge' && pids.length > 0 ? exposedPorts : []
+  const others = name === 'docker' && hasBridge(network) && pids.length > 0 ? exposedPorts : []
   return [...others.filter((port) => !published.some((one) => one.endsWith(`>${port}`))), ...published].join(', ')
 }
 

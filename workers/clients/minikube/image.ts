@@ -1,6 +1,9 @@
 // minikube image: acts on the container runtime of every node.
+
 import { listAt } from '../../apimachinery/json-value.ts'
-import { type Command, type Context, clusterNodes, run, tryRun } from './context.ts'
+import { Failure } from '../../lib/cobra/exit.ts'
+import { findInPath } from '../../os/fs/executable.ts'
+import { type Command, type Context, clusterNodes, fail, run, tryRun } from './context.ts'
 
 const quoted = (word: string): string => `'${word.replaceAll("'", String.raw`'\''`)}'`
 
@@ -11,11 +14,27 @@ async function onEveryNode(context: Context, argv: readonly string[], input = ''
   return outputs
 }
 
-/** Like minikube, tries a file, then the local Docker daemon, then the registry. */
+/** Tries a file, then the local image stores, then the registry. */
 async function load(context: Context, image: string): Promise<unknown> {
-  const saved = context.host.fs.tryRead(image) ?? (await tryRun(context, ['docker', 'save', image])).stdout
-  if (saved === '') return onEveryNode(context, ['crictl', 'pull', image])
-  return onEveryNode(context, ['ctr', '--namespace=k8s.io', 'images', 'import', '-'], saved)
+  const { fs, stdio } = context.host
+  const importArchive = (archive: string) =>
+    onEveryNode(context, ['ctr', '--namespace=k8s.io', 'images', 'import', '-'], archive)
+  const file = fs.tryRead(image)
+  if (file) return importArchive(file)
+  const reasons: string[] = []
+  for (const store of ['docker', 'podman', 'sudo podman'].filter((one) => findInPath(fs, one.replace('sudo ', '')))) {
+    const { code, stdout, stderr } = await tryRun(context, [...store.split(' '), 'save', image])
+    if (code === 0) {
+      if (stdout.includes(`"localhost/${image}`))
+        stdio.stderr(`* Podman names this image localhost/${image}. Use that name in pods.\n`)
+      return importArchive(stdout)
+    }
+    reasons.push(`${store}: ${stderr.trim()}`)
+  }
+  return onEveryNode(context, ['crictl', 'pull', image]).catch((error: unknown) => {
+    if (!(error instanceof Failure) || reasons.length === 0) throw error
+    return fail([`cannot load ${image}`, ...reasons, `registry: ${error.message}`].join('\n  '))
+  })
 }
 
 function forEachImage(use: string, short: string, act: (context: Context, image: string) => Promise<unknown>): Command {

@@ -3,7 +3,7 @@
 import { accessLogDate } from '../../apimachinery/log-dates.ts'
 import { getopt, OptionError, type Options } from '../../lib/flags/getopt.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
-import type { Host } from '../../simulation/host.ts'
+import type { Host, Program } from '../../simulation/host.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
 import type { Behavior, ImageBehavior } from '../behavior.ts'
 import { asWorker, serveSite } from '../http-server.ts'
@@ -11,10 +11,26 @@ import { stopOnTerminate } from '../serve.ts'
 import { exitWith, reportUnapplied } from '../server-flags.ts'
 import { imageVersion } from '../version.ts'
 
-const configFile = '/usr/local/apache2/conf/httpd.conf'
+type Installation = {
+  readonly version: string
+  /** None is read. Those that exist are reported. */
+  readonly configFiles: readonly string[]
+  readonly pidFile: string
+  readonly documentRoot: string
+  onStarted?(): void
+}
 
-const httpd: Behavior = (argv, context) => async (host) => {
-  const version = imageVersion(context, '2.4.65')
+const httpd: Behavior = (argv, context) => (host) =>
+  runHttpd(host, argv, {
+    version: imageVersion(context, '2.4.65'),
+    configFiles: ['/usr/local/apache2/conf/httpd.conf'],
+    pidFile: '/usr/local/apache2/logs/httpd.pid',
+    documentRoot: '/usr/local/apache2/htdocs',
+    onStarted: () => context.chargeMemory(6 << 20),
+  })
+
+export async function runHttpd(host: Host, argv: readonly string[], installation: Installation): ReturnType<Program> {
+  const { version, configFiles, pidFile, documentRoot, onStarted } = installation
   const options = parse(host, argv)
   if (options.has('v', 'V')) return host.stdio.stdout(`Server version: Apache/${version} (Unix)\n`)
   if (options.has('t')) return reportNoEffect(host, 'The syntax check of httpd -t')
@@ -23,7 +39,7 @@ const httpd: Behavior = (argv, context) => async (host) => {
     host,
     `${stamp()} [mpm_event:notice] [pid 1:tid 1] AH00492: caught SIGWINCH, shutting down gracefully\n`,
   )
-  if (host.fs.access(configFile))
+  for (const configFile of configFiles.filter((path) => host.fs.access(path)))
     reportNoEffect(host, configFile, (text) => host.stdio.error(`${text}: the defaults apply\n`))
   const flags = options.given.filter(([name, value]) => name !== 'D' || value !== 'FOREGROUND')
   reportUnapplied(
@@ -34,7 +50,7 @@ const httpd: Behavior = (argv, context) => async (host) => {
   host.stdio.error(
     `AH00558: httpd: Could not reliably determine the server's fully qualified domain name, using ${address}. Set the 'ServerName' directive globally to suppress this message\n`,
   )
-  const error = attempt(() => host.fs.writeFile('/usr/local/apache2/logs/httpd.pid', `${host.pid}\n`))
+  const error = attempt(() => host.fs.writeFile(pidFile, `${host.pid}\n`))
   if (error instanceof ErrnoError) {
     host.stdio.error(
       `${stamp()} [core:error] [pid 1:tid 1] (${error.errno})${error.message}: AH00099: could not create ${error.path}\n`,
@@ -44,7 +60,7 @@ const httpd: Behavior = (argv, context) => async (host) => {
   try {
     serveSite(host, {
       port: 80,
-      documentRoot: '/usr/local/apache2/htdocs',
+      documentRoot,
       server: `Apache/${version} (Unix)`,
       files: () => asWorker(host.fs, 33),
       errorPage: (status, text) =>
@@ -61,7 +77,7 @@ const httpd: Behavior = (argv, context) => async (host) => {
   host.stdio.stderr(
     `${stamp()} [mpm_event:notice] [pid 1:tid 1] AH00489: Apache/${version} (Unix) configured -- resuming normal operations\n`,
   )
-  context.chargeMemory(6 << 20)
+  onStarted?.()
   await host.signal().wait()
   return 0
 }

@@ -61,8 +61,9 @@ const rules: Readonly<Record<string, readonly [contexts: string, min: number, ma
   ssl_certificate_key: ['http server', 1, 1],
 }
 const blocks = /^(events|http|upstream|location)$/
-const unappliedNames =
-  /^(if|rewrite|deny|auth_basic|auth_request|error_page|autoindex|empty_gif|random_index|sub_filter|stream|limit_(req|conn|except)|(fastcgi|uwsgi|scgi|grpc|memcached)_pass)$/
+/** Applied without a rule, or only tuning and logging. Any other directive without a rule is reported. */
+const unreportedNames =
+  /^(set|types|daemon|env|use|multi_accept|pcre_jit|aio|allow|zone|server_tokens|proxy_http_version|(access|error|rewrite)_log|(accept_mutex|worker_|log_|tcp_|sendfile|keepalive|lingering_|open_|resolver|gzip|ssl_(session|protocols|ciphers|prefer|ecdh|dhparam))\w*|\w+_(timeout|temp_path|buffers|buffering|buffers?_size|hash_\w+))$/
 /** The other directives of the official image, by name or by their module's prefix. */
 const otherNames = new RegExp(
   `^(${`absolute_redirect accept_mutex access_log add_\\w+ aio allow auth_\\w+ autoindex_\\w+ break charset\\w* chunked_transfer_encoding
@@ -75,7 +76,8 @@ const otherNames = new RegExp(
   (ancient|modern)_browser\\w* connection_pool_size create_full_put_path debug_(connection|points) directio_alignment early_hints epoll_events flv
   gunzip_buffers (acme|image_filter|memcached|mp4|msie|perl|secure_link|spdy|ssi|userid|xslt)(_\\w+)? lock_file min_delete_depth
   mirror_request_body (override|source)_charset post_action postpone_\\w+ read_ahead referer_hash_\\w+ request_pool_size send_lowat slice
-  subrequest_output_buffer_size timer_resolution uninitialized_variable_warn working_directory xml_entities`
+  subrequest_output_buffer_size timer_resolution uninitialized_variable_warn working_directory xml_entities
+  if rewrite deny error_page autoindex empty_gif random_index sub_filter stream`
     .split(/\s+/)
     .join('|')})$`,
 )
@@ -149,7 +151,7 @@ function configOf(fs: FileSystem, main: readonly Directive[], files: NginxConfig
     servers: find(http, 'server').map((one) => serverOf(fs, http ?? [], one)),
     upstreams,
     hosts,
-    unapplied: all.filter(({ name }) => unappliedNames.test(name)),
+    unapplied: all.filter(({ name }) => !Object.hasOwn(rules, name) && !unreportedNames.test(name)),
     pidFile: find(main, 'pid')[0]?.args[0] ?? '/run/nginx.pid',
     tempDirectories: http ? tempKinds.map(tempPath) : [],
     files,
@@ -164,7 +166,7 @@ function check(directives: readonly Directive[], context: string): Directive[] {
       throw new ConfigError(`${problem} in ${at}`)
     }
     const rule = Object.hasOwn(rules, name) ? rules[name] : undefined
-    if (!rule) return otherNames.test(name) || unappliedNames.test(name) ? one : fail(`unknown directive "${name}"`)
+    if (!rule) return otherNames.test(name) ? one : fail(`unknown directive "${name}"`)
     const [contexts, min, max = Number.POSITIVE_INFINITY] = rule
     const needsBlock = blocks.test(name) || (name === 'server' && context === 'http')
     if (!contexts.split(' ').includes(context)) fail(`"${name}" directive is not allowed here`)

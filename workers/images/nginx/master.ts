@@ -6,11 +6,11 @@ import { getopt, OptionError } from '../../lib/flags/getopt.ts'
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
 import { lookUp } from '../../os/net/name-lookup.ts'
 import type { Http, HttpResponse } from '../../protocols/http.ts'
-import type { Host, Listener, ServerExchange } from '../../simulation/host.ts'
+import type { Host, Listener, Program, ServerExchange } from '../../simulation/host.ts'
 import { idleProgram } from '../../simulation/idle-program.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
-import type { Behavior, ContainerContext } from '../behavior.ts'
+import type { ContainerContext } from '../behavior.ts'
 import { asWorker } from '../http-server.ts'
 import { clientOf, plainPortResponse } from '../serve.ts'
 import { imageVersion } from '../version.ts'
@@ -32,46 +32,51 @@ function log(host: Host, level: string, ...lines: readonly string[]): void {
   host.stdio.error(interned(lines.map((line) => `${date} [${level}] 1#1: ${line}\n`).join('')))
 }
 
-export const nginx: Behavior = (argv, context) => async (host) => {
-  const { error: printError } = host.stdio
-  const running: { site?: Site } = {}
-  let isTest = false
-  let path = '/etc/nginx/nginx.conf'
-  try {
-    const options = getopt(argv.slice(1), { flags: 'c= g= s= t T v V q', harmless: 'e= p=' })
-    if (options.operands.length > 0) throw new ConfigError(`invalid option: "${options.operands[0]}"`)
-    if (options.has('v', 'V')) return printError(`nginx version: nginx/${versionOf(context)}\n`)
-    isTest = options.has('t', 'T')
-    path = options.get('c') ?? path
-    const signal = options.get('s')
-    if (signal !== undefined && !Object.hasOwn(signals, signal)) throw new ConfigError(`invalid option: "-s ${signal}"`)
-    const saved = host.resume('nginx', () => running.site && saveSite(context, running.site))
-    const config = saved
-      ? restoreConfig(context.readOnlyFiles, path, new Map(saved.files))
-      : readConfig(context.readOnlyFiles, path)
-    const addresses =
-      config.hosts.size === 0 ? noAddresses : saved ? new Map(saved.addresses) : await resolveHosts(host, config)
-    if (signal !== undefined) return sendSignal(host, config, signals[signal] ?? '')
-    if (!isTest) {
-      const site = Object.assign(siteOf(host, context, config, addresses), saved?.counts)
-      return await serve(host, context, argv, path, site, running)
-    }
-    if (!options.has('q'))
-      printError(
-        `nginx: the configuration file ${path} syntax is ok\nnginx: configuration file ${path} test is successful\n`,
-      )
-    if (options.has('T'))
-      for (const [file, text] of config.files) host.stdio.stdout(`# configuration file ${file}:\n${text}\n`)
-    return 0
-  } catch (error) {
-    if (!(error instanceof ConfigError || error instanceof OptionError)) throw error
-    log(host, 'emerg', error.message)
-    printError(`nginx: [emerg] ${error.message}\n${isTest ? `nginx: configuration file ${path} test failed\n` : ''}`)
-    return 1
-  }
-}
+type NginxContext = Pick<ContainerContext, 'imageLabels' | 'uid' | 'readOnlyFiles' | 'changeFiles'>
 
-const versionOf = (context: ContainerContext): string => imageVersion(context, '1.29.3')
+export const nginx =
+  (argv: readonly string[], context: NginxContext): Program =>
+  async (host) => {
+    const { error: printError } = host.stdio
+    const running: { site?: Site } = {}
+    let isTest = false
+    let path = '/etc/nginx/nginx.conf'
+    try {
+      const options = getopt(argv.slice(1), { flags: 'c= g= s= t T v V q', harmless: 'e= p=' })
+      if (options.operands.length > 0) throw new ConfigError(`invalid option: "${options.operands[0]}"`)
+      if (options.has('v', 'V')) return printError(`nginx version: nginx/${versionOf(context)}\n`)
+      isTest = options.has('t', 'T')
+      path = options.get('c') ?? path
+      const signal = options.get('s')
+      if (signal !== undefined && !Object.hasOwn(signals, signal))
+        throw new ConfigError(`invalid option: "-s ${signal}"`)
+      const saved = host.resume('nginx', () => running.site && saveSite(context, running.site))
+      const config = saved
+        ? restoreConfig(context.readOnlyFiles, path, new Map(saved.files))
+        : readConfig(context.readOnlyFiles, path)
+      const addresses =
+        config.hosts.size === 0 ? noAddresses : saved ? new Map(saved.addresses) : await resolveHosts(host, config)
+      if (signal !== undefined) return sendSignal(host, config, signals[signal] ?? '')
+      if (!isTest) {
+        const site = Object.assign(siteOf(host, context, config, addresses), saved?.counts)
+        return await serve(host, context, argv, path, site, running)
+      }
+      if (!options.has('q'))
+        printError(
+          `nginx: the configuration file ${path} syntax is ok\nnginx: configuration file ${path} test is successful\n`,
+        )
+      if (options.has('T'))
+        for (const [file, text] of config.files) host.stdio.stdout(`# configuration file ${file}:\n${text}\n`)
+      return 0
+    } catch (error) {
+      if (!(error instanceof ConfigError || error instanceof OptionError)) throw error
+      log(host, 'emerg', error.message)
+      printError(`nginx: [emerg] ${error.message}\n${isTest ? `nginx: configuration file ${path} test failed\n` : ''}`)
+      return 1
+    }
+  }
+
+const versionOf = (context: NginxContext): string => imageVersion(context, '1.29.3')
 
 const noAddresses: Site['addresses'] = new Map()
 
@@ -83,7 +88,7 @@ type SavedSite = {
 }
 
 /** nginx keeps its configuration and the addresses of its upstreams until a reload, also across a checkpoint. */
-function saveSite({ readOnlyFiles: fs }: ContainerContext, site: Site): SavedSite | undefined {
+function saveSite({ readOnlyFiles: fs }: NginxContext, site: Site): SavedSite | undefined {
   const { config, addresses, proxiedCount, requestCount } = site
   const files = [...config.files]
   const isPristine = fs.root.mount.readOnly && !fs.root.mount.submounts
@@ -102,7 +107,7 @@ async function resolveHosts(host: Host, { hosts }: NginxConfig): Promise<Site['a
   return addresses
 }
 
-function siteOf(host: Host, context: ContainerContext, config: NginxConfig, addresses: Site['addresses']): Site {
+function siteOf(host: Host, context: NginxContext, config: NginxConfig, addresses: Site['addresses']): Site {
   for (const { name, at } of config.unapplied)
     reportNoEffect(host, `the "${name}" directive`, (text) => log(host, 'warn', `${text} in ${at}`))
   const files = () => asWorker(context.readOnlyFiles, workerUid)
@@ -126,7 +131,7 @@ function sendSignal(host: Host, { pidFile }: NginxConfig, signal: string): void 
 
 async function serve(
   host: Host,
-  context: ContainerContext,
+  context: NginxContext,
   argv: readonly string[],
   path: string,
   first: Site,

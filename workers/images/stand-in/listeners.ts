@@ -106,7 +106,7 @@ export class Listeners {
     const host = this.#host
     const { request } = exchange
     if (this.#isGuessing) this.#warn(port, 'responded on it because it is a common port')
-    const { response, calls } = planResponse(host, this.#behavior, request)
+    const { response, calls } = planResponse(host, this.#behavior, request, this.#context.image)
     if (calls.length === 0) return exchange.respond(response)
     this.#inFlight++
     host.spawn(async () => {

@@ -1,6 +1,6 @@
 // What a stand-in responds to an HTTP request.
 
-import type { HttpRequest, HttpResponse } from '../../protocols/http.ts'
+import { type HttpRequest, type HttpResponse, standInHeader } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { StandInBehavior } from '../../well-known/stand-in-behavior.ts'
 import { healthResponse, textResponse } from '../serve.ts'
@@ -11,7 +11,12 @@ export type PlannedResponse = {
   readonly calls: readonly string[]
 }
 
-export function planResponse(host: Host, { responses = {} }: StandInBehavior, request: HttpRequest): PlannedResponse {
+export function planResponse(
+  host: Host,
+  { responses = {} }: StandInBehavior,
+  request: HttpRequest,
+  image: string,
+): PlannedResponse {
   const { hostname } = host
   const own = responses[request.path.replace(/\?.*/, '')]
   const defined = own ?? responses['*']
@@ -22,7 +27,9 @@ export function planResponse(host: Host, { responses = {} }: StandInBehavior, re
     return { response: healthResponse(isUnlisted || (defined?.status ?? 200) < 400), calls }
   const review = isUnlisted ? webhookResponse(request) : undefined
   const body = defined?.body === undefined ? `${hostname}\n` : expandVariables(host, defined.body)
-  return { response: review ?? textResponse(body, defined?.status), calls }
+  const response = review ?? textResponse(body, defined?.status)
+  if (review || defined) return { response, calls }
+  return { response: { ...response, headers: { ...response.headers, [standInHeader]: image } }, calls }
 }
 
 /** Replaces `$(NAME)`. As in a container's `args`, a reference to an unset variable stays as it is. */

@@ -27,7 +27,7 @@ const groups: Readonly<Record<string, () => Promise<{ commands: Commands }>>> = 
   'hostnamectl poweroff reboot service shutdown systemctl': () => import('../systemd/systemctl.ts'),
   'addgroup adduser': () => import('../users/adduser.ts'),
   'getent groups id whoami': () => import('../users/id.ts'),
-  'nologin su sudo': () => import('../users/sudo.ts'),
+  'newgrp nologin su sudo': () => import('../users/sudo.ts'),
   'groupadd groupdel useradd userdel usermod': () => import('../users/useradd.ts'),
 }
 

@@ -13,13 +13,28 @@ const wellKnown = new Set(
   ),
 )
 
+export const composeHint = 'Start each container with "docker run", or write Kubernetes manifests.'
+const clusterHint = 'You already have a cluster: see "kubectl get nodes", and load images with "minikube image load".'
+const hints = new Map([
+  ['docker-compose', composeHint],
+  ['podman-compose', composeHint],
+  ['k3d', clusterHint],
+])
+const laptopPackages = new Map([
+  ['docker', 'docker.io'],
+  ['podman', 'podman'],
+])
+
 /**
  * Records a command that was not found, unless installing it would help. Returns a line to add to the real error if the command
  * is well known. In a container, a missing command is taken to be missing from the real image too.
  */
 export function reportMissingCommand(host: Host, name: string, position = ''): string {
-  if (isInContainer(host) || name.includes('/') || host.processes.has(name)) return ''
-  if (wellKnown.has(name)) return notSupported(`\n${name}`)
+  if (isInContainer(host) || name.includes('/')) return ''
+  if (host.machine.name === 'laptop' && laptopPackages.has(name))
+    return `\nInstall it with: sudo apt-get install -y ${laptopPackages.get(name)}`
+  if (host.processes.has(name)) return ''
+  if (wellKnown.has(name)) return notSupported(`\n${name}`, hints.get(name))
   host.trace.unsupported(name, `${position}${name}: command not found`)
   return ''
 }

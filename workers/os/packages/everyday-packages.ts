@@ -4,6 +4,7 @@ import { binaries, binary } from '../fs/executable.ts'
 import type { ImageFiles } from '../fs/image.ts'
 import { serviceUnit } from '../systemd/install-service.ts'
 import type { Package, PackageFormat } from './package.ts'
+import { webServerPackages } from './web-server-packages.ts'
 
 /** Name, version, description and programs. */
 type Row = readonly [string, string, string, string?]
@@ -129,7 +130,7 @@ export function everydayPackages(format: PackageFormat): Package[] {
     colordiff,
     // On CentOS, one package has the client and the server.
     ...(format === 'deb'
-      ? [nfsClient, nfsServer]
+      ? [nfsClient, nfsServer, ...webServerPackages]
       : [{ ...nfsClient, files: { ...nfsClient.files, ...nfsServer.files } }]),
     ...(format === 'rpm' ? [epelRelease] : []),
   ]

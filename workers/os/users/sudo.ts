@@ -1,4 +1,4 @@
-// sudo and su. Accounts have no passwords: a sudoers rule is enough for sudo, and only root can use su.
+// sudo, su and newgrp. Accounts have no passwords: a sudoers rule is enough for sudo, and only root can use su.
 import { type Commands, command, execute, Failure, type Invocation } from '../admin/command.ts'
 import { matchesWildcard } from '../admin/format.ts'
 import { isInGroup, rootCredentials } from '../fs/credentials.ts'
@@ -146,9 +146,29 @@ const su = command(
   },
 )
 
+const newgrp = command({ usage: '[GROUP]' }, ({ host, fs, operands }) => {
+  const { credentials } = fs
+  const user = findUser(fs, credentials.uid)
+  const isLogin = operands[0] === '-'
+  const name = operands[Number(isLogin)] ?? user?.gid ?? credentials.gid
+  const group = findGroup(fs, name)
+  if (!group) throw new Failure(`newgrp: group '${name}' does not exist`)
+  if (credentials.uid !== 0 && group.gid !== user?.gid && !group.members.includes(user?.name ?? ''))
+    throw new Failure('newgrp: Permission denied.')
+  const groups = [...new Set([...credentials.groups, credentials.gid])]
+  const shell = host.env['SHELL'] ?? user?.shell ?? '/bin/sh'
+  const view = fs.with({ credentials: { ...credentials, gid: group.gid, groups } })
+  return execute(
+    host,
+    isLogin ? [shell, '-l'] : [shell],
+    { fs: view, env: host.env },
+    (error) => new Failure(`${shell}: ${error.message}`, 127),
+  )
+})
+
 const nologin = command({ harmless: 'c= l i' }, ({ print }) => {
   print('This account is currently not available.')
   return 1
 })
 
-export const commands: Commands = { nologin, su, sudo }
+export const commands: Commands = { newgrp, nologin, su, sudo }

@@ -1,4 +1,5 @@
 // containerd's own API: namespaces, images, containers and tasks. Loaded when ctr, nerdctl or dockerd first calls.
+
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Containerd, ContainerdRequest, ContainerdResponse, ContainerInfo } from '../../protocols/containerd.ts'
 import type { Cri } from '../../protocols/cri.ts'
@@ -9,6 +10,7 @@ import { describePodContainer, describeSandbox, describeStandalone } from './cor
 import { attachStream, execStream } from './core/exec.ts'
 import { PullError } from './core/image-puller.ts'
 import { namespacesDirectory } from './core/image-store.ts'
+import { defaultBridge } from './core/named-networks.ts'
 import { criNamespace } from './core/namespace.ts'
 import { readLogs } from './core/read-logs.ts'
 import { StandaloneContainers } from './core/standalone-containers.ts'
@@ -87,6 +89,14 @@ export class ApiService {
             `namespace "${name}" must be empty, but it still has images or containers: failed precondition`,
           )
         this.#host.disk.remove(namespacesDirectory + name)
+        return ok
+      case 'Networks.List':
+        return { type: request.type, networks: containers.networks.list(), defaultSubnet: defaultBridge(name)[1] }
+      case 'Networks.Create':
+        containers.networks.create(request.name, request.networkId)
+        return this.#ensureNamespace(name)
+      case 'Networks.Delete':
+        containers.networks.remove(request.name)
         return ok
       case 'Images.List':
         return { type: request.type, images: images.list() }

@@ -6,7 +6,7 @@ import { logLine } from '../../component-base/logrus.ts'
 import { serveSocket } from '../../component-base/unix-socket.ts'
 import { attempt } from '../../os/fs/errno.ts'
 import { binaryVersion } from '../../os/packages/binary-version.ts'
-import { findGroup } from '../../os/users/accounts.ts'
+import { findGroup, findUser } from '../../os/users/accounts.ts'
 import type { Containerd, ContainerdCall, ContainerdResponse } from '../../protocols/containerd.ts'
 import type { Host, Program } from '../../simulation/host.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
@@ -53,9 +53,11 @@ export const dockerd: Program = async (host) => {
   attempt(() => host.fs.writeFile('/proc/sys/net/ipv4/ip_forward', '1'))
   attempt(() => host.processes.exec(['modprobe', '-a', 'overlay', 'br_netfilter'], { quiet: true }))
   if (!findGroup(host.fs, 'docker')) attempt(() => host.fs.writeFile('/etc/group', 'docker:x:990:\n', { append: true }))
+  // As with Docker Desktop, the laptop's user needs no sudo.
+  const uid = host.machine.name === 'laptop' ? findUser(host.fs, 'user')?.uid : undefined
   serveSocket<Containerd>(
     host,
-    { protocol: 'cri', path: '/run/docker.sock', gid: findGroup(host.fs, 'docker')?.gid ?? 0 },
+    { protocol: 'cri', path: '/run/docker.sock', uid, gid: findGroup(host.fs, 'docker')?.gid ?? 0 },
     (exchange) => {
       const { request } = exchange
       // A kubelet or crictl that is pointed at this socket speaks gRPC to an HTTP server.

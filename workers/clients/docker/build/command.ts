@@ -121,7 +121,7 @@ export async function build(
       progress,
       buildArgs: new Map(Object.entries(parsePairs(flags.all('build-arg'), host.env))),
       usesCache: !flags.bool('no-cache') && (!isPodman || flags.bool('layers')),
-      network: flags.string('network') === 'default' ? 'bridge' : parseNetwork(flags),
+      network: parseNetwork(flags),
       resolveImage: async (wanted) =>
         (flags.bool('pull') ? undefined : await tryFindImage(client, wanted)) ??
         pull(client, wanted, isPodman ? output.stderr : () => {}, flags, !isPodman),

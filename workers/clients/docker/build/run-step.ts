@@ -1,5 +1,5 @@
 // RUN: a command in a temporary container, whose changes become a layer.
-import { parseNotSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported, parseNotSupported } from '../../../apimachinery/not-supported.ts'
 import type { CachedStep, ContainerSpec, StoredImage } from '../../../protocols/containerd.ts'
 import { buildStepLabel } from '../../../protocols/registry.ts'
 import { ClientError, call } from '../../../runtime-client/connection.ts'
@@ -68,8 +68,8 @@ export async function runStep(
     const code = await stream(client, { type: 'Tasks.Start', id, attach: { stdin: false }, namespace }, { onOutput })
     if (isCanceled) throw new ClientError('Canceled: context canceled', 130)
     const { layer, unsupported } = await call(client, { type: 'Containers.Diff', id })
-    const skipped = unsupported && `${unsupported.feature} is not simulated`
-    if (code === 0) return { layer, standIn: skipped ?? (hasMounts ? 'RUN --mount is not simulated' : undefined) }
+    const skipped = unsupported && notSupported(unsupported.feature)
+    if (code === 0) return { layer, standIn: skipped ?? (hasMounts ? notSupported('RUN --mount') : undefined) }
     const reason = skipped ?? explainFailure(image, lastOutput, hasMounts)
     const alwaysFails = /(&&|;|\n)\s*(exit [1-9]\d*|false)\s*$/.test(command.at(-1) ?? '')
     if (!reason || alwaysFails)

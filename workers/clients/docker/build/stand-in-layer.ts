@@ -1,5 +1,6 @@
 // A step that needs something that the simulation lacks becomes a stand-in layer: the build goes on without the step's full result.
 // From then on, a missing file or program may be part of that result, so it is no longer an error.
+import { notSupported } from '../../../apimachinery/not-supported.ts'
 import { binary } from '../../../os/fs/executable.ts'
 import { basename } from '../../../os/fs/path.ts'
 import type { CopySource, StoredImage } from '../../../protocols/containerd.ts'
@@ -24,9 +25,9 @@ export function hasUnknownFiles(image: StoredImage): boolean {
 /** Why a RUN that failed with `output` might succeed in the real image. Undefined if it would fail there too. */
 export function explainFailure(image: StoredImage, output: string, hasMounts: boolean): string | undefined {
   const command = [...output.matchAll(/(?:^|\s)([^\s:/]+): (?:command )?not found$/gm)].at(-1)?.[1]
-  if (command && (image.standIn || systemCommand.test(command))) return `${command} is not simulated`
+  if (command && (image.standIn || systemCommand.test(command))) return notSupported(command)
   return (hasMounts || hasUnknownFiles(image)) && missingInput.test(output)
-    ? 'the step needs files that are not simulated'
+    ? 'the step needs files that the simulated image lacks'
     : undefined
 }
 
@@ -35,9 +36,7 @@ export function placeholderFor(pattern: string, destination: string, stage: Stag
   const name = basename(pattern).replaceAll(/[*?]+/g, standInProgram)
   const hasExtension = /.\.[a-z]\w*$/i.test(name)
   if (!hasExtension && /\/(html|www|htdocs)(\/|$)/.test(destination))
-    return directorySource(name, [
-      textSource('index.html', 'A stand-in page: the build of this site is not simulated.\n'),
-    ])
+    return directorySource(name, [textSource('index.html', 'A stand-in page: the build of this site was skipped.\n')])
   const isUsedAsDirectory = stage.steps.some(({ name, rest }) =>
     name === 'WORKDIR' ? `${rest}/`.startsWith(`${destination}/`) : rest.includes(` ${destination}/`),
   )

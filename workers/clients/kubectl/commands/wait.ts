@@ -10,6 +10,12 @@ import { findPath, parseRelaxedPath, show } from '../printers/json-path.ts'
 import { DonePrinter } from '../printers/printer.ts'
 import { categoriesOf, gather, type Info, selectObjects } from '../resource/selection.ts'
 
+/**
+ * The real kubectl takes about this long to start, and controllers meanwhile create the objects of the previous command. This one
+ * starts at once, so it spends the time only if it finds nothing, and only in a terminal's session.
+ */
+const startUpMs = 100
+
 export const wait: Command = {
   name: 'wait',
   short: 'Wait for a specific condition on one or many resources.',
@@ -89,7 +95,7 @@ async function targets(
   deadlineMs: number,
 ): Promise<{ infos: readonly Info[]; errors: readonly unknown[] }> {
   const { flags, args, host } = context
-  for (;;) {
+  for (let isStarting = host.env['TERM'] !== undefined; ; isStarting = false) {
     const selected = await selectObjects(context, {
       args,
       files: true,
@@ -100,7 +106,12 @@ async function targets(
     const missing = selected.errors.some((error) => isApiError(error, 'NotFound'))
     if (condition.type === 'delete')
       return { infos: selected.infos, errors: selected.errors.filter((error) => !isApiError(error, 'NotFound')) }
-    if (condition.type !== 'create' || (!missing && selected.infos.length > 0)) return selected
+    if (!missing && selected.infos.length > 0) return selected
+    if (condition.type !== 'create') {
+      if (!isStarting) return selected
+      await host.clock.sleep(startUpMs)
+      continue
+    }
     if (host.clock.nowMs() >= deadlineMs) {
       return fail('timed out waiting for the condition')
     }

@@ -202,6 +202,7 @@ function connect(shell: Shell, name: string, files: Descriptors, process: () => 
       onReleaseStdin,
       isTerminal: input?.isTerminal ?? false,
       isOutputTerminal: output?.isTerminal ?? false,
+      showsNotices: errors?.isTerminal ?? false,
       inherited: new Inheritance(files, shell.family, stdout, files === shell.files && shell.ownInput !== undefined),
     },
   }

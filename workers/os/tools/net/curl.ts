@@ -29,6 +29,7 @@ import {
   type Url,
   within,
 } from './http-client.ts'
+import { showRequestNotice } from './request-notices.ts'
 
 const version = '8.14.1'
 
@@ -243,6 +244,7 @@ async function fetchOnce(io: Context, first: Url, given: Request, output: string
     }
     const source = await boundAddress(io, details.connectTo?.split(':')[0] ?? url.host, url.scheme)
     const outcome = await within(host, seconds(io, 'max-time'), () => transfer(host, { ...details, source }))
+    showRequestNotice(io, url, outcome)
     if (options.has('v')) for (const line of verboseLines(url, outcome)) io.err(`${line}\n`)
     const elapsedMs = host.clock.nowMs() - startedMs
     if (!lookup.isDone) throw new CurlError(28, `Resolving timed out after ${Math.round(elapsedMs)} milliseconds`)

@@ -2,7 +2,7 @@
 import { encodeBase64 } from '../../../apimachinery/base64.ts'
 import { askOverHttps } from '../../../client-go/https-text.ts'
 import { certificateProblem } from '../../../lib/x509/server-certificate.ts'
-import type { Http, HttpRequest, HttpResponse } from '../../../protocols/http.ts'
+import { type Http, type HttpRequest, type HttpResponse, standInHeader } from '../../../protocols/http.ts'
 import { nginxStatusText } from '../../../protocols/http-status.ts'
 import {
   failureHeader,
@@ -84,7 +84,14 @@ export type Outcome =
       readonly problem: string
       readonly certificate: string | undefined
     }
-  | { readonly type: 'response'; readonly ip: string; readonly response: HttpResponse; readonly request: HttpRequest }
+  | {
+      readonly type: 'response'
+      readonly ip: string
+      readonly response: HttpResponse
+      readonly request: HttpRequest
+      /** The image whose stand-in made up the response. */
+      readonly standIn: string | undefined
+    }
 
 /** Begins the message of a handshake that the server ended, as when it rejects the client's certificate. */
 export const alertPrefix = 'remote error: tls: '
@@ -125,7 +132,13 @@ export async function transfer(
           ...(timeoutMs > 0 && { timeoutMs }),
           source: rest.source,
         })
-    const { [noticeHeader]: notice, [failureHeader]: failure, [savedCopyHeader]: savedCopy, ...shown } = received
+    const {
+      [noticeHeader]: notice,
+      [failureHeader]: failure,
+      [savedCopyHeader]: savedCopy,
+      [standInHeader]: standIn,
+      ...shown
+    } = received
     if (response.status === 0 && response.certificate === undefined)
       throw new NetworkError('tls', 'error:0A00010B:SSL routines::wrong version number')
     // The public sites of the simulated internet show no certificate and are trusted.
@@ -146,7 +159,7 @@ export async function transfer(
     const error = realNetworkError(received)
     if (error) return { type: 'failed', ip, error }
     if (isUnknown && notice && !failure) return { type: 'unresolved' }
-    return { type: 'response', ip, request, response: { ...response, headers: shown } }
+    return { type: 'response', ip, request, standIn, response: { ...response, headers: shown } }
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error
     return { type: 'failed', ip, error }

@@ -23,6 +23,7 @@ import {
   transfer,
   type Url,
 } from './http-client.ts'
+import { showRequestNotice } from './request-notices.ts'
 
 const maxRedirects = 20
 
@@ -51,6 +52,7 @@ class Download {
       const proxy = isDirect ? undefined : proxyError(io.host, url.href)
       if (proxy) throw io.failure(proxy, 4)
       const outcome = await transfer(io.host, { ...this.#request, url })
+      showRequestNotice(io, url, outcome)
       if (outcome.type !== 'response') {
         const code = this.#report(url, outcome)
         // Unlike GNU wget, whose default is 20 tries, it retries only with --tries.

@@ -11,7 +11,7 @@ import type { PortBinding } from '../../../protocols/containerd.ts'
 import type { Host } from '../../../simulation/host.ts'
 
 export type Attachment = {
-  /** `docker0`, `podman0` or `nerdctl0`. Empty: the container has only a loopback interface, and `ip` only tells it apart. */
+  /** `docker0`, `podman0`, `nerdctl0` or `br-ID`. Empty: the container has only a loopback interface, and `ip` only tells it apart. */
   readonly bridge: string
   readonly subnet: string
   readonly ip: string
@@ -23,7 +23,7 @@ export function attach({ kernel: { stack, state } }: Host, { bridge, subnet, ip,
   enableForwarding(state)
   attachToBridge(stack, bridge, subnet, ip)
   masquerade(stack, subnet)
-  mapPorts(stack, bridge === 'docker0' ? 'DOCKER' : 'CNI-HOSTPORT-DNAT', ip, ports)
+  mapPorts(stack, subnet.startsWith('172.') ? 'DOCKER' : 'CNI-HOSTPORT-DNAT', ip, ports)
 }
 
 export function detach({ kernel: { stack } }: Host, { ip }: Attachment): void {

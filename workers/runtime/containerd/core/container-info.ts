@@ -1,5 +1,7 @@
 // Describes containers for containerd's API.
+
 import type { ContainerInfo, StoredImage } from '../../../protocols/containerd.ts'
+import { hasBridge } from '../../../protocols/containerd.ts'
 import type { ContainerConfig, PodSandbox } from '../../../protocols/cri.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { argvOf } from '../runc/container-program.ts'
@@ -44,7 +46,7 @@ export function describePodContainer(host: Host, container: RunningContainer): C
 export function describeStandalone(host: Host, { container, state, isRestarting }: Standalone): ContainerInfo {
   const { pod: _, ...info } = describePodContainer(host, container)
   const { spec, attachment, hasTask, restartCount } = state
-  const current = container.alive && spec.network === 'bridge' ? attachment : undefined
+  const current = container.alive && hasBridge(spec.network) ? attachment : undefined
   return {
     ...info,
     ...(isRestarting && { status: 'restarting' }),

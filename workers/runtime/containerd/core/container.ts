@@ -242,7 +242,7 @@ export class RunningContainer {
   /** Runs a command beside the first process, or returns runc's error. */
   exec(
     argv: readonly string[],
-    options: Pick<StartOptions, 'isTerminal' | 'onUnsupported'>,
+    options: Pick<StartOptions, 'isTerminal' | 'showsNotices' | 'onUnsupported'>,
     output: Output,
     overrides?: ExecOverrides,
   ): ChildProcess | string {

@@ -95,7 +95,7 @@ export function execStream(
   }
   const child = container.exec(
     command,
-    { isTerminal: tty, onUnsupported },
+    { isTerminal: tty, showsNotices: tty, onUnsupported },
     (stream, text) => exchange.push(outputEvent(tty ? 'stdout' : stream, text, unsupported)),
     overrides,
   )

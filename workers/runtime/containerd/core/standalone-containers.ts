@@ -1,13 +1,20 @@
 // The containers of ctr, nerdctl and docker, which belong to no pod, with their addresses, ports and restart policies.
+
 import { componentContents } from '../../../images/image-contents.ts'
 import { ipv4Range, numberToIpv4 } from '../../../lib/ip.ts'
 import { configLines } from '../../../os/kernel/config-files.ts'
-import type { ContainerSpec, PortBinding, StoredImage } from '../../../protocols/containerd.ts'
+import {
+  type ContainerSpec,
+  isPredefinedNetwork,
+  type PortBinding,
+  type StoredImage,
+} from '../../../protocols/containerd.ts'
 import type { Container, PodSandbox } from '../../../protocols/cri.ts'
 import type { Host } from '../../../simulation/host.ts'
 import { argvOf } from '../runc/container-program.ts'
 import { type Attachment, attach, detach } from './bridge-network.ts'
 import { ContainerError, RunningContainer, type SavedContainer } from './container.ts'
+import { bridgeOf, defaultBridge, NamedNetworks, nameServerOf } from './named-networks.ts'
 import type { Namespace } from './namespace.ts'
 
 export type StandaloneState = {
@@ -30,6 +37,7 @@ const maxRestartDelayMs = 60_000
 
 export class StandaloneContainers {
   readonly all = new Map<string, Standalone>()
+  readonly networks: NamedNetworks
   readonly #host: Host
   readonly #namespace: Namespace
   /** Of all namespaces, which share the machine's addresses and ports. */
@@ -41,9 +49,19 @@ export class StandaloneContainers {
     this.#host = host
     this.#namespace = namespace
     this.#attachments = attachments
+    this.networks = new NamedNetworks(host, namespace.name, (network, name) => this.#addressesOf(network, name))
+  }
+
+  #addressesOf(network: string, name: string): string[] {
+    return [...this.all.values()].flatMap(({ container, state: { spec, attachment } }) => {
+      const names = [spec.name, spec.id, spec.hostname, ...(spec.aliases ?? [])]
+      const isNamed = names.some((one) => one.toLowerCase() === name.toLowerCase())
+      return isNamed && container.alive && attachment && spec.network === network ? [attachment.ip] : []
+    })
   }
 
   async recover(): Promise<void> {
+    this.networks.setUp()
     for (const saved of this.#namespace.savedContainers()) if (saved.standalone) await this.#recoverOne(saved)
   }
 
@@ -88,6 +106,9 @@ export class StandaloneContainers {
     const { contentsOf } = await this.#namespace.imagePrograms.get()
     if ((entry.container.alive && !isResumed) || this.all.get(state.spec.id) !== entry)
       throw new ContainerError('AlreadyExists', `task ${state.spec.id}: already exists`)
+    for (const [name = ''] of (state.spec.links ?? []).map((link) => link.split(':')))
+      if (!isResumed && state.spec.network === 'bridge' && this.#addressesOf('bridge', name).length === 0)
+        throw new ContainerError('FailedPrecondition', `Cannot link to a non running container: /${name}`)
     const attachment = isResumed ? state.attachment : this.#allocate(state.spec)
     const placement = this.#namespace.startShim(state.spec.id)
     Object.assign(state, { attachment, shimPid: placement.shim.pid, isStopped: false })
@@ -140,28 +161,30 @@ export class StandaloneContainers {
   #sandboxOf({ spec, attachment }: StandaloneState): PodSandbox {
     const lines = configLines(this.#host.fs.tryRead('/etc/resolv.conf')).map((line) => line.split(/\s+/))
     const values = (key: string) => lines.flatMap(([first, ...rest]) => (first === key ? rest : []))
+    const servers =
+      attachment && !isPredefinedNetwork(spec.network) ? [nameServerOf(attachment.subnet)] : values('nameserver')
     const config = {
       metadata: { name: spec.name, namespace: '', uid: '', attempt: 0 },
       hostname: spec.hostname,
       labels: {},
       annotations: spec.config.labels,
       hostNetwork: spec.network === 'host',
-      dns: { servers: values('nameserver'), searches: values('search'), options: values('options') },
-      hosts: [],
+      dns: { servers, searches: values('search'), options: values('options') },
+      hosts: (spec.links ?? [])
+        .map((link) => link.split(':'))
+        .flatMap((hostnames) => this.#addressesOf(spec.network, hostnames[0] ?? '').map((ip) => ({ ip, hostnames }))),
     }
     return { id: spec.id, state: 'SANDBOX_READY', config, createdAtMs: 0, ip: attachment?.ip ?? '' }
   }
 
   #allocate({ network, ports }: ContainerSpec): Attachment | undefined {
     if (network === 'host') return undefined
-    const [bridge, subnet] =
-      network === 'none'
+    const named = isPredefinedNetwork(network) ? undefined : this.networks.get(network)
+    const [bridge, subnet] = named
+      ? [bridgeOf(named), named.subnet]
+      : network === 'none'
         ? ['', '169.254.0.0/24']
-        : this.#namespace.name === 'moby'
-          ? ['docker0', '172.17.0.0/16']
-          : this.#namespace.name.startsWith('podman')
-            ? ['podman0', '10.88.0.0/16']
-            : ['nerdctl0', '10.4.0.0/24']
+        : defaultBridge(this.#namespace.name)
     const others = [...this.#attachments]
     const { base = 0, size = 0 } = ipv4Range(subnet) ?? {}
     let offset = 2

@@ -1,0 +1,36 @@
+// Notices of curl and wget about the simulation. They are for a person, so they reach no file, variable or container log.
+import type { Host } from '../../../simulation/host.ts'
+import { isInContainer } from '../../admin/is-in-container.ts'
+import type { Context } from '../context.ts'
+import type { Outcome, Url } from './http-client.ts'
+
+/** A loop that repeats a request within this time gets one notice. */
+const repeatMs = 5000
+const lastNotices = new WeakMap<object, { readonly text: string; readonly atMs: number }>()
+
+export function showRequestNotice(io: Context, url: Url, outcome: Outcome | undefined): void {
+  const { host } = io
+  const text = outcome && noticeFor(host, url, outcome)
+  if (!text || !showsNotices(host)) return
+  const [last, atMs] = [lastNotices.get(host.kernel.machine), host.clock.nowMs()]
+  lastNotices.set(host.kernel.machine, { text, atMs })
+  if (last?.text !== text || atMs - last.atMs > repeatMs) io.err(`Note: ${text}\n`)
+}
+
+function showsNotices(host: Host): boolean {
+  let process = host.processes.list().find(({ pid }) => pid === host.pid)?.process
+  while (process && process.options.showsNotices === undefined && process.parent?.container === process.container)
+    process = process.parent
+  return process?.options.showsNotices === true
+}
+
+function noticeFor(host: Host, { port, path }: Url, outcome: Outcome): string | undefined {
+  if (outcome.type === 'response' && outcome.standIn)
+    return `no application handled ${outcome.request.method} ${path}. ${outcome.standIn} runs as a stand-in, which responds with its host name. An ImageDescription can define other responses.`
+  const isRefused = outcome.type === 'failed' && outcome.error.code === 'refused' && outcome.ip.startsWith('127.')
+  if (!isRefused || host.machine.name !== 'laptop' || isInContainer(host)) return undefined
+  const node = /\sworker-\d+\b/.exec(host.fs.tryRead('/etc/hosts') ?? '')?.[0].trim() ?? 'NODE'
+  return port >= 30_000 && port <= 32_767
+    ? `localhost is the laptop, not a node. For a node port, use ${node}:${port}.`
+    : 'localhost is the laptop, not a node. For a Service, use its EXTERNAL-IP or kubectl port-forward.'
+}
