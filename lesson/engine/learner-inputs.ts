@@ -33,7 +33,7 @@ export function savedText(script: string): string {
   return quoted.startsWith("'") ? quoted.slice(1, -1).replaceAll("'\\''", "'") : quoted
 }
 
-/** Where a comparison starts again: just before the first change after `inputCount` inputs. */
+/** The point just before the first change after `inputCount` inputs. */
 export function branchPoint(
   inputs: readonly RecordedInput[],
   inputCount: number,
@@ -41,6 +41,23 @@ export function branchPoint(
   const index = inputs.findIndex((input, at) => at >= inputCount && isChange(input))
   const change = inputs[index]
   return change && { inputCount: index, atMs: change.atMs }
+}
+
+/**
+ * Where a comparison with `page` starts: without any of the learner's changes, at the time of the first that was not refused.
+ * Otherwise the compared run would lag by the time that the learner took to correct a command.
+ */
+export function comparisonPoint(
+  inputs: readonly RecordedInput[],
+  inputCount: number,
+  page: LessonPage | undefined,
+): ReturnType<typeof branchPoint> {
+  const point = branchPoint(inputs, inputCount)
+  // Higher codes mean a signal, and an interrupted command may have done its work.
+  const isRefused = (input: RecordedInput): boolean =>
+    typeof input.result === 'number' && input.result > 0 && input.result < 128 && isOwnChange(input, page)
+  const accepted = inputs.slice(inputCount).find((input) => isChange(input) && !isRefused(input))
+  return point && { ...point, atMs: (accepted ?? point).atMs }
 }
 
 /** Whether the learner has done anything after `inputCount` inputs, even if only to look. */

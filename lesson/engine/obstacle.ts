@@ -7,6 +7,7 @@ import { waitsForCluster } from './condition-states.ts'
 import { findDeadEnd } from './dead-end.ts'
 import { hasActed, isChange, isOwnChange, isOwnEdit } from './learner-inputs.ts'
 import type { Obstacle, Run } from './protocol.ts'
+import { hasCommand } from './step-commands.ts'
 
 export const defaultWaitMs = 90_000
 /** A right repair may leave its problem in place for this long. */
@@ -59,18 +60,19 @@ export function findObstacle(
     isIdle: waitedMs >= repairMs || shown?.deadEnd?.type === 'missing',
     isWaiting,
   })
+  // If the page's own commands do not solve it, neither would Show me.
+  const typed = own.map((input) => (input.type === 'exec' ? input.line : input.type === 'stdin' ? input.text : ''))
+  const solution = page.file?.solution === undefined && (page.solution ?? page.commands)
+  const hasRunSolution =
+    attempt.shown?.includes(index) || (!hasOwnChange && solution && hasCommand(typed.join('\n'), solution))
   const earlierPage =
-    isInherited || (deadEnd?.type === 'command' && !hasOwnChange) || attempt.shown?.includes(index)
-      ? suspect
-      : undefined
+    isInherited || (deadEnd?.type === 'command' && !hasOwnChange) || hasRunSolution ? suspect : undefined
   const last = own.at(-1)
   const hasSolutionFailed =
     last?.type === 'exec' && (last.result ?? 0) !== 0 && page.solution?.trim().endsWith(last.line.trim()) === true
   const isStuck = isWaiting
     ? isOverdue
-    : earlierPage !== undefined &&
-      attempt.shown?.includes(index) &&
-      (isOverdue || (hasSolutionFailed && waitedMs >= repairMs))
+    : earlierPage !== undefined && hasRunSolution && (isOverdue || (hasSolutionFailed && waitedMs >= repairMs))
   const problemIds = caused.map(({ id }) => id)
   const inputCount = shown && problemIds.every((id) => shown.problemIds.includes(id)) ? shown.inputCount : inputs.length
   const obstacle = (type: Obstacle['type'], problems: readonly Problem[]): Obstacle => ({

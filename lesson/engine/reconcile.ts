@@ -2,7 +2,7 @@
 // a set-up that a reload, Undo or a branch has cut short.
 import type { Lesson } from '../../workers/contract/lesson.ts'
 import { changeEntry, forgetFrom, hasWarnings } from './attempt.ts'
-import { branchPoint } from './learner-inputs.ts'
+import { comparisonPoint } from './learner-inputs.ts'
 import type { Effect, LessonState, Run, Step } from './protocol.ts'
 
 export function reconcile(lesson: Lesson, state: LessonState, run: Run): Step {
@@ -26,7 +26,10 @@ export function reconcile(lesson: Lesson, state: LessonState, run: Run): Step {
   const isDue = index <= page || current.intent !== undefined || !hasWarnings(lesson, current.attempt, index - 1)
   const started = last && isDue ? startPage(lesson, current, index - 1) : { state: current, effects: [] }
   if (index > page) return started
-  const point = lesson.pages[index]?.comparison && last?.result && branchPoint(run.inputs, last.result.inputCount)
+  const point =
+    lesson.pages[index]?.comparison &&
+    last?.result &&
+    comparisonPoint(run.inputs, last.result.inputCount, lesson.pages[index - 1])
   if (!point) return pending(started, { type: 'setUp', page: index })
   return pending(
     started,
