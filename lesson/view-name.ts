@@ -14,6 +14,7 @@ const subjects: Readonly<Record<ViewType, string>> = {
   etcd: '',
   scheduler: 'POD',
   apply: 'KIND/NAME',
+  image: 'REPOSITORY',
 }
 
 const objectName = /^([a-z0-9][a-z0-9.-]{0,62}\/)?[a-z0-9][a-z0-9.:-]{0,252}$/
@@ -22,6 +23,7 @@ const patterns: Readonly<Record<string, RegExp>> = {
   '': /^$/,
   '[NAMESPACE]': /^([a-z0-9][a-z0-9-]{0,62})?$/,
   'KIND/NAME': kindAndName,
+  REPOSITORY: /^([a-z0-9.-]+:\d+\/)?[a-z0-9][a-z0-9._/-]{0,252}$/,
 }
 
 export const viewSyntax: readonly string[] = Object.entries(subjects).map(([type, subject]) =>

@@ -11,6 +11,7 @@ export const catalog: { readonly [Type in FocusedType]: () => Promise<ViewDefini
   storage: async () => (await import('./storage/storage-view.tsx')).storageView,
   pod: async () => (await import('./pod/pod-view.tsx')).podView,
   node: async () => (await import('./node/node-view.tsx')).nodeView,
+  image: async () => (await import('./image/image-view.tsx')).imageView,
   apiserver: async () => (await import('./apiserver/apiserver-view.tsx')).apiServerView,
   etcd: async () => (await import('./etcd/etcd-view.tsx')).etcdView,
   scheduler: async () => (await import('./scheduler/scheduler-view.tsx')).schedulerView,

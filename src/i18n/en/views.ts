@@ -12,6 +12,7 @@ export const views = {
     storage: 'Storage',
     pod: 'Pod',
     node: 'Node',
+    image: 'Image',
     apiserver: 'API server',
     etcd: 'etcd',
     scheduler: 'Scheduler',

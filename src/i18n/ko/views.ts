@@ -12,6 +12,7 @@ export const views = {
     storage: '스토리지',
     pod: '파드',
     node: '노드',
+    image: '이미지',
     apiserver: 'API 서버',
     etcd: 'etcd',
     scheduler: '스케줄러',

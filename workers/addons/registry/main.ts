@@ -15,6 +15,7 @@ import { canonicalRepository } from '../../well-known/image-aliases.ts'
 import { describeTag, type RegistryImage } from './catalogue.ts'
 import { reportClusterDescription, storeClusterDescription } from './cluster-description.ts'
 import { clusterImages } from './cluster-images.ts'
+import { reportPushedImages, userImagesRoot } from './report-pushed-images.ts'
 
 /** What one connection carries. */
 const bytesPerMs = 24_000
@@ -38,6 +39,7 @@ export const registry: Program = async (host) => {
   const publicImages = new Lazy(host, () => import('./public-images.ts'))
   const userImages = new Lazy(host, () => import('./user-images.ts'))
   reportClusterDescription(host)
+  reportPushedImages(host)
   host.network.listen<Http>('http', 443, (exchange) => {
     const { request } = exchange
     if (request.path === clusterDescriptionPath && (request.method === 'PUT' || request.method === 'DELETE'))
@@ -60,11 +62,12 @@ export const registry: Program = async (host) => {
       return publicImages.use(({ registeredImage }) =>
         send(exchange, respond(shelf, asked, registeredImage(asked.repository, labels, ofTag && asked.reference))),
       )
-    const root = `/var/lib/user-images/${domain.replaceAll('/', '')}`
+    const root = `${userImagesRoot}/${domain.replaceAll('/', '')}`
     if (asked && !authorization && !request.headers[registeredOnlyHeader] && !host.fs.access(root))
       return servePublic(exchange, asked)
     userImages.use(({ serveUserImage }) => {
       const response = serveUserImage(host, domain, root, request)
+      if (response?.status === 201 && request.path.includes('/manifests/')) reportPushedImages(host)
       if (response)
         send(exchange, { response, bytes: Number(request.method === 'GET' && response.headers['content-length']) || 0 })
       else if (asked) servePublic(exchange, asked)

@@ -6,6 +6,7 @@ import type { ApiServerModel } from './apiserver.ts'
 import type { AppModel } from './app.ts'
 import type { ApplyModel } from './apply.ts'
 import type { EtcdModel } from './etcd.ts'
+import type { ImageModel } from './image.ts'
 import type { NodeModel } from './node.ts'
 import type { ObjectName } from './object-name.ts'
 import type { PodModel } from './pod.ts'
@@ -23,6 +24,7 @@ export type ViewModels = {
   readonly storage: StorageModel
   readonly pod: PodModel
   readonly node: NodeModel
+  readonly image: ImageModel
   readonly apiserver: ApiServerModel
   readonly etcd: EtcdModel
   readonly scheduler: SchedulerModel

@@ -7,6 +7,7 @@ import type { Fault } from '../../contract/fault.ts'
 import type { SchedulingView } from '../../contract/scheduling.ts'
 import type { MachineRole, Topology, TopologyMachine } from '../../contract/topology.ts'
 import type { ComponentView, MachineSetup, MachineView, SandboxView } from '../../contract/views.ts'
+import { type ImageReport, imagesTopic } from '../../protocols/image-report.ts'
 import type { ManifestReport } from '../../protocols/manifest-report.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import type { KnownObject } from '../known-object.ts'
@@ -39,6 +40,8 @@ export class ViewState {
   clusterDescription: ManifestReport | undefined
   /** By image, as pods name it: its labels when a container last started from it, if they describe calls. */
   readonly callingImages: Map<string, Readonly<Record<string, string>>>
+  /** By `machine/store`. */
+  readonly imageStores: Map<string, ImageReport>
   readonly verdicts: Map<string, SchedulingView>
   readonly endpoints: ServiceEndpoints
   /** uids of Services by `namespace/name`, and of Nodes by machine. */
@@ -61,6 +64,7 @@ export class ViewState {
     this.clusterDescription = from?.clusterDescription
     this.manifests = new Map(from?.manifests)
     this.callingImages = new Map(from?.callingImages)
+    this.imageStores = new Map(from?.imageStores)
     this.verdicts = new Map(from?.verdicts)
     this.endpoints = new ServiceEndpoints(from?.endpoints)
     this.services = new Map(from?.services)
@@ -258,6 +262,10 @@ export class ViewState {
       this.clusterDescription = record.state as ManifestReport
       return
     }
+    if (record.source.endsWith(`/${imagesTopic}`)) {
+      const report = record.state as ImageReport
+      return void this.imageStores.set(`${report.machine}/${report.store}`, report)
+    }
     if (record.source.endsWith('/manifest')) return this.#seeManifest(record.state as ManifestReport)
     if (record.source.endsWith('/setup'))
       return this.#seeSetup(record.source.slice(0, -6), record.state as MachineSetup, changes)
@@ -323,6 +331,7 @@ export class ViewState {
       return
     }
     this.machines.delete(name)
+    for (const [id, { machine }] of this.imageStores) if (machine === name) this.imageStores.delete(id)
     for (const [id, { machine }] of this.components) {
       if (machine !== name) continue
       this.components.delete(id)

@@ -18,6 +18,7 @@ const catalog: { readonly [Type in ViewType]: () => Promise<ViewQuery<ViewModels
   storage: async () => (await import('./storage/query-storage.ts')).queryStorage,
   pod: async () => (await import('./pod/query-pod.ts')).queryPod,
   node: async () => (await import('./node/query-node.ts')).queryNode,
+  image: async () => (await import('./image/query-image.ts')).queryImage,
   apiserver: async () => (await import('./apiserver/query-apiserver.ts')).queryApiServer,
   etcd: async () => (await import('./etcd/query-etcd.ts')).queryEtcd,
   scheduler: async () => (await import('./scheduler/query-scheduler.ts')).queryScheduler,

@@ -2,12 +2,14 @@
 
 import { formatImageReference, parseImageReference } from '../../../apimachinery/image-reference.ts'
 import type { StoredImage } from '../../../protocols/containerd.ts'
+import { type ImageReport, imagesTopic } from '../../../protocols/image-report.ts'
 import type { Host } from '../../../simulation/host.ts'
 
 export const namespacesDirectory = '/var/lib/containerd/namespaces/'
 
 export class ImageStore {
   readonly #host: Host
+  readonly #namespace: string
   readonly #recordDirectory: string
   /** One sparse file for each image, which takes its disk space. */
   readonly #contentDirectory: string
@@ -19,9 +21,11 @@ export class ImageStore {
     // Saved runs have the images of Kubernetes at the top.
     const root = namespace === 'k8s.io' ? '/var/lib/containerd/' : `${namespacesDirectory}${namespace}/`
     this.#host = host
+    this.#namespace = namespace
     this.#recordDirectory = `${root}images/`
     this.#contentDirectory = `${root}content/`
     for (const path of host.disk.list(this.#recordDirectory)) this.#remember(host.disk.read(path) as StoredImage)
+    this.#report()
   }
 
   /** Finds an image by any of its names, or by its ID. */
@@ -67,11 +71,18 @@ export class ImageStore {
     for (const known of [...image.repoTags, ...image.repoDigests]) this.#ids.delete(known)
     this.#host.disk.remove(this.#recordDirectory + image.id)
     this.#host.disk.remove(this.#contentDirectory + image.id)
+    this.#report()
   }
 
   #save(image: StoredImage): void {
     this.#remember(image)
     this.#host.disk.write(this.#recordDirectory + image.id, image)
+    this.#report()
+  }
+
+  #report(): void {
+    const report: ImageReport = { machine: this.#host.machine.name, store: this.#namespace, images: this.list() }
+    this.#host.trace.state(report, imagesTopic)
   }
 
   #remember(image: StoredImage): void {
