@@ -133,7 +133,18 @@ test('a block with a <div> for each line shows its views and the terminal, witho
       frame.locator('.xterm'),
     ])
       await target.click({ trial: true })
+    await expect(frame.locator('.xterm-screen')).toBeInViewport({ ratio: 0.99 })
   }
+
+  // The terminal rewinds with the picture, and catches up when the reader types.
+  const rows = frame.locator('.xterm-rows')
+  await expect(rows).toContainText('hello created')
+  await frame.getByRole('slider').click()
+  await frame.getByRole('slider').press('Home')
+  await expect(rows).not.toContainText('hello')
+  await frame.locator('.xterm').click()
+  await page.keyboard.type('echo $((6 * 7))\n')
+  await expect(rows).toContainText(/hello created.*42/)
 })
 
 test('the editor and its workers run from a CDN', async ({ page }) => {

@@ -94,21 +94,27 @@ test('a step is applied from its text, and its check and answer follow the learn
   await expect(page.locator('.lesson-file')).toContainText('targetPort', { timeout: 60_000 })
   await page.getByRole('tab', { name: 'Lesson' }).tap()
   await text.getByRole('button', { name: 'Apply' }).tap()
-  await expect(page.locator('.xterm-rows')).toContainText('service/shop created', { timeout: 60_000 })
+  const output = text.getByRole('log', { name: 'Output' })
+  await expect(output).toHaveText('service/shop created', { timeout: 60_000 })
+  await expect(output).toBeInViewport(whole)
+  await page.getByRole('tab', { name: 'Terminal' }).tap()
+  await expect(page.locator('.xterm-rows')).toContainText('service/shop created')
+  await expect(page.locator('.xterm-screen')).toBeInViewport(whole)
   await expect(page.locator('.lesson-status-bar .is-met')).toHaveCount(1, { timeout: 60_000 })
 
   // The text is where the learner left it.
   await page.getByRole('tab', { name: 'Lesson' }).tap()
   await expect(text.locator('.lesson-header')).not.toBeInViewport()
   await text.locator('.code-block-run').last().tap()
-  await returnWhenPassed(page)
-  await expect(page.locator('.lesson-reveal > strong')).toBeInViewport(whole)
+  await expect(page.locator('.lesson-reveal > strong')).toBeInViewport({ ...whole, timeout: 90_000 })
+  await expect(output).toHaveText([/created/, /shop/])
 
   await page.locator('.lesson-footer .is-primary').tap()
   await stepIsOpen(page, fileStep + 1)
   const thrice = (pattern: RegExp) => [pattern, pattern, pattern]
   for (const phone of phones) {
     await page.setViewportSize(phone)
+    await expectUncut(page.locator('.view-header h2'), [/^Service shop$/])
     await expectUncut(page.locator('.service-dns > p'), [/^→ 10\.96\.\d+\.\d+$/])
     await expectUncut(page.locator('.service-selected .view-pod-note'), thrice(/^10\.244\.\d+\.\d+$/))
     await expectUncut(page.locator('.service-selected .service-label-text'), thrice(/^app=shop$/))

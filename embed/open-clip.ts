@@ -3,6 +3,7 @@
 import * as commands from '../src/bridge/commands.ts'
 import type { Connected } from '../src/bridge/connect.ts'
 import { keptTerminalOutput } from '../src/bridge/terminal-output.ts'
+import { followPicture } from '../src/features/terminal/terminal-store.ts'
 import { type PlayerText, playerText } from '../src/i18n/bundled/player.ts'
 import { cuesOf } from '../src/state/time/cues.ts'
 import { timeText } from '../src/state/time/time-text.ts'
@@ -40,6 +41,7 @@ type Stage = {
 
 /** Starts the player's downloads while the cluster boots, and returns the function that opens it afterward. */
 export function prepareClip(options: Options): (stage: Stage) => Promise<void> {
+  followPicture(true)
   // Loaded before playback begins, so that the first steps have their controls and captions.
   const parts = Promise.allSettled([
     import('./player-parts.tsx'),

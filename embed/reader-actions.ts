@@ -8,6 +8,7 @@ import * as commands from '../src/bridge/commands.ts'
 import { onNewTerminalOutput } from '../src/bridge/terminal-output.ts'
 import { followWalkthrough, refreshWalkthrough } from '../src/bridge/walkthrough.ts'
 import { readingTimeMs } from '../src/explain/reading-time.ts'
+import { followPicture } from '../src/features/terminal/terminal-store.ts'
 import { playerText } from '../src/i18n/bundled/player.ts'
 import { currentCluster } from '../src/state/cluster/cluster-store.ts'
 import { isStoryOver } from '../src/state/narration/is-story-over.ts'
@@ -38,6 +39,7 @@ let pendingCaption = ''
 /** Ends the author's caption whenever the reader acts. */
 export function followReader(): void {
   commands.onInput(() => {
+    followPicture(false)
     markActed(currentCluster().headMs, pendingCaption)
     pendingCaption = ''
   })
@@ -101,6 +103,7 @@ async function startOver(): Promise<void> {
   openView(homeView)
   await commands.startOver(beforeActions, true)
   forgetReaderActions()
+  followPicture(true)
   await replay()
 }
 

@@ -1,5 +1,11 @@
 import { useMedia } from './use-media.ts'
 
+const query = '(max-width: 760px)'
+
 export function useIsPhone(): boolean {
-  return useMedia('(max-width: 760px)')
+  return useMedia(query)
+}
+
+export function isPhone(): boolean {
+  return matchMedia(query).matches
 }

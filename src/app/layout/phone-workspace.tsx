@@ -1,8 +1,9 @@
 import { LayoutGrid, ScanSearch, ShipWheel } from 'lucide-react'
-import { lazy, type ReactNode } from 'react'
+import { lazy, type ReactNode, useEffect } from 'react'
 import { activeTab, useTerminal } from '../../features/terminal/terminal-store.ts'
 import { currentText, useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster/cluster-store.ts'
+import { useCommandRequests } from '../../state/input/command-request.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
 import { useSelection } from '../../state/views/selection.ts'
 import { changeWorkspace, useWorkspace } from '../../state/workspace.ts'
@@ -36,6 +37,7 @@ export function PhoneWorkspace(): ReactNode {
   const isEditing = useTerminal((terminal) => activeTab(terminal)?.file !== undefined)
   const lesson = panels.find(({ name }) => name === 'lesson')
   const panel = panels.find(({ name }) => name === wanted) ?? lesson ?? (isConcealed ? panels[0] : undefined)
+  useBackgroundTerminal(lesson !== undefined && panel?.name !== 'terminal', isEditing)
   const hasTab = (each: PanelSpec): boolean =>
     each === panel || (each.isPrimary === true && !(lesson && each.name === 'editor'))
   const tabs = [
@@ -75,6 +77,21 @@ export function PhoneWorkspace(): ReactNode {
       </Tabs>
     </div>
   )
+}
+
+/** A command that is tapped in a lesson's text runs behind it. The terminal comes forward for an editor. */
+function useBackgroundTerminal(isHidden: boolean, isEditing: boolean): void {
+  const waiting = useCommandRequests((requests) => requests.waiting)
+  useEffect(() => {
+    if (!isHidden || waiting.length === 0) return
+    import('../../features/terminal/terminal-panel.tsx')
+      .then(({ runInBackground }) => runInBackground())
+      // The panel reports why it cannot load.
+      .catch(() => changeWorkspace({ phone: 'terminal' }))
+  }, [isHidden, waiting])
+  useEffect(() => {
+    if (isEditing) changeWorkspace({ phone: 'terminal' })
+  }, [isEditing])
 }
 
 /** What is selected on the diagram, and the way to look inside it. */

@@ -24,7 +24,15 @@ import { ToolbarSlot } from '../../ui/toolbar-slot.ts'
 import { TerminalBar } from './terminal-bar.tsx'
 import type { TerminalScreen } from './terminal-screen.ts'
 import { TerminalSearch } from './terminal-search.tsx'
-import { activeTab, focusTab, hostOf, selectTab, type TerminalTab, useTerminal } from './terminal-store.ts'
+import {
+  activeTab,
+  focusTab,
+  followPicture,
+  hostOf,
+  selectTab,
+  type TerminalTab,
+  useTerminal,
+} from './terminal-store.ts'
 import { closeTab, logIn, openTab, runRequest, screenOf, selectNeighbor, startTerminals } from './terminal-tabs.ts'
 import { useMaximized } from './use-maximized.ts'
 import './terminal-panel.css'
@@ -36,12 +44,20 @@ export function TerminalPanel(): ReactNode {
   const text = useText(terminalText)
   const tab = useTerminal(activeTab)
   const screen = tab && screenOf(tab.id)
-  useEffect(() => {
-    // xterm measures its cells once, so the font has to be there first.
-    const font = getComputedStyle(document.documentElement).getPropertyValue('--font-code')
-    void document.fonts.load(`1em ${font}`).then(startTerminals, startTerminals)
-  }, [])
+  useEffect(() => void start(), [])
   return tab && screen ? <Panel tab={tab} screen={screen} /> : <p className="panel-note">{text.loading}</p>
+}
+
+/** Runs the waiting commands while the panel is not shown. */
+export async function runInBackground(): Promise<void> {
+  await start()
+  for (const request of takeCommands()) runRequest(request)
+}
+
+function start(): Promise<void> {
+  // xterm measures its cells once, so the font has to be there first.
+  const font = getComputedStyle(document.documentElement).getPropertyValue('--font-code')
+  return document.fonts.load(`1em ${font}`).then(startTerminals, startTerminals)
 }
 
 type Props = { readonly tab: TerminalTab; readonly screen: TerminalScreen }
@@ -172,7 +188,10 @@ function KeyRow({ screen }: Pick<Props, 'screen'>): ReactNode {
       {keys.map(([name, bytes]) => (
         <Button
           key={name}
+          // The terminal keeps the focus, without which a figure hides this row.
+          onMouseDown={(event) => event.preventDefault()}
           onClick={() => {
+            followPicture(false)
             screen.session.type(bytes)
             screen.focus()
           }}

@@ -13,11 +13,12 @@ import { complete, exec, input, interrupt } from '../../bridge/commands.ts'
 import { setTypedAhead } from '../../bridge/typed-ahead.ts'
 import { useConnection } from '../../state/cluster/connection.ts'
 import { isMotionReduced } from '../../state/preferences.ts'
+import { isPhone } from '../../state/use-is-phone.ts'
 import { followTheme } from '../../ui/token-colours.ts'
 import { completeRemotely } from './remote-completion.ts'
 import { appendHistory, loadHistory } from './saved-history.ts'
 import { TerminalSession } from './terminal-session.ts'
-import { focusTab, openSearch, ringBell, updateTab } from './terminal-store.ts'
+import { focusTab, followPicture, openSearch, ringBell, updateTab } from './terminal-store.ts'
 
 export type TerminalScreen = {
   readonly session: TerminalSession
@@ -33,7 +34,7 @@ export type TerminalScreen = {
   dispose(): void
 }
 
-/** Tables need room: on a screen narrower than the first they get the second, and are looked at by moving sideways. */
+/** A narrow pane gets enough columns for a table, and scrolls sideways. A phone would show too few of them, so it wraps. */
 const narrowColumns = 80
 const tableColumns = 110
 
@@ -88,7 +89,10 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
   holder.className = 'terminal-holder'
   let stopFollowingTheme: (() => void) | undefined
 
-  const keyboard = bufferDuringReplay((data) => session.type(data))
+  const keyboard = bufferDuringReplay((data) => {
+    followPicture(false)
+    session.type(data)
+  })
   terminal.onData((data) => keyboard.type(data))
   holder.addEventListener('focusin', () => {
     for (const data of takeHeldKeys()) keyboard.type(data)
@@ -101,7 +105,7 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
   const fitIn = () => {
     const size = holder.clientHeight === 0 ? undefined : fit.proposeDimensions()
     if (size === undefined) return
-    terminal.resize(size.cols < narrowColumns ? tableColumns : size.cols, size.rows)
+    terminal.resize(size.cols < narrowColumns && !isPhone() ? tableColumns : size.cols, size.rows)
   }
   const resizing = new ResizeObserver(fitIn)
   terminal.onCursorMove(() => keepInSight(terminal, holder))

@@ -20,6 +20,8 @@ type TerminalState = {
   readonly bells: number
   /** Counts requests to focus the active tab. */
   readonly focusRequests: number
+  /** Output is shown only up to the picture's time, as in a figure that plays its script. */
+  readonly followsPicture: boolean
 }
 
 export const useTerminal = create<TerminalState>(() => ({
@@ -28,6 +30,7 @@ export const useTerminal = create<TerminalState>(() => ({
   isSearching: false,
   bells: 0,
   focusRequests: 0,
+  followsPicture: false,
 }))
 
 export function activeTab({ tabs, selectedId }: TerminalState = useTerminal.getState()): TerminalTab | undefined {
@@ -72,4 +75,9 @@ export function appendTab(id: TerminalId): void {
 
 export function dropTab(id: TerminalId): void {
   useTerminal.setState(({ tabs }) => ({ tabs: tabs.filter((tab) => tab.id !== id) }))
+}
+
+/** Turn it off before any input, because a tab must know what its shell is running now. */
+export function followPicture(followsPicture: boolean): void {
+  if (useTerminal.getState().followsPicture !== followsPicture) useTerminal.setState({ followsPicture })
 }

@@ -1,15 +1,26 @@
 // Opens and closes tabs, and routes the shells' output to them. Tabs keep their screens while the panel is hidden.
 import type { TerminalId, TerminalOutput } from '../../../workers/contract/terminal.ts'
 import { closeTerminal } from '../../bridge/commands.ts'
-import { onTerminalOutput } from '../../bridge/terminal-output.ts'
+import { keptTerminalOutput, onTerminalOutput } from '../../bridge/terminal-output.ts'
 import { currentText } from '../../i18n/text.ts'
+import { currentCluster, onFrame } from '../../state/cluster/cluster-store.ts'
 import { useConnection } from '../../state/cluster/connection.ts'
 import type { CommandRequest } from '../../state/input/command-request.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
 import { showRejection } from '../../state/storage/page-problems.ts'
+import { OutputGate } from './output-gate.ts'
 import { takeCommands } from './shell-input.ts'
 import { createScreen, type TerminalScreen } from './terminal-screen.ts'
-import { activeTab, appendTab, dropTab, focusTab, hostOf, type TerminalTab, useTerminal } from './terminal-store.ts'
+import {
+  activeTab,
+  appendTab,
+  dropTab,
+  focusTab,
+  followPicture,
+  hostOf,
+  type TerminalTab,
+  useTerminal,
+} from './terminal-store.ts'
 
 /** Terminals with higher ids run scripts, such as the walkthroughs', and get no tab. */
 const maxVisibleId = 89
@@ -22,15 +33,24 @@ const closing = new Set<TerminalId>()
 export function startTerminals(): void {
   if (screens.size > 0) return
   addTab(0)
+  const clear = (discardsLine = false): void => {
+    for (const { session } of screens.values()) session.reset(discardsLine)
+  }
+  const gate = new OutputGate({ print: route, clear, history: keptTerminalOutput })
+  const moveGate = (): void =>
+    gate.showUntil(useTerminal.getState().followsPicture ? currentCluster().nowMs : Number.POSITIVE_INFINITY)
   useConnection.subscribe(({ connection }, before) => {
     if (connection === before.connection || (connection.phase !== 'starting' && connection.phase !== 'restarting'))
       return
     if (connection.phase === 'starting' && connection.keepsPicture) return
     // Each exam task has machines of its own, so a half-typed line does not belong in the next.
-    for (const { session } of screens.values())
-      session.reset(connection.phase === 'starting' && useLesson.getState().mode === 'exam')
+    clear(connection.phase === 'starting' && useLesson.getState().mode === 'exam')
+    gate.reset()
   })
-  onTerminalOutput(route)
+  moveGate()
+  onFrame(moveGate)
+  useTerminal.subscribe(moveGate)
+  onTerminalOutput((output) => gate.add(output))
 }
 
 export function screenOf(id: TerminalId): TerminalScreen | undefined {
@@ -91,6 +111,7 @@ function typeScript(
 
 /** Runs a command for another part of the page, from the laptop's shell unless it is to be typed. */
 export function runRequest({ line, isNewTab, typed }: CommandRequest): void {
+  followPicture(false)
   if (typed) return typeScript(line, typed)
   const free = isNewTab
     ? undefined

@@ -89,6 +89,13 @@ export const lessons = {
       `This command expects the home directory, but the terminal is in ${directory}. Go back, and run the step’s commands again:`,
     expected: 'Expected',
     found: 'Found',
+    output: {
+      label: 'Output',
+      running: 'Running…',
+      paused: 'The cluster is paused',
+      none: 'No output',
+      openTerminal: 'Open the terminal',
+    },
     endedWithError: 'Ended with an error',
     predictions: (right: number, total: number) => `Your predictions: ${right} of ${total} right`,
     upNext: 'Up next',

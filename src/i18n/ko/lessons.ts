@@ -93,6 +93,13 @@ export const lessons: typeof english = {
       `이 명령은 홈 디렉터리에서 실행해야 하는데, 터미널이 ${directory} 디렉터리에 있습니다. 돌아간 뒤 이 단계의 명령을 다시 실행하세요.`,
     expected: '필요한 값',
     found: '현재 값',
+    output: {
+      label: '출력',
+      running: '실행 중…',
+      paused: '클러스터가 일시 정지됨',
+      none: '출력 없음',
+      openTerminal: '터미널 열기',
+    },
     endedWithError: '오류로 끝남',
     predictions: (right, total) => `나의 예측: ${total}개 중 ${right}개 적중`,
     upNext: '이어지는 레슨',

@@ -32,14 +32,14 @@ export function runInNewTab(line: string): void {
   request({ line, isNewTab: true })
 }
 
-/** Types a script into the selected tab. One that the user did not ask for takes neither the focus nor a phone's screen. */
+/** Types a script into the selected tab. With `isAutomatic`, it takes neither the focus nor a phone's screen. */
 export function typeInTerminal(script: string, interrupts = false, isAutomatic = false): void {
   request({ line: script, isNewTab: false, typed: { interrupts, isAutomatic } })
 }
 
 /** Like {@link typeInTerminal}, but opens a new tab if the selected one is on another machine than the lesson's. */
-export function typeOnLessonMachine(script: string): void {
-  request({ line: script, isNewTab: false, typed: { interrupts: false, isAutomatic: false, needsLessonMachine: true } })
+export function typeOnLessonMachine(script: string, isAutomatic = false): void {
+  request({ line: script, isNewTab: false, typed: { interrupts: false, isAutomatic, needsLessonMachine: true } })
 }
 
 /** Removes and returns the queued commands, oldest first. */

@@ -9,7 +9,7 @@ export type LessonFileState = {
   reload(): Promise<void>
   /** Writes `text` to the machine's disk, if it has changed. */
   save(): Promise<void>
-  apply(): Promise<void>
+  apply(staysInText?: boolean): Promise<void>
 }
 
 const nothing = (): Promise<void> => Promise.resolve()

@@ -31,9 +31,9 @@ export function openFile(lesson: Lesson, file: LessonFile): void {
     own.savedText = found.text
     showText(found.text)
   }
-  const apply = async (): Promise<void> => {
+  const apply = async (staysInText = false): Promise<void> => {
     await save()
-    if (isSaved()) typeOnLessonMachine(applyCommand(file, own.savedText))
+    if (isSaved()) typeOnLessonMachine(applyCommand(file, own.savedText), staysInText)
   }
   open = own
   connectLessonFile({ reload, save, apply })

@@ -1,20 +1,32 @@
 import { Play } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { applyCommand } from '../../../../lesson/editor-file.ts'
 import { useLesson } from '../../../state/lessons/lesson.ts'
 import { useLessonFile } from '../../../state/lessons/lesson-file.ts'
 import { useIsPhone } from '../../../state/use-is-phone.ts'
+import { usePlayer } from '../player/player-store.ts'
+import { BlockOutput } from './block-output.tsx'
+import { captureOutput } from './block-output-store.ts'
 
 /** The editor's button in each language, as a lesson's text names it in bold. */
 export const applyLabels: readonly string[] = ['Apply', '적용']
 
 /** On a phone the editor is in another tab, so the name of its button is the button. */
-export function ApplyAction({ label }: { readonly label: string }): ReactNode {
+export function ApplyAction({ label, outputId }: { readonly label: string; readonly outputId: string }): ReactNode {
   const hasFile = useLesson(({ fileName }) => fileName !== '')
-  if (!useIsPhone() || !hasFile) return <strong>{label}</strong>
+  const file = usePlayer(({ lesson, attempt }) => lesson?.pages[attempt?.page ?? -1]?.file)
+  if (!useIsPhone() || !hasFile || !file) return <strong>{label}</strong>
+  const apply = (): void => {
+    const editor = useLessonFile.getState()
+    void editor.apply(captureOutput(outputId, applyCommand(file, editor.text)))
+  }
   return (
-    <button type="button" className="markdown-apply" onClick={() => void useLessonFile.getState().apply()}>
-      <Play aria-hidden="true" />
-      {label}
-    </button>
+    <>
+      <button type="button" className="markdown-apply" onClick={apply}>
+        <Play aria-hidden="true" />
+        {label}
+      </button>
+      <BlockOutput id={outputId} />
+    </>
   )
 }

@@ -10,6 +10,7 @@ import { viewLabel } from '../../../state/views/view-label.ts'
 import { classNames } from '../../../ui/class-names.ts'
 import { copyText } from '../../../ui/copy-text.ts'
 import { IconButton } from '../../../ui/icon-button.tsx'
+import { captureOutput } from './block-output-store.ts'
 import { useBlockOutcome } from './use-block-outcome.ts'
 
 const feedbackMs = 1500
@@ -18,10 +19,12 @@ type Props = {
   readonly block: CodeBlock
   /** For texts with many spans: the icon shows only on hover, on focus and after a copy. */
   readonly isQuiet?: boolean
+  /** Of the `BlockOutput` that shows its output on a phone. */
+  readonly outputId?: string
 }
 
 /** A code span or block that runs in the terminal or can be copied. */
-export function CodeAction({ block, isQuiet = false }: Props): ReactNode {
+export function CodeAction({ block, isQuiet = false, outputId }: Props): ReactNode {
   const text = useText(lessonText).player
   const labels = useText('views')
   const [isCopied, setIsCopied] = useState(false)
@@ -34,11 +37,12 @@ export function CodeAction({ block, isQuiet = false }: Props): ReactNode {
   const copy = (): void => void copyText(code).then(() => setIsCopied(true), reportError)
   const run = (): void => {
     follow()
+    const staysInText = outputId !== undefined && captureOutput(outputId, code)
     // The command may read the file that the learner has just edited.
     void useLessonFile
       .getState()
       .save()
-      .then(() => typeInTerminal(code, action?.includes('interrupt')))
+      .then(() => typeInTerminal(code, action?.includes('interrupt'), staysInText))
   }
   const copyIcon = isCopied ? <Check /> : <Copy />
   const runIcon = outcome === 'unfinished' ? <Play /> : outcome === 'failed' ? <CircleAlert /> : <Check />

@@ -3,7 +3,7 @@
 import DOMPurify from 'dompurify'
 import { strFromU8 } from 'fflate'
 import { marked } from 'marked'
-import { createElement, type ReactNode, useMemo } from 'react'
+import { createElement, Fragment, type ReactNode, useMemo } from 'react'
 import { type CodeBlock, replaceCodeBlocks } from '../../../../lesson/code-blocks.ts'
 import { joinPath, type LessonFiles } from '../../../../lesson/lesson-files.ts'
 import type { LessonText, Localized } from '../../../../workers/contract/lesson.ts'
@@ -11,11 +11,13 @@ import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { useText } from '../../../i18n/text.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { ApplyAction, applyLabels } from './apply-action.tsx'
+import { BlockOutput } from './block-output.tsx'
 import { CodeAction } from './code-action.tsx'
 import { useLocalize } from './localize.ts'
 import './markdown.css'
 
 type Context = {
+  readonly source: string
   readonly blocks: readonly CodeBlock[]
   readonly files: LessonFiles | undefined
   readonly directory: string
@@ -58,6 +60,7 @@ export function Markdown({
     )
     const html = isInline ? marked.parseInline(markdown, { async: false }) : marked.parse(markdown, { async: false })
     return childrenOf(DOMPurify.sanitize(html, policy) ?? new DocumentFragment(), {
+      source,
       blocks,
       files,
       directory,
@@ -81,7 +84,15 @@ function convert(element: Element, key: number, context: Context): ReactNode {
   const tag = element.localName
   const number = (name: string): number | undefined => Number(element.getAttribute(name)) || undefined
   const block = context.blocks[Number(element.getAttribute('data-block') ?? -1)]
-  if (block) return <CodeAction key={key} block={block} />
+  if (block) {
+    const id = `${context.blocks.indexOf(block)} ${context.source}`
+    return (
+      <Fragment key={key}>
+        <CodeAction block={block} outputId={id} />
+        <BlockOutput id={id} />
+      </Fragment>
+    )
+  }
   if (tag === 'code' && context.copiesCode && !element.closest('a, pre'))
     return (
       <CodeAction
@@ -91,7 +102,9 @@ function convert(element: Element, key: number, context: Context): ReactNode {
       />
     )
   if (tag === 'strong' && !context.isInline && applyLabels.includes(element.textContent ?? ''))
-    return <ApplyAction key={key} label={element.textContent ?? ''} />
+    return (
+      <ApplyAction key={key} outputId={`${key} ${element.parentNode?.textContent}`} label={element.textContent ?? ''} />
+    )
   if (tag === 'br' || tag === 'hr') return createElement(tag, { key })
   if (tag === 'img') return image(element, key, context)
   const children = childrenOf(element, context)
