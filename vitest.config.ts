@@ -19,7 +19,7 @@ const inNode = {
   isolate: false,
   unstubGlobals: true,
   // Generated and large: Node loads these faster than Vite transforms them.
-  server: { deps: { external: [/format-1\/engine\.js$/, /apis\/descriptions\.js$/] } },
+  server: { deps: { external: [/format-1\/engine\.js$/, /apis\/descriptions\.js$/, /programs\/generated\//] } },
   experimental: { fsModuleCache: true },
 }
 

@@ -25,6 +25,9 @@ export function licenses(): { collect(): Plugin; readonly emit: Plugin } {
     generateBundle() {
       for (const fileName of ['LICENSE', 'NOTICE'])
         this.emitFile({ type: 'asset', fileName, source: readFileSync(join(root, fileName)) })
+      // These are bundled as text, for users' programs.
+      const { packages } = JSON.parse(readFileSync(join(root, 'workers/programs/generated/build.json'), 'utf8'))
+      for (const directory of packages) directories.add(resolve(root, directory))
       const entries = [...new Set([...directories].map(licenseEntry))].sort()
       const source = ['This build of Wheelhouse includes the following packages.', ...entries].join(
         `\n\n${'='.repeat(80)}\n`,

@@ -26,7 +26,7 @@ const contentTypes: Readonly<Record<string, string>> = {
 }
 const headers = {
   'content-security-policy':
-    "default-src 'none'; script-src 'self'; worker-src 'self' blob:; style-src 'self' 'unsafe-inline'; font-src 'self' data:; img-src 'self' data: blob:; connect-src 'self' https: http://localhost:* http://127.0.0.1:*; frame-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'",
+    "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self' blob:; style-src 'self' 'unsafe-inline'; font-src 'self' data:; img-src 'self' data: blob:; connect-src 'self' https: http://localhost:* http://127.0.0.1:*; frame-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'",
   'x-content-type-options': 'nosniff',
   // The files are public, and a widget in a sandboxed frame has no origin but must fetch its scripts.
   'access-control-allow-origin': '*',

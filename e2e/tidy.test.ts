@@ -59,9 +59,10 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     'workers/apimachinery',
   ],
   'workers/oci': shared,
-  'workers/images': [...shared, 'workers/oci'],
+  'workers/programs': shared,
+  'workers/images': [...shared, 'workers/oci', 'workers/programs/main.ts'],
   'workers/runtime-client': [...shared, 'workers/oci'],
-  'workers/cluster': [...programs, 'workers/images', ...shared, contract, 'recording'],
+  'workers/cluster': [...programs, 'workers/images', 'workers/programs/main.ts', ...shared, contract, 'recording'],
   'workers/playground': [
     'workers/cluster',
     'workers/clients/kubectl/resource/manifest-reader.ts',

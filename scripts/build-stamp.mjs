@@ -7,6 +7,7 @@ import { root } from './tools.mjs'
 const inputs = [
   'src',
   'workers',
+  'guest',
   'recording',
   'download',
   'public',

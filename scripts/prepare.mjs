@@ -27,6 +27,7 @@ if (process.env._PACOTE_NO_PREPARE_ && isGlobal === 'true' && process.env.npm_co
   process.exit(1)
 }
 
+if (existsSync(join(root, 'node_modules', 'esbuild'))) node('scripts/guest/build-guest.mjs')
 if (!isOwnInstall) {
   if (!existsSync(join(root, 'node_modules', 'vite'))) node('scripts/setup.mjs')
   if (!isSiteCurrent()) node('scripts/build.mjs')

@@ -44,7 +44,7 @@ const results = {
   biome:
     changed.length === 0 || run(['biome', 'ci', '--no-errors-on-unmatched', '--files-ignore-unknown=true', ...changed]),
   oxlint: typed.length === 0 || run(['oxlint', '--type-aware', ...typed]),
-  types: typed.length === 0 || checkTypes(['workers', 'src', 'cli', 'e2e']),
+  types: typed.length === 0 || checkTypes(['workers', 'guest', 'src', 'cli', 'e2e']),
   tests: run(['vitest', 'run', ...projects, ...tests]),
   scenarios:
     scenarios.length === 0 || run(['vitest', 'run', '--project', 'node', 'scenarios.test', '-t', scenarios.join('|')]),

@@ -47,7 +47,7 @@ const core = String.raw`@core|\b(main-way|first-load|terminal|data-loss)\.spec\.
 
 const steps = {
   lockfile: { start: () => run(['node', 'scripts/check-lock.mjs']) },
-  types: { start: () => checkTypes(['workers', 'src', 'cli', 'e2e']) },
+  types: { start: () => checkTypes(['workers', 'guest', 'src', 'cli', 'e2e']) },
   lint: { start: () => [run(['biome', 'ci', '.']), run(['oxlint', '--type-aware'])].every(Boolean) },
   knip: { start: () => run(['knip']) },
   // No retry: a property test that fails once has found a bug.

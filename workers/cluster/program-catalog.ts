@@ -26,6 +26,7 @@ import { sshd } from '../os/net/sshd.ts'
 import { shellPrograms } from '../os/shell/catalog.ts'
 import { toolPrograms } from '../os/tools/catalog.ts'
 import type { Host, Program } from '../simulation/host.ts'
+import { nodeCommands } from '../well-known/node-commands.ts'
 import { addOnPrograms } from './add-on-programs.ts'
 import { networkPrograms } from './network-programs.ts'
 import { lazy, runtimePrograms } from './runtime-programs.ts'
@@ -75,6 +76,9 @@ const programs: Readonly<Record<string, Program>> = {
   ...addOnPrograms,
   ...networkPrograms,
   ...runtimePrograms,
+  ...Object.fromEntries(
+    nodeCommands.map((name) => [name, lazy(async () => (await import('../programs/main.ts')).nodeCommand(name))]),
+  ),
   kubelet: daemon('kubelet', kubelet, ({ disk }) => `Kubernetes ${releaseOf(disk, 'kubelet')}`),
   [`${oldEtcdDirectory}/etcd`]: etcdOf(oldEtcd),
   [`${oldEtcdDirectory}/etcdctl`]: etcdctlOf(oldEtcd),

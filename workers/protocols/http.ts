@@ -9,6 +9,8 @@ export type HttpRequest = {
   readonly body: string
   /** Over HTTPS the client's part of the handshake travels along. Who knows nothing of certificates does not look at it. */
   readonly handshake?: Handshake | undefined
+  /** Sent by a user's own code, which must not reach a real site. */
+  readonly isFromProgram?: true
 }
 
 export type Handshake = {

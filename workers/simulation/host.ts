@@ -189,6 +189,8 @@ export type StreamHandlers<P extends Protocol> = {
 export type ClientStream<P extends Protocol> = {
   upload(upload: P['upload']): void
   close(): void
+  /** Ends an exchange whose response is complete, without another message. */
+  finishCall?(): void
 }
 
 /** The disk, with a sync that can be awaited. */
@@ -323,7 +325,7 @@ export type ContainerScope = {
   readonly appArmorLabel?: string
   readonly isolation?: Isolation
   readonly memoryBytes?: number
-  readonly cpu?: { usedMs(nowMs: number): number }
+  readonly cpu?: { usedMs(nowMs: number): number } & Partial<Meter>
   chargeCpu?(millis: number): void
   /** The first thing that one of its processes needed and the simulation lacks. */
   unsupported?: { readonly feature: string; readonly message: string } | undefined

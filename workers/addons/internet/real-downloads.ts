@@ -114,7 +114,8 @@ function describeFailure(failure: string, url: string): RealFile {
     : { reason, failure: failure === 'timeout' ? 'timeout' : 'reset' }
 }
 
-function rejectionOf({ method, headers }: HttpRequest, url: string): string | undefined {
+function rejectionOf({ method, headers, isFromProgram }: HttpRequest, url: string): string | undefined {
+  if (isFromProgram) return 'programs cannot reach real sites'
   if (method !== 'GET' && method !== 'HEAD') return 'only GET requests can reach real sites'
   if (['authorization', 'cookie', 'x-client-cert'].some((name) => name in headers))
     return 'requests with credentials never reach real sites'

@@ -1,4 +1,4 @@
-// Images of programming languages, and hello-world. Programs in those languages are not run here.
+// Images of programming languages, and hello-world. Only JavaScript programs run here.
 
 import { notSupported, notSupportedPlural } from '../../apimachinery/not-supported.ts'
 import { isInBuildStep } from '../../os/admin/is-in-container.ts'
@@ -6,10 +6,10 @@ import { absolutePath } from '../../os/fs/path.ts'
 import { systemGroups, systemUsers } from '../../os/fs/skeleton.ts'
 import type { HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import type { Behavior, ImageBehavior } from '../behavior.ts'
-import { runCommandLine } from '../entrypoint.ts'
 import { listenHttp, stopOnTerminate, textResponse } from '../serve.ts'
 import { standIn } from '../stand-in/server.ts'
 import { imageVersion } from '../version.ts'
+import { nodeImageCommands } from './node.ts'
 
 const startsServer = /\b(serve_forever|listen|app\.run|uvicorn\.run)\(/
 
@@ -86,7 +86,7 @@ export const runtimeImages: readonly ImageBehavior[] = [
   {
     repositories: ['docker.io/library/node'],
     userland: 'debian',
-    commands: { node: interpreter, npm: standIn('npm'), 'docker-entrypoint.sh': runCommandLine },
+    commands: nodeImageCommands,
     files: {
       '/etc/passwd': `${systemUsers}node:x:1000:1000::/home/node:/bin/sh\n`,
       '/etc/group': `${systemGroups}node:x:1000:\n`,

@@ -1,5 +1,6 @@
 // Packages that installation scripts name, and that no machine image is built from.
 
+import { packagedNodeVersion } from '../../well-known/node-commands.ts'
 import { binaries, binary } from '../fs/executable.ts'
 import type { ImageFiles } from '../fs/image.ts'
 import { serviceUnit } from '../systemd/install-service.ts'
@@ -15,6 +16,7 @@ const simulated: Readonly<Record<'all' | 'deb' | 'rpm', readonly Row[]>> = {
     ['gnupg', '2.4.7-21', 'OpenPGP tool (--dearmor)', 'gpg'],
     ['gzip', '1.13-1', 'compression tool', 'gzip gunzip zcat'],
     ['lsof', '4.99.4-2', 'socket lister (-i)', 'lsof'],
+    ['nodejs', `${packagedNodeVersion}-1`, 'JavaScript runtime', 'node'],
     ['tar', '1.35-3', 'archiver', 'tar'],
   ],
   deb: [
@@ -67,6 +69,14 @@ const colordiff: Package = {
   version: '1.0.21-1',
   description: 'diff, here without colors',
   files: { '/usr/bin/colordiff': { text: '#!/bin/sh\nexec diff "$@"\n', mode: 0o755 } },
+}
+
+const npm: Package = {
+  name: 'npm',
+  version: '10.9.4-1',
+  description: 'package manager of Node.js (bundled packages only)',
+  depends: ['nodejs'],
+  files: binaries('/usr/bin', ['npm', 'npx']),
 }
 
 const nfsClient: Package = {
@@ -128,6 +138,7 @@ export function everydayPackages(format: PackageFormat): Package[] {
     ),
     bashCompletion,
     colordiff,
+    npm,
     // On CentOS, one package has the client and the server.
     ...(format === 'deb'
       ? [nfsClient, nfsServer, ...webServerPackages]

@@ -1,0 +1,55 @@
+import { Readable, Writable } from 'node:stream'
+import { type Options, operations, optionsOf, type Path } from './operations.ts'
+
+export type StreamOptions =
+  | (Options & { readonly start?: number; readonly end?: number; readonly flags?: string })
+  | BufferEncoding
+
+/** Runs a synchronous operation in a later turn of the event loop. */
+export function defer<T>(run: () => T, callback: (error: Error | null, value?: T) => void): void {
+  setImmediate(() => {
+    let value: T
+    try {
+      value = run()
+    } catch (error) {
+      return callback(error as Error)
+    }
+    callback(null, value)
+  })
+}
+
+export class ReadStream extends Readable {
+  constructor(path: Path, options?: StreamOptions) {
+    const { encoding, start = 0, end = Number.POSITIVE_INFINITY } = optionsOf(options)
+    super({ encoding, read: () => {} })
+    defer(
+      () => operations.readFile(path) as Buffer,
+      (error, bytes) => {
+        if (error) return void this.destroy(error)
+        this.emit('open')
+        this.push(bytes?.subarray(start, end + 1))
+        this.push(null)
+      },
+    )
+  }
+}
+
+export class WriteStream extends Writable {
+  constructor(path: Path, options?: StreamOptions) {
+    super({
+      construct: (done) =>
+        defer(
+          () => operations.writeFile(path, '', { flag: optionsOf(options).flags }),
+          (error) => {
+            done(error)
+            if (!error) this.emit('open')
+          },
+        ),
+      write: (chunk, _, done) => defer(() => operations.appendFile(path, chunk), done),
+    })
+  }
+
+  close(callback?: () => void): void {
+    this.end(callback)
+  }
+}

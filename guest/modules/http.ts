@@ -1,0 +1,59 @@
+import { EventEmitter } from 'node:events'
+import { call, unsupported } from '../core/system.ts'
+import { provideUnit } from '../core/units.ts'
+import { ClientRequest } from '../http/client-request.ts'
+import { IncomingMessage } from '../http/incoming-message.ts'
+import { OutgoingMessage } from '../http/outgoing-message.ts'
+import { Server } from '../http/server.ts'
+import { ServerResponse, STATUS_CODES } from '../http/server-response.ts'
+
+/** It holds options only: each request opens its own connection. */
+class Agent extends EventEmitter {
+  readonly options: object
+
+  constructor(options: object = {}) {
+    super()
+    this.options = options
+  }
+
+  destroy(): void {}
+}
+
+function tlsOptions(options: import('node:https').ServerOptions): object {
+  if (options.requestCert) call('noEffect', 'The option requestCert')
+  return options.cert ? options : unsupported('An HTTPS server without the option cert')
+}
+
+function moduleFor(protocol: 'http:' | 'https:'): object {
+  const globalAgent = new Agent()
+  const request = (...args: unknown[]): ClientRequest => new ClientRequest(protocol, args, globalAgent)
+  // Programs call Server with and without `new`.
+  function createServer(...args: unknown[]): Server {
+    return new Server(args.at(-1), protocol === 'https:' ? tlsOptions(Object(args[0])) : {})
+  }
+  createServer.prototype = Server.prototype
+  return {
+    Agent,
+    globalAgent,
+    request,
+    get: (...args: unknown[]) => request(...args).end(),
+    createServer,
+    Server: createServer,
+  }
+}
+
+// Every snapshot has loaded this unit.
+provideUnit('node:https', moduleFor('https:'))
+
+export default {
+  ...moduleFor('http:'),
+  METHODS:
+    'ACL BIND CHECKOUT CONNECT COPY DELETE GET HEAD LINK LOCK M-SEARCH MERGE MKACTIVITY MKCALENDAR MKCOL MOVE NOTIFY OPTIONS PATCH POST PROPFIND PROPPATCH PURGE PUT QUERY REBIND REPORT SEARCH SOURCE SUBSCRIBE TRACE UNBIND UNLINK UNLOCK UNSUBSCRIBE'.split(
+      ' ',
+    ),
+  STATUS_CODES,
+  ClientRequest,
+  IncomingMessage,
+  OutgoingMessage,
+  ServerResponse,
+}

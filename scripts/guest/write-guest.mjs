@@ -1,0 +1,88 @@
+// Writes the engine, the standard library and the bundled packages as modules, which load wherever the simulation does.
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { deflateRawSync } from 'node:zlib'
+import { root } from '../tools.mjs'
+import { bundleUnits, unitsIn } from './bundle-units.mjs'
+import { enginePackage, instrumentEngine } from './instrument-engine.mjs'
+import { kubernetesClient } from './kubernetes-client.mjs'
+
+/** By directory in node_modules: the major versions that a program may ask for and get this one. */
+const realPackages = {
+  axios: [0, 1],
+  'body-parser': [1, 2],
+  'cookie-parser': [1],
+  cors: [2],
+  debug: [2, 4],
+  dotenv: [4, 18],
+  ejs: [2, 7],
+  express: [5],
+  'express-4': [4],
+  'http-errors': [1, 2],
+  'kubernetes-client-2': [1, 2],
+  morgan: [1],
+  uuid: [7, 14],
+}
+
+/** Packages that need sockets or web streams: the name, the file in guest/adapters, and the major versions whose API it has. */
+const adapters = [['node-fetch', 'node-fetch', [1, 3]]]
+
+const reexport = (specifier) => `module.exports = require('${specifier}')`
+
+const standardLibrary = {
+  core: `module.exports = require('./guest/core/main.ts').default`,
+  ...unitsIn('modules', 'node:'),
+  ...unitsIn('web', 'web:'),
+  ...unitsIn('shims', 'shim:'),
+  'node:assert': reexport('assert/'),
+  'node:assert/strict': `${reexport('assert')}.strict`,
+  'node:events': reexport('events/'),
+  'node:path': reexport('path-browserify'),
+  'node:string_decoder': reexport('string_decoder/'),
+  ...Object.fromEntries(['dns', 'fs', 'stream'].map((name) => [`node:${name}/promises`, `${reexport(name)}.promises`])),
+  'web:clone': `exports.structuredClone = require('core-js-pure/actual/structured-clone')`,
+  'web:url': `exports.URL = require('core-js-pure/actual/url')
+    exports.URLSearchParams = require('core-js-pure/actual/url-search-params')`,
+  // It copies the functions of Atomics, which this build of QuickJS lacks.
+  inspect: `globalThis.Atomics = {}; ${reexport('node-inspect-extracted')}; delete globalThis.Atomics`,
+}
+
+export async function writeGuest(directory) {
+  const real = Object.entries(realPackages).map(([source, majors]) => {
+    const {
+      name,
+      version,
+      dependencies = {},
+    } = JSON.parse(readFileSync(join(root, 'node_modules', source, 'package.json')))
+    return { source, name, version, majors, unit: `${name}@${Number.parseInt(version, 10)}`, dependencies }
+  })
+  const catalog = [
+    ...real.map(({ source, ...entry }) => entry),
+    ...adapters.map(([name, file, majors]) => ({ name, majors, unit: `adapter:${file}`, dependencies: {} })),
+  ]
+  const client = kubernetesClient()
+  const packageSources = {
+    ...Object.fromEntries(real.map(({ unit, source }) => [unit, reexport(source)])),
+    ...unitsIn('adapters', 'adapter:'),
+    ...client.sources,
+    'dotenv@16/config': reexport('dotenv/config'),
+  }
+  const [library, packages, { binary, trackerIndex }] = await Promise.all([
+    bundleUnits(standardLibrary),
+    bundleUnits(packageSources, [client.plugin]),
+    instrumentEngine(),
+  ])
+  const compressed = ({ units }) =>
+    Object.fromEntries(Object.entries(units).map(([name, text]) => [name, deflateRawSync(text).toString('base64')]))
+  const write = (file, values) =>
+    writeFileSync(
+      join(directory, file),
+      Object.entries(values)
+        .map(([name, value]) => `export const ${name} = ${JSON.stringify(value)}\n`)
+        .join(''),
+    )
+  write('engine.js', { binary: binary.toString('base64'), trackerIndex, units: compressed(library) })
+  write('packages.js', { units: compressed(packages) })
+  write('catalog.js', { catalog })
+  return [...new Set([enginePackage, ...library.directories, ...packages.directories])]
+}

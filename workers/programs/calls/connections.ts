@@ -1,0 +1,91 @@
+// Name lookups and TCP exchanges.
+import { askServer, dnsOf, lookUp } from '../../os/net/name-lookup.ts'
+import type { Tcp } from '../../protocols/http.ts'
+import type { NetworkError } from '../../simulation/network-error.ts'
+import type { Guest } from '../guest.ts'
+import type { NetworkCalls, SystemEvent } from '../system-calls.ts'
+
+const errorCodes: Readonly<Record<string, string>> = {
+  refused: 'ECONNREFUSED',
+  reset: 'ECONNRESET',
+  unreachable: 'EHOSTUNREACH',
+  'no-network': 'ENETUNREACH',
+}
+const queryErrors = {
+  NOERROR: 'ENODATA',
+  NXDOMAIN: 'ENOTFOUND',
+  SERVFAIL: 'ESERVFAIL',
+  REFUSED: 'EREFUSED',
+  timeout: 'ETIMEOUT',
+  'no-server': 'ECONNREFUSED',
+}
+const recordTypes = ['A', 'AAAA', 'CNAME', 'SRV', 'PTR'] as const
+/** Also bounds how many connections one callback can open. */
+const connectionCpuMs = 1
+
+export function connectionError(error: NetworkError | undefined, address: string): SystemEvent {
+  return { type: 'error', code: errorCodes[error?.code ?? 'reset'] ?? 'ETIMEDOUT', address }
+}
+
+/** Calls `connect` with the name's addresses, unless the lookup fails or the handle is closed first. It may return how to disconnect. */
+export function dial(
+  guest: Guest,
+  handle: number,
+  name: string,
+  connect: (ips: readonly string[]) => (() => void) | undefined,
+  onUnknown?: () => void,
+): void {
+  const { host } = guest
+  let isClosed = false
+  let disconnect: (() => void) | undefined
+  guest.spend(connectionCpuMs)
+  guest.open(handle, () => {
+    isClosed = true
+    disconnect?.()
+  })
+  const resolve = async (): Promise<void> => {
+    const result = await lookUp(host, name === '0.0.0.0' ? 'localhost' : name)
+    if (isClosed) return
+    if (result.found) {
+      disconnect = connect(result.addresses)
+      return
+    }
+    if (result.reason === 'no-such-name') onUnknown?.()
+    guest.emit(handle, {
+      type: 'error',
+      code: result.reason === 'no-such-name' ? 'ENOTFOUND' : 'EAI_AGAIN',
+      address: name,
+    })
+  }
+  guest.later(() => host.spawn(resolve))
+}
+
+export function connectionCalls(guest: Guest): Pick<NetworkCalls, 'exchange' | 'lookUp' | 'query'> {
+  const { host } = guest
+  return {
+    lookUp: (handle, name) =>
+      dial(guest, handle, name, (ips) => {
+        guest.emit(handle, { type: 'answers', answers: ips.map((address) => ({ address })) })
+      }),
+    exchange: (handle, name, port, line) =>
+      dial(guest, handle, name, ([ip]) => {
+        host.network.ask<Tcp>(
+          'tcp',
+          `${ip}:${port}`,
+          { line },
+          (reply) => guest.emit(handle, { type: 'data', text: reply.line }),
+          (error) => guest.emit(handle, connectionError(error, `${ip}:${port}`)),
+        )
+      }),
+    query: (handle, name, requested) =>
+      dial(guest, handle, dnsOf(host).servers[0] ?? 'localhost', ([server = '']) => {
+        const type = recordTypes.find((one) => one === requested) ?? 'A'
+        host.spawn(async () => {
+          const reply = await askServer(host, server, name.replace(/\.$/, ''), type)
+          const answers = typeof reply === 'string' ? [] : reply.answers.filter((one) => one.type === type)
+          const code = queryErrors[typeof reply === 'string' ? reply : reply.rcode]
+          guest.emit(handle, answers.length > 0 ? { type: 'answers', answers } : { type: 'error', code, address: name })
+        })
+      }),
+  }
+}

@@ -1,0 +1,17 @@
+import { notSupported } from '../apimachinery/not-supported.ts'
+import type { Host } from '../simulation/host.ts'
+
+/** Where `node` and `npm` run: in a `node` image, or installed from a distribution's package. */
+export type ProgramContext = {
+  /** Of Node.js, without the `v`. */
+  readonly version: string
+  /** A step of the image's build was skipped, so a missing file may exist in the real image. */
+  readonly mayLackFiles: boolean
+  /** Runs in place of a program that needs `feature`. Resolves to the exit code. */
+  withoutFeature(host: Host, feature: string): Promise<unknown>
+}
+
+export async function failWithout(host: Host, feature: string): Promise<number> {
+  host.stdio.error(`${notSupported(feature)}\n`)
+  return 1
+}

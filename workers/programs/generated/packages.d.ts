@@ -1,0 +1,2 @@
+/** The bundled packages: CommonJS texts by name, deflated, in base64. */
+export const units: Readonly<Record<string, string>>

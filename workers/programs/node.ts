@@ -1,0 +1,108 @@
+// The `node` command.
+import { absolutePath } from '../os/fs/path.ts'
+import type { Host, Program } from '../simulation/host.ts'
+import { reportNoEffect } from '../simulation/unsupported.ts'
+import { connectionCalls } from './calls/connections.ts'
+import { fileCalls } from './calls/files.ts'
+import { requestCall } from './calls/http-client.ts'
+import { serverCalls } from './calls/http-server.ts'
+import { processCalls } from './calls/process.ts'
+import type { ProgramContext } from './context.ts'
+import { loadEngine } from './engine/load-engine.ts'
+import { snapshotWith } from './engine/snapshot.ts'
+import { type Ending, Guest } from './guest.ts'
+import { parseEnvFile, parseNodeOptions } from './node-options.ts'
+import { installedUnits } from './npm/node-modules.ts'
+import type { Invocation, ProcessFacts, SystemCalls } from './system-calls.ts'
+
+const usage = `Usage: node [options] [ script.js ] [arguments]
+
+Supported options:
+  -c, --check            check the syntax of the script
+  -e, --eval CODE        run code
+  -p, --print CODE       run code and print its result
+  -r, --require MODULE   load a module first (also --import)
+  --env-file FILE        set environment variables from a file
+  --input-type module    treat the code as an ES module
+  -v, --version          print the version
+`
+
+/** These take long to load, and read nothing of their process while they do, except DEBUG. */
+const preloadable = /^(express|@kubernetes\/client-node)@/
+
+export function node(context: ProgramContext): Program {
+  return async (host) => {
+    const { fs, stdio } = host
+    const reject = (message: string): number => {
+      stdio.error(`node: ${message}\n`)
+      return 9
+    }
+    const options = parseNodeOptions([...(host.env['NODE_OPTIONS']?.match(/\S+/g) ?? []), ...host.args])
+    if (typeof options === 'string') return reject(options)
+    const { skipped, envFiles, ...invocation } = options
+    if (skipped.some((one) => /^(-v|--version)$/.test(one))) return stdio.stdout(`v${context.version}\n`)
+    if (skipped.some((one) => /^(-h|--help)$/.test(one))) return stdio.stdout(usage)
+    const otherMode = skipped.find((one) => /^--(test|run|loader)$/.test(one))
+    if (otherMode) return context.withoutFeature(host, `node ${otherMode}`)
+    for (const option of skipped) reportNoEffect(host, `node ${option}`)
+    const missing = envFiles.find((path) => !fs.access(path))
+    if (missing) return reject(`${missing}: not found`)
+    const env = { ...parseEnvFile(envFiles.map((path) => fs.tryRead(path)).join('\n')), ...host.env }
+    const ending = await run(host, env, { ...invocation, version: context.version, mayLackFiles: context.mayLackFiles })
+    return typeof ending === 'number' ? ending : context.withoutFeature(host, ending.lacks)
+  }
+}
+
+async function run(host: Host, env: Host['env'], invocation: Invocation): Promise<Ending> {
+  // Node.js installs no handlers of its own, so as process 1 it ignores these signals.
+  for (const signal of ['TERM', 'INT', 'QUIT']) host.onSignal(signal, undefined)
+  const { fs } = host
+  const installed = installedUnits(fs, [
+    fs.cwd,
+    absolutePath(fs.cwd, invocation.script ?? '.'),
+    ...(env['NODE_PATH']?.split(':') ?? []),
+  ])
+  const engine = await host.load(() => loadEngine(installed.length > 0))
+  const preloaded = installed.filter((unit) => preloadable.test(unit) && !env['DEBUG'])
+  const ended = host.signal()
+  let ending: Ending = 0
+  const guest = new Guest(host, engine, snapshotWith(engine, ['node:http', ...preloaded]), systemCalls, (result) => {
+    ending = result
+    ended.notify()
+  })
+  guest.send({ type: 'start', facts: factsOf(host, env), invocation })
+  await ended.wait()
+  return ending
+}
+
+function systemCalls(guest: Guest): SystemCalls {
+  return {
+    ...processCalls(guest),
+    ...fileCalls(guest),
+    ...serverCalls(guest),
+    ...connectionCalls(guest),
+    request: requestCall(guest),
+  }
+}
+
+function factsOf(
+  { fs, pid, ppid, hostname, address, machine, clock, stdio, random }: Host,
+  env: Host['env'],
+): ProcessFacts {
+  return {
+    env,
+    cwd: fs.cwd,
+    pid,
+    ppid,
+    uid: fs.credentials.uid,
+    gid: fs.credentials.gid,
+    hostname,
+    address,
+    cpus: Math.ceil(machine.cpuMillis / 1000),
+    memoryBytes: machine.memoryBytes,
+    bootedAtMs: clock.unixMs() - clock.nowMs() + machine.bootedAtMs,
+    startedAtMs: clock.unixMs(),
+    isTerminal: stdio.isTerminal,
+    seed: random.bits(),
+  }
+}

@@ -1,0 +1,14 @@
+// `npx`, which also stands behind the commands of installed packages. None of those is bundled.
+import type { Program } from '../../simulation/host.ts'
+import { reportNoEffect } from '../../simulation/unsupported.ts'
+import type { ProgramContext } from '../context.ts'
+
+export function npx(context: ProgramContext): Program {
+  return async (host) => {
+    const [name = 'npx', ...operands] = host.args.filter((word) => !word.startsWith('-'))
+    const hasOtherOptions = host.args.some((word) => /^-(?!L$|y$|-legacy-watch$|-inspect)/.test(word))
+    if (name !== 'nodemon' || hasOtherOptions) return context.withoutFeature(host, `The command ${name}`)
+    reportNoEffect(host, 'Watching files with nodemon')
+    return host.processes.replace(['node', ...(operands.length > 0 ? operands : ['.'])])
+  }
+}

@@ -1,0 +1,27 @@
+const { EventEmitter, once } = require('events')
+const { setTimeout: sleep } = require('timers/promises')
+process.on('exit', (code) => console.log('exit', code))
+process.on('unhandledRejection', (reason) => console.log('unhandled', reason.message))
+process.once('uncaughtException', (error) => console.log('uncaught', error.message))
+Promise.resolve().then(() => { console.log('microtask'); process.nextTick(() => console.log('tick in microtask')) })
+process.nextTick(() => console.log('tick'))
+queueMicrotask(() => console.log('queued'))
+void (async () => { throw new Error('async') })()
+Promise.reject(new Error('handled')).catch((error) => console.log(error.message))
+setInterval(() => console.log('never'), 1e6).unref()
+clearTimeout(+setTimeout(() => console.log('never'), 1))
+setImmediate(async () => {
+  setImmediate(() => null.field)
+  await new Promise(setImmediate)
+  let count = 0
+  const emitter = new EventEmitter()
+  const timer = setInterval(() => ++count === 3 && emitter.emit('done', count), 2)
+  console.log(await once(emitter, 'done'), clearInterval(timer), await sleep(5, 'slept'))
+  await sleep(1e6, 0, { signal: AbortSignal.timeout(5) }).catch((error) => console.log(error.name, error.cause.name))
+  const until = Date.now() + 30
+  while (Date.now() < until);
+  const alive = setTimeout(() => {}, 1e6)
+  process.once('SIGTERM', (name) => { console.log(name); clearTimeout(alive); process.exitCode = 3 })
+  process.kill(process.pid)
+})
+console.log('main')

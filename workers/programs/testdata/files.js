@@ -1,0 +1,15 @@
+const fs = require('fs')
+const readline = require('readline')
+fs.mkdirSync('data/deep', { recursive: true })
+fs.writeFileSync('data/bytes', Buffer.from([0, 200, 255, 10]))
+fs.appendFileSync('data/text', '하나\r\ntwo')
+console.log(fs.readFileSync('data/bytes'), fs.statSync('data/text').size, fs.statSync('data').isDirectory(), fs.readdirSync('data'), fs.existsSync('none'))
+for (const fail of [() => fs.readFileSync('none'), () => fs.mkdirSync('data'), () => fs.rmdirSync('data'), () => fs.writeFileSync('data/text', '', { flag: 'wx' })])
+  try { fail() } catch (error) { console.log(error.message, { ...error }) }
+fs.readFile('data/text', 'utf8', async (error, text) => {
+  console.log(error, [text])
+  await require('stream/promises').pipeline(fs.createReadStream('data/text'), fs.createWriteStream('data/copy'))
+  for await (const line of readline.createInterface({ input: fs.createReadStream('data/copy') })) console.log([line])
+  await fs.promises.rm('data', { recursive: true })
+  await fs.promises.access('data').catch(({ code }) => console.log(code))
+})

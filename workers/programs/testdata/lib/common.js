@@ -1,0 +1,2 @@
+exports.twice = (n) => 2 * n
+exports.isMain = require.main === module
