@@ -1,7 +1,7 @@
 import { Ellipsis, ExternalLink, ShipWheel } from 'lucide-react'
 import { lazy, type ReactNode, Suspense, useEffect, useState } from 'react'
 import { PanelBoundary } from '../src/app/layout/panel-boundary.tsx'
-import { panels } from '../src/app/layout/panels.tsx'
+import { sharedPanels } from '../src/app/layout/shared-panels.tsx'
 import { Diagram } from '../src/features/diagram/diagram.tsx'
 import { LightSurface } from '../src/features/diagram/viewport/light-surface.tsx'
 import { PlayButton } from '../src/features/timeline/play-button.tsx'
@@ -160,7 +160,7 @@ function Views(props: {
 
 function View({ name }: { readonly name: Viewable }) {
   if (name === 'diagram') return <WidgetDiagram />
-  const panel = panels.find((each) => each.name === name)
+  const panel = sharedPanels.find((each) => each.name === name)
   return (
     <PanelBoundary key={name}>
       <Suspense>
@@ -191,7 +191,7 @@ function WidgetDiagram() {
 
 function faceOf(name: Viewable, architecture: string): { readonly label: string; readonly icon: ReactNode } {
   const text = currentText()
-  const panel = panels.find((each) => each.name === name)
+  const panel = sharedPanels.find((each) => each.name === name)
   return panel
     ? { label: panel.label(text), icon: panel.icon }
     : {

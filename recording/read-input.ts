@@ -1,5 +1,6 @@
 // Validates one input, both when a user submits it and when a saved run is opened.
 
+import type { BrowserPurpose } from '../workers/contract/browser.ts'
 import type { DownloadFailure } from '../workers/contract/download.ts'
 import type { Fault } from '../workers/contract/fault.ts'
 import type { OutsideRequest, RecordedInput } from '../workers/contract/recording.ts'
@@ -80,7 +81,15 @@ function readAction(value: unknown, at: string, machines: MachineNames): Recorde
       return { atMs, type, change: { action, machine: readMachine(change['machine'], `${at}.change.machine`) } }
     }
     case 'request':
-      return { atMs, type, id: id(), request: readRequest(input['request'], `${at}.request`) }
+      return {
+        atMs,
+        type,
+        id: id(),
+        request: readRequest(input['request'], `${at}.request`),
+        ...(own(input, 'browser') !== undefined && {
+          browser: textAt(input, 'browser', at, 8, /^(page|resource)$/) as BrowserPurpose,
+        }),
+      }
     case 'upload':
       return {
         atMs,

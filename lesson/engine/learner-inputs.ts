@@ -8,6 +8,7 @@ import { hasCommand } from './step-commands.ts'
 export function isChange(input: RecordedInput): boolean {
   if (input.type === 'exec') return mayChange(input.line)
   if (input.type === 'stdin') return mayChange(input.text)
+  if (input.type === 'request') return input.browser === 'page' && input.request.method !== 'GET'
   return (
     input.type === 'apply' || input.type === 'machine' || (input.type === 'chaos' && input.fault.type !== 'traffic')
   )

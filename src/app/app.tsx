@@ -14,6 +14,7 @@ import { useWorkspace } from '../state/workspace.ts'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { TooltipLayer } from '../ui/tooltip-layer.tsx'
 import { actions } from './actions.ts'
+import { followOpenedUrls } from './follow-opened-urls.ts'
 import { ConcealedWorkspace } from './layout/concealed-workspace.tsx'
 import { Header } from './layout/header.tsx'
 import { usePanelScale } from './layout/use-panel-scale.ts'
@@ -55,6 +56,7 @@ export function App() {
   const isSpotlit = useSpotlight((spotlight) => spotlight.key !== '')
   useEffect(() => (isExam || isTalk ? undefined : listenToShortcuts(actions)), [isExam, isTalk])
   useEffect(() => (isTalk ? undefined : holdTerminalKeys(isTerminalPending)), [isTalk])
+  useEffect(() => (isConcealed || isTalk ? undefined : followOpenedUrls()), [isConcealed, isTalk])
   useStandby()
   const hasTimeline = useIsTimelineDue()
   const track = <div className="time-strip" />

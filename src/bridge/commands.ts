@@ -161,6 +161,9 @@ export const chaos = (fault: Fault): Promise<void> =>
   act({ type: 'chaos', fault }, (cluster) => cluster.chaos(fault)).catch(reportRejection)
 export const changeMachine = (change: MachineChange): Promise<string> =>
   act({ type: 'machine', change }, (cluster) => cluster.changeMachine(change))
+export const browse: ClusterApi['browse'] = (request, browser) =>
+  act({ type: 'request', id: 0, request, browser }, (cluster) => cluster.browse(request, browser))
+export const programStatus: ClusterApi['programStatus'] = (query) => api().programStatus(query)
 
 const inTab = (terminal: TerminalId | undefined): { terminal?: TerminalId } => (terminal ? { terminal } : {})
 

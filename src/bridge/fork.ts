@@ -42,8 +42,10 @@ export async function undoLast(): Promise<boolean> {
 
 /** The index of the input that Undo removes, or -1. */
 export function lastUndoable({ inputs }: Recording): number {
-  // A download belongs to the command that asked for it, and a script to the lesson.
-  return inputs.findLastIndex(({ type }) => type !== 'download' && type !== 'script')
+  // A download belongs to the command that asked for it, a style or an image to its page, and a script to the lesson.
+  return inputs.findLastIndex((one) =>
+    one.type === 'request' ? one.browser !== 'resource' : one.type !== 'download' && one.type !== 'script',
+  )
 }
 
 /** Resumes another branch where it was left, and keeps the current one. */

@@ -48,6 +48,7 @@ export type FactKey =
   | 'stdin'
   | 'interrupted'
   | 'file-put'
+  | 'browsed'
   | 'request-from-outside'
   | 'fault-power'
   | 'fault-crash'

@@ -1,6 +1,7 @@
 // The methods that the cluster worker exposes to the page. This directory is the contract between the two: the page
 // imports only its types, so no simulation code runs on the main thread.
 
+import type { BrowserPurpose, BrowserResult } from './browser.ts'
 import type { CauseStep, Why } from './causes.ts'
 import type { DocumentResult } from './documents.ts'
 import type { Downloader } from './download.ts'
@@ -12,7 +13,8 @@ import type { MachineDetails, MachineQuery } from './machine-details.ts'
 import type { ObjectDetails } from './object-details.ts'
 import type { Speed, StepGoal } from './playback.ts'
 import type { ObjectKey, Problem } from './problems.ts'
-import type { Recording, Replayed } from './recording.ts'
+import type { ProgramQuery, ProgramStatus } from './program-status.ts'
+import type { OutsideRequest, Recording, Replayed } from './recording.ts'
 import type { NodePlan } from './report.ts'
 import type { Target } from './target.ts'
 import type { Completion, TerminalId } from './terminal.ts'
@@ -96,6 +98,10 @@ export type ClusterApi = {
   problems(): Promise<readonly Problem[]>
   /** A machine's files, units or processes as they are now, also while the past is shown. */
   machineDetails(machine: string, query: MachineQuery): Promise<MachineDetails>
+  /** Fetches a URL from the laptop, as a recorded input. */
+  browse(request: OutsideRequest, purpose: BrowserPurpose): Promise<BrowserResult>
+  /** Undefined if no Deployment runs any version of the program. */
+  programStatus(query: ProgramQuery): Promise<ProgramStatus | undefined>
   /** Traces a record back to the user action or fault that caused it. */
   why(record: number): Promise<Why>
   /** A translatable description of a record. Undefined if the record is no longer retained. */

@@ -1,6 +1,7 @@
 // The format of saved runs. The seed, topology and inputs determine a run, so replaying them reproduces it. Recordings
 // from earlier releases must keep opening; see docs/recording-format.md.
 
+import type { BrowserPurpose } from './browser.ts'
 import type { DownloadFailure } from './download.ts'
 import type { Fault } from './fault.ts'
 import type { TerminalId } from './terminal.ts'
@@ -55,7 +56,13 @@ export type RecordedInput = {
   | { readonly type: 'chaos'; readonly fault: Fault }
   | { readonly type: 'machine'; readonly change: MachineChange }
   /** A request from an external client, through `npm run serve`. It is sent from the simulated laptop. */
-  | { readonly type: 'request'; readonly id: number; readonly request: OutsideRequest }
+  | {
+      readonly type: 'request'
+      readonly id: number
+      readonly request: OutsideRequest
+      /** Set if the Browser panel sent it. The path is then a whole URL, and `id` is unused. */
+      readonly browser?: BrowserPurpose
+    }
   | { readonly type: 'upload'; readonly id: number; readonly channel: string; readonly text: string }
   | { readonly type: 'hang-up'; readonly id: number }
 )

@@ -11,6 +11,8 @@ export type TerminalOutput = {
   readonly atMs?: number
   /** Comes with empty text. Lets the page rebuild its tabs, and what runs in them, from a replay. */
   readonly event?: TerminalEvent
+  /** The command asks for this URL to be opened in a browser. */
+  readonly opensUrl?: string
 }
 
 export type TerminalEvent =

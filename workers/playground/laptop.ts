@@ -12,6 +12,7 @@ import type { TrafficFault } from '../contract/fault.ts'
 import type { Completion, TerminalId, TerminalOutput } from '../contract/terminal.ts'
 import type { CompletionSource } from '../os/shell/completion.ts'
 import { applyText } from './apply-text.ts'
+import { browse } from './browse.ts'
 import { changeMachine } from './change-machine.ts'
 import { storeDownload } from './downloads/store-download.ts'
 import { expireDescribedImages } from './expire-images.ts'
@@ -118,6 +119,7 @@ export class Laptop {
       case 'request':
       case 'upload':
       case 'hang-up':
+        if (input.type === 'request' && input.browser) return browse(this.#cluster, input.request, input.browser)
         this.outside.perform(input, handlers)
         return atOnce
     }

@@ -7,6 +7,7 @@
 import { expandHistory } from '../../recording/history-expansion.ts'
 import type { KubeObject } from '../apimachinery/object.ts'
 import { Cluster } from '../cluster/cluster.ts'
+import type { BrowserPurpose, BrowserResult } from '../contract/browser.ts'
 import type { CauseStep, Why } from '../contract/causes.ts'
 import type { ClusterApi } from '../contract/cluster-api.ts'
 import type { DocumentResult } from '../contract/documents.ts'
@@ -19,7 +20,8 @@ import type { MachineDetails, MachineQuery } from '../contract/machine-details.t
 import type { ObjectDetails } from '../contract/object-details.ts'
 import type { Speed, StepGoal } from '../contract/playback.ts'
 import type { Problem } from '../contract/problems.ts'
-import type { Recording, Replayed } from '../contract/recording.ts'
+import type { ProgramQuery, ProgramStatus } from '../contract/program-status.ts'
+import type { OutsideRequest, Recording, Replayed } from '../contract/recording.ts'
 import type { NodePlan } from '../contract/report.ts'
 import type { Target } from '../contract/target.ts'
 import type { Completion, TerminalId } from '../contract/terminal.ts'
@@ -260,6 +262,15 @@ export class Playground implements ClusterApi {
     const machine = this.#running().cluster.simulation.machine(name)
     if (!machine) throw new Error(`no such machine: ${name}`)
     return machineDetails(machine, query)
+  }
+
+  browse(request: OutsideRequest, browser: BrowserPurpose): Promise<BrowserResult> {
+    return this.#act({ type: 'request', id: 0, request, browser }) as Promise<BrowserResult>
+  }
+
+  async programStatus(query: ProgramQuery): Promise<ProgramStatus | undefined> {
+    const { queryProgram } = await import('./views/program/query-program.ts')
+    return queryProgram(query, this.liveObjects, (node) => this.#cluster?.simulation.machine(this.machineOfNode(node)))
   }
 
   async inspect(target: Target): Promise<Inspection | undefined> {

@@ -1,7 +1,9 @@
 // The inputs of a run, with their times and results. It accepts only what can be saved and opened again.
+
 import { NotARecording } from '../../recording/fields.ts'
 import { limits } from '../../recording/limits.ts'
 import { type MachineNames, readInput } from '../../recording/read-input.ts'
+import type { BrowserResult } from '../contract/browser.ts'
 import type { DocumentResult } from '../contract/documents.ts'
 import type { RecordedInput } from '../contract/recording.ts'
 
@@ -64,9 +66,13 @@ export class Recorder {
   }
 }
 
-/** `outcome` is an exit code, an HTTP status, or the results of an apply. */
+/** `outcome` is an exit code, an HTTP status, or the result of an apply or of the Browser panel's request. */
 export function withResult(input: RecordedInput, outcome: unknown): RecordedInput {
   if (typeof outcome === 'number') return { ...input, result: input.type === 'request' && outcome < 400 ? 0 : outcome }
+  if (input.type === 'request' && input.browser) {
+    const fetched = outcome as BrowserResult
+    return fetched.type === 'response' ? withResult(input, fetched.status) : { ...input, result: 1 }
+  }
   if (!Array.isArray(outcome)) return input
   const rejected = (outcome as readonly DocumentResult[]).filter((one) => ['invalid', 'failed'].includes(one.outcome))
   return { ...input, result: rejected.length }

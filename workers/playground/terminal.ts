@@ -7,7 +7,7 @@ import type { CompletionSource } from '../os/shell/completion.ts'
 import { type ShellSession, shell } from '../os/shell/main.ts'
 import { sanitizeOutput } from '../os/shell/sanitize.ts'
 import type { Process } from '../simulation/process.ts'
-import { type AwaitedInput, awaitedInputTopic } from '../well-known/prompt-report.ts'
+import { type AwaitedInput, awaitedInputTopic, type OpenedUrl, openedUrlTopic } from '../well-known/prompt-report.ts'
 import { type Outcome, pendingOutcome } from './outcome.ts'
 
 const done: Outcome<void> = { result: Promise.resolve() }
@@ -23,6 +23,8 @@ export class Terminal {
   /** The prompts that programs have reported since the last input. The one that arrives here belongs to this terminal. */
   readonly #prompts = new Set<string>()
   #stopWatchingPrompts: (() => void) | undefined
+  /** Like a prompt, it belongs to the terminal that prints it. */
+  #openedUrl: string | undefined
   #session: ShellSession | undefined
   #process: Process | undefined
 
@@ -68,6 +70,7 @@ export class Terminal {
     }
     if (this.#unfinished.size === 0) this.#watchPrompts()
     this.#unfinished.add(finish)
+    this.#openedUrl = undefined
     this.#emit({ type: 'exec', line })
     this.#send('exec', line, (session) => session.run(line, finish))
     if (!this.#process?.alive) finish(255)
@@ -109,13 +112,17 @@ export class Terminal {
   #watchPrompts(): void {
     this.#prompts.clear()
     this.#stopWatchingPrompts = this.#cluster.simulation.trace.subscribe((record) => {
+      if (record.type === 'state' && record.source.endsWith(openedUrlTopic))
+        this.#openedUrl = (record.state as OpenedUrl).url
       if (record.type === 'state' && record.source.endsWith(awaitedInputTopic))
         this.#prompts.add(sanitizeOutput((record.state as AwaitedInput).prompt, ''))
     })
   }
 
   #print(stream: TerminalOutput['stream'], text: string): void {
-    this.#write({ stream, text })
+    const opensUrl = this.#openedUrl
+    this.#openedUrl = undefined
+    this.#write({ stream, text, ...(opensUrl && text.includes(opensUrl) && { opensUrl }) })
     const prompt = [...this.#prompts].find((one) => text.endsWith(one))
     if (prompt === undefined) return
     this.#prompts.clear()

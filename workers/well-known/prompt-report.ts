@@ -7,3 +7,8 @@ export const promptTopic = 'prompt'
 export type AwaitedInput = { readonly prompt: string }
 
 export const awaitedInputTopic = 'awaited-input'
+
+/** What a command reports just before it prints a URL that the Browser panel is to open. */
+export type OpenedUrl = { readonly url: string }
+
+export const openedUrlTopic = 'opened-url'

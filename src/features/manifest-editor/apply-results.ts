@@ -1,5 +1,7 @@
 // What came of applying each file: for the marks in the text, the strip below it and the announcement.
+
 import { create } from 'zustand'
+import { isProgram } from '../../../lesson/file-language.ts'
 import type { DocumentResult } from '../../../workers/contract/documents.ts'
 import { apply, onInput } from '../../bridge/commands.ts'
 import { revealSteps } from '../../bridge/walkthrough.ts'
@@ -41,6 +43,7 @@ export async function applyActiveFile(dryRun: boolean): Promise<void> {
   const { files, active } = manifestFiles.store.getState()
   const file = files.find((candidate) => candidate.id === active)
   if (file === undefined || useApplied.getState().applying !== '') return
+  if (isProgram(file.name)) return dryRun ? undefined : (await import('./program/deploy-bar.tsx')).deployFile(file)
   useApplied.setState({ applying: file.id })
   manifestFiles.keep(file.id)
   // A phone shows one view at a time. An error switches back to the editor.

@@ -12,7 +12,6 @@ export function chooseFiles(onChosen: (files: FileList) => void): void {
   const input = document.createElement('input')
   input.type = 'file'
   input.multiple = true
-  input.accept = '.yaml,.yml,.json,text/yaml,application/json'
   input.addEventListener('change', () => {
     if (input.files !== null) onChosen(input.files)
   })

@@ -1,5 +1,6 @@
 import { lazy, type RefObject, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
+import { isProgram } from '../../../lesson/file-language.ts'
 import { editorText } from '../../i18n/bundled/editor.ts'
 import { useLanguage, useText } from '../../i18n/text.ts'
 import { usePreferences } from '../../state/preferences.ts'
@@ -23,11 +24,14 @@ export function CodeArea({ editor }: { readonly editor: RefObject<CodeEditor | u
   const wantsFocus = useRef(false)
   const [phase, setPhase] = useState<Phase>('waiting')
   const hasApplied = useApplied((state) => state.applied.size > 0)
+  const hasProgram = useStore(manifestFiles.store, ({ files, active }) =>
+    files.some(({ id, name }) => id === active && isProgram(name)),
+  )
 
-  // The marks that an Apply leaves stand in Monaco's text.
+  // The preview shows no marks, and highlights only YAML.
   useEffect(() => {
-    if (hasApplied) setPhase((before) => (before === 'waiting' ? 'loading' : before))
-  }, [hasApplied])
+    if (hasApplied || hasProgram) setPhase((before) => (before === 'waiting' ? 'loading' : before))
+  }, [hasApplied, hasProgram])
   const isWanted = phase !== 'waiting' && phase !== 'failed'
   useEffect(() => {
     if (!isWanted) return

@@ -14,6 +14,7 @@ import { isNullField } from './is-null-field.ts'
 import { manifestFiles } from './manifest-files.ts'
 import { configureYaml, monaco } from './monaco.ts'
 import { listProblems, type Problem, reportCursor } from './problems.ts'
+import { markProgramErrors } from './program/mark-errors.ts'
 import { clearFixedMarks, markProblems, resultDecorations } from './result-marks.ts'
 
 export type CodeEditor = {
@@ -100,6 +101,7 @@ export function createCodeEditor(host: HTMLElement): CodeEditor {
     manifestFiles.store.subscribe(show),
     useApplied.subscribe(drawResults),
     followEditorTheme(monaco),
+    markProgramErrors(editor),
     () => host.removeEventListener('keydown', onKeyDown, true),
   ]
   // Without the schema the text can still be edited and applied; the API server checks it anyway.

@@ -1,5 +1,6 @@
 // One Monaco model a file, kept as long as the file is open, so that undo survives looking at something else.
 
+import { fileLanguage } from '../../../lesson/file-language.ts'
 import { manifestFiles } from './manifest-files.ts'
 import { monaco } from './monaco.ts'
 import type { ManifestFile } from './saved-files.ts'
@@ -14,7 +15,7 @@ export function modelOf(file: ManifestFile): monaco.editor.ITextModel {
   if (known !== undefined) return known
   const model = monaco.editor.createModel(
     file.text,
-    'yaml',
+    fileLanguage(file.name, file.text),
     monaco.Uri.from({ scheme: 'file', path: `/${file.id}.yaml` }),
   )
   model.updateOptions({ tabSize: 2, indentSize: 2, insertSpaces: true })
@@ -34,7 +35,11 @@ export function followFiles(files: readonly ManifestFile[]): void {
     if (file === undefined) {
       models.delete(id)
       model.dispose()
-    } else if (model.getValue() !== file.text) {
+      continue
+    }
+    const language = fileLanguage(file.name, file.text)
+    if (model.getLanguageId() !== language) monaco.editor.setModelLanguage(model, language)
+    if (model.getValue() !== file.text) {
       model.pushEditOperations([], [{ range: model.getFullModelRange(), text: file.text }], () => null)
     }
   }

@@ -1,10 +1,12 @@
-import { type DragEvent, lazy, type RefObject, useEffect, useRef, useState } from 'react'
+import { type DragEvent, lazy, type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
+import { isProgram } from '../../../lesson/file-language.ts'
 import { editorText } from '../../i18n/bundled/editor.ts'
 import { useText } from '../../i18n/text.ts'
 import { clearViewRequest, useViewRequest } from '../../state/views/view-request.ts'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
 import { ApplyBar } from './apply-bar.tsx'
+import { applyActiveFile } from './apply-results.ts'
 import { openDroppedFiles } from './choose-files.ts'
 import { CodeArea } from './code-area.tsx'
 import type { CodeEditor } from './code-editor.ts'
@@ -17,6 +19,7 @@ import { manifestFiles } from './manifest-files.ts'
 import { ResultsStrip } from './results-strip.tsx'
 import './editor-panel.css'
 
+const DeployBar = lazy(async () => ({ default: (await import('./program/deploy-bar.tsx')).DeployBar }))
 const ExamplesDialog = lazy(async () => ({ default: (await import('./examples-dialog.tsx')).ExamplesDialog }))
 
 /** Manifests: files in tabs, a text area that knows Kubernetes, and Apply with its results. */
@@ -60,7 +63,7 @@ export function EditorPanel() {
       )}
       <ImportOffer />
       {hasFile && <ResultsStrip goTo={goTo} />}
-      {hasFile && <ApplyBar goTo={goTo} />}
+      <FileBar goTo={goTo} />
       {isDropping && (
         <div className="editor-drop">
           <p>{text.drop}</p>
@@ -96,4 +99,16 @@ function useSourceRequests(editor: RefObject<CodeEditor | undefined>): void {
     manifestFiles.select(file.id)
     editor.current?.goTo(request.line, 1)
   }, [request, editor])
+}
+
+function FileBar({ goTo }: Pick<CodeEditor, 'goTo'>): ReactNode {
+  const { files, active } = useStore(manifestFiles.store)
+  const file = files.find(({ id }) => id === active)
+  if (!file) return null
+  if (!isProgram(file.name)) return <ApplyBar goTo={goTo} />
+  return (
+    <LazyBoundary>
+      <DeployBar name={file.name} text={file.text} siblings={files} onDeploy={() => void applyActiveFile(false)} />
+    </LazyBoundary>
+  )
 }

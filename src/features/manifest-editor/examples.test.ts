@@ -6,7 +6,7 @@ import { examples as ko } from '../../i18n/ko/examples.ts'
 
 const folder = new URL('../../../public/manifests/', import.meta.url)
 const index = JSON.parse(readFileSync(new URL('index.json', folder), 'utf8')) as { file: string; group: string }[]
-const files = readdirSync(folder).filter((file) => file.endsWith('.yaml'))
+const files = readdirSync(folder).filter((file) => /\.(yaml|js)$/.test(file))
 
 it('every example stands in the gallery, with a title and a line in both languages', () => {
   expect(index.map(({ file }) => file).sort()).toEqual(files.sort())
@@ -17,7 +17,7 @@ it('every example stands in the gallery, with a title and a line in both languag
   }
 })
 
-it.each(files)('%s is YAML of named objects', (file) => {
+it.each(files.filter((file) => file.endsWith('.yaml')))('%s is YAML of named objects', (file) => {
   const documents = parseAllDocuments(readFileSync(new URL(file, folder), 'utf8'))
   for (const document of documents) {
     expect('errors' in document ? document.errors : []).toEqual([])

@@ -1,13 +1,19 @@
 // Monaco around the manifest of a lesson's step, with the lines that matter marked.
+
+import { fileLanguage } from '../../../lesson/file-language.ts'
+import { useLesson } from '../../state/lessons/lesson.ts'
 import { editLessonFile, useLessonFile } from '../../state/lessons/lesson-file.ts'
+import { clearViewRequest, useViewRequest } from '../../state/views/view-request.ts'
 import { editorOptions } from './editor-options.ts'
 import { followEditorTheme } from './editor-theme.ts'
 import { configureYaml, monaco } from './monaco.ts'
+import { markProgramErrors } from './program/mark-errors.ts'
 
 /** Returns the function that removes it. */
 export function createLessonEditor(host: HTMLElement, ariaLabel: string, fontSize: number): () => void {
   const uri = monaco.Uri.from({ scheme: 'file', path: '/lesson.yaml' })
-  const model = monaco.editor.createModel(useLessonFile.getState().text, 'yaml', uri)
+  const initial = useLessonFile.getState().text
+  const model = monaco.editor.createModel(initial, fileLanguage(useLesson.getState().fileName, initial), uri)
   model.updateOptions({ tabSize: 2, indentSize: 2, insertSpaces: true })
   const lineHeight = Math.round(fontSize * 1.45)
   const editor = monaco.editor.create(host, {
@@ -31,6 +37,14 @@ export function createLessonEditor(host: HTMLElement, ariaLabel: string, fontSiz
     editor.setPosition({ lineNumber: first, column: model.getLineMaxColumn(Math.min(first, model.getLineCount())) })
     editor.setScrollTop(editor.getTopForLineNumber(first - Math.floor(spare / 2)), monaco.editor.ScrollType.Immediate)
   }
+  const goToRequestedLine = (): void => {
+    const { request } = useViewRequest.getState()
+    if (request?.type !== 'lesson-source') return
+    clearViewRequest()
+    editor.setPosition({ lineNumber: request.line, column: 1 })
+    editor.revealLineInCenter(request.line)
+    editor.focus()
+  }
   editor.onDidChangeModelContent(() => editLessonFile(model.getValue()))
   editor.onDidBlurEditorText(() => void useLessonFile.getState().save())
   editor.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.Enter, () => void useLessonFile.getState().apply())
@@ -41,6 +55,8 @@ export function createLessonEditor(host: HTMLElement, ariaLabel: string, fontSiz
   // Without the schema the text can still be edited and applied.
   configureYaml().catch(() => undefined)
   show()
+  stops.push(markProgramErrors(editor), useViewRequest.subscribe(goToRequestedLine))
+  goToRequestedLine()
   return () => {
     for (const stop of stops) stop()
     editor.dispose()

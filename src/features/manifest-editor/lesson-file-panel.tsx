@@ -1,15 +1,19 @@
 import { Play } from 'lucide-react'
-import { type ReactNode, useContext, useEffect, useRef, useState } from 'react'
+import { lazy, type ReactNode, useContext, useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
+import { isProgram } from '../../../lesson/file-language.ts'
 import { editorText } from '../../i18n/bundled/editor.ts'
 import { useText } from '../../i18n/text.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
 import { editLessonFile, useLessonFile } from '../../state/lessons/lesson-file.ts'
 import { usePreferences } from '../../state/preferences.ts'
 import { Button } from '../../ui/button.tsx'
+import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
 import { ToolbarSlot } from '../../ui/toolbar-slot.ts'
 import { PlainEditor } from './plain-editor.tsx'
 import './lesson-file-panel.css'
+
+const DeployBar = lazy(async () => ({ default: (await import('./program/deploy-bar.tsx')).DeployBar }))
 
 /** The manifest of a lesson's step. It is a file on the lesson's machine, and Apply runs kubectl on it. */
 export function LessonFilePanel(): ReactNode {
@@ -52,10 +56,11 @@ export function LessonFilePanel(): ReactNode {
   )
   return (
     <div className="lesson-file" data-typing>
-      {toolbar ? createPortal(bar, toolbar) : bar}
+      {!isProgram(name) && (toolbar ? createPortal(bar, toolbar) : bar)}
       {phase === 'loading' && <p className="panel-note">{text.loading}</p>}
       <div className="lesson-file-host" ref={host} hidden={hasFailed} />
       {hasFailed && <PlainLessonEditor name={name} size={size} onRetry={() => setPhase('loading')} />}
+      {isProgram(name) && <LessonDeployBar name={name} />}
     </div>
   )
 }
@@ -74,5 +79,14 @@ function PlainLessonEditor(props: {
       onBlur={() => void save()}
       onApply={(isDryRun) => void (isDryRun || apply())}
     />
+  )
+}
+
+function LessonDeployBar({ name }: { readonly name: string }): ReactNode {
+  const { text, apply } = useLessonFile()
+  return (
+    <LazyBoundary>
+      <DeployBar name={name} text={text} onDeploy={() => void apply()} />
+    </LazyBoundary>
   )
 }

@@ -26,7 +26,7 @@ export async function openFiles(files: readonly File[], text: EditorText): Promi
     const content = textOf(bytes)
     if (content !== undefined && content.length <= longestText) {
       const id = manifestFiles.add(file.name, content.replace(/\r*\n|\r/g, '\n'))
-      if (/\.(ya?ml|json)$/.test(file.name) && !file.name.startsWith('kustomization.')) ids.push(id)
+      if (/\.(ya?ml|json)$/.test(file.name) && !/^(kustomization\.|package(-lock)?\.json)/.test(file.name)) ids.push(id)
       continue
     }
     uploads.push({ name: file.name, bytes })

@@ -5,7 +5,10 @@ import { SearchAddon } from '@xterm/addon-search'
 import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { WebLinksAddon } from '@xterm/addon-web-links'
 import { type ITheme, Terminal } from '@xterm/xterm'
+import { openInBrowser } from '../../state/input/browser-request.ts'
 import { takeHeldKeys } from '../../state/input/held-keys.ts'
+import { useOpenFiles } from '../../state/input/open-files.ts'
+import { useLesson } from '../../state/lessons/lesson.ts'
 import { bufferDuringReplay } from './replay-buffer.ts'
 import '@xterm/xterm/css/xterm.css'
 import type { TerminalId } from '../../../workers/contract/terminal.ts'
@@ -17,6 +20,7 @@ import { isPhone } from '../../state/use-is-phone.ts'
 import { followTheme } from '../../ui/token-colours.ts'
 import { completeRemotely } from './remote-completion.ts'
 import { appendHistory, loadHistory } from './saved-history.ts'
+import { sourceLinks } from './source-links.ts'
 import { TerminalSession } from './terminal-session.ts'
 import { focusTab, followPicture, openSearch, ringBell, updateTab } from './terminal-store.ts'
 
@@ -54,6 +58,7 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
   const fit = new FitAddon()
   const search = new SearchAddon()
   for (const addon of [fit, search, new Unicode11Addon(), new WebLinksAddon(openLink)]) terminal.loadAddon(addon)
+  terminal.registerLinkProvider(sourceLinks(terminal))
   terminal.unicode.activeVersion = '11'
   const session = new TerminalSession(
     {
@@ -189,7 +194,9 @@ function keepInSight(terminal: Terminal, holder: HTMLElement): void {
 }
 
 function openLink(_: MouseEvent, uri: string): void {
-  window.open(uri, '_blank', 'noopener,noreferrer')
+  const isSimulated = /^https?:\/\/(localhost|[\d.]+)([:/]|$)/.test(uri)
+  if (isSimulated && useOpenFiles.getState().hasWorkspace && !useLesson.getState().isConcealed) openInBrowser(uri)
+  else window.open(uri, '_blank', 'noopener,noreferrer')
 }
 
 function themeOf(colour: (token: string) => string): ITheme {

@@ -9,6 +9,7 @@ export const examples = {
   },
   titles: {
     'hello-web.yaml': 'Hello, web',
+    'server.js': 'A server of your own',
     'guestbook.yaml': 'Guestbook',
     'small-shop.yaml': 'A small shop',
     'shop.yaml': 'A microservices shop',
@@ -48,6 +49,7 @@ export const examples = {
     'out-of-memory.yaml': 'Out of memory',
   },
   lines: {
+    'server.js': 'A JavaScript program to edit, deploy and open in the Browser panel.',
     'hello-web.yaml': 'A Deployment of three web servers behind a Service.',
     'guestbook.yaml': 'A frontend and a data store with one leader and two followers.',
     'small-shop.yaml': 'The application of the first screen.',

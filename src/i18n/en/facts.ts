@@ -62,6 +62,7 @@ export const facts = {
   stdin: one(() => 'You sent input to a running command.'),
   interrupted: one(() => 'You pressed Ctrl-C.'),
   'file-put': one((v) => `You uploaded ${v['file']} to the laptop.`),
+  browsed: one((v) => `You opened ${v['url']} in the browser.`),
   'request-from-outside': one((v) => `An external client requested ${v['text']}.`),
   builder: one(
     (v) =>

@@ -12,6 +12,7 @@ export const examples: Translated<typeof english> = {
   },
   titles: {
     'hello-web.yaml': '첫 웹 서버',
+    'server.js': '직접 만드는 서버',
     'guestbook.yaml': '방명록',
     'small-shop.yaml': '작은 쇼핑몰',
     'shop.yaml': '마이크로서비스 쇼핑몰',
@@ -51,6 +52,7 @@ export const examples: Translated<typeof english> = {
     'out-of-memory.yaml': '메모리 부족',
   },
   lines: {
+    'server.js': '자바스크립트 프로그램을 수정하고 배포한 뒤 브라우저 패널에서 열어 봅니다.',
     'hello-web.yaml': '웹 서버 3개를 디플로이먼트로 실행하고 서비스로 노출합니다.',
     'guestbook.yaml': '프런트엔드와 데이터 저장소(리더 1개, 팔로워 2개)로 구성됩니다.',
     'small-shop.yaml': '첫 화면에서 실행되는 애플리케이션입니다.',

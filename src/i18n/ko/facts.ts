@@ -66,6 +66,7 @@ export const facts = {
   stdin: one(() => '실행 중인 명령에 입력했습니다.'),
   interrupted: one(() => 'Ctrl-C를 눌렀습니다.'),
   'file-put': one((v) => `${v['file']} 파일을 노트북에 업로드했습니다.`),
+  browsed: one((v) => `브라우저에서 열었습니다: ${v['url']}`),
   'request-from-outside': one((v) => `외부 클라이언트가 요청했습니다: ${v['text']}.`),
   builder: one(
     (v) =>

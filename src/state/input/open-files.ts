@@ -1,5 +1,9 @@
 // The files in the manifest editor, for features that link to a line. The widget has no workspace in which to show one.
+
 import { create } from 'zustand'
+import { useLesson } from '../lessons/lesson.ts'
+import { requestView } from '../views/view-request.ts'
+import { showPanel } from '../workspace.ts'
 
 export const useOpenFiles = create<{ readonly hasWorkspace: boolean; readonly names: readonly string[] }>(() => ({
   hasWorkspace: false,
@@ -8,4 +12,12 @@ export const useOpenFiles = create<{ readonly hasWorkspace: boolean; readonly na
 
 export function publishOpenFiles(names: readonly string[]): void {
   useOpenFiles.setState({ hasWorkspace: true, names })
+}
+
+/** Moves the cursor to a line of the lesson's file, or else of an open file. */
+export function showSource(file: string, line: number): void {
+  const isLessonFile = file === useLesson.getState().fileName
+  if (isLessonFile) showPanel('bottom', 'file')
+  else showPanel('right', 'editor')
+  requestView(isLessonFile ? { type: 'lesson-source', line } : { type: 'source', file, line })
 }

@@ -7,6 +7,7 @@ import type { Depth } from '../preferences.ts'
 const plain: ReadonlySet<FactKey> = new Set<FactKey>([
   'applied',
   'typed',
+  'browsed',
   'request-from-outside',
   'fault-power',
   'fault-crash',

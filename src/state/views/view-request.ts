@@ -9,6 +9,7 @@ export type ViewRequest =
   | { readonly type: 'legend' }
   /** Moves the cursor to a line of the user's file. */
   | { readonly type: 'source'; readonly file: string; readonly line: number }
+  | { readonly type: 'lesson-source'; readonly line: number }
   /** Pans the diagram to a target. `key` is its `targetKey`. */
   | { readonly type: 'reveal'; readonly key: string }
 

@@ -1,6 +1,8 @@
-// minikube service: the URLs of node ports. There is no browser to open, so they are only printed.
+// minikube service: prints the URLs of node ports, and opens the first in the page's Browser panel.
+
 import { listAt } from '../../apimachinery/json-value.ts'
 import type { Service } from '../../apis/core/types.ts'
+import { type OpenedUrl, openedUrlTopic } from '../../well-known/prompt-report.ts'
 import { boxTable, type Command, type Context, clusterNodes, fail, getJson } from './context.ts'
 
 type Row = readonly [namespace: string, name: string, targetPort: string, url: string]
@@ -26,7 +28,7 @@ async function rowsOf(context: Context, scope: string): Promise<Row[]> {
 
 export const serviceCommand: Command = {
   use: 'service [flags] SERVICE...',
-  short: 'Print the URL of a Service',
+  short: 'Open a Service in the browser, or print its URL',
   flags: [
     { name: 'all', type: 'bool', value: 'false', usage: 'All Services of the namespace' },
     { name: 'url', type: 'bool', value: 'false', usage: 'Print only the URLs' },
@@ -63,7 +65,10 @@ export const serviceCommand: Command = {
     const urls = rows.map(([, , , url]) => url).filter((url) => url !== noNodePort)
     out(flags.bool('url') ? urls.map((url) => `${url}\n`).join('') : boxTable([header, ...rows]))
     if (urls.length === 0) fail('no node port: use a Service of type NodePort or LoadBalancer, or kubectl port-forward')
-    if (!flags.bool('url')) out(`* There is no browser here. Try: curl ${urls[0]}\n`)
+    if (flags.bool('url')) return 0
+    const [url = ''] = urls
+    context.host.trace.state({ url } satisfies OpenedUrl, openedUrlTopic)
+    out(`* Opening the service in the Browser panel, if there is one. In a terminal, try: curl ${url}\n`)
     return 0
   },
 }

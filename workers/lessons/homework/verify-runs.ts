@@ -19,7 +19,7 @@ import { expectedSetUp, isEditorSave, isSameInput } from './expected-inputs.ts'
 type Platform = Omit<Surroundings, 'fail'>
 type Script = Extract<RecordedInput, { type: 'script' }>
 
-/** The other types come from the SDK and from outside clients, which a lesson's page does not have. */
+/** Except for the Browser panel's requests, the others come from the SDK and from outside clients, which a lesson's page does not have. */
 const learnerTypes: readonly RecordedInput['type'][] = [
   'exec',
   'stdin',
@@ -160,7 +160,7 @@ class Verifier {
       const page = this.#checkedPage(input)
       if (page !== undefined) return this.#startCheck(page, input)
       if (!(await isEditorSave(this.#surroundings, this.#lesson, input))) return false
-    } else if (!learnerTypes.includes(input.type)) return false
+    } else if (!learnerTypes.includes(input.type) && !(input.type === 'request' && input.browser)) return false
     const { atMs: _, result, ...action } = input
     try {
       await this.#playground.submit(action)

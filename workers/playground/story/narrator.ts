@@ -139,7 +139,7 @@ export class Narrator {
       input,
       story,
       detector,
-      lookupsLeft: isTyped ? maxLookups : 0,
+      lookupsLeft: isTyped || input.input === 'browse' ? maxLookups : 0,
       deniedUser: '',
       requests: new Map(),
     })

@@ -60,6 +60,8 @@ function ofInput(input: string, detail: unknown): Fact {
       return fact('typed', { line: String(detail) })
     case 'file':
       return fact('file-put', { file: textIn(detail, 'file') })
+    case 'browse':
+      return fact('browsed', { url: String(detail) })
     case 'stdin':
       return fact('stdin', { text: String(detail) })
     case 'interrupt':

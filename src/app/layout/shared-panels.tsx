@@ -1,0 +1,80 @@
+// The panels that the page and the widget both have.
+import { CircleHelp, FileCode2, List, ListOrdered, ScanSearch, SquareTerminal, Waypoints, Zap } from 'lucide-react'
+import { type ComponentType, lazy, type ReactNode } from 'react'
+import type { Messages } from '../../i18n/text.ts'
+import type { Dock } from '../../state/workspace.ts'
+
+export type PanelSpec = {
+  readonly name: string
+  readonly dock: Dock
+  readonly label: (text: Messages) => string
+  readonly icon: ReactNode
+  readonly Panel: ComponentType
+  /** It has a tab from the start. The others get one when they are opened. */
+  readonly isPrimary?: boolean
+}
+
+export const sharedPanels: readonly PanelSpec[] = [
+  {
+    name: 'editor',
+    dock: 'right',
+    label: (text) => text.app.panelEditor,
+    icon: <FileCode2 />,
+    Panel: lazy(async () => ({
+      default: (await import('../../features/manifest-editor/editor-panel.tsx')).EditorPanel,
+    })),
+    isPrimary: true,
+  },
+  {
+    name: 'steps',
+    dock: 'right',
+    label: (text) => text.app.panelSteps,
+    icon: <ListOrdered />,
+    Panel: lazy(async () => ({ default: (await import('../../features/steps/steps-panel.tsx')).StepsPanel })),
+  },
+  {
+    name: 'inspector',
+    dock: 'right',
+    label: (text) => text.app.panelInspector,
+    icon: <ScanSearch />,
+    Panel: lazy(async () => ({
+      default: (await import('../../features/inspector/inspector-panel.tsx')).InspectorPanel,
+    })),
+  },
+  {
+    name: 'objects',
+    dock: 'right',
+    label: (text) => text.app.panelObjects,
+    icon: <List />,
+    Panel: lazy(async () => ({ default: (await import('../../features/objects/objects-panel.tsx')).ObjectsPanel })),
+  },
+  {
+    name: 'chaos',
+    dock: 'right',
+    label: (text) => text.app.panelChaos,
+    icon: <Zap />,
+    Panel: lazy(async () => ({ default: (await import('../../features/chaos/chaos-panel.tsx')).ChaosPanel })),
+  },
+  {
+    name: 'terminal',
+    dock: 'bottom',
+    label: (text) => text.terminal.panel,
+    icon: <SquareTerminal />,
+    Panel: lazy(async () => ({ default: (await import('../../features/terminal/terminal-panel.tsx')).TerminalPanel })),
+    isPrimary: true,
+  },
+  {
+    name: 'trace',
+    dock: 'bottom',
+    label: (text) => text.app.panelTrace,
+    icon: <Waypoints />,
+    Panel: lazy(async () => ({ default: (await import('../../features/timeline/trace-panel.tsx')).TracePanel })),
+  },
+  {
+    name: 'why',
+    dock: 'bottom',
+    label: (text) => text.app.panelWhy,
+    icon: <CircleHelp />,
+    Panel: lazy(async () => ({ default: (await import('../../features/why/why-panel.tsx')).WhyPanel })),
+  },
+]

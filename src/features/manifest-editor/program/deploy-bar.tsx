@@ -1,0 +1,81 @@
+import { Play } from 'lucide-react'
+import { type ReactNode, useCallback, useEffect, useMemo } from 'react'
+import { planDeploy } from '../../../../lesson/deploy/plan-deploy.ts'
+import type { SourceFile } from '../../../../lesson/deploy/scan-source.ts'
+import type { ProgramStatus } from '../../../../workers/contract/program-status.ts'
+import { programStatus } from '../../../bridge/commands.ts'
+import { useFrameQuery } from '../../../bridge/use-frame-query.ts'
+import { deployText } from '../../../i18n/bundled/deploy.ts'
+import { useText } from '../../../i18n/text.ts'
+import { openInBrowser } from '../../../state/input/browser-request.ts'
+import { runInTerminal } from '../../../state/input/command-request.ts'
+import { showSource, useOpenFiles } from '../../../state/input/open-files.ts'
+import { useLesson } from '../../../state/lessons/lesson.ts'
+import { Button } from '../../../ui/button.tsx'
+import { keyNames } from '../../../ui/key-names.ts'
+import { clearProgramError, reportProgramError } from '../problems.ts'
+import './deploy-bar.css'
+
+// One lazy chunk serves the bar and the keyboard shortcut.
+export { deployFile } from './deploy-file.ts'
+
+type Props = SourceFile & { readonly siblings?: readonly SourceFile[]; readonly onDeploy: () => void }
+
+/** Deploy, with the state of the deployed program and its last error. */
+export function DeployBar(props: Props): ReactNode {
+  const text = useText(deployText)
+  const { phase = 'none', url, logsCommand, error } = useProgramStatus(props) ?? {}
+  const hasWorkspace = useOpenFiles((files) => files.hasWorkspace)
+  const isConcealed = useLesson((lesson) => lesson.isConcealed)
+  return (
+    <footer className="deploy-bar">
+      <div className="deploy-error" role="alert">
+        {error && (
+          <button type="button" onClick={() => showSource(error.file, error.line)}>
+            <u>{`${error.file}:${error.line}`}</u> {error.message}
+          </button>
+        )}
+      </div>
+      <output className={`is-${phase}`}>{!isConcealed && text.phases[phase]}</output>
+      {hasWorkspace && logsCommand && (
+        <Button variant="quiet" size="small" onClick={() => runInTerminal(logsCommand)}>
+          {text.logs}
+        </Button>
+      )}
+      {hasWorkspace && url && (
+        <Button size="small" onClick={() => openInBrowser(url)}>
+          {text.open}
+        </Button>
+      )}
+      <Button
+        variant="primary"
+        size="small"
+        icon={<Play />}
+        data-tooltip={text.deployHint}
+        data-tooltip-keys={keyNames('Mod Enter')}
+        onClick={props.onDeploy}
+      >
+        {text.deploy}
+      </Button>
+    </footer>
+  )
+}
+
+/** Also passes the file's error to the editor. */
+function useProgramStatus({ name, text, siblings }: Props): ProgramStatus | undefined {
+  const isConcealed = useLesson((lesson) => lesson.isConcealed)
+  const plan = useMemo(() => planDeploy({ name, text }, siblings), [name, text, siblings])
+  const query = useCallback(
+    async () => ({ text, status: isConcealed ? undefined : await programStatus(plan) }),
+    [plan, text, isConcealed],
+  )
+  const result = useFrameQuery(query, 200)
+  const { file, line = 1, column = 1, message = '' } = (result?.text === text && result.status?.error) || {}
+  useEffect(() => {
+    if (file !== name) return
+    const error = { text, line, column, message }
+    reportProgramError(error)
+    return () => clearProgramError(error)
+  }, [name, text, file, line, column, message])
+  return result?.status
+}

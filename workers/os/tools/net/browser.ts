@@ -1,0 +1,59 @@
+// One fetch of the Browser panel, with its redirects. It never reaches the simulated internet, which could start a real download.
+import { encodeBase64 } from '../../../apimachinery/base64.ts'
+import type { BrowserFailure, BrowserResult } from '../../../contract/browser.ts'
+import type { OutsideRequest } from '../../../contract/recording.ts'
+import { webAddress } from '../../../protocols/internet.ts'
+import type { Host } from '../../../simulation/host.ts'
+import { lookUp } from '../../net/name-lookup.ts'
+import { connectionErrorText, parseUrl, redirectTarget, systemAuthorities, transfer } from './http-client.ts'
+
+/** As in the Fetch standard. */
+const maxRedirects = 20
+const timeoutMs = 30_000
+
+export async function browserFetch(host: Host, request: OutsideRequest, redirects = 0): Promise<BrowserResult> {
+  const { method, path, headers, body } = request
+  const failure = (cause: BrowserFailure, detail = ''): BrowserResult => ({
+    type: 'failure',
+    url: path,
+    method,
+    cause,
+    detail,
+  })
+  const url = parseUrl(path)
+  if (!url || !/^https?$/.test(url.scheme)) return failure('address')
+  const name = await lookUp(host, url.host)
+  if (!name.found) return failure('dns')
+  if (name.addresses[0] === webAddress) return failure('internet')
+  let streamed = ''
+  const outcome = await transfer(host, {
+    url,
+    method,
+    headers,
+    body: typeof body === 'string' ? body : '',
+    connectTo: `${name.addresses[0]}:${url.port}`,
+    authorities: host.fs.tryRead(systemAuthorities) ?? '',
+    timeoutMs,
+    onText: (text) => {
+      streamed += text
+    },
+  })
+  if (outcome.type === 'unresolved') return failure('dns')
+  if (outcome.type === 'untrusted') return failure('certificate', outcome.problem)
+  if (outcome.type === 'failed')
+    return failure(
+      'connection',
+      outcome.error.code === 'tls' ? outcome.error.message : connectionErrorText(outcome.error),
+    )
+  const { response } = outcome
+  const { status } = response
+  const target = redirectTarget(url, response)
+  if (target === undefined) {
+    const contentType = response.headers['content-type'] ?? ''
+    return { type: 'response', url: path, method, status, contentType, base64: encodeBase64(streamed + response.body) }
+  }
+  if (redirects === maxRedirects) return failure('redirects')
+  const { 'content-type': _, 'content-length': __, ...withoutBody } = headers
+  const next = status === 307 || status === 308 ? request : { method: 'GET', headers: withoutBody }
+  return browserFetch(host, { ...next, path: target }, redirects + 1)
+}
