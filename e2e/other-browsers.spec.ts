@@ -2,6 +2,7 @@
 import { firefox, webKit } from './other-browsers/browsers.ts'
 import {
   applyAndReload,
+  browseSite,
   completeLesson,
   driveWidget,
   openPanels,
@@ -45,6 +46,12 @@ for (const browser of [firefox, webKit])
 
     test('runs a fence from a CDN that serves no HTML', async () => {
       expect(await runJourney(browser, 'post.html', runFence)).toEqual(report(['page', 'figure', 'dark', 'picture']))
+    })
+
+    test('follows links and forms in the Browser panel, and runs no script', { tag: '@soak' }, async () => {
+      expect(await runJourney(browser, '?seed=1', browseSite)).toEqual(
+        report(['set-up', 'image', 'style', 'no real URL', 'notice', 'no script', 'link', 'form']),
+      )
     })
 
     test('draws every focused view', async () => {

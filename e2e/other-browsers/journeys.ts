@@ -153,3 +153,48 @@ export async function takeExam({ all, check, click, until, isReloaded, reload }:
   await window.wheelhouse.setSpeed(10)
   await check('model answer', () => all('.xterm-rows', 'rolled back')[0])
 }
+
+export async function browseSite({ all, check, click, equal, sh, until }: Driver): Promise<void> {
+  // The test's own server. A request for it from the frame would be a policy violation.
+  const real = `${location.origin}/real`
+  const files = {
+    'index.html': `<link rel="stylesheet" href="site.css"><meta http-equiv="refresh" content="0; url=${real}">
+      <script>parent.name = "ran"</script><h1 onclick="parent.name = 1">Site</h1><img src="dot.svg" srcset="${real} 2x">
+      <svg><image href="${real}"/></svg><p style="background: url(${real})"><a href="data.json">Data</a></p>
+      <form action="data.json"><input name="name" value="a b"><button>Send</button></form>`,
+    'site.css': `@import "red.css"; @import "${real}";`,
+    'red.css': 'h1 { color: red }',
+    'dot.svg': '<svg xmlns="http://www.w3.org/2000/svg" width="7" height="7"/>',
+    'data.json': '{"a":1}',
+  }
+  const inFrame = <K extends keyof HTMLElementTagNameMap>(tag: K) =>
+    document.querySelector('iframe')?.contentDocument?.querySelector(tag)
+  await until('boot', () => window.wheelhouse && all('#diagram [aria-label$=": Running"]')[0])
+  await window.wheelhouse.setSpeed(10)
+  const commands = [
+    'kubectl run web --image=nginx --port=80 && kubectl expose pod web --type=NodePort',
+    'kubectl wait --for=condition=Ready pod/web && sleep 3',
+    ...Object.entries(files).map(
+      ([name, text]) => `echo '${text}' | kubectl exec -i web -- tee /usr/share/nginx/html/${name}`,
+    ),
+    'minikube service web',
+  ]
+  await sh('set-up', commands.join(' && '))
+  await check('image', () => inFrame('img')?.naturalWidth === 7)
+  equal('style', getComputedStyle(inFrame('h1') as Element).color, 'rgb(255, 0, 0)')
+  equal('no real URL', inFrame('html')?.outerHTML.includes(real), false)
+  await check('notice', () => all('.browser-notices', 'scripts were not run')[0])
+  inFrame('h1')?.click()
+  // As if the sanitizer had missed it. The site's own policy allows this script.
+  const probe = Object.assign(document.createElement('script'), { src: 'journey.js' })
+  probe.onload = () => Object.assign(window, { name: 'loaded' })
+  inFrame('body')?.append(probe)
+  await window.wheelhouse.exec('sleep 10')
+  equal('no script', window.name, '')
+  inFrame('a')?.click()
+  await check('link', () => all('.browser pre', '"a": 1')[0])
+  await click('.browser [aria-label="Back"]')
+  await until('the form', () => inFrame('button'))
+  inFrame('button')?.click()
+  await check('form', () => all('.browser pre')[0] && all('.browser input[value$="data.json?name=a+b"]')[0])
+}

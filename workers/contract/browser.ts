@@ -12,7 +12,7 @@ export type BrowserResult = { readonly url: string; readonly method: string } & 
       readonly status: number
       readonly contentType: string
       readonly base64: string
-      readonly isStandIn?: boolean
+      readonly isStandIn: boolean
     }
   | { readonly type: 'failure'; readonly cause: BrowserFailure; readonly detail?: string }
 )

@@ -102,6 +102,8 @@ function fakeApi(kind: string): ClusterApi {
     columnsOf: async () => ['NAME', 'STATUS', 'AGE'].map((name) => ({ name, wideOnly: false, numeric: false })),
     problems: async () => [],
     details: async () => undefined,
+    browse: async ({ path, method }) => ({ type: 'failure', url: path, method, cause: 'power' }),
+    programStatus: async () => undefined,
     machineDetails: async () => ({ type: 'error', message: 'The fake cluster has no machines.' }),
     inspect: async () => undefined,
     why: async () => ({ origin: 'forgotten', steps: [], spans: [] }),

@@ -45,7 +45,7 @@ export const browserText: BundledTexts<typeof en> = {
     paused: '시뮬레이션이 일시 정지되었습니다. 다시 재생하면 페이지를 불러옵니다.',
     empty:
       '시뮬레이션 속 노트북에서 실행되는 브라우저입니다. 노드 포트, 로드 밸런서, 포워딩한 포트의 주소를 입력하거나 "minikube service 이름"을 실행하세요.',
-    standIn: '대역이 응답했습니다. 이미지 안의 애플리케이션은 여기에서 실행되지 않습니다.',
+    standIn: '대체 컨테이너가 응답했습니다. 이미지 안의 애플리케이션은 여기에서 실행되지 않습니다.',
     scripts: '이 페이지의 스크립트는 실행하지 않았습니다.',
     missing: (urls) => `불러오지 못함: ${urls}`,
     overLimit: (count) => `스타일과 이미지는 처음 ${count}개만 요청했습니다.`,

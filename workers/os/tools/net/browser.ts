@@ -50,7 +50,15 @@ export async function browserFetch(host: Host, request: OutsideRequest, redirect
   const target = redirectTarget(url, response)
   if (target === undefined) {
     const contentType = response.headers['content-type'] ?? ''
-    return { type: 'response', url: path, method, status, contentType, base64: encodeBase64(streamed + response.body) }
+    return {
+      type: 'response',
+      url: path,
+      method,
+      status,
+      contentType,
+      base64: encodeBase64(streamed + response.body),
+      isStandIn: outcome.standIn !== undefined,
+    }
   }
   if (redirects === maxRedirects) return failure('redirects')
   const { 'content-type': _, 'content-length': __, ...withoutBody } = headers
