@@ -11,6 +11,8 @@ export type DeployPlan = {
   readonly script: string
   /** The image that the script builds, if any. Its tag is a checksum of the files. */
   readonly image?: string
+  /** Otherwise, the pod template's annotation `checksum/source`. */
+  readonly checksum?: string
 }
 
 const isScript = ({ name }: SourceFile): boolean => fileLanguage(name) === 'javascript'
@@ -41,7 +43,7 @@ function planMount(main: SourceFile, files: readonly SourceFile[]): DeployPlan {
     `kubectl create configmap ${name} ${sources} --dry-run=client -o yaml | kubectl apply -f -`,
     applyCommand({ ...needsOf(files), name, image: 'node:24-alpine', source: { command, checksum: checksum(files) } }),
   ]
-  return { files, script: commands.join(' && ') }
+  return { files, checksum: checksum(files), script: commands.join(' && ') }
 }
 
 function planBuild(dockerfile: SourceFile, all: readonly SourceFile[]): DeployPlan {

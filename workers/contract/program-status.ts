@@ -5,6 +5,8 @@ export type ProgramQuery = {
   readonly files: readonly { readonly name: string; readonly text: string }[]
   /** The image that is built from exactly these files. */
   readonly image?: string | undefined
+  /** What Deploy writes to the pod template's annotation `checksum/source`. */
+  readonly checksum?: string | undefined
 }
 
 export type ProgramError = {

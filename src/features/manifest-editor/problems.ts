@@ -25,16 +25,3 @@ export function listProblems(problems: readonly Problem[]): void {
 export function reportCursor(line: number, column: number): void {
   useEditorStatus.setState({ line, column })
 }
-
-/** An error of a deployed program. It belongs to any editor that shows `text`. */
-type LineError = Pick<Problem, 'line' | 'column' | 'message'> & { readonly text: string }
-
-export const useProgramErrors = create<{ readonly errors: readonly LineError[] }>(() => ({ errors: [] }))
-
-export function reportProgramError(error: LineError): void {
-  useProgramErrors.setState(({ errors }) => ({ errors: [...errors, error] }))
-}
-
-export function clearProgramError(error: LineError): void {
-  useProgramErrors.setState(({ errors }) => ({ errors: errors.filter((one) => one !== error) }))
-}

@@ -21,3 +21,16 @@ export function showSource(file: string, line: number): void {
   else showPanel('right', 'editor')
   requestView(isLessonFile ? { type: 'lesson-source', line } : { type: 'source', file, line })
 }
+
+/** An error of a deployed program. It belongs to any editor that shows `text`. */
+type LineError = { readonly text: string; readonly line: number; readonly column: number; readonly message: string }
+
+export const useProgramErrors = create<{ readonly errors: readonly LineError[] }>(() => ({ errors: [] }))
+
+export function reportProgramError(error: LineError): void {
+  useProgramErrors.setState(({ errors }) => ({ errors: [...errors, error] }))
+}
+
+export function clearProgramError(error: LineError): void {
+  useProgramErrors.setState(({ errors }) => ({ errors: errors.filter((one) => one !== error) }))
+}

@@ -9,11 +9,10 @@ import { deployText } from '../../../i18n/bundled/deploy.ts'
 import { useText } from '../../../i18n/text.ts'
 import { openInBrowser } from '../../../state/input/browser-request.ts'
 import { runInTerminal } from '../../../state/input/command-request.ts'
-import { showSource, useOpenFiles } from '../../../state/input/open-files.ts'
+import { clearProgramError, reportProgramError, showSource, useOpenFiles } from '../../../state/input/open-files.ts'
 import { useLesson } from '../../../state/lessons/lesson.ts'
 import { Button } from '../../../ui/button.tsx'
 import { keyNames } from '../../../ui/key-names.ts'
-import { clearProgramError, reportProgramError } from '../problems.ts'
 import './deploy-bar.css'
 
 // One lazy chunk serves the bar and the keyboard shortcut.

@@ -3,13 +3,13 @@ import { exec, play, putFile } from '../../../bridge/commands.ts'
 import { runInTerminal } from '../../../state/input/command-request.ts'
 import { useOpenFiles } from '../../../state/input/open-files.ts'
 import { manifestFiles } from '../manifest-files.ts'
-import { base64Of } from '../open-files.ts'
 import type { ManifestFile } from '../saved-files.ts'
 
 /** Saves the program's files on the laptop, and runs the commands that deploy them. */
 export async function deployFile(file: ManifestFile): Promise<void> {
   manifestFiles.keep(file.id)
   const { files, script } = planDeploy(file, manifestFiles.store.getState().files)
+  const { base64Of } = await import('../open-files.ts')
   try {
     for (const { name, text } of files) await putFile(name, base64Of(new TextEncoder().encode(text)))
     await play()

@@ -1,5 +1,5 @@
+import { useProgramErrors } from '../../../state/input/open-files.ts'
 import { monaco } from '../monaco.ts'
-import { useProgramErrors } from '../problems.ts'
 
 /** Marks the line at which the deployed program has failed, and scrolls to it. Returns the function that stops. */
 export function markProgramErrors(editor: monaco.editor.ICodeEditor): () => void {

@@ -44,7 +44,7 @@ export function queryProgram(
 
 type Version = 'same' | 'other' | undefined
 
-function versionOf({ metadata, spec }: Deployment, { files, image }: ProgramQuery, list: List): Version {
+function versionOf({ metadata, spec }: Deployment, { files, image, checksum }: ProgramQuery, list: List): Version {
   const { containers, volumes = [] } = spec.template.spec
   if (image) {
     const found = containers.find((one) => one.image?.split(':')[0] === image.split(':')[0])
@@ -57,7 +57,10 @@ function versionOf({ metadata, spec }: Deployment, { files, image }: ProgramQuer
         : [],
     )
     .find((one) => one.data?.[files[0]?.name ?? ''] !== undefined)?.data
-  return data && (files.every(({ name, text }) => data[name] === text) ? 'same' : 'other')
+  // The ConfigMap changes before the Deployment does. A lesson's own commands may write no checksum, or another kind.
+  const written = spec.template.metadata?.annotations?.['checksum/source']
+  const isBehind = written?.length === checksum?.length && written !== checksum
+  return data && (!isBehind && files.every(({ name, text }) => data[name] === text) ? 'same' : 'other')
 }
 
 function currentPods(deployment: Deployment, list: List): Pod[] {

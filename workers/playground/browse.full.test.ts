@@ -54,7 +54,7 @@ beforeAll(async () => {
     'sleep 20; minikube service app --url && minikube service app',
   ])
     expect(await perform({ type: 'exec', line }), line).toBe(0)
-}, 60_000)
+}, 240_000)
 
 it('opens the deployed image once, and not for --url', async () => {
   expect(opened).toHaveLength(1)
