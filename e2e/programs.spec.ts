@@ -11,7 +11,7 @@ test('a server is deployed and used, and its error leads to the line', async ({ 
   await openExample(page, 'A server of your own')
   await button('Deploy').click()
   await expect(page.locator('.xterm-rows')).toContainText('deployment.apps/server created')
-  await expect(bar).toContainText('Running', { timeout: 30_000 })
+  await expect(bar).toContainText('Running')
 
   await exec(page, 'sleep 2; minikube service server')
   await site.getByRole('button', { name: 'Dogs: 0' }).click()
@@ -21,7 +21,7 @@ test('a server is deployed and used, and its error leads to the line', async ({ 
   await replaceText(page, example.replace('express()', 'expres()'))
   await expect(bar).toContainText('Changes not deployed')
   await button('Deploy').click()
-  await expect(bar).toContainText(/server\.js:6 ReferenceError: .*expres/, { timeout: 30_000 })
+  await expect(bar).toContainText(/server\.js:6 ReferenceError: .*expres/)
   await expect(page.locator('.deploy-error-line')).toBeVisible()
 
   await button('Logs').click()
