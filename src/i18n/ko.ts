@@ -1,5 +1,6 @@
 // All Korean texts: one line a feature. Terms as on kubernetes.io/ko. The face comes in slices that a browser fetches only
 // when neither the page's own face nor the reader's system has the letters.
+import { editor } from './ko/editor.ts'
 import '@fontsource-variable/noto-sans-kr/wght.css'
 import { app } from './ko/app.ts'
 import { diagram } from './ko/diagram.ts'
@@ -18,6 +19,7 @@ export const ko: Messages = {
   terminal,
   palette,
   picture,
+  editor,
   diagram,
   lessonFrame,
   timeline,

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { play, snapshot, stopWorker } from '../../bridge/commands.ts'
+import { sizeText } from '../../i18n/bundled/size.ts'
 import { useText } from '../../i18n/text.ts'
 import { maxPodsWith, nodeCountOf } from '../../state/cluster/cluster-size.ts'
 import { type ReadonlyMirror, useCluster } from '../../state/cluster/cluster-store.ts'
@@ -16,7 +17,7 @@ const clusterUpMs = 24_000
 
 /** The progress of a large cluster's boot, with a way to cancel it. */
 export function BootProgress(): ReactNode {
-  const text = useText('recovery')
+  const text = { ...useText('recovery'), ...useText(sizeText) }
   const { topology } = snapshot()
   const total = nodeCountOf(topology)
   const nowMs = useCluster((cluster) => cluster.nowMs)
@@ -37,7 +38,7 @@ export function BootProgress(): ReactNode {
 
 /** Shown when the size guard has paused the cluster. */
 export function SizeWarning(): ReactNode {
-  const text = useText('recovery')
+  const text = { ...useText('recovery'), ...useText(sizeText) }
   const { excess } = useSizeWarning()
   const isSaved = useSession(({ kept }) => kept === 'kept')
   if (!excess) return null

@@ -1,6 +1,7 @@
 import { CircleHelp } from 'lucide-react'
 import { useDeferredValue, useEffect, useMemo, useState } from 'react'
 import type { TraceLine } from '../../../workers/contract/views.ts'
+import { traceText } from '../../i18n/bundled/trace.ts'
 import { useText } from '../../i18n/text.ts'
 import { isBackgroundLine } from '../../state/cluster/background-traffic.ts'
 import { currentCluster, onFrame } from '../../state/cluster/cluster-store.ts'
@@ -31,7 +32,7 @@ const rowHeight = 24
 
 /** What happened, newest last; each line can be asked why. */
 export function TracePanel() {
-  const text = useText('timeline')
+  const text = { ...useText('timeline'), ...useText(traceText) }
   const { lines, fallenOut } = useTrace()
   const [words, setWords] = useState('')
   const [hidden, setHidden] = useState<ReadonlySet<Kind>>(new Set())

@@ -15,11 +15,6 @@ export const timeline = {
   seed: (seed: number) => `seed ${seed}`,
   trace: 'Trace',
   filter: 'Filter the trace',
-  filterPlaceholder: 'Filter: source, text…',
-  kinds: 'Records',
-  all: 'All',
-  yours: 'Caused by you',
-  background: 'Background traffic',
   kindsOf: {
     message: 'messages',
     lost: 'lost',
@@ -31,10 +26,7 @@ export const timeline = {
     link: 'links',
     input: 'inputs',
   },
-  follow: 'Follow new records',
   why: 'Why?',
   empty: 'Nothing has happened yet.',
-  nothing: 'No records match the filter.',
   count: (n: number) => (n === 1 ? '1 record' : `${integer.format(n)} records`),
-  fallenOut: (n: number) => `${integer.format(n)} older records discarded`,
 }

@@ -17,11 +17,6 @@ export const timeline: Messages['timeline'] = {
   seed: (seed) => `시드 ${seed}`,
   trace: '트레이스',
   filter: '트레이스 필터',
-  filterPlaceholder: '출처, 내용으로 검색…',
-  kinds: '기록',
-  all: '전체',
-  yours: '내 작업 관련',
-  background: '백그라운드 트래픽',
   kindsOf: {
     message: '메시지',
     lost: '유실',
@@ -33,10 +28,7 @@ export const timeline: Messages['timeline'] = {
     link: '링크',
     input: '입력',
   },
-  follow: '최신 기록 따라가기',
   why: '왜?',
   empty: '아직 기록이 없습니다.',
-  nothing: '조건에 맞는 기록이 없습니다.',
   count: (n) => `기록 ${integer.format(n)}개`,
-  fallenOut: (n) => `오래된 기록 ${integer.format(n)}개 삭제됨`,
 }

@@ -7,7 +7,7 @@ import { useTarget } from '../kit/use-target.ts'
 
 const maxClaims = 4
 
-/** A StatefulSet's claims, below its pods. */
+/** A StatefulSet's claims. They are above the pods, clear of the Service's wires. */
 export function ClaimRow({ claims }: { readonly claims: readonly ObjectName[] }): ReactNode {
   const { more } = useText(kitText)
   return (

@@ -104,6 +104,7 @@ export function GroupCard(props: GroupCardProps): ReactNode {
           {subtitle}
         </p>
         {podSize !== 'tile' && podSize !== 'row' && <PodCounts pods={slots.flatMap(({ pod }) => pod ?? [])} />}
+        {group.claims && <ClaimRow claims={group.claims} />}
         {named.map((slot) => tile(slot, 'row'))}
         {nodes ? (
           <div className="workload-nodes">
@@ -117,7 +118,6 @@ export function GroupCard(props: GroupCardProps): ReactNode {
         ) : (
           pods
         )}
-        {group.claims && <ClaimRow claims={group.claims} />}
       </Card>
     </div>
   )
