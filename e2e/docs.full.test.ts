@@ -23,7 +23,7 @@ const invalid = (pattern: RegExp, isValid: (found: string, page: string) => bool
       .map((found) => `${page}: ${found}`),
   )
 
-it.each(['README.md', 'docs/user-guide.md', 'docs/building-images.md'])(
+it.each(['README.md', 'docs/user-guide.md', 'docs/building-images.md', 'docs/programs.md'])(
   'the terminal commands of %s succeed in a new cluster',
   async (page) => {
     const cluster = await createCluster()

@@ -37,13 +37,14 @@ const op = {
   globalSet: 36,
   const: 65,
   lessThan: 72,
+  add: 106,
   subtract: 107,
   shiftRight: 118,
   bulk: 252,
 }
 const [i32, i64, noResult] = [0x7f, 0x7e, 0x40]
 const [memoryCopy, memoryFill] = [10, 11]
-const globals = { stackPointer: 0, fuel: 1 }
+const globals = { stackPointer: 0, fuel: 1, written: 2 }
 
 /** With their parameters. They come first, so the index of every other function shifts. */
 const addedImports = { refuel: [], formatStack: [i64], trackRejection: [i32, i64, i64, i32, i32] }
@@ -59,9 +60,15 @@ const burn = (amount) => [
   ...[op.globalGet, globals.fuel, op.const, 0, op.lessThan, op.if, noResult, ...call(refuel), op.end],
 ]
 
-/** One unit of fuel for every 16 bytes. */
+/** One unit of fuel for every 16 bytes. The bytes are also added to `written`. */
 const meteredBulk = (...operands) =>
-  body(burn([op.localGet, 2, op.const, 4, op.shiftRight]), parameters(3), op.bulk, operands)
+  body(
+    [op.globalGet, globals.written, op.localGet, 2, op.add, op.globalSet, globals.written],
+    burn([op.localGet, 2, op.const, 4, op.shiftRight]),
+    parameters(3),
+    op.bulk,
+    operands,
+  )
 
 function append(reader, items) {
   return [...number(reader.number() + items.length), ...reader.bytes.subarray(reader.at), ...items.flat()]
@@ -130,7 +137,7 @@ export function instrumentEngine() {
         [3, 3, 4].map((at) => number(firstAddedType + at)),
       ),
     [section.table]: (reader) => [...reader.take(3), ...number((trackerIndex = reader.number()) + 1)],
-    [section.global]: (reader) => append(reader, [[i32, 1, op.const, 0, op.end]]),
+    [section.global]: (reader) => append(reader, Array(2).fill([i32, 1, op.const, 0, op.end])),
     [section.export]: (reader) =>
       list([
         ...Object.entries(globals).map(([id, index]) => [...name(id), 3, index]),

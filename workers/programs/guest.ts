@@ -18,7 +18,7 @@ const eventCpuMs = 0.1
 /** A callback that reads the clock this often is waiting for it, so each further read takes a millisecond. */
 const busyWaitReads = 2000
 /** QuickJS counts objects and not bytes, so cycles that hold large buffers would be collected too late. */
-const collectEveryBytes = 2 * 2 ** 20
+const collectEveryBytes = 4 * 2 ** 20
 const abortCode = 134
 
 export class Guest {
@@ -42,7 +42,7 @@ export class Guest {
   #chargedMs = 0
   #clockReads = 0
   #busyUntilMs = 0
-  #collectAtBytes: number
+  #writtenBytes = 0
   #isHalted = false
   #isSpinning = false
 
@@ -60,7 +60,6 @@ export class Guest {
     this.#engine = engine
     this.#snapshot = snapshot
     this.#space = new AddressSpace(engine.module, snapshot.image)
-    this.#collectAtBytes = snapshot.image.heap.length + collectEveryBytes
     this.#calls = callsOf(this)
     this.#onEnd = onEnd
     if (own) host.processes.find(own.pid)?.onExit(() => this.#release())
@@ -187,12 +186,14 @@ export class Guest {
     return delayMs
   }
 
-  #chargeMemory({ heapBytes, view }: Instance): void {
-    if (heapBytes === this.heapBytes) return
-    if (heapBytes > this.#collectAtBytes) {
+  #chargeMemory({ heapBytes, view, api }: Instance): void {
+    this.#writtenBytes += api.written.value >>> 0
+    api.written.value = 0
+    if (this.#writtenBytes > Math.max(collectEveryBytes, heapBytes / 4)) {
       view.setUint32(this.#snapshot.roots.runtime + runtimeFields.gcThreshold, 0, true)
-      this.#collectAtBytes = heapBytes + Math.max(collectEveryBytes, heapBytes / 4)
+      this.#writtenBytes = 0
     }
+    if (heapBytes === this.heapBytes) return
     const totalBytes = this.#setHeap(heapBytes)
     if (!this.host.alive) throw new Halt('ended')
     if (totalBytes > limits.clusterBytes)

@@ -5,7 +5,7 @@ import { isInContainer } from './is-in-container.ts'
 
 /** Programs that guides take for granted: interpreters, compilers, service meshes, scanners, cloud and debugging tools. */
 const wellKnown = new Set(
-  `python python2 python3 pip pip3 perl ruby gem php node npm npx go java mvn gcc g++ cargo
+  `python python2 python3 pip pip3 perl ruby gem php go java mvn gcc g++ cargo
   istioctl linkerd cilium hubble calicoctl trivy falco sysdig kube-bench kubesec kube-linter grype syft cosign bom
   aws az gcloud eksctl terraform ansible ansible-playbook argocd flux velero k3s k3d k9s kubectx kubens stern kompose skaffold
   docker-compose podman-compose cfssl cfssljson buildah skopeo strace ltrace gdb perf bpftool nmap iperf3 hey ab wrk snap brew man`.split(
@@ -23,6 +23,9 @@ const hints = new Map([
 const laptopPackages = new Map([
   ['docker', 'docker.io'],
   ['podman', 'podman'],
+  ['node', 'nodejs npm'],
+  ['npm', 'nodejs npm'],
+  ['npx', 'nodejs npm'],
 ])
 
 /**

@@ -31,7 +31,7 @@ type FunctionName =
 
 /** The C interface of quickjs-emscripten. Arguments and results are mostly addresses. */
 export type QuickJs = Readonly<Record<FunctionName, (...args: number[]) => number>> &
-  Readonly<Record<'fuel' | 'stackPointer', { value: number }>>
+  Readonly<Record<'fuel' | 'written' | 'stackPointer', { value: number }>>
 
 /** What the engine calls while it runs. A `bigint` is a JSValue. */
 export type Hooks = {
@@ -124,6 +124,7 @@ export class Instance {
   allocate(content: string | Uint8Array): number {
     const bytes = typeof content === 'string' ? bytesOf(content) : content
     const address = this.api.malloc(bytes.length + 1)
+    this.api.written.value += bytes.length
     this.#bytes.set(bytes, address)
     this.#bytes[address + bytes.length] = 0
     return address

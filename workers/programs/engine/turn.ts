@@ -40,6 +40,7 @@ export class Turn implements Hooks {
     this.#system = system
     this.#values = new Values(instance, roots.context)
     instance.api.fuel.value = tankFuel
+    instance.api.written.value = 0
   }
 
   get cpuMs(): number {

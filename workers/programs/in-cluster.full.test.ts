@@ -1,0 +1,140 @@
+// What follows from a program's behavior, and its limits. The tests share one cluster.
+import { beforeAll, describe, expect, it } from 'vitest'
+import { shellQuote } from '../../lesson/shell-quote.ts'
+import { TestRun } from '../playground/saved/testing/test-run.ts'
+import { installNode, writeFile } from './testing/shell.ts'
+
+let run: TestRun
+
+beforeAll(async () => {
+  run = await TestRun.start(2)
+  await installNode(run)
+}, 180_000)
+
+const server = (handler: string) => `require('http').createServer((request, response) => { ${handler} }).listen(8080)`
+const node = (code: string) => ['node', '-e', code]
+const withPackages = (packages: string, code: string) => ['sh', '-c', `npm i ${packages} && exec node -e "$0"`, code]
+const status = (name: string, field: string) =>
+  run.sh(`kubectl get pod ${name} -o jsonpath='{.status.containerStatuses[0].${field}}'`)
+const curl = (name: string, path = '') =>
+  run.sh(`ssh worker-1 curl -s -m 3 $(kubectl get pod ${name} -o jsonpath='{.status.podIP}'):8080/${path}`)
+
+function start(name: string, command: string[], fields = {}) {
+  const spec = { nodeName: 'worker-1', containers: [{ name, image: 'node:22-alpine', command, ...fields }] }
+  return run.sh(
+    `kubectl run ${name} --image=x --overrides=${shellQuote(JSON.stringify({ spec }))}; kubectl wait --for=condition=Ready pod/${name}; sleep 3`,
+  )
+}
+
+async function secondsToDelete(name: string) {
+  return Number(await run.sh(`began=$(date +%s); kubectl delete pod ${name} >/dev/null; echo $(($(date +%s) - began))`))
+}
+
+describe('in a pod', () => {
+  it('a rejected promise restarts the container, which loses its variables', async () => {
+    const handler = `if (request.url === '/fail') Promise.reject(new Error('no rope')); else response.end('' + ++n)`
+    await start('count', node(`let n = 0; ${server(handler)}`))
+    expect([await curl('count'), await curl('count')]).toEqual(['1', '2'])
+    await curl('count', 'fail')
+    expect(await run.sh('sleep 15; kubectl logs count --previous')).toMatch(/^Error: no rope\n {4}at \[eval\]:1:/)
+    expect(await curl('count')).toBe('1')
+  })
+
+  it('process 1 ignores SIGTERM unless it has a handler or is npm', async () => {
+    expect(await secondsToDelete('count')).toBeGreaterThanOrEqual(30)
+    await start('polite', node(`const server = ${server('')}; process.on('SIGTERM', () => server.close())`))
+    expect(await secondsToDelete('polite')).toBeLessThan(5)
+    await start('npm', ['sh', '-c', 'echo "$0" > server.js; echo {} > package.json; exec npm start', server('')])
+    expect(await status('npm', 'restartCount')).toBe('0')
+    expect(await secondsToDelete('npm')).toBeLessThan(5)
+  })
+
+  it('an endless loop fails the liveness probe', async () => {
+    const livenessProbe = { httpGet: { port: 8080 }, periodSeconds: 2, terminationGracePeriodSeconds: 1 }
+    await start('spin', node(server(`while (request.url === '/spin'); response.end('alive')`)), { livenessProbe })
+    await curl('spin', 'spin')
+    await run.sh('sleep 15')
+    expect([await status('spin', 'restartCount'), await curl('spin')]).toEqual(['1', 'alive'])
+  })
+
+  it('a leak is OOMKilled, and garbage with cycles is not', async () => {
+    const resources = { limits: { memory: '64Mi' } }
+    await start('leak', node('const kept = []; setInterval(() => kept.push(Buffer.alloc(4e6)), 1000)'), { resources })
+    await start('tidy', node('setInterval(() => { const a = [Buffer.alloc(2e6)]; a.push(a) }, 200)'), { resources })
+    await run.sh('sleep 10')
+    expect(await status('leak', 'lastState.terminated.reason')).toBe('OOMKilled')
+    expect(await status('tidy', 'restartCount')).toBe('0')
+    await run.sh('kubectl delete pod leak tidy spin --now')
+  })
+
+  it('the work of a request is charged to the container', async () => {
+    await start('busy', node(server('for (const end = Date.now() + 2000; Date.now() < end; ); response.end("done")')))
+    const usedMs = async () =>
+      Number((await run.sh('kubectl exec busy -- cat /sys/fs/cgroup/cpu.stat')).slice(11)) / 1000
+    const before = await usedMs()
+    expect(await curl('busy')).toBe('done')
+    expect((await usedMs()) - before).toBeCloseTo(2000, -2)
+  })
+
+  it('a package that is not bundled gives a stand-in, and one that is not installed an error', async () => {
+    await start('shop', withPackages('mongoose@8.1.0', "require('mongoose')"))
+    expect(await run.sh('kubectl logs shop')).toContain('The package mongoose@8.1.0 is not simulated. A stand-in runs')
+    expect(await run.sh(`kubectl exec busy -- node -e "require('express')"`)).toContain("Cannot find module 'express'")
+  })
+
+  it("the Kubernetes client has the pod's permissions, and the user's on the laptop", async () => {
+    const code = `const k8s = require('@kubernetes/client-node'), config = new k8s.KubeConfig(); config.loadFromDefault()
+      config.makeApiClient(k8s.CoreV1Api).listNode().then(({ items }) => items.length, ({ code }) => code).then(console.log)`
+    await start('client', withPackages('@kubernetes/client-node', `${code}; ${server('')}`))
+    expect(await run.sh('kubectl logs client --tail 1')).toBe('403')
+    expect(await run.sh(`npm i -s @kubernetes/client-node; node -e ${shellQuote(code)}; rm -r node_modules`)).toBe('3')
+  })
+
+  it('more programs than there are instances keep their own variables, and replay', async () => {
+    const code = 'let n = +process.argv[1]; setInterval(() => ++n % 10 || process.exit(n), 1 + Math.random() * 50)'
+    expect(
+      await run.sh(`(for n in $(seq 0 10 90); do (node -e '${code}' $n; echo $?) & done; wait) | sort -n | xargs`),
+    ).toBe('10 20 30 40 50 60 70 80 90 100')
+    expect((await TestRun.open(await run.api.recording())).replayed).toBe('same')
+  })
+})
+
+describe('a limit ends or slows a program with a message', () => {
+  it.each([
+    [
+      'a loop in a built-in function',
+      "const text = 'a'.repeat(1e7); for (;;) text.indexOf('ab')",
+      'counts as an endless loop',
+    ],
+    ['a regular expression', "/(a+)+b/.test('a'.repeat(99))", 'counts as an endless loop'],
+    ['a caught stack overflow', 'const f = () => { try { f() } catch { f() } }; f()', 'counts as an endless loop'],
+    ['microtasks', 'const f = () => { Promise.resolve().then(f) }; f()', 'counts as an endless loop'],
+    ['deep JSON', "JSON.parse('['.repeat(1e5))", 'stack overflow'],
+    ['one allocation', 'new ArrayBuffer(2e9)', 'exceeds the limit of 512 MiB'],
+    ['a large file', "require('fs').writeFileSync('large', Buffer.alloc(2e7))", 'exceeds the limit of 16 MiB'],
+    ['timers', 'for (;;) setTimeout(() => {}, 1e6)', 'timers and connections exceeds the limit of 10000'],
+    ['output', 'for (let n = 0; n < 11000; n++) console.log(n)', 'so some is dropped'],
+    ['a real site', "fetch('https://raw.githubusercontent.com/a/b/main/c')", 'programs cannot reach real sites'],
+    ['a forged system call', "Array.prototype.toJSON = () => ['write', 1, {}]; console.log(1)", 'Invalid argument'],
+    ['a module', "require('child_process').execSync('ls')", 'child_process.execSync is not supported'],
+  ])('%s', async (_, code, message) => {
+    await writeFile(run, 'limit.js', code)
+    expect(await run.sh('timeout 5 node limit.js >/dev/null')).toContain(message)
+  })
+})
+
+describe('npm', () => {
+  it.each([
+    ['{"dependencies":{"express":"~4.16.1"}}', 'npm install', /^added express@4\.\d+\.\d+ from the bundled/],
+    ['{"dependencies":{"express":"3.x"}}', 'npm install', /Not bundled: express@3\.x/],
+    ['{"devDependencies":{"cors":"*"}}', 'npm i --omit=dev; ls node_modules', /^added 0 packages$/],
+    ['{}', 'npm ci', /only install with an existing package-lock\.json/],
+    ['{}', 'npm i -s cors; npm ci -s; cat package.json', /"cors": "\^2\./],
+    ['{}', 'npm start', /Missing script: "start"/],
+    ['{,}', 'npm install', /EJSONPARSE/],
+    ['{"scripts":{"prego":"echo a","go":"echo"}}', 'npm run -s go -- --b "c  d"', /^a\n--b c {2}d$/],
+    ['{"scripts":{"build":"tsc"}}', 'npm i -D typescript; npm run build', /The command tsc is not supported/],
+  ])('%s: %s', async (manifest, line, output) => {
+    expect(await run.sh(`(cd $(mktemp -d); echo '${manifest}' > package.json; ${line})`)).toMatch(output)
+  })
+})
