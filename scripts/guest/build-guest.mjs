@@ -11,6 +11,7 @@ const hash = createHash('sha256').update(readFileSync(join(root, 'package-lock.j
 for (const input of ['guest', 'scripts/guest'])
   for (const file of readdirSync(join(root, input), { recursive: true }).sort())
     if (/\.(ts|mjs)$/.test(file)) hash.update(file).update(readFileSync(join(root, input, file)))
+hash.update(readFileSync(join(root, 'workers/protocols/redis.ts')))
 const stamp = hash.digest('hex')
 
 if (!existsSync(stampFile) || JSON.parse(readFileSync(stampFile, 'utf8')).stamp !== stamp) {

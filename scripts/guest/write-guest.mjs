@@ -25,7 +25,12 @@ const realPackages = {
 }
 
 /** Packages that need sockets or web streams: the name, the file in guest/adapters, and the major versions whose API it has. */
-const adapters = [['node-fetch', 'node-fetch', [1, 3]]]
+const adapters = [
+  ['ioredis', 'ioredis', [3, 6]],
+  ['redis', 'redis', [4, 6]],
+  ['redis', 'redis-3', [0, 3]],
+  ['node-fetch', 'node-fetch', [1, 3]],
+]
 
 const reexport = (specifier) => `module.exports = require('${specifier}')`
 

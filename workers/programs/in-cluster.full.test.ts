@@ -90,6 +90,21 @@ describe('in a pod', () => {
     expect(await run.sh(`npm i -s @kubernetes/client-node; node -e ${shellQuote(code)}; rm -r node_modules`)).toBe('3')
   })
 
+  it('each Redis client waits for the server, and shares its keys', async () => {
+    await run.sh('kubectl create service clusterip cache --tcp=6379')
+    const clients = {
+      'redis@5': `const c = require('redis').createClient({ url: 'redis://:pw@cache' }).on('error', () => {})
+        await c.connect(); await c.hSet('h', { a: '배 "1"' }); await c.set('n', 1, { EX: 900 }); console.log(await c.ttl('n')); await c.quit()`,
+      'redis@2': `const c = require('redis').createClient(6379, 'cache'); c.auth('pw'); c.hgetall('h', (_, h) => console.log(h)); c.quit()`,
+      ioredis: `const c = new (require('ioredis'))({ host: 'cache', password: 'pw' }); console.log(await c.incr('n')); c.disconnect()`,
+    }
+    await run.sh('kubectl run cache -l app=cache --image=redis -- --requirepass pw')
+    const outputs = []
+    for (const [name, code] of Object.entries(clients))
+      outputs.push(await run.sh(`kubectl exec busy -- ${withPackages(`-s ${name}`, code).map(shellQuote).join(' ')}`))
+    expect(outputs).toEqual(['900', `{ a: '배 "1"' }`, '2'])
+  })
+
   it('more programs than there are instances keep their own variables, and replay', async () => {
     const code = 'let n = +process.argv[1]; setInterval(() => ++n % 10 || process.exit(n), 1 + Math.random() * 50)'
     expect(

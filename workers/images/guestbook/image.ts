@@ -2,11 +2,11 @@
 
 import { lookUp } from '../../os/net/name-lookup.ts'
 import type { Http, HttpResponse, Tcp } from '../../protocols/http.ts'
+import { commandLine, decodeReply, showReply } from '../../protocols/redis.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import type { Behavior, ImageBehavior } from '../behavior.ts'
 import { lazyProgram } from '../entrypoint.ts'
-import { decodeReply, showReply } from '../redis/commands.ts'
 import { stopOnTerminate } from '../serve.ts'
 
 /** gb-frontend: a page, and /guestbook.php, which writes to the leader and reads from a follower. */
@@ -28,7 +28,7 @@ async function guestbook(host: Host, query: string): Promise<HttpResponse> {
     ? ((env ? host.env['REDIS_LEADER_SERVICE_HOST'] : undefined) ?? 'redis-leader')
     : ((env ? host.env['REDIS_FOLLOWER_SERVICE_HOST'] : undefined) ?? 'redis-follower')
   const key = parameters.get('key') ?? 'messages'
-  const line = isSet ? `SET ${key} ${parameters.get('value') ?? ''}` : `GET ${key}`
+  const line = commandLine(isSet ? ['SET', key, parameters.get('value') ?? ''] : ['GET', key])
   const response = await ask(host, name, line)
   if (response === undefined) return page(`{"error": "cannot reach ${name}"}`, 500)
   return page(isSet ? '{"message": "Updated"}' : JSON.stringify({ data: response }))

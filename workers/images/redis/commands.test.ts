@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest'
-import { commandWords, decodeReply, encodeReply, executeWords, showReply, type Values, valuesIn } from './commands.ts'
+import { commandWords, decodeReply, encodeReply, showReply } from '../../protocols/redis.ts'
+import { executeWords } from './commands.ts'
+import { type Values, valuesIn } from './keys.ts'
 
 const execute = (values: Values, line: string, isReplica: boolean) =>
   executeWords(values, commandWords(line), isReplica)
@@ -25,10 +27,25 @@ it('redis keeps texts, numbers and lists, and its client shows on a terminal whi
   ])
 })
 
+// One second passes between two commands.
 it.each([
-  ['hset a b c', 'ERR the command HSET is not supported in this simulation'],
-  ['set a 1 EX 10', 'ERR SET with EX is not supported in this simulation'],
-  ['keys user:*', 'ERR KEYS with a pattern other than * is not supported in this simulation'],
+  ['set a 1 EX 3; incr a; ttl a; get a; ttl a', [{ status: 'OK' }, 2, 1, null, -2]],
+  ['incr a; expire a 9; persist a; ttl a; set a 2 NX; mget a b', [1, 1, 1, -1, null, ['1', null]]],
+  [
+    'hset h a 1 b 2; hincrby h a 2; hgetall h; keys h*; hdel h a b c; exists h',
+    [2, 3, ['a', '3', 'b', '2'], ['h'], 2, 0],
+  ],
+])('%s', (lines, replies) => {
+  const values = new Map()
+  const reply = (line: string, at: number) => executeWords(values, commandWords(line), false, at * 1000)
+  expect(lines.split(';').map(reply).map(encodeReply).map(decodeReply)).toEqual(replies)
+})
+
+it.each([
+  ['sadd a b', 'ERR the command SADD is not supported in this simulation'],
+  ['set a 1 EX 0', "ERR invalid expire time in 'set' command"],
+  ['hset a b', "ERR wrong number of arguments for 'hset' command"],
+  ['keys user:?', 'ERR KEYS with other wildcards than one * is not supported in this simulation'],
   ['nonsense', "ERR unknown command 'nonsense'"],
 ])('%s is rejected and stores nothing', (line, error) => {
   const values = new Map()

@@ -1,198 +1,216 @@
-// What redis does with a command line, and how the answer crosses the network and is shown: texts, numbers and lists of texts.
+// Redis's commands on strings, lists and hashes.
 import { notSupported } from '../../apimachinery/not-supported.ts'
-export type Values = Map<string, string | readonly string[]>
+import { utf8Bytes } from '../../apimachinery/utf8.ts'
+import type { Reply } from '../../protocols/redis.ts'
+import { CommandError, Keys, typeOf, type Values } from './keys.ts'
 
-export type Reply =
-  | string
-  | number
-  | null
-  | readonly string[]
-  | { readonly status: string }
-  | { readonly error: string }
+/** Its parameters without a default are the required arguments. */
+type Command = (keys: Keys, ...args: string[]) => Reply
 
-const maxKeys = 10_000
-const maxItems = 10_000
 const ok = { status: 'OK' }
-const wrongType = { error: 'WRONGTYPE Operation against a key holding the wrong kind of value' }
-export const writes: ReadonlySet<string> = new Set('SET DEL INCR APPEND RPUSH LPUSH RPOP LPOP FLUSHALL'.split(' '))
-/** Commands that redis has and this model lacks. */
+/** Commands that Redis has and this model lacks. */
 const missingCommand =
-  /^(H(M?[GS]ET|GETALL|DEL|KEYS|VALS|LEN|EXISTS|INCRBY)|S(ADD|REM|MEMBERS|ISMEMBER|CARD|POP)|Z(ADD|REM|RANGE|SCORE|CARD|RANK)|X(ADD|READ|RANGE|LEN)|B[LR]POP|L(INDEX|SET|REM|TRIM|MOVE)|M[GS]ET|SET(EX|NX)|GET(SET|DEL)|(IN|DE)CRBY|DECR|STRLEN|P?EXPIRE|P?TTL|PERSIST|RENAME|SCAN|FLUSHDB|SELECT|ECHO|MULTI|EXEC|EVAL|PUBLISH|P?SUBSCRIBE|MONITOR|CLIENT|CLUSTER|ACL)$/
-const setOption = /^(EX|PX|EXAT|PXAT|NX|XX|GET|KEEPTTL)$/i
+  /^(S(ADD|REM|MEMBERS|ISMEMBER|CARD|POP)|Z(ADD|REM|RANGE|REVRANGE|INCRBY|SCORE|CARD|RANK)|X(ADD|READ|RANGE|LEN)|B[LR]POP|L(SET|REM|MOVE)|GET(SET|DEL|EX)|H?INCRBYFLOAT|STRLEN|RENAME|H?SCAN|SELECT|MULTI|EXEC|WATCH|EVAL|PUBLISH|P?SUBSCRIBE|MONITOR|CLIENT|CLUSTER|ACL)$/
 
-const unsupported = (what: string): Reply => ({ error: notSupported(`ERR ${what}`) })
-
-const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
-
-/** The inverse of {@link commandWords}. */
-export function commandLine(words: readonly string[]): string {
-  return words.map((word) => (/^[^\s"']+$/.test(word) ? word : JSON.stringify(word))).join(' ')
+function reject(message: string): never {
+  throw new CommandError(`ERR ${message}`)
 }
 
-/** Quotes hold words together, as at the prompt of redis-cli. */
-export function commandWords(line: string): string[] {
-  return [...line.matchAll(/"((?:[^"\\]|\\.)*)"|'([^']*)'|(\S+)/g)].map(
-    ([, double, single, plain]) =>
-      double?.replaceAll(/\\(.)/g, (_, one: string) => escapes[one] ?? one) ?? single ?? plain ?? '',
-  )
+function integer(text: string | undefined): number {
+  return /^-?\d{1,15}$/.test(text ?? '') ? Number(text) : reject('value is not an integer or out of range')
 }
 
-export function executeWords(values: Values, words: readonly string[], isFollower: boolean): Reply {
-  const [command = '', key = '', ...rest] = words
-  const name = command.toUpperCase()
+function pairs(name: string, words: readonly string[]): [string, string][] {
+  if (words.length === 0 || words.length % 2 === 1) reject(`wrong number of arguments for '${name}' command`)
+  return words.flatMap((word, at): [string, string][] => (at % 2 === 0 ? [[word, words[at + 1] ?? '']] : []))
+}
+
+const set: Command = (keys, key, value, ...options) => {
+  const flags = new Set<string>()
+  let expiresAtMs: number | undefined
+  for (let at = 0; at < options.length; at++) {
+    const option = options[at]?.toUpperCase() ?? ''
+    if (/^[EP]X(AT)?$/.test(option)) {
+      const ms = integer(options[++at]) * (option.startsWith('E') ? 1000 : 1)
+      expiresAtMs =
+        ms > 0 ? ms + (option.endsWith('AT') ? 0 : keys.nowMs) : reject("invalid expire time in 'set' command")
+    } else flags.add(/^(NX|XX|GET|KEEPTTL)$/.test(option) ? option : reject('syntax error'))
+  }
+  const isSkipped = flags.has(keys.has(key) ? 'NX' : 'XX')
+  const reply = flags.has('GET') ? (keys.string(key) ?? null) : isSkipped ? null : ok
+  if (!isSkipped) keys.set(key, value, flags.has('KEEPTTL') ? keys.get(key).expiresAtMs : expiresAtMs)
+  return reply
+}
+
+function add(keys: Keys, key: string, amount: number): number {
+  const sum = integer(keys.string(key) ?? '0') + amount
+  keys.update(key, `${sum}`)
+  return sum
+}
+
+const expire =
+  (unitMs: number, isAbsolute = false): Command =>
+  (keys, key, time, ...options) => {
+    if (options.length > 0) reject(notSupported(`EXPIRE with ${options[0]}`))
+    const { value } = keys.get(key)
+    if (value !== undefined) keys.set(key, value, integer(time) * unitMs + (isAbsolute ? 0 : keys.nowMs))
+    return Number(value !== undefined)
+  }
+
+const timeToLive =
+  (unitMs: number): Command =>
+  (keys, key) => {
+    const { value, expiresAtMs } = keys.get(key)
+    return value === undefined ? -2 : expiresAtMs === undefined ? -1 : Math.round((expiresAtMs - keys.nowMs) / unitMs)
+  }
+
+function editList(keys: Keys, key: string, edit: (list: string[]) => Reply): Reply {
+  const list = [...keys.list(key)]
+  const reply = edit(list)
+  keys.update(key, list)
+  return reply
+}
+
+const pop =
+  (end: 'pop' | 'shift'): Command =>
+  (keys, key, count = '') =>
+    editList(keys, key, (list) => {
+      const take = (): string | null => list[end]() ?? null
+      return count === '' || list.length === 0
+        ? take()
+        : Array.from({ length: Math.min(integer(count), list.length) }, take)
+    })
+
+const range = (keys: Keys, key: string, from: string, to: string): string[] =>
+  keys.list(key).slice(integer(from), integer(to) + 1 || undefined)
+
+function editHash(keys: Keys, key: string, edit: (hash: Map<string, string>) => number): number {
+  const hash = keys.hash(key)
+  const reply = edit(hash)
+  keys.update(key, { fields: [...hash] })
+  return reply
+}
+
+const setFields: Command = (keys, key, ...words) =>
+  editHash(keys, key, (hash) => {
+    const before = hash.size
+    for (const [field, value] of pairs('hset', words)) hash.set(field, value)
+    return hash.size - before
+  })
+
+const remove: Command = (keys, key, ...more) =>
+  [key, ...more].filter((one) => keys.has(one) && keys.values.delete(one)).length
+
+const flush: Command = (keys) => {
+  keys.values.clear()
+  return ok
+}
+
+const writeCommands: Readonly<Record<string, Command>> = {
+  SET: set,
+  SETEX: (keys, key, seconds, value) => set(keys, key, value, 'EX', seconds),
+  SETNX: (keys, key, value) => Number(set(keys, key, value, 'NX') === ok),
+  MSET: (keys, ...words) => {
+    for (const [key, value] of pairs('mset', words)) keys.set(key, value)
+    return ok
+  },
+  APPEND: (keys, key, text) => {
+    const joined = (keys.string(key) ?? '') + text
+    keys.update(key, joined)
+    return utf8Bytes(joined).length
+  },
+  INCR: (keys, key) => add(keys, key, 1),
+  DECR: (keys, key) => add(keys, key, -1),
+  INCRBY: (keys, key, amount) => add(keys, key, integer(amount)),
+  DECRBY: (keys, key, amount) => add(keys, key, -integer(amount)),
+  DEL: remove,
+  UNLINK: remove,
+  FLUSHALL: flush,
+  FLUSHDB: flush,
+  EXPIRE: expire(1000),
+  PEXPIRE: expire(1),
+  EXPIREAT: expire(1000, true),
+  PEXPIREAT: expire(1, true),
+  PERSIST: (keys, key) => {
+    const { value, expiresAtMs } = keys.get(key)
+    if (value !== undefined) keys.set(key, value)
+    return Number(expiresAtMs !== undefined)
+  },
+  RPUSH: (keys, key, item, ...more) => editList(keys, key, (list) => list.push(item, ...more)),
+  LPUSH: (keys, key, item, ...more) => editList(keys, key, (list) => list.unshift(...more.toReversed(), item)),
+  RPOP: pop('pop'),
+  LPOP: pop('shift'),
+  LTRIM: (keys, key, from, to) => {
+    keys.update(key, range(keys, key, from, to))
+    return ok
+  },
+  HSET: setFields,
+  HMSET: (keys, key, ...words) => {
+    setFields(keys, key, ...words)
+    return ok
+  },
+  HSETNX: (keys, key, field, value) => (keys.hash(key).has(field) ? 0 : setFields(keys, key, field, value)),
+  HDEL: (keys, key, field, ...more) =>
+    editHash(keys, key, (hash) => [field, ...more].filter((one) => hash.delete(one)).length),
+  HINCRBY: (keys, key, field, amount) => {
+    const sum = integer(keys.hash(key).get(field) ?? '0') + integer(amount)
+    setFields(keys, key, field, `${sum}`)
+    return sum
+  },
+}
+
+const readCommands: Readonly<Record<string, Command>> = {
+  PING: (_, text = '') => text || { status: 'PONG' },
+  ECHO: (_, text) => text,
+  GET: (keys, key) => keys.string(key) ?? null,
+  MGET: (keys, key, ...more) =>
+    [key, ...more].map((one) => keys.get(one).value).map((value) => (typeof value === 'string' ? value : null)),
+  EXISTS: (keys, key, ...more) => [key, ...more].filter((one) => keys.has(one)).length,
+  TYPE: (keys, key) => ({ status: typeOf(keys.get(key).value) }),
+  KEYS: (keys, pattern) => {
+    const [, start = '', star, end = ''] =
+      /^([^*?[\\]*)(?:(\*)([^*?[\\]*))?$/.exec(pattern) ?? reject(notSupported('KEYS with other wildcards than one *'))
+    return keys.names.filter((key) =>
+      star ? key.startsWith(start) && key.slice(start.length).endsWith(end) : key === pattern,
+    )
+  },
+  DBSIZE: (keys) => keys.names.length,
+  TTL: timeToLive(1000),
+  PTTL: timeToLive(1),
+  LLEN: (keys, key) => keys.list(key).length,
+  LINDEX: (keys, key, index) => keys.list(key).at(integer(index)) ?? null,
+  LRANGE: range,
+  HGET: (keys, key, field) => keys.hash(key).get(field) ?? null,
+  HMGET: (keys, key, field, ...more) => {
+    const hash = keys.hash(key)
+    return [field, ...more].map((one) => hash.get(one) ?? null)
+  },
+  HGETALL: (keys, key) => [...keys.hash(key)].flat(),
+  HKEYS: (keys, key) => [...keys.hash(key).keys()],
+  HVALS: (keys, key) => [...keys.hash(key).values()],
+  HLEN: (keys, key) => keys.hash(key).size,
+  HEXISTS: (keys, key, field) => Number(keys.hash(key).has(field)),
+  SYNC: ({ values }) => JSON.stringify(Object.fromEntries(values)),
+}
+
+export const writes: ReadonlySet<string> = new Set(Object.keys(writeCommands))
+
+export function executeWords(
+  values: Values,
+  [word = '', ...args]: readonly string[],
+  isFollower: boolean,
+  nowMs = 0,
+): Reply {
+  const name = word.toUpperCase()
   if (writes.has(name) && isFollower) return { error: "READONLY You can't write against a read only replica." }
-  const value = values.get(key)
-  const isList = Array.isArray(value)
-  switch (name) {
-    case 'PING':
-      return key === '' ? { status: 'PONG' } : key
-    case 'SET':
-      if (setOption.test(rest[1] ?? '')) return unsupported(`SET with ${rest[1]}`)
-      if (values.size < maxKeys) values.set(key, rest.join(' '))
-      return ok
-    case 'GET':
-      return typeof value === 'string' || value === undefined ? (value ?? null) : wrongType
-    case 'APPEND':
-      if (isList) return wrongType
-      values.set(key, `${value ?? ''}${rest.join(' ')}`)
-      return values.get(key)?.length ?? 0
-    case 'INCR': {
-      const next = Number(value ?? 0) + 1
-      if (isList || !Number.isInteger(next)) return { error: 'ERR value is not an integer or out of range' }
-      values.set(key, `${next}`)
-      return next
-    }
-    case 'DEL':
-      return [key, ...rest].filter((one) => values.delete(one)).length
-    case 'EXISTS':
-      return [key, ...rest].filter((one) => values.has(one)).length
-    case 'TYPE':
-      return { status: value === undefined ? 'none' : isList ? 'list' : 'string' }
-    case 'KEYS':
-      return key === '*' ? [...values.keys()] : unsupported('KEYS with a pattern other than *')
-    case 'DBSIZE':
-      return values.size
-    case 'INFO':
-      return `# Replication\r\nrole:${isFollower ? 'slave' : 'master'}\r\n`
-    case 'FLUSHALL':
-      values.clear()
-      return ok
-    case 'SYNC':
-      return JSON.stringify(Object.fromEntries(values))
-  }
-  if (missingCommand.test(name)) return unsupported(`the command ${name}`)
-  if (!/^([RL]PUSH|[RL]POP|LLEN|LRANGE)$/.test(name)) return { error: `ERR unknown command '${command}'` }
-  if (typeof value === 'string') return wrongType
-  return onList(values, name, key, value ?? [], rest)
-}
-
-function onList(values: Values, name: string, key: string, list: readonly string[], args: readonly string[]): Reply {
-  const keep = (items: readonly string[]): number => {
-    if (items.length === 0) values.delete(key)
-    else if (items.length <= maxItems) values.set(key, items)
-    return items.length
-  }
-  switch (name) {
-    case 'RPUSH':
-      return keep([...list, ...args])
-    case 'LPUSH':
-      return keep([...[...args].reverse(), ...list])
-    case 'RPOP':
-      keep(list.slice(0, -1))
-      return list.at(-1) ?? null
-    case 'LPOP':
-      keep(list.slice(1))
-      return list[0] ?? null
-    case 'LLEN':
-      return list.length
-    default: {
-      const [from, to] = [Number(args[0]), Number(args[1])]
-      if (!Number.isInteger(from) || !Number.isInteger(to))
-        return { error: 'ERR value is not an integer or out of range' }
-      return list.slice(from, to === -1 ? undefined : to + 1)
-    }
-  }
-}
-
-/** The serialization protocol of redis, RESP. */
-export function encodeReply(reply: Reply): string {
-  if (reply === null) return '$-1\r\n'
-  if (typeof reply === 'number') return `:${reply}\r\n`
-  if (typeof reply === 'string') return `$${reply.length}\r\n${reply}\r\n`
-  if ('status' in reply) return `+${reply.status}\r\n`
-  if ('error' in reply) return `-${reply.error}\r\n`
-  return `*${reply.length}\r\n${reply.map(encodeReply).join('')}`
-}
-
-export function decodeReply(text: string): Reply {
-  return readReply(text, 0).reply
-}
-
-/** The commands of an append-only file; undefined if it is damaged. */
-export function decodeCommands(text: string): (readonly string[])[] | undefined {
-  const commands: (readonly string[])[] = []
-  for (let at = 0; at < text.length; ) {
-    if (!/^\*\d{1,5}\r\n/.test(text.slice(at, at + 8))) return undefined
-    const { reply, end } = readReply(text, at)
-    if (!Array.isArray(reply) || encodeReply(reply) !== text.slice(at, end)) return undefined
-    commands.push(reply)
-    at = end
-  }
-  return commands
-}
-
-function readReply(text: string, start: number): { reply: Reply; end: number } {
-  const lineEnd = text.indexOf('\r\n', start)
-  const head = text.slice(start + 1, lineEnd)
-  const end = lineEnd + 2
-  switch (text[start]) {
-    case '+':
-      return { reply: { status: head }, end }
-    case '-':
-      return { reply: { error: head }, end }
-    case ':':
-      return { reply: Number(head), end }
-    case '$': {
-      const length = Number(head)
-      return length < 0 ? { reply: null, end } : { reply: text.slice(end, end + length), end: end + length + 2 }
-    }
-    default: {
-      const items: string[] = []
-      let at = end
-      for (let i = 0; i < Number(head) && text[at] === '$'; i++) {
-        const item = readReply(text, at)
-        items.push(String(item.reply))
-        at = item.end
-      }
-      return { reply: items, end: at }
-    }
-  }
-}
-
-/** What a leader has answered to SYNC; undefined when whoever answers is no leader. */
-export function valuesIn(response: string): Values | undefined {
-  return valuesOf(String(decodeReply(response)))
-}
-
-/** Undefined unless the JSON maps keys to texts and lists. */
-export function valuesOf(json: string): Values | undefined {
+  if (name === 'INFO') return `# Replication\r\nrole:${isFollower ? 'slave' : 'master'}\r\n`
+  const command = writeCommands[name] ?? readCommands[name]
   try {
-    const copied = JSON.parse(json) as Readonly<Record<string, string | readonly string[]>>
-    const isValue = (value: unknown) => typeof value === 'string' || Array.isArray(value)
-    return Object.values(copied).every(isValue) ? new Map(Object.entries(copied)) : undefined
-  } catch {
-    return undefined
+    if (!command) reject(missingCommand.test(name) ? notSupported(`the command ${name}`) : `unknown command '${word}'`)
+    if (args.length < command.length - 1) reject(`wrong number of arguments for '${word.toLowerCase()}' command`)
+    return command(new Keys(values, nowMs), ...args)
+  } catch (error) {
+    if (error instanceof CommandError) return { error: error.message }
+    throw error
   }
-}
-
-/** As redis-cli prints it: on a terminal with types and quotes, else as it is. */
-export function showReply(reply: Reply, isTerminal: boolean): string {
-  if (reply === null) return isTerminal ? '(nil)' : ''
-  if (typeof reply === 'number') return isTerminal ? `(integer) ${reply}` : `${reply}`
-  if (typeof reply === 'string') return isTerminal ? JSON.stringify(reply) : reply
-  if ('status' in reply) return reply.status
-  if ('error' in reply) return isTerminal ? `(error) ${reply.error}` : `${reply.error}\n`
-  if (!isTerminal) return reply.join('\n')
-  const width = `${reply.length}`.length
-  return reply.map((item, i) => `${`${i + 1}`.padStart(width)}) ${JSON.stringify(item)}`).join('\n') || '(empty array)'
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { decodeCommands } from './commands.ts'
+import { decodeCommands } from '../../protocols/redis.ts'
 import { nextSnapshotMs } from './persistence.ts'
 
 it.each([

@@ -1,10 +1,12 @@
 // Redis's two ways to keep keys on disk: snapshots and the append-only file, with the file names of Redis 7.
 // Unlike Redis: a snapshot holds JSON after its header, and a failed background save does not block writes.
 import { attempt, ErrnoError } from '../../os/fs/errno.ts'
+import { decodeCommands, encodeReply, type Reply } from '../../protocols/redis.ts'
 import type { Timer } from '../../simulation/agenda.ts'
 import type { Host } from '../../simulation/host.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
-import { decodeCommands, encodeReply, executeWords, type Reply, type Values, valuesOf } from './commands.ts'
+import { executeWords } from './commands.ts'
+import { type Values, valuesOf } from './keys.ts'
 
 const header = 'REDIS0012'
 /** Like auto-aof-rewrite-min-size, which is 64 MB. */
@@ -57,14 +59,14 @@ export class Persistence {
     return undefined
   }
 
-  /** Call after a command has changed the keys. Returns an error for the client. */
-  record(words: readonly string[]): string | undefined {
+  /** Call after a command has changed the keys. Returns an error for the client. The log has no times, so it is rewritten if keys expire. */
+  record(words: readonly string[], hasExpiry: boolean): string | undefined {
     this.changes++
     this.scheduleSnapshot()
     if (!this.isAppending) return undefined
     const { fs } = this.#host
     const path = this.#logPath('1.incr.aof')
-    if ((fs.tryRead(path)?.length ?? 0) > maxLogLength) return this.rewriteLog()
+    if (hasExpiry || (fs.tryRead(path)?.length ?? 0) > maxLogLength) return this.rewriteLog()
     const error = this.#write(() => fs.writeFile(path, encodeReply(words), { append: true }))
     return error && `MISCONF Errors writing to the AOF file: ${error}`
   }

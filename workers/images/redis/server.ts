@@ -4,6 +4,7 @@ import { notSupported } from '../../apimachinery/not-supported.ts'
 import { lookUp } from '../../os/net/name-lookup.ts'
 import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { Tcp } from '../../protocols/http.ts'
+import { commandLine, commandWords, encodeReply, type Reply } from '../../protocols/redis.ts'
 import type { Host, Server } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
@@ -12,16 +13,8 @@ import { bind, isLocalConnection } from '../bind.ts'
 import { isResumed } from '../resume.ts'
 import { exitWith, isPort, rejectHelp, reportUnapplied } from '../server-flags.ts'
 import { imageVersion, isBefore } from '../version.ts'
-import {
-  commandLine,
-  commandWords,
-  encodeReply,
-  executeWords,
-  type Reply,
-  type Values,
-  valuesIn,
-  writes,
-} from './commands.ts'
+import { executeWords, writes } from './commands.ts'
+import { type Entry, unpack, type Values, valuesIn } from './keys.ts'
 import { Persistence } from './persistence.ts'
 import {
   appliedDirective,
@@ -39,7 +32,7 @@ const syncMs = 5_000
 const ok = { status: 'OK' }
 
 type SavedServer = Pick<Persistence, 'changes' | 'lastSaveMs'> & {
-  readonly values: readonly (readonly [string, string | readonly string[]])[]
+  readonly values: readonly (readonly [string, Entry])[]
   readonly settings: readonly (readonly [string, string])[]
 }
 
@@ -102,13 +95,18 @@ export async function runRedis(
   const disk = new Persistence(host, values, settings, log)
   const [leader = '', leaderPort] = (settings.get('replicaof') ?? settings.get('slaveof') ?? 'no one').split(' ')
   const isReplica = isPort(leaderPort ?? '')
+  const expires = (entry: Entry | undefined): boolean => unpack(entry).expiresAtMs !== undefined
+  let hasExpiry = false
   const execute = (words: readonly string[]): Reply => {
     const name = words[0]?.toUpperCase() ?? ''
     const wasAppending = disk.isAppending
-    const reply = configure(settings, words) ?? disk.execute(name) ?? executeWords(values, words, isReplica)
+    const reply =
+      configure(settings, words) ?? disk.execute(name) ?? executeWords(values, words, isReplica, host.clock.unixMs())
     const hasChanged = writes.has(name) && !isError(reply)
     if (name === 'CONFIG') disk.scheduleSnapshot()
-    const error = hasChanged ? disk.record(words) : disk.isAppending && !wasAppending && disk.rewriteLog()
+    const error = hasChanged
+      ? disk.record(words, (hasExpiry ||= expires(values.get(words[1] ?? ''))))
+      : disk.isAppending && !wasAppending && disk.rewriteLog()
     return error ? { error } : reply
   }
   host.onTerminate(() => {
@@ -147,6 +145,7 @@ export async function runRedis(
     log(`# ${problem}`)
     return 1
   }
+  hasExpiry = [...values.values()].some(expires)
   log('* Ready to accept connections tcp')
   context.chargeMemory(9 << 20)
   if (isReplica) await follow(() => askLeader(host, leader, leaderPort ?? '', settings), host, values, log)
