@@ -1,19 +1,23 @@
 import { readFileSync } from 'node:fs'
-import { beforeAll, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
+import { isVisibleStep } from '../../src/state/narration/visible-steps.ts'
+import { explainCauses } from '../../workers/playground/explain/causes/causes.ts'
 import { falseClaims } from './claims.ts'
 import { type NarratedRun, narratedRun, sentencesOf } from './narrated-run.ts'
 
-const actions = readFileSync('e2e/stories/actions.txt', 'utf8')
-  .split(/^\$ /m)
-  .slice(1)
-  .map((block) => block.trim().split('\n  '))
+const actionsIn = (file: string) =>
+  readFileSync(`e2e/stories/${file}`, 'utf8')
+    .split(/^\$ /m)
+    .slice(1)
+    .map((block) => block.trim().split('\n  '))
 
 let run: NarratedRun
-beforeAll(async () => {
-  run = await narratedRun(1)
-}, 120_000)
 
-it.each(actions)('explains %s', async (line, ...phrases) => {
+async function boot(): Promise<void> {
+  run = await narratedRun(1)
+}
+
+async function explains(line: string, ...phrases: string[]): Promise<void> {
   const { book } = run.narrator
   const seen = book.cues.at(-1)?.number ?? 0
   await run.act({ type: 'exec', line }, 1000 * Number(/# (\d+) s$/.exec(line)?.[1] ?? 25))
@@ -22,6 +26,35 @@ it.each(actions)('explains %s', async (line, ...phrases) => {
   expect(steps.map((step) => sentencesOf(step).en).join('\n')).toMatch(new RegExp(`${inOrder}.*$`))
   expect(steps.at(-1)?.isResult).toBe(true)
   expect(steps.flatMap((step) => falseClaims(step, run.projector, step.atMs))).toEqual([])
+}
+
+describe('everyday actions', () => {
+  beforeAll(boot, 120_000)
+  it.each(actionsIn('actions.txt'))('explains %s', explains)
+})
+
+describe('clients and programs', () => {
+  beforeAll(boot, 120_000)
+  it.each(actionsIn('programs.txt'))('explains %s', explains)
+
+  it.each([
+    ['placer', 'kubectl run placed', true],
+    ['operator', 'kind: Site, metadata', false],
+    ['hook', 'kubectl create configmap bad', false],
+  ])('draws pod %s as the actor, and Why? leads through it to the command', (pod, command, polls) => {
+    const step = run.narrator.book.stories
+      .flatMap(({ steps }) => steps)
+      .find(({ key, values }) => values['actor'] === `pod/${pod}` && /^(direct-bind|create|webhook)$/.test(key))
+    const [uid] =
+      [...run.projector.live].find(([, { object }]) => object.kind === 'Pod' && object.metadata.name === pod) ?? []
+    expect([step?.spotlight[0], step?.message?.from]).toEqual([`object:${uid}`, `pod:${uid}`])
+    const causes = explainCauses(step?.record ?? 0, run.projector, []).steps.filter((each) =>
+      isVisibleStep(each, 'beginner'),
+    )
+    expect(causes[0]?.fact.values['line']).toContain(command)
+    expect(causes.map(({ fact }) => fact.values['who'])).toContain(`pod ${pod}`)
+    expect(causes.some(({ isPolled }) => isPolled)).toBe(polls)
+  })
 })
 
 it('does not credit kubectl with what the API server writes by itself', async () => {

@@ -61,6 +61,8 @@ export function viewOfStep({ kind, subject, steps, index }: Walkthrough, objects
   const step = steps[index]
   // No view of the pod has the action's other objects.
   if (!step || step.key === 'create') return diagram
+  // Only the diagram draws a user's program as an actor.
+  if (step.key === 'direct-bind' || step.path.some((id) => id.startsWith('pod:'))) return diagram
   const passed = steps.slice(0, index + 1)
   // The objects of this step come first, then those of the steps before it.
   const named = passed.toReversed().flatMap((one) => objectsOf(one, objects))

@@ -23,6 +23,8 @@ export type CauseStep = TraceLine & {
   readonly isSilence?: boolean
   /** The link from the previous step is a timed retry. */
   readonly isAgain?: boolean
+  /** With this request, a polling program reads the change of the previous step. */
+  readonly isPolled?: boolean
 }
 
 /** An interval in which a program was working or a message was in flight. */
@@ -74,6 +76,7 @@ export type FactKey =
   | 'internet'
   | 'internet-response'
   | 'packet'
+  | 'review'
   | 'unheard'
   | 'message'
   // API writes.

@@ -30,6 +30,14 @@ export type ActKey =
   | 'unauthenticated'
   | 'rejected'
   | 'dry-run'
+  | 'client-error'
+  | 'webhook'
+  | 'direct-bind'
+  | 'apply-all'
+  | 'init-done'
+  | 'pre-stop'
+  | 'killed'
+  | 'default-class'
   | 'unreachable'
   | 'eviction-refused'
   | 'shrink'
@@ -117,6 +125,9 @@ export type ResultKey =
   | 'autoscaler-waiting'
   | 'signing'
   | 'stored'
+  | 'storage-class'
+  | 'webhook-configuration'
+  | 'workloads-ready'
   | 'still-terminating'
   | 'gone'
   | 'recreated'
@@ -221,7 +232,7 @@ export type WalkthroughStep = {
 /** `id` is the trace record that started the story: for an action's first story, its input. */
 type WalkthroughTitle = { readonly id: number; readonly kind: WalkthroughKind; readonly subject: string }
 
-/** An input that applied several workloads, and has no list. `namespaces` are those of the workloads. */
+/** An input that applied several workloads; the map shows its outcome. `namespaces` are those of the workloads. */
 export type AppliedApplication = { readonly id: number; readonly namespaces: readonly string[] }
 
 export type WalkthroughView = {

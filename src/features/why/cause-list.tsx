@@ -61,9 +61,9 @@ export function CauseList(
                       <VolumeX aria-hidden="true" /> {text.silence}
                     </em>
                   )}
-                  {step.isAgain && (
+                  {(step.isAgain || step.isPolled) && (
                     <em className="why-silence">
-                      <TimerReset aria-hidden="true" /> {text.again}
+                      <TimerReset aria-hidden="true" /> {step.isPolled ? text.polled : text.again}
                     </em>
                   )}
                   {upstream !== '' && <code className="why-code">{upstream}</code>}

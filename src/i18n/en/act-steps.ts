@@ -28,9 +28,11 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
       `${actor(v)} creates ${object(v)} through the API server${v['isAttached'] ? ', to attach your terminal to its container' : ''}.`,
   ),
   update: step('An object is changed', (v) =>
-    v['value'] === ''
-      ? `${actor(v)} changes “${v['fields'] || 'metadata'}” in ${object(v)}.`
-      : `${actor(v)} sets the ${v['fields']} field of ${object(v)} to ${v['value']}.`,
+    v['fields'] === 'restartedAt'
+      ? `${actor(v)} changes the restart time in the pod template of ${object(v)}.`
+      : v['value'] === ''
+        ? `${actor(v)} changes “${v['fields'] || 'metadata'}” in ${object(v)}.`
+        : `${actor(v)} sets the ${v['fields']} field of ${object(v)} to ${v['value']}.`,
   ),
   label: step('A label changes', listChange('label')),
   annotate: step(
@@ -71,7 +73,8 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
 
   request: step(
     'A request is sent',
-    (v) => `${actor(v)} asks the API server to ${v['verb']} ${v['resource']}${v['name'] ? ` “${v['name']}”` : ''}.`,
+    (v) =>
+      `${actor(v)} asks the API server to ${v['verb']} ${v['name'] ? `${v['subresource'] ? `the ${v['subresource']} subresource of ` : ''}${object(v)}` : v['resource']}.`,
   ),
   forbidden: step(
     'Authorization denies it',
@@ -97,6 +100,21 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
   'dry-run': step(
     'Nothing is stored',
     () => 'The API server accepts the request. It is a dry run, so nothing is stored.',
+  ),
+  'client-error': step('The command fails', (v) => `${actor(v)} reports an error: ${v['message']}`),
+  webhook: step(
+    'An admission webhook answers',
+    (v) =>
+      `The API server calls an admission webhook about the ${v['kind']}. ${actor(v)} ${pick(v['verdict'], { denied: 'denies the request', patched: 'allows the request, with a patch' }, 'allows the request')}.`,
+  ),
+  'direct-bind': step(
+    'A program binds the pod',
+    (v) => `${actor(v)} acts as the scheduler: it binds ${v['name']} to ${v['node']} through the API server.`,
+  ),
+  'apply-all': step(
+    'Several workloads are applied',
+    (v) =>
+      `${actor(v)} applies several workloads through the API server. Their controllers work independently of each other.`,
   ),
   unreachable: step(
     'The API server is unreachable',
@@ -183,6 +201,21 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
     (v) => `The kubelet on ${v['node']} evicts ${v['name']}. ${v['message']}`,
   ),
 
+  'init-done': step(
+    'Initialization is complete',
+    (v) =>
+      `The ${v['count'] === 1 ? `init container ${v['container']}` : `last of ${v['count']} init containers, ${v['container']},`} exits with code 0, so the kubelet can start the main containers of ${v['name']}.`,
+  ),
+  'pre-stop': step(
+    'The preStop hook runs',
+    (v) =>
+      `The kubelet on ${v['node']} runs the preStop hook of the container ${v['container']} before it sends that container the stop signal.`,
+  ),
+  killed: step(
+    'The container is killed',
+    (v) =>
+      `The container ${v['container']} has not exited within the grace period, so containerd kills it with SIGKILL.`,
+  ),
   exited: step(
     'A container exits',
     (v) =>
@@ -244,7 +277,13 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
 
   'create-claim': step(
     'A controller creates a claim',
-    (v) => `A controller creates the claim ${v['claim']} from a template, so that the pod has storage of its own.`,
+    (v) =>
+      `The ${v['isEphemeral'] ? 'ephemeral volume' : 'StatefulSet'} controller creates the claim ${v['claim']} from a template, so that the pod has storage of its own.`,
+  ),
+  'default-class': step(
+    'The claim gets the default class',
+    (v) =>
+      `The claim ${v['claim']} names no StorageClass, so admission has given it the default one, ${v['className']}.`,
   ),
   provision: step(
     'A volume is provisioned',

@@ -141,6 +141,10 @@ export const facts = {
     () => 'The registry responds.',
     (v) => `The registry returns ${v['text']}.`,
   ),
+  review: one(
+    (v) => `The admission webhook in ${where(v['who'])} answers the API server.`,
+    (v) => `The admission webhook in ${where(v['who'])} returns its AdmissionReview to ${where(v['to'])}.`,
+  ),
   packet: one(
     (v) => `${where(v['who'])} sends traffic to ${where(v['to'])}.`,
     (v) => `${where(v['who'])} → ${where(v['to'])}: ${v['text']}.`,

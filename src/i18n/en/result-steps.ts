@@ -1,11 +1,11 @@
 import type { Obstacle, ResultKey } from '../../../workers/contract/walkthrough.ts'
 import { pick, type Step, step, type Values } from '../step.ts'
-import { count, object } from './step-phrases.ts'
+import { actor, count, object } from './step-phrases.ts'
 
 function obstacle({ pod, detail, why }: Values): string {
   const sentences: Record<Obstacle, string> = {
     gated: `${pod} waits for its scheduling gates to be removed.`,
-    unscheduled: `${pod} is Pending: ${detail} has not handled it.`,
+    unscheduled: `${pod} is Pending: its scheduler, ${detail}, has not handled it.`,
     unschedulable: `${pod} stays Pending until a node fits it.`,
     'node-down': `${pod} is on ${detail}, whose kubelet does not report.`,
     image: `${pod} cannot start without the image ${detail}.`,
@@ -33,17 +33,41 @@ const purposes = {
   ServiceAccount: 'It is an identity for pods, and gets its permissions from role bindings.',
   LimitRange: 'Admission applies it to new pods and claims in its namespace. Existing ones stay as they are.',
   PriorityClass: 'Admission takes a new pod’s priority from its class. Existing pods keep theirs.',
-  StorageClass: 'It takes effect when a claim of this class needs a volume.',
   CustomResourceDefinition: 'It defines a kind for the API server to store. Acting on such objects takes a controller.',
   ValidatingAdmissionPolicy: 'It applies to later requests, where a binding refers to it.',
   ValidatingAdmissionPolicyBinding: 'It applies its policy to later requests. Existing objects stay as they are.',
+}
+
+const afterRemoval = {
+  Pod: '',
+  Node: '',
+  Service: ' A Service owns no pods, so none is deleted.',
+  Ingress: ' Its routes no longer apply. The Services behind it are not affected.',
+  NetworkPolicy: ' It selected no pod, so no connection is affected.',
+  HorizontalPodAutoscaler: ' Its target keeps the replicas that it has.',
+  RoleBinding: ' It grants nothing any more.',
+  ClusterRoleBinding: ' It grants nothing any more.',
+  Role: ' A binding that refers to it now grants nothing.',
+  ClusterRole: ' A binding that refers to it now grants nothing.',
+  ServiceAccount: ' Its tokens are no longer valid, and admission refuses new pods that name it.',
+  PodDisruptionBudget: ' It no longer limits evictions.',
+  ResourceQuota: ' Admission no longer holds the namespace to its limits.',
+  LimitRange: ' New pods no longer get its defaults and limits. Existing pods keep theirs.',
+  PriorityClass: ' Admission refuses new pods that name it. Existing pods keep their priority.',
+  StorageClass: ' No new volume is provisioned for it. Existing volumes stay.',
+  CronJob: ' Its schedule starts no more Jobs.',
+  CustomResourceDefinition: ' The API server has deleted all objects of that kind, and no longer serves it.',
+  ValidatingAdmissionPolicy: ' Admission no longer checks requests with it.',
+  ValidatingAdmissionPolicyBinding: ' Admission no longer checks requests with it.',
+  ValidatingWebhookConfiguration: ' The API server no longer calls its webhooks.',
+  MutatingWebhookConfiguration: ' The API server no longer calls its webhooks.',
 }
 
 export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   'pod-running': step('The pod runs', (v) =>
     v['isReleased']
       ? `${v['name']} still runs on ${v['node']}, but no controller owns it now.`
-      : `${v['name']} runs on ${v['node']} and is Ready${v['restarts'] === 0 ? '. It has not been restarted' : `, after ${count(v['restarts'], 'restart')}`}.`,
+      : `${v['name']} runs on ${v['node']} and is Ready${v['restarts'] === 0 ? (v['isChanged'] ? '. It has not been restarted' : '') : `, after ${count(v['restarts'], 'restart')}`}.`,
   ),
   'pod-unaffected': step(
     'Nothing else changes',
@@ -71,7 +95,9 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   'pods-unchanged': step('No pod is replaced', (v) =>
     v['isEdited']
       ? `No pod is replaced: a ${v['kind']} uses its template only for pods that it creates later.`
-      : `No pod is replaced, because the pod template of ${object(v)} has not changed.`,
+      : v['hasCause']
+        ? `No pod is replaced. The annotation becomes the CHANGE-CAUSE of the current revision in the rollout history of ${v['name']}.`
+        : `No pod is replaced, because the pod template of ${object(v)} has not changed.`,
   ),
   'job-running': step(
     'The Job is running',
@@ -101,11 +127,7 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
     (v) => `The controller of CronJob ${v['name']} waits for the schedule “${v['schedule']}” to create a Job.`,
   ),
 
-  cordoned: step(
-    'No pod moves',
-    (v) =>
-      `${v['hasFailed'] ? 'kubectl has stopped with an error, which its output explains. ' : ''}A cordon evicts nothing: whatever already runs on ${v['node']} stays there.`,
-  ),
+  cordoned: step('No pod moves', (v) => `A cordon evicts nothing: whatever already runs on ${v['node']} stays there.`),
   drained: step(
     'The node stays cordoned',
     (v) =>
@@ -123,7 +145,8 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   ),
   'no-pod-moves': step(
     'No pod moves',
-    (v) => `No running pod moves to or from ${v['node']}: the scheduler places a pod only once.`,
+    (v) =>
+      `No running pod moves to or from ${v['node']}: the scheduler places a pod only once.${v['isLabeled'] ? ' Node labels count for the selectors and affinity of later pods.' : ''}`,
   ),
   'node-in-service': step(
     'The node is in service',
@@ -145,7 +168,7 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
     if (!v['address'])
       return `Service ${v['service']} is headless: it has no address, and its DNS name stands for its ${count(v['count'], 'ready endpoint')}.`
     const entry = `${v['address']}${v['nodePort'] ? ` and node port ${v['nodePort']}` : ''}`
-    return `Service ${v['service']} maps ${entry} to ${count(v['count'], 'ready endpoint')}.${v['isPending'] ? ' No load balancer has given it an address.' : ''}`
+    return `Service ${v['service']} maps ${entry} to ${count(v['count'], 'ready endpoint')}${String(v['address']).endsWith(`:${v['targetPort']}`) || !v['targetPort'] ? '' : `, on the target port ${v['targetPort']}`}.${v['isPending'] ? ' No load balancer has given it an address.' : ''}`
   }),
   'service-empty': step('The Service has no endpoints', (v) => {
     const empty = `Service ${v['service']} has no ready endpoint`
@@ -157,11 +180,13 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
     'The Service is an alias',
     (v) => `Service ${v['service']} is only a DNS alias for ${v['target']}, so it has no endpoints and no rules.`,
   ),
-  ingress: step('The Ingress is stored', (v) =>
-    v['address']
-      ? `An ingress controller has published Ingress ${v['name']} at ${v['address']}.`
-      : `Ingress ${v['name']} is a set of rules for an ingress controller. ${v['classes'] === 0 ? 'This cluster has no IngressClass, and nothing' : 'None'} has given the Ingress an address yet.`,
-  ),
+  ingress: step('The Ingress is stored', (v) => {
+    const routes = v['missing']
+      ? `Ingress ${v['name']} routes to ${v['missing']}, which no Service in its namespace provides.`
+      : `Ingress ${v['name']} has rules${v['backends'] ? ` that route to Service ${v['backends']}` : ''}.`
+    if (v['address']) return `${routes} An ingress controller has published it at ${v['address']}.`
+    return `${routes} No ingress controller has given it an address${v['classes'] === 0 ? ', and the cluster has no IngressClass' : ' yet'}.`
+  }),
   'network-policy': step('The policy selects pods', (v) => {
     if (v['count'] === 0) return `NetworkPolicy ${v['name']} selects no pod at present, so it restricts nothing.`
     if ('peers' in v) {
@@ -176,11 +201,13 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
     return `NetworkPolicy ${v['name']} selects ${count(v['count'], 'pod')}. A network plugin that enforces it drops ${traffic} that no ${v['rules'] === 0 ? 'other policy' : 'rule'} allows.`
   }),
 
-  'config-used': step('Pods are unchanged', (v) =>
-    v['count'] === 0
-      ? `No pod has ${object(v)} in its volumes or variables, so no container changes.`
-      : `${uses(v['count'])} ${object(v)}. No container is restarted for it.`,
-  ),
+  'config-used': step('Pods are unchanged', (v) => {
+    if (v['isFrozen']) return `${object(v)} is immutable: the API server refuses any later change to its data.`
+    if (v['count'] !== 0) return `${uses(v['count'])} ${object(v)}. No container is restarted for it.`
+    if (v['type'] === 'kubernetes.io/dockerconfigjson')
+      return `${object(v)} holds registry credentials. The kubelet uses them for pods that list it in imagePullSecrets.`
+    return `No pod has ${object(v)} in its volumes or variables, so no container changes.`
+  }),
   'config-changed': step('No pod is restarted', (v) =>
     v['copied'] === 0
       ? `${uses(v['mounted'])} ${object(v)} as files. A program sees a change only if it reads them again.`
@@ -193,7 +220,7 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   'claim-pending': step(
     'The claim waits',
     (v) =>
-      `The claim ${v['claim']} is ${v['phase']}: ${pick(v['why'], { 'no-pod': `its class ${v['className']} waits for the first pod that uses it`, 'no-class': `no volume matches it, and there is no StorageClass ${v['className']}` }, 'no volume has been found or provisioned for it')}.`,
+      `The claim ${v['claim']} is ${v['phase']}: ${pick(v['why'], { 'no-pod': `its class ${v['className']} waits for the first pod that uses it`, 'no-class': `no volume matches it, and there is no StorageClass ${v['className']}` }, v['provisioner'] ? `the provisioner ${v['provisioner']} has not created a volume for it` : 'no volume has been found or provisioned for it')}.`,
   ),
   volume: step(
     'The volume’s state',
@@ -203,7 +230,7 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
 
   role: step('The role lists permissions', (v) =>
     v['count'] === 0
-      ? `${object(v)} only lists permissions. No binding gives it to anyone yet.`
+      ? `${object(v)} only lists permissions${v['resources'] ? `: ${v['verbs']} on ${v['resources']}` : ''}. No binding gives it to anyone yet.`
       : `The API server applies ${object(v)} to later requests, through ${count(v['count'], 'binding')}.`,
   ),
   binding: step('The binding grants a role', (v) =>
@@ -241,7 +268,31 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
       `The signing request ${v['name']} is ${v['state']}, and has no certificate.`,
     ),
   ),
+  'storage-class': step('The class applies to claims', (v) => {
+    if (v['isDefault'])
+      return v['defaults'] === 1
+        ? `${object(v)} is the default: admission gives it to new claims that name no class.`
+        : `${object(v)} is one of ${v['defaults']} default classes. Admission gives the newest to claims that name no class.`
+    if (v['wasDefault'])
+      return `${object(v)} is no longer the default.${v['defaults'] === 0 ? ' New claims that name no class get none.' : ''}`
+    return v['provisioner'] === 'kubernetes.io/no-provisioner'
+      ? `${object(v)} provisions nothing: its claims bind to volumes that you create.`
+      : `When a claim of ${object(v)} needs a new volume, the provisioner ${v['provisioner']} is asked for it.`
+  }),
+  'webhook-configuration': step(
+    'The webhook is registered',
+    (v) =>
+      `The API server now calls ${v['webhooks']} before it admits a matching request.${v['failsClosed'] ? ' If the call fails, it refuses the request.' : ''}`,
+  ),
+  'workloads-ready': step(
+    'The desired state is reached',
+    (v) => `${v['count']} workloads (${v['names']}) have all their pods Ready, ${v['ready']} in total.`,
+  ),
   stored: step('It is stored', (v) => {
+    if (v['level'] && v['mode'] !== 'enforce')
+      return `Admission ${v['mode'] === 'warn' ? 'warns about' : 'audits'} new pods in ${v['name']} that violate the ${v['level']} Pod Security level. This label refuses none.`
+    if (v['kind'] === 'ServiceAccount' && v['pullSecrets'])
+      return `Admission adds the pull secret ${v['pullSecrets']} to new pods of ${object(v)} that list none.`
     if (v['level'])
       return `Admission holds new pods in ${v['name']} to the ${v['level']} Pod Security level. Running pods stay.`
     if (v['kind'] === 'Namespace' && v['isNew'])
@@ -254,25 +305,30 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   'still-terminating': step('The deletion waits', (v) => {
     const start = `${v['kind']} ${v['name']} stays Terminating`
     if (v['pod']) return `${start}: its finalizer protects it while pod ${v['pod']} uses it.`
+    if (v['claim']) return `${start}: its finalizer protects it while it is bound to the claim ${v['claim']}.`
     if (v['failedNode']) return `${start}: the kubelet on ${v['failedNode']} cannot confirm that it has stopped.`
     return v['finalizers'] ? `${start} until the finalizer ${v['finalizers']} is removed.` : `${start}.`
   }),
   gone: step('It is gone', (v) => {
-    const gone = `${v['kind']} ${v['name']}${v['others'] === 0 ? ' is' : ` and ${count(v['others'], 'other object')} are`} gone`
+    const gone = `${v['kind']} ${v['name']} is gone${v['others'] ? ` (as well as ${v['others']}${v['hasMore'] ? ' and more' : ''})` : ''}`
     if (v['pods'] !== 0)
       return `${gone}, and ${count(v['pods'], 'pod')} ${v['pods'] === 1 ? 'was' : 'were'} deleted as a result.${v['claims'] ? ` It leaves ${count(v['claims'], 'claim')} behind.` : ''}`
     if (v['isOrphaning']) return `${gone}. Its dependents stay, without an owner.`
     if (v['users'] !== 0) return `${gone}, but ${uses(v['users'])} it. Running containers keep what they have read.`
-    return `${gone}.${pick(v['kind'], { Pod: '', Node: '', Service: ' A Service owns no pods, so none is deleted.', NetworkPolicy: ' Its rules no longer apply.', HorizontalPodAutoscaler: ' Its target keeps the replicas that it has.', RoleBinding: ' It grants nothing any more.', ClusterRoleBinding: ' It grants nothing any more.' }, ' No pod was deleted with it.')}`
+    if (v['selected'])
+      return `${gone}. It selected ${count(v['selected'], 'pod')}, ${v['isolated'] ? `and other policies still apply to ${v['isolated']}` : 'whose connections no NetworkPolicy restricts now'}.`
+    return `${gone}.${pick(v['kind'], afterRemoval, ' No pod was deleted with it.')}`
   }),
   recreated: step(
     'It is created again',
     (v) => `${v['kind']} ${v['name']} has been created again, as a new object of the same name.`,
   ),
-  'no-change': step(
-    'Nothing changes',
-    () => 'kubectl has changed no object, so no controller has anything to do. Its output says why.',
-  ),
+  'no-change': step('Nothing changes', (v) => {
+    if (v['hasFailed']) return `${actor(v)} has failed, and has changed no object. Its output says why.`
+    if (v['actor'] === 'helm')
+      return 'Helm has changed no object apart from its release records, so no controller has anything to do.'
+    return 'kubectl succeeds, but finds nothing to change. It has changed no object, so no controller has anything to do.'
+  }),
   unanswered: step('No response yet', () => 'kubectl has sent a request, and the API server did not respond promptly.'),
   superseded: step(
     'A later action takes over',

@@ -7,7 +7,11 @@ export const object = (v: Values): string =>
 
 /** At the start of a sentence. */
 export const actor = (v: Values): string =>
-  pick(v['actor'], { helm: 'Helm', 'kube-controller-manager': 'A controller' }, String(v['actor'] ?? 'kubectl'))
+  pick(
+    v['actor'],
+    { helm: 'Helm', node: 'Your Node.js program', 'kube-controller-manager': 'A controller' },
+    String(v['actor'] ?? 'kubectl').replace('pod/', 'The program in pod '),
+  )
 
 /** The pods besides the one that a step names. */
 export const andMore = (v: Values): string => (Number(v['count']) > 1 ? ` and ${Number(v['count']) - 1} more` : '')

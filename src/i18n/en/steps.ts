@@ -47,7 +47,11 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
         ? `The scheduler filters the nodes: only ${v['node']} fits, so no scoring is needed.${toleration(v)}`
         : `The scheduler filters the nodes (${v['feasible']} of ${v['evaluated']} fit), scores them, and picks ${v['node']}.${toleration(v)}`,
   ),
-  unschedulable: step('No node fits', (v) => `The scheduler finds no node for the pod: ${v['message']}`),
+  unschedulable: step(
+    'No node fits',
+    (v) =>
+      `The scheduler finds no node for the pod: ${v['message']}${v['taints'] ? ` Not tolerated: ${v['taints']}` : ''}`,
+  ),
   bind: step(
     'The scheduler binds the pod',
     (v) => `The scheduler binds the pod to ${v['node']} through the API server. It never contacts the node.`,
@@ -64,14 +68,15 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
     'The image is already there',
     (v) => `${v['node']} already has the image ${v['image']}, so containerd downloads nothing.`,
   ),
-  init: step(
-    'An init container runs',
-    (v) => `The init container ${v['container']} starts before the main containers.`,
+  init: step('An init container runs', (v) =>
+    v['isSidecar']
+      ? `The kubelet starts the sidecar ${v['container']} first. It keeps running beside the main containers.`
+      : `The kubelet starts the init container ${v['container']}. The main containers wait until it has succeeded.`,
   ),
   start: step(
     'The container starts',
     (v) =>
-      `The kubelet on ${v['node']} has containerd start the container ${v['container']}${v['mounted'] ? `, with ${v['mounted']} mounted` : ''}.`,
+      `The kubelet on ${v['node']} has containerd start the container ${v['container']}${andMore(v) ? ` (one of ${v['count']})` : ''}${v['mounted'] ? `, with ${v['mounted']} mounted` : ''}.`,
   ),
   ready: step(
     'The pod is Ready',
@@ -112,19 +117,20 @@ const sentences: Readonly<Record<WalkthroughStepKey, Step>> = {
     'kubectl asks to delete the pod',
     (v) => `${actor(v)} asks the API server to ${v['method'] === 'POST' ? 'evict' : 'delete'} pod ${v['name']}.`,
   ),
-  terminating: step(
-    'The pod is Terminating',
-    (v) => `The pod is not removed yet. It is Terminating, with a grace period of ${v['seconds']} seconds.`,
+  terminating: step('The pod is Terminating', (v) =>
+    v['seconds'] === 0
+      ? 'With a grace period of 0 seconds, the API server does not wait for any container to stop.'
+      : `The pod is not removed yet. It is Terminating, with a grace period of ${v['seconds']} seconds.`,
   ),
   'endpoint-removed': step(
     'The Service stops using a pod',
     (v) =>
       `Pod ${v['name']} is no longer a ready endpoint of Service ${v['service']}${v['isUnselected'] ? ', whose selector does not match it' : ''}.`,
   ),
-  stop: step(
-    'The old container stops',
-    (v) =>
-      `The kubelet on ${v['node']} has containerd stop the container of ${v['name']}.${v['isKilled'] ? ' It did not exit by itself, so it is killed.' : ''}`,
+  stop: step('The old container stops', (v) =>
+    v['seconds'] === 0
+      ? `The kubelet on ${v['node']} has containerd kill the container ${v['container']} of ${v['name']} at once.`
+      : `The kubelet on ${v['node']} has containerd send ${v['name']} the stop signal, by default SIGTERM. The container ${v['container']} has ${count(v['seconds'], 'second')} to exit.`,
   ),
   removed: step('The deleted pod is removed', (v) => `The API server removes pod ${v['name']} from etcd.`),
   'not-replaced': step(

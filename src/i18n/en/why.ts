@@ -20,6 +20,7 @@ export const why = {
   total: (time: string) => `${time} total`,
   hidden: (n: number) => (n === 1 ? '1 step in between' : `${n} steps in between`),
   silence: 'Detected through missing heartbeats.',
+  polled: 'The program finds the change by polling.',
   again: 'Retried automatically.',
   open: 'Inspect',
   inFile: (file: string, line: number) => `${file}, line ${line}`,

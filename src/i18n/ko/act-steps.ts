@@ -71,7 +71,7 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
   request: step(
     '요청 전송',
     (v) =>
-      josa`${actor(v)}가 API 서버에 ${v['resource']}${v['name'] ? ` “${v['name']}”` : ''} ${v['verb']} 요청을 보냅니다.`,
+      josa`${actor(v)}가 API 서버에 ${v['name'] ? `${object(v)}${v['subresource'] ? `의 ${v['subresource']}` : ''}` : v['resource']} ${v['verb']} 요청을 보냅니다.`,
   ),
   forbidden: step(
     '인가 거부',
@@ -88,6 +88,20 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
     return `${opening}: ${v['message']}`
   }),
   'dry-run': step('저장하지 않음', () => 'API 서버가 요청을 받아들입니다. 드라이 런이므로 저장하지는 않습니다.'),
+  'client-error': step('명령 실패', (v) => josa`${actor(v)}가 오류를 보고합니다: ${v['message']}`),
+  webhook: step(
+    '어드미션 웹훅의 응답',
+    (v) =>
+      josa`API 서버가 ${kindName(v['kind'])} 요청을 어드미션 웹훅에 보냅니다. ${actor(v)}가 요청을 ${pick(v['verdict'], { denied: '거부', patched: '패치와 함께 허용' }, '허용')}합니다.`,
+  ),
+  'direct-bind': step(
+    '프로그램이 파드 바인딩',
+    (v) => josa`${actor(v)}가 스케줄러 역할을 맡아 API 서버를 통해 ${v['name']} 파드를 ${v['node']}에 바인딩합니다.`,
+  ),
+  'apply-all': step(
+    '여러 워크로드 적용',
+    (v) => josa`${actor(v)}가 API 서버를 통해 여러 워크로드를 적용합니다. 각 컨트롤러는 서로 독립적으로 동작합니다.`,
+  ),
   unreachable: step(
     'API 서버 연결 실패',
     (v) => josa`${actor(v)}가 API 서버에 연결하지 못합니다. ${v['address']}에서 연결을 거부합니다.`,
@@ -169,6 +183,19 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
     (v) => `${v['node']}의 kubelet이 ${v['name']} 파드를 축출합니다. ${v['message']}`,
   ),
 
+  'init-done': step(
+    '초기화 완료',
+    (v) =>
+      `${v['count'] === 1 ? '' : `${v['count']}개 중 마지막인 `}${v['container']} 초기화 컨테이너가 종료 코드 0으로 끝나 kubelet이 ${v['name']}의 주 컨테이너를 시작할 수 있습니다.`,
+  ),
+  'pre-stop': step(
+    'preStop 훅 실행',
+    (v) => `${v['node']}의 kubelet이 ${v['container']} 컨테이너에 종료 신호를 보내기 전에 preStop 훅을 실행합니다.`,
+  ),
+  killed: step(
+    '컨테이너 강제 종료',
+    (v) => `${v['container']} 컨테이너가 유예 기간 안에 끝나지 않아 containerd가 SIGKILL로 강제 종료합니다.`,
+  ),
   exited: step(
     '컨테이너 종료',
     (v) =>
@@ -230,7 +257,13 @@ export const actSteps: Readonly<Record<ActKey, Step>> = {
 
   'create-claim': step(
     '컨트롤러가 클레임 생성',
-    (v) => `파드가 전용 스토리지를 쓰도록 컨트롤러가 템플릿으로 ${v['claim']} 클레임을 만듭니다.`,
+    (v) =>
+      `파드가 전용 스토리지를 쓰도록 ${v['isEphemeral'] ? '임시 볼륨' : '스테이트풀셋'} 컨트롤러가 템플릿으로 ${v['claim']} 클레임을 만듭니다.`,
+  ),
+  'default-class': step(
+    '기본 클래스 지정',
+    (v) =>
+      `${v['claim']} 클레임이 스토리지클래스를 지정하지 않아 어드미션이 기본값인 ${v['className']} 클래스를 지정했습니다.`,
   ),
   provision: step(
     '볼륨 프로비저닝',

@@ -151,6 +151,10 @@ export const facts = {
     () => '레지스트리가 응답합니다.',
     (v) => `레지스트리 응답: ${v['text']}`,
   ),
+  review: one(
+    (v) => `${where(v['who'])}의 어드미션 웹훅이 API 서버에 응답합니다.`,
+    (v) => `${where(v['who'])}의 어드미션 웹훅이 ${where(v['to'])}에 AdmissionReview를 반환합니다.`,
+  ),
   packet: one(
     (v) => josa`${where(v['who'])}가 ${where(v['to'])}에 트래픽을 보냅니다.`,
     (v) => `${where(v['who'])} → ${where(v['to'])}: ${v['text']}`,

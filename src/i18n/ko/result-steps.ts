@@ -2,12 +2,12 @@ import type { Obstacle, ResultKey } from '../../../workers/contract/walkthrough.
 import { pick, type Step, step, type Values } from '../step.ts'
 import { josa } from './josa.ts'
 import { kindName } from './kind-name.ts'
-import { object } from './step-phrases.ts'
+import { actor, object } from './step-phrases.ts'
 
 function obstacle({ pod, detail, why }: Values): string {
   const sentences: Record<Obstacle, string> = {
     gated: `${pod} 파드는 스케줄링 게이트가 제거되기를 기다립니다.`,
-    unscheduled: josa`${detail}가 처리하지 않아 ${pod} 파드가 Pending 상태입니다.`,
+    unscheduled: josa`담당 스케줄러인 ${detail}가 처리하지 않아 ${pod} 파드가 Pending 상태입니다.`,
     unschedulable: `${pod} 파드는 알맞은 노드가 생길 때까지 Pending 상태입니다.`,
     'node-down': `${pod} 파드가 있는 ${detail}의 kubelet이 보고하지 않습니다.`,
     image: `${pod} 파드는 ${detail} 이미지가 없어 시작하지 못합니다.`,
@@ -34,17 +34,41 @@ const purposes = {
   ServiceAccount: '파드가 쓰는 계정이며, 권한은 롤 바인딩으로 받습니다.',
   LimitRange: '어드미션이 이 네임스페이스의 새 파드와 클레임에만 적용합니다.',
   PriorityClass: '새 파드의 우선순위는 어드미션이 클래스에서 가져오며, 기존 파드는 그대로입니다.',
-  StorageClass: '이 클래스의 클레임에 볼륨이 필요할 때 쓰입니다.',
   CustomResourceDefinition: 'API 서버가 저장할 새 종류를 정의하며, 동작하려면 컨트롤러가 필요합니다.',
   ValidatingAdmissionPolicy: '바인딩이 참조하면 이후 요청에 적용됩니다.',
   ValidatingAdmissionPolicyBinding: '이후 요청에 정책을 적용하며, 기존 오브젝트는 그대로입니다.',
+}
+
+const afterRemoval = {
+  Pod: '',
+  Node: '',
+  Service: ' 서비스는 파드를 소유하지 않으므로 파드는 그대로입니다.',
+  Ingress: ' 그 경로는 더 이상 적용되지 않으며 백엔드 서비스에는 영향이 없습니다.',
+  NetworkPolicy: ' 선택하던 파드가 없어 연결에는 영향이 없습니다.',
+  HorizontalPodAutoscaler: ' 대상의 레플리카 수는 그대로입니다.',
+  RoleBinding: ' 더 이상 권한을 주지 않습니다.',
+  ClusterRoleBinding: ' 더 이상 권한을 주지 않습니다.',
+  Role: ' 이를 참조하는 바인딩은 이제 아무 권한도 주지 않습니다.',
+  ClusterRole: ' 이를 참조하는 바인딩은 이제 아무 권한도 주지 않습니다.',
+  ServiceAccount: ' 그 토큰은 더 이상 유효하지 않으며 이 계정을 쓰는 새 파드는 어드미션이 거부합니다.',
+  PodDisruptionBudget: ' 더 이상 축출을 제한하지 않습니다.',
+  ResourceQuota: ' 어드미션이 더 이상 그 한도를 적용하지 않습니다.',
+  LimitRange: ' 새 파드에는 그 기본값과 제한이 적용되지 않으며 기존 파드는 그대로입니다.',
+  PriorityClass: ' 이 클래스를 쓰는 새 파드는 어드미션이 거부하며 기존 파드의 우선순위는 그대로입니다.',
+  StorageClass: ' 이 클래스의 새 볼륨은 프로비저닝되지 않으며 기존 볼륨은 남습니다.',
+  CronJob: ' 더 이상 일정에 따라 잡을 만들지 않습니다.',
+  CustomResourceDefinition: ' API 서버가 그 종류의 오브젝트를 모두 삭제했으며 더 이상 제공하지 않습니다.',
+  ValidatingAdmissionPolicy: ' 어드미션이 더 이상 이것으로 요청을 검사하지 않습니다.',
+  ValidatingAdmissionPolicyBinding: ' 어드미션이 더 이상 이것으로 요청을 검사하지 않습니다.',
+  ValidatingWebhookConfiguration: ' API 서버가 더 이상 그 웹훅을 호출하지 않습니다.',
+  MutatingWebhookConfiguration: ' API 서버가 더 이상 그 웹훅을 호출하지 않습니다.',
 }
 
 export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   'pod-running': step('파드 실행 중', (v) =>
     v['isReleased']
       ? `${v['name']} 파드는 ${v['node']}에서 계속 실행되지만 이제 소유한 컨트롤러가 없습니다.`
-      : `${v['name']} 파드가 ${v['node']}에서 Ready로 실행 중입니다. 재시작 횟수는 ${v['restarts']}번입니다.`,
+      : `${v['name']} 파드가 ${v['node']}에서 Ready로 실행 중입니다.${v['restarts'] || v['isChanged'] ? ` 재시작 횟수는 ${v['restarts']}번입니다.` : ''}`,
   ),
   'pod-unaffected': step(
     '다른 변화 없음',
@@ -74,7 +98,9 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   'pods-unchanged': step('파드 교체 없음', (v) =>
     v['isEdited']
       ? josa`파드는 교체되지 않습니다. ${kindName(v['kind'])}는 새로 만드는 파드에만 템플릿을 적용합니다.`
-      : `${object(v)}의 파드 템플릿이 그대로여서 파드는 교체되지 않습니다.`,
+      : v['hasCause']
+        ? `파드는 교체되지 않습니다. 이 어노테이션은 ${v['name']}의 롤아웃 기록에서 현재 리비전의 CHANGE-CAUSE가 됩니다.`
+        : `${object(v)}의 파드 템플릿이 그대로여서 파드는 교체되지 않습니다.`,
   ),
   'job-running': step(
     '잡 실행 중',
@@ -104,8 +130,7 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
 
   cordoned: step(
     '파드 이동 없음',
-    (v) =>
-      `${v['hasFailed'] ? 'kubectl이 오류로 멈췄습니다. ' : ''}차단만으로는 아무것도 축출되지 않습니다. ${v['node']}에서 실행 중인 파드는 그대로 남습니다.`,
+    (v) => `차단만으로는 아무것도 축출되지 않습니다. ${v['node']}에서 실행 중인 파드는 그대로 남습니다.`,
   ),
   drained: step(
     '노드 차단 유지',
@@ -124,7 +149,8 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   ),
   'no-pod-moves': step(
     '파드 이동 없음',
-    (v) => `${v['node']} 노드로 오거나 떠나는 파드는 없습니다. 스케줄러는 파드를 한 번만 배치합니다.`,
+    (v) =>
+      `${v['node']} 노드로 오거나 떠나는 파드는 없습니다. 스케줄러는 파드를 한 번만 배치합니다.${v['isLabeled'] ? ' 노드 레이블은 이후 파드의 셀렉터와 어피니티에 쓰입니다.' : ''}`,
   ),
   'node-in-service': step(
     '노드 정상',
@@ -144,7 +170,7 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
     if (!v['address'])
       return `${v['service']} 서비스는 헤드리스여서 주소가 없고, DNS 이름이 준비된 엔드포인트 ${v['count']}개를 가리킵니다.`
     const entry = `${v['address']}${v['nodePort'] ? `, 노드 포트 ${v['nodePort']}` : ''}`
-    return josa`${v['service']} 서비스가 ${entry}를 준비된 엔드포인트 ${v['count']}개에 연결합니다.${v['isPending'] ? ' 로드 밸런서 주소는 아직 없습니다.' : ''}`
+    return josa`${v['service']} 서비스가 ${entry}를 준비된 엔드포인트 ${v['count']}개${String(v['address']).endsWith(`:${v['targetPort']}`) || !v['targetPort'] ? '' : `의 대상 포트 ${v['targetPort']}`}에 연결합니다.${v['isPending'] ? ' 로드 밸런서 주소는 아직 없습니다.' : ''}`
   }),
   'service-empty': step('엔드포인트 없음', (v) => {
     const empty = `${v['service']} 서비스에 준비된 엔드포인트가 없습니다.`
@@ -156,11 +182,13 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
     '별칭 서비스',
     (v) => `${v['service']} 서비스는 ${v['target']}의 DNS 별칭일 뿐이어서 엔드포인트와 규칙이 없습니다.`,
   ),
-  ingress: step('인그레스 저장', (v) =>
-    v['address']
-      ? `인그레스 컨트롤러가 ${v['name']} 인그레스를 ${v['address']}에 공개했습니다.`
-      : `${v['name']} 인그레스는 인그레스 컨트롤러가 읽는 규칙입니다. ${v['classes'] === 0 ? '이 클러스터에는 IngressClass가 없고, ' : ''}아직 주소를 받지 못했습니다.`,
-  ),
+  ingress: step('인그레스 저장', (v) => {
+    const routes = v['missing']
+      ? `${v['name']} 인그레스의 백엔드(${v['missing']})를 제공하는 서비스가 같은 네임스페이스에 없습니다.`
+      : `${v['name']} 인그레스는 ${v['backends'] ? `${v['backends']} 서비스로 가는 ` : ''}라우팅 규칙입니다.`
+    if (v['address']) return `${routes} 인그레스 컨트롤러가 ${v['address']}에 공개했습니다.`
+    return `${routes} ${v['classes'] === 0 ? '클러스터에 IngressClass가 없고, ' : ''}아직 인그레스 컨트롤러에게서 주소를 받지 못했습니다.`
+  }),
   'network-policy': step('정책이 파드 선택', (v) => {
     if (v['count'] === 0) return `${v['name']} 네트워크 정책은 지금 선택하는 파드가 없어 아무것도 제한하지 않습니다.`
     if ('peers' in v)
@@ -169,11 +197,14 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
     return `${v['name']} 정책이 파드 ${v['count']}개를 선택합니다. 정책을 지원하는 네트워크 플러그인은 ${v['rules'] === 0 ? '다른 정책이' : '규칙이'} 허용하지 않는 ${traffic} 연결을 막습니다.`
   }),
 
-  'config-used': step('파드 변화 없음', (v) =>
-    v['count'] === 0
-      ? josa`${object(v)}를 볼륨이나 환경 변수로 쓰는 파드가 없어 컨테이너는 그대로입니다.`
-      : josa`파드 ${v['count']}개가 ${object(v)}를 씁니다. 이 때문에 재시작되는 컨테이너는 없습니다.`,
-  ),
+  'config-used': step('파드 변화 없음', (v) => {
+    if (v['isFrozen']) return josa`${object(v)}는 불변이므로 API 서버가 이후의 데이터 변경을 거부합니다.`
+    if (v['count'] !== 0)
+      return josa`파드 ${v['count']}개가 ${object(v)}를 씁니다. 이 때문에 재시작되는 컨테이너는 없습니다.`
+    if (v['type'] === 'kubernetes.io/dockerconfigjson')
+      return josa`${object(v)}는 레지스트리 인증 정보입니다. 파드가 imagePullSecrets에 지정하면 kubelet이 사용합니다.`
+    return josa`${object(v)}를 볼륨이나 환경 변수로 쓰는 파드가 없어 컨테이너는 그대로입니다.`
+  }),
   'config-changed': step('파드 재시작 없음', (v) =>
     v['copied'] === 0
       ? josa`파드 ${v['mounted']}개가 ${object(v)}를 파일로 씁니다. 프로그램이 파일을 다시 읽어야 변경이 반영됩니다.`
@@ -183,7 +214,7 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   'claim-pending': step(
     '클레임 대기',
     (v) =>
-      `${v['claim']} 클레임은 ${v['phase']} 상태입니다. ${pick(v['why'], { 'no-pod': `${v['className']} 클래스는 클레임을 쓰는 첫 파드를 기다립니다`, 'no-class': `맞는 볼륨도, ${v['className']} 스토리지클래스도 없습니다` }, '맞는 볼륨을 찾거나 프로비저닝하지 못했습니다')}.`,
+      `${v['claim']} 클레임은 ${v['phase']} 상태입니다. ${pick(v['why'], { 'no-pod': `${v['className']} 클래스는 클레임을 쓰는 첫 파드를 기다립니다`, 'no-class': `맞는 볼륨도, ${v['className']} 스토리지클래스도 없습니다` }, v['provisioner'] ? `${v['provisioner']} 프로비저너가 아직 볼륨을 만들지 않았습니다` : '맞는 볼륨을 찾거나 프로비저닝하지 못했습니다')}.`,
   ),
   volume: step(
     '볼륨 상태',
@@ -193,7 +224,7 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
 
   role: step('롤은 권한 목록', (v) =>
     v['count'] === 0
-      ? josa`${object(v)}는 권한 목록일 뿐입니다. 이를 부여하는 바인딩이 아직 없습니다.`
+      ? josa`${object(v)}는 권한 목록${v['resources'] ? `(${v['resources']}: ${v['verbs']})` : ''}일 뿐입니다. 이를 부여하는 바인딩이 아직 없습니다.`
       : josa`API 서버가 바인딩 ${v['count']}개를 통해 이후 요청에 ${object(v)}를 적용합니다.`,
   ),
   binding: step('바인딩이 롤 부여', (v) => {
@@ -230,7 +261,31 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
       `${v['name']} 서명 요청은 ${v['state']} 상태이며 인증서가 없습니다.`,
     ),
   ),
+  'storage-class': step('클레임에 클래스 적용', (v) => {
+    if (v['isDefault'])
+      return v['defaults'] === 1
+        ? `${v['name']} 클래스가 기본값입니다. 클래스를 지정하지 않은 새 클레임에 어드미션이 지정합니다.`
+        : `${v['name']} 클래스는 기본 클래스 ${v['defaults']}개 중 하나입니다. 클래스가 없는 클레임에는 어드미션이 가장 최근 것을 지정합니다.`
+    if (v['wasDefault'])
+      return `${v['name']} 클래스는 이제 기본값이 아닙니다.${v['defaults'] === 0 ? ' 클래스를 지정하지 않은 새 클레임은 클래스를 받지 못합니다.' : ''}`
+    return v['provisioner'] === 'kubernetes.io/no-provisioner'
+      ? `${v['name']} 클래스는 프로비저닝하지 않습니다. 클레임은 직접 만든 볼륨에 바인딩됩니다.`
+      : `${v['name']} 클래스의 클레임에 새 볼륨이 필요하면 ${v['provisioner']} 프로비저너에 요청합니다.`
+  }),
+  'webhook-configuration': step(
+    '웹훅 등록',
+    (v) =>
+      `이제 API 서버가 조건에 맞는 요청을 받아들이기 전에 ${v['webhooks']} 웹훅을 호출합니다.${v['failsClosed'] ? ' 호출이 실패하면 요청을 거부합니다.' : ''}`,
+  ),
+  'workloads-ready': step(
+    '의도한 상태 도달',
+    (v) => `워크로드 ${v['count']}개(${v['names']})의 파드 ${v['ready']}개가 모두 Ready입니다.`,
+  ),
   stored: step('저장 완료', (v) => {
+    if (v['level'] && v['mode'] !== 'enforce')
+      return `${v['name']}의 새 파드가 ${v['level']} 파드 시큐리티 수준을 어기면 어드미션이 ${v['mode'] === 'warn' ? '경고합니다' : '감사 기록을 남깁니다'}. 이 레이블로 거부하지는 않습니다.`
+    if (v['kind'] === 'ServiceAccount' && v['pullSecrets'])
+      return `${object(v)}의 새 파드에 이미지 풀 시크릿이 없으면 어드미션이 ${v['pullSecrets']} 시크릿을 추가합니다.`
     if (v['level'])
       return `어드미션이 ${v['name']}의 새 파드에 ${v['level']} 파드 시큐리티 수준을 적용합니다. 실행 중인 파드는 그대로입니다.`
     if (v['kind'] === 'Namespace' && v['isNew'])
@@ -245,23 +300,27 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
   'still-terminating': step('삭제 대기', (v) => {
     const start = josa`${object(v)}가 Terminating 상태로 남아 있습니다.`
     if (v['pod']) return `${start} ${v['pod']} 파드가 쓰는 동안 파이널라이저가 보호합니다.`
+    if (v['claim']) return `${start} ${v['claim']} 클레임에 바인딩된 동안 파이널라이저가 보호합니다.`
     if (v['failedNode']) return `${start} ${v['failedNode']}의 kubelet이 종료를 확인해 주지 못합니다.`
     return v['finalizers'] ? `${start} ${v['finalizers']} 파이널라이저가 제거되어야 합니다.` : start
   }),
   gone: step('삭제 완료', (v) => {
-    const gone = josa`${object(v)}${v['others'] === 0 ? '' : ` 외 오브젝트 ${v['others']}개`}가 사라졌습니다.`
+    const gone = josa`${object(v)}가 ${v['others'] ? josa`${`${v['others']}${v['hasMore'] ? ' 등' : ''}`}과 함께 ` : ''}사라졌습니다.`
     if (v['pods'] !== 0)
       return `${gone} 파드 ${v['pods']}개도 함께 삭제되었습니다.${v['claims'] ? ` 클레임 ${v['claims']}개는 남습니다.` : ''}`
     if (v['isOrphaning']) return `${gone} 종속 오브젝트는 소유자 없이 남습니다.`
     if (v['users'] !== 0)
       return `${gone} 파드 ${v['users']}개가 이를 쓰며, 실행 중인 컨테이너는 이미 읽은 값을 유지합니다.`
-    return `${gone}${pick(v['kind'], { Pod: '', Node: '', Service: ' 서비스는 파드를 소유하지 않으므로 파드는 그대로입니다.', NetworkPolicy: ' 그 규칙은 더 이상 적용되지 않습니다.', HorizontalPodAutoscaler: ' 대상의 레플리카 수는 그대로입니다.', RoleBinding: ' 더 이상 권한을 주지 않습니다.', ClusterRoleBinding: ' 더 이상 권한을 주지 않습니다.' }, ' 함께 삭제된 파드는 없습니다.')}`
+    if (v['selected'])
+      return `${gone} 선택하던 파드 ${v['selected']}개${v['isolated'] ? ` 중 ${v['isolated']}개에는 다른 정책이 계속 적용됩니다` : '의 연결을 제한하는 네트워크 정책은 이제 없습니다'}.`
+    return `${gone}${pick(v['kind'], afterRemoval, ' 함께 삭제된 파드는 없습니다.')}`
   }),
   recreated: step('다시 생성됨', (v) => josa`${object(v)}가 같은 이름의 새 오브젝트로 다시 생성되었습니다.`),
-  'no-change': step(
-    '변화 없음',
-    () => 'kubectl이 바꾼 오브젝트가 없어 컨트롤러도 할 일이 없습니다. 이유는 출력에서 확인하세요.',
-  ),
+  'no-change': step('변화 없음', (v) => {
+    if (v['hasFailed']) return josa`${actor(v)}가 실패해 바뀐 오브젝트가 없습니다. 이유는 출력에서 확인하세요.`
+    if (v['actor'] === 'helm') return 'Helm이 릴리스 기록 외에는 바꾼 오브젝트가 없어 컨트롤러도 할 일이 없습니다.'
+    return 'kubectl은 성공했지만 바꿀 것이 없었습니다. 바뀐 오브젝트가 없어 컨트롤러도 할 일이 없습니다.'
+  }),
   unanswered: step('응답 없음', () => 'kubectl이 요청을 보냈지만 API 서버가 바로 응답하지 않았습니다.'),
   superseded: step('다음 작업으로 이어짐', (v) => josa`이 작업이 끝나기 전에 다음 작업이 ${v['name']}를 바꿉니다.`),
 }

@@ -49,7 +49,11 @@ export const steps: typeof english = {
           ? `스케줄러의 필터를 ${v['node']} 노드만 통과해 점수를 매길 필요가 없습니다.${toleration(v)}`
           : josa`스케줄러가 노드를 필터링하고(${v['evaluated']}개 중 ${v['feasible']}개 통과) 점수를 매겨 ${v['node']}를 고릅니다.${toleration(v)}`,
     ),
-    unschedulable: step('알맞은 노드 없음', (v) => `스케줄러가 파드에 맞는 노드를 찾지 못합니다. ${v['message']}`),
+    unschedulable: step(
+      '알맞은 노드 없음',
+      (v) =>
+        `스케줄러가 파드에 맞는 노드를 찾지 못합니다. ${v['message']}${v['taints'] ? ` 톨러레이션이 없는 테인트: ${v['taints']}` : ''}`,
+    ),
     bind: step(
       '스케줄러가 파드 바인딩',
       (v) => `스케줄러가 API 서버를 통해 파드를 ${v['node']}에 바인딩합니다. 노드와 직접 통신하지는 않습니다.`,
@@ -63,11 +67,15 @@ export const steps: typeof english = {
       '노드에 있는 이미지 사용',
       (v) => `${v['node']}에 ${v['image']} 이미지가 이미 있어 containerd가 가져오지 않습니다.`,
     ),
-    init: step('초기화 컨테이너 실행', (v) => `주 컨테이너보다 먼저 ${v['container']} 초기화 컨테이너가 시작됩니다.`),
+    init: step('초기화 컨테이너 실행', (v) =>
+      v['isSidecar']
+        ? `kubelet이 ${v['container']} 사이드카를 먼저 시작합니다. 주 컨테이너와 함께 계속 실행됩니다.`
+        : `kubelet이 ${v['container']} 초기화 컨테이너를 시작합니다. 주 컨테이너는 이 컨테이너가 성공할 때까지 기다립니다.`,
+    ),
     start: step(
       '컨테이너 시작',
       (v) =>
-        `${v['node']}의 kubelet이 ${v['mounted'] ? `${v['mounted']} 볼륨을 마운트하고 ` : ''}containerd를 통해 ${v['container']} 컨테이너를 시작합니다.`,
+        `${v['node']}의 kubelet이 ${v['mounted'] ? `${v['mounted']} 볼륨을 마운트하고 ` : ''}containerd를 통해 ${Number(v['count']) > 1 ? `${v['count']}개 중 ` : ''}${v['container']} 컨테이너를 시작합니다.`,
     ),
     ready: step(
       '파드 준비 완료',
@@ -104,19 +112,20 @@ export const steps: typeof english = {
       (v) =>
         josa`${actor(v)}가 API 서버에 ${v['name']} 파드 ${v['method'] === 'POST' ? '축출을' : '삭제를'} 요청합니다.`,
     ),
-    terminating: step(
-      '파드 종료 시작',
-      (v) => `파드는 바로 사라지지 않고 Terminating 상태가 됩니다. 유예 기간은 ${v['seconds']}초입니다.`,
+    terminating: step('파드 종료 시작', (v) =>
+      v['seconds'] === 0
+        ? '유예 기간이 0초이므로 API 서버는 컨테이너가 멈추기를 기다리지 않습니다.'
+        : `파드는 바로 사라지지 않고 Terminating 상태가 됩니다. 유예 기간은 ${v['seconds']}초입니다.`,
     ),
     'endpoint-removed': step(
       '서비스에서 파드 제외',
       (v) =>
         `${v['isUnselected'] ? '셀렉터와 맞지 않아 ' : ''}${v['name']} 파드가 ${v['service']} 서비스의 준비된 엔드포인트에서 빠집니다.`,
     ),
-    stop: step(
-      '기존 컨테이너 중지',
-      (v) =>
-        `${v['node']}의 kubelet이 containerd를 통해 ${v['name']}의 컨테이너를 중지합니다.${v['isKilled'] ? ' 스스로 끝나지 않아 강제 종료합니다.' : ''}`,
+    stop: step('기존 컨테이너 중지', (v) =>
+      v['seconds'] === 0
+        ? `${v['node']}의 kubelet이 containerd를 통해 ${v['name']}의 ${v['container']} 컨테이너를 즉시 강제 종료합니다.`
+        : `${v['node']}의 kubelet이 containerd를 통해 ${v['name']}에 종료 신호(기본값 SIGTERM)를 보냅니다. ${v['container']} 컨테이너는 ${v['seconds']}초 안에 끝나야 합니다.`,
     ),
     removed: step('삭제한 파드 제거', (v) => `API 서버가 etcd에서 ${v['name']} 파드를 제거합니다.`),
     'not-replaced': step(

@@ -20,6 +20,7 @@ export const why = {
   total: (time: string) => `총 ${time}`,
   hidden: (n: number) => `중간 ${n}단계`,
   silence: '하트비트가 끊겨 감지되었습니다.',
+  polled: '프로그램이 폴링으로 변경을 발견합니다.',
   again: '자동으로 재시도되었습니다.',
   open: '세부 정보',
   inFile: (file: string, line: number) => `${file}, ${line}행`,

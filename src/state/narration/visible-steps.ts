@@ -18,6 +18,7 @@ const plain: ReadonlySet<FactKey> = new Set<FactKey>([
   'cordon',
   'visits',
   'refusal',
+  'review',
   'unheard',
   'created',
   'bound',
@@ -55,13 +56,16 @@ const isBookkeeping = new Set(['Event', 'Lease', 'EndpointSlice', 'Endpoints'])
 /** Calls of the container runtime that a beginner can follow. */
 const plainCalls = new Set(['RunPodSandbox', 'PullImage', 'StartContainer', 'StopContainer'])
 
-export function isVisibleStep({ fact }: Pick<CauseStep, 'fact'>, depth: Depth): boolean {
-  if (depth === 'source') return true
+export function isVisibleStep({ fact, isPolled }: Pick<CauseStep, 'fact' | 'isPolled'>, depth: Depth): boolean {
+  if (depth === 'source' || isPolled) return true
   // Events repeat other steps, and Leases are only heartbeats.
   if (isBookkeeping.has(String(fact.values['kind'] ?? '')) && fact.key !== 'refusal') return false
   if (depth === 'practitioner')
     return !inner.has(fact.key) || (fact.key === 'cri-answer' && fact.values['error'] !== '')
   if (fact.key === 'process') return !knownOtherwise.has(String(fact.values['program']))
+  // A user's program records no decision, so its request stands for one.
+  if (fact.key === 'request')
+    return /^pod |\/node$/.test(String(fact.values['who'])) && !/^(get|list|watch)$/.test(String(fact.values['verb']))
   if (fact.key === 'cri') return plainCalls.has(String(fact.values['call']))
   // A 404 is expected when a client checks for an object before creating it.
   if (fact.key === 'refusal') return fact.values['status'] !== 404

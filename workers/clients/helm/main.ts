@@ -1,5 +1,7 @@
 // helm: the tree of commands, its help and its usage errors.
+
 import { notSupported } from '../../apimachinery/not-supported.ts'
+import { reportExit } from '../../client-go/report-exit.ts'
 import { type Command, commandPath, nameOf } from '../../lib/cobra/command.ts'
 import { fromTable } from '../../lib/cobra/command-table.ts'
 import { execute, type Invocation } from '../../lib/cobra/execute.ts'
@@ -70,10 +72,10 @@ export const helm: Program = async (host) => {
         return new HelmError(`"${commandPath(path)}" ${problem}\n\nUsage:  ${usageLine(path)}`)
       },
     })
-    return 0
+    return reportExit(host, 'helm', 0)
   } catch (error) {
     err(`Error: ${messageOf(error)}\n`)
-    return 1
+    return reportExit(host, 'helm', 1, messageOf(error))
   }
 }
 

@@ -1,6 +1,7 @@
 // kubectl: the user's tool on the laptop. Finds the command, parses its flags, runs it, and ends with its exit code.
 
 import { notSupported } from '../../apimachinery/not-supported.ts'
+import { reportExit } from '../../client-go/report-exit.ts'
 import { type Flags, type FlagTable, missingFlags, parseLine } from '../../lib/flags/pflag.ts'
 import { readInput } from '../../os/read-input.ts'
 import type { Host, Program } from '../../simulation/host.ts'
@@ -17,7 +18,12 @@ import type { Preferred } from './kuberc/apply-preferences.ts'
 
 export const kubectl: Program = async (host) => {
   const { stdout: out, error: err } = host.stdio
-  return runCommand(host, host.args, out, err)
+  let error = ''
+  const code = await runCommand(host, host.args, out, (text) => {
+    if (/^error/i.test(text)) error ||= text
+    err(text)
+  })
+  return reportExit(host, 'kubectl', code, error)
 }
 
 /** Runs one command line and resolves with the exit code. */

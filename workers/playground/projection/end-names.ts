@@ -44,7 +44,8 @@ export class EndNames {
   }
 
   of({ machine, program, address }: End): string {
-    if (isComponent(program)) return `${machine}/${program}`
+    // kubectl can also run in a pod.
+    if (isComponent(program) && program !== 'kubectl') return `${machine}/${program}`
     // Docker's daemons are drawn as part of the runtime's card.
     if (program === 'dockerd' || program === 'cri-dockerd') return `${machine}/containerd`
     const ip = address.startsWith('unix:') ? '' : address.replace(/:\d+$/, '')

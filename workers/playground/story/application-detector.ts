@@ -1,5 +1,5 @@
 // Recognizes an input that applies or restarts several workloads. A walkthrough follows one pod, which says little about a
-// whole application, so the map and its caption show the outcome instead.
+// whole application, so it gets a summary, and the map shows the outcome.
 import { stringAt } from '../../apimachinery/json-value.ts'
 import type { AppliedApplication } from '../../contract/walkthrough.ts'
 import type { KubeApiRequest } from '../../protocols/kube-api.ts'

@@ -7,7 +7,7 @@ import { shortList } from './object-facts.ts'
 type Difference = { readonly path: readonly string[]; readonly value: unknown }
 
 const bookkeeping =
-  /^(resourceVersion|generation|managedFields|kubectl\.kubernetes\.io\/last-applied-configuration|deployment\.kubernetes\.io\/revision|deprecated\.daemonset\.template\.generation)$/
+  /^(resourceVersion|generation|managedFields|serviceAccount|sessionAffinityConfig|kubectl\.kubernetes\.io\/last-applied-configuration|deployment\.kubernetes\.io\/revision|deprecated\.daemonset\.template\.generation)$/
 /** Of many changes, these are named first. */
 const decisive = /^(image$|replicas|selector|nodeSelector|affinity|tolerations|updateStrategy)/
 const maxValueLength = 40

@@ -2,9 +2,11 @@
 //
 // Every record names its cause, and so leads back to an input. The narrator hands each record to that input's story,
 // the acts in `acts/` word it, and `endings.ts` adds the result. What no input caused can begin a story of its own.
-import { stringAt } from '../../apimachinery/json-value.ts'
+
+import { at, stringAt } from '../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Event, Pod } from '../../apis/core/types.ts'
+import type { ClientReport } from '../../client-go/report-exit.ts'
 import type { Recording } from '../../contract/recording.ts'
 import type { AppliedApplication } from '../../contract/walkthrough.ts'
 import type { KubeApiRequest } from '../../protocols/kube-api.ts'
@@ -13,14 +15,17 @@ import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
 import { isComponent, isOneShot } from '../projection/end-names.ts'
 import type { Projector } from '../projection/projector.ts'
 import { standInLabel } from '../stand-in-label.ts'
+import { isMeantToWrite, isTypedWrite, narrateClientError } from './acts/client-exit.ts'
 import { narrateKubelet, narrateRuntime, narrateWarning } from './acts/containers.ts'
 import { narrateFailure, narrateLink, narrateProcess, trackMachines } from './acts/machines.ts'
 import { narrateChange } from './acts/narrate-change.ts'
 import { narrateScheduling } from './acts/pods.ts'
 import { narrateResponse } from './acts/refusals.ts'
 import { startFromLookup, startFromMessage } from './acts/requests.ts'
+import { isWebhookCall, narrateReviews, noteReview } from './acts/webhooks.ts'
 import { ApplicationDetector } from './application-detector.ts'
-import { isReady } from './object-facts.ts'
+import { isReady, isWorkload } from './object-facts.ts'
+import { ProgramStories } from './program-stories.ts'
 import type { Result } from './results/result.ts'
 import type { Story } from './story.ts'
 import { StoryBook } from './story-book.ts'
@@ -28,9 +33,13 @@ import { type Message, type RecordOf, TraceContext } from './trace-context.ts'
 
 type Action = {
   readonly input: RecordOf<'input'>
-  /** Undefined for an application, which the map shows, and for a stand-in, which is set-up. */
+  /** Undefined for a stand-in, which is set-up. */
   story: Story | undefined
   readonly detector: ApplicationDetector | undefined
+  /** The client that is expected to change an object, or ''. */
+  writer: string
+  /** Its latest call of an admission webhook. */
+  webhookCall?: Message
   lookupsLeft: number
   /** Set if the authorizer has denied its client's latest request. */
   deniedUser: string
@@ -45,19 +54,15 @@ const maxLookups = 50
 const applicationStartMs = 300_000
 const requestProtocols: ReadonlySet<string> = new Set(['dns', 'http', 'icmp', 'tcp', 'udp'])
 const clients: ReadonlySet<string> = new Set(['kubectl', 'helm'])
-const writingCommand =
-  /^\s*(kubectl|k)\s+((-n|--namespace)[ =]\S+\s+)?(apply|create(?! token)|run|delete|set|scale|patch|replace|rollout (restart|undo|pause|resume)|drain|expose|label|annotate|taint|(un)?cordon|autoscale)\s(?!.*(--dry-run=client|--help|-h$))/
-
-/** Whether the user expects this input to change an object. */
-export function isMeantToWrite({ input, detail }: RecordOf<'input'>): boolean {
-  return input === 'apply' || (input === 'exec' && writingCommand.test(String(detail)))
-}
 
 export class Narrator {
   readonly book: StoryBook
   lastInput: RecordOf<'input'> | undefined
   application: AppliedApplication | undefined
+  /** The record ID of the input whose walkthrough a button has asked for. */
+  requestedInput = 0
   readonly #context: TraceContext
+  readonly #programs: ProgramStories
   readonly #inputs: () => Recording['inputs']
   /** By the record ID of each recent input. */
   readonly #actions = new Map<number, Action>()
@@ -70,6 +75,7 @@ export class Narrator {
     this.#inputs = inputs
     this.#context = new TraceContext(projector)
     this.book = new StoryBook(this.#context, (story) => this.#withoutEffect(story))
+    this.#programs = new ProgramStories(this.#context, this.book)
     const { history } = projector
     for (const record of history.between(history.fromMs, Number.POSITIVE_INFINITY)) this.see(record)
   }
@@ -86,6 +92,7 @@ export class Narrator {
     switch (record.type) {
       case 'message':
         if (record.protocol === 'kube-api') this.#seeApiMessage(record)
+        else if (record.protocol === 'http' && this.#seeWebhook(record)) return
         else if (requestProtocols.has(record.protocol)) this.#seePacket(record)
         return
       case 'lost':
@@ -102,6 +109,7 @@ export class Narrator {
       case 'state':
         if (record.source.endsWith('/kubelet/container') || record.source.endsWith('/kubelet/volumes'))
           this.#seePod({ ...record, id: this.#lastRecord }, stringAt(record.state, 'pod', 'uid'), narrateKubelet)
+        else if (record.source.endsWith('/exit')) this.#seeExit({ ...record, id: this.#lastRecord })
         return
       case 'input':
         this.#addAction(record)
@@ -134,12 +142,14 @@ export class Narrator {
     const isTyped = input.input === 'exec' || input.input === 'stdin'
     const isSetUp = isTyped && String(input.detail).includes(standInLabel)
     const story = isSetUp ? undefined : this.book.draft(input, input.id, 'change')
+    if (story && input.id === this.requestedInput) story.detail = 'full'
     if (story && isMeantToWrite(input)) this.book.endings.touch(story, input.atMs)
     this.#actions.set(input.id, {
       input,
       story,
       detector,
       lookupsLeft: isTyped || input.input === 'browse' ? maxLookups : 0,
+      writer: isMeantToWrite(input) ? 'kubectl' : '',
       deniedUser: '',
       requests: new Map(),
     })
@@ -164,16 +174,18 @@ export class Narrator {
     if (
       !action ||
       action.input !== this.lastInput ||
-      !isMeantToWrite(action.input) ||
+      !action.writer ||
       action.story !== story ||
       story.id !== story.input
     )
       return undefined
     const focus = { path: ['laptop/kubectl'] }
-    story.subject = 'kubectl'
+    story.subject = action.writer
     if (action.requests.size > 0) return { key: 'unanswered', values: {}, focus }
     if (!story.clientExit) return undefined
-    return { ...(story.refusal ?? { key: 'no-change', values: {} }), focus }
+    const hasFailed = story.clientExit === 'failed'
+    if (hasFailed && story.refusal) return { ...story.refusal, focus }
+    return { key: 'no-change', values: { actor: action.writer, hasFailed: +hasFailed }, focus }
   }
 
   /** The story that a consequence belongs to, or else the draft of a new one. */
@@ -214,11 +226,15 @@ export class Narrator {
     const change = context.apply(write)
     const cause = change.origin?.request ?? write
     const action = this.#actionOf(cause)
-    const isOwn = change.origin !== undefined && isFromClient(change.origin.request, action)
-    const story = isOwn ? action && this.#ownStory(action, write) : this.#storyFor(cause, change.after)
+    const { isByUserProgram } = change
+    const isOwn = change.origin !== undefined && !isByUserProgram && isFromClient(change.origin.request, action)
+    let story: Story | undefined
+    if (isByUserProgram) story = this.#programs.storyOf(change, action?.story)
+    else story = isOwn ? action && this.#ownStory(action, write) : this.#storyFor(cause, change.after)
     if (isOwn) this.book.takeOver(story, write.ref.uid, write)
     if (story) narrateChange(story, context, change, isOwn)
-    if (story?.steps.length) this.book.endings.touch(story, write.atMs)
+    // A program that writes in a loop would keep its story from ending.
+    if (story?.steps.length && !isByUserProgram) this.book.endings.touch(story, write.atMs)
     if (story?.followers.size) this.#following.add(story)
     const isHeartbeat =
       write.ref.kind === 'Node' && change.actor === 'kubelet' && isReady(change.before) === isReady(change.after)
@@ -236,16 +252,47 @@ export class Narrator {
     act: (story: Story, context: TraceContext, record: R, pod: Pod) => void,
   ): void {
     const pod = this.#context.pod(uid)
-    const story = pod && this.#storyFor(record, pod)
+    if (!pod) return
+    let story = this.#storyFor(record, pod)
+    const hasSucceeded = record.type === 'runtime' && record.change === 'exited' && at(record.detail, 'exitCode') === 0
+    if (hasSucceeded && story?.state === 'waiting' && story.steps.at(-1)?.values['why'] === 'init')
+      story = this.book.resume(story, pod, record.atMs)
     if (story) act(story, this.#context, record, pod)
+    if (story?.followers.size) this.#following.add(story)
   }
 
   #seeDecision(record: RecordOf<'decision'>): void {
     const { decision, about, detail } = record
     if (about && this.#context.objects.has(about.uid)) this.#context.decisions.set(about.uid, record)
     if (decision === 'schedule' && about) this.#seePod(record, about.uid, narrateScheduling)
-    const action = decision === 'authorize' && this.#actionOf(record)
+    if (decision !== 'authorize') return
+    const action = this.#actionOf(record)
     if (action) action.deniedUser = stringAt(detail, 'user')
+    this.#programs.seeDenial(this.#context.requestBehind(record, 'kube-api'), stringAt(detail, 'user'))
+  }
+
+  #seeExit(record: RecordOf<'state'>): void {
+    const report = record.state as ClientReport
+    const action = this.#actions.get(this.#context.projector.rootOf(report.cause))
+    if (!action?.story || !isTypedWrite(report, action.input)) return
+    const { story } = action
+    action.writer = report.words[0] ?? ''
+    story.clientExit = report.code === 0 ? 'succeeded' : 'failed'
+    narrateClientError(story, record)
+    if (story.steps.length === 0) this.book.endings.touch(story, record.atMs)
+  }
+
+  /** Returns whether the message is the call of an admission webhook, or its answer. */
+  #seeWebhook(message: Message): boolean {
+    const action = this.#actionOf(message)
+    if (action && isWebhookCall(message)) action.webhookCall = message
+    if (action?.webhookCall?.exchange !== message.exchange) return false
+    const isOwn = action.requests.size > 0
+    const story = isOwn ? this.#ownStory(action, message) : action.story
+    if (!story || message.part !== 'response' || (!isOwn && story.state !== 'open')) return true
+    noteReview(story, this.#context, action.webhookCall, message)
+    if (!isOwn) narrateReviews(story)
+    return true
   }
 
   #seeClient(record: RecordOf<'process'>): void {
@@ -275,7 +322,7 @@ export class Narrator {
     if (part === 'request') this.#context.addRequest(message)
     else if (part !== 'response' && part !== 'refused') return
     const action = this.#actionOf(message)
-    if (!action) return
+    if (this.#programs.seeMessage(message, action?.story) || !action) return
     if (part === 'request') {
       if (!isFromClient(message, action)) return
       action.requests.set(exchange, message)
@@ -295,9 +342,18 @@ export class Narrator {
     if (!application) return
     this.application = application
     this.#applicationUntilMs = request.atMs + applicationStartMs
-    // A command's first workload has started a story.
-    if (action.story) this.book.remove(action.story)
-    action.story = undefined
+    const first = action.story
+    if (!first || first.applied) return
+    // The command's first workload has started a walkthrough, which a summary replaces.
+    this.book.remove(first)
+    const story = this.book.draft(action.input, action.input.id, 'change')
+    const written = [...first.subjects].filter(([, { after }]) => isWorkload(after))
+    action.story = story
+    story.applied = new Set(written.map(([uid]) => uid))
+    story.subject = first.subject
+    for (const { before, after } of first.subjects.values()) story.addSubject(before, after, false)
+    const path = [request.from, request.to].map((end) => this.#context.projector.names.of(end))
+    story.add('apply-all', request, { actor: request.from.program }, { path })
   }
 
   #seePacket(record: Message | RecordOf<'lost'>): void {
@@ -305,7 +361,7 @@ export class Narrator {
     if (record.type === 'message' && record.protocol === 'dns' && record.part === 'request') context.addDnsQuery(record)
     const action = this.#actionOf(record)
     // What the pods of a new workload send is not the user's request.
-    if (action?.story?.kind !== 'change' || action.lookupsLeft <= 0) return
+    if (action?.story?.kind !== 'change' || action.story.applied || action.lookupsLeft <= 0) return
     if (action.story.workloads.size > 0 && !action.story.steps.some(({ values }) => values['isAttached'])) return
     const start = this.book.stories.some(({ input }) => input === action.input.id) ? record : action.input
     const begin = (kind: Story['kind'], subject: string): Story =>

@@ -1,10 +1,13 @@
 // The recent stories, which of them a record belongs to, and the order in which their steps are shown.
+
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import type { WalkthroughKind } from '../../contract/walkthrough.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
+import { isNamedAfter } from '../explain/causes/user-programs.ts'
 import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
 import { Endings } from './endings.ts'
+import { builtInKind } from './object-facts.ts'
 import { configUse } from './results/configuration.ts'
 import type { Result } from './results/result.ts'
 import { Story } from './story.ts'
@@ -18,6 +21,8 @@ const maxStories = 20
 const maxUnprompted = 5
 /** The result of the user's latest action keeps the caption for this long. */
 const undisturbedMs = 4000
+/** A program that polls can continue the user's latest story for this long after its result. */
+const pollingMs = 120_000
 
 export class StoryBook {
   /** Those that have a step, oldest first. */
@@ -41,9 +46,10 @@ export class StoryBook {
   about(object: KubeObject): Story | undefined {
     const uids = this.#context.lineage(object).map(({ metadata }) => metadata.uid ?? '')
     const pod = object.kind === 'Pod' ? this.#context.pod(uids[0]) : undefined
-    return this.stories.findLast(({ state, subjects, workloads, main }) => {
+    return this.stories.findLast(({ state, subjects, workloads, main, applied, followed }) => {
       if (state === 'ended') return false
-      if (uids.some((uid) => subjects.has(uid) || workloads.has(uid))) return true
+      if (followed.stopping === uids[0]) return true
+      if (uids.some((uid) => subjects.has(uid) || workloads.has(uid) || applied?.has(uid))) return true
       const subject = subjects.get(main)?.after
       if (subject?.kind === 'Node' && !this.#context.objects.has(main))
         return (
@@ -52,6 +58,42 @@ export class StoryBook {
         )
       return pod !== undefined && subject !== undefined && Object.values(configUse(pod, subject)).includes(true)
     })
+  }
+
+  /** The user's latest story, even if it has ended, if a program's write of this object continues it. `root` is the write's input. */
+  continuedBy(object: KubeObject, root: number, atMs: number): Story | undefined {
+    const latest = this.#recent(atMs)
+    if (!latest) return undefined
+    const { metadata, kind } = object
+    const owners = this.#context.lineage(object).flatMap((each) => each.metadata.ownerReferences ?? [])
+    const isRelated = [...latest.subjects].some(
+      ([uid, { after }]) =>
+        owners.some((owner) => owner.uid === uid) ||
+        (isNamedAfter(metadata, after.metadata) &&
+          (builtInKind(after) === '' || (after.kind === kind && after.metadata.name === metadata.name))),
+    )
+    return isRelated || (latest.input === root && latest.state === 'open') ? latest : undefined
+  }
+
+  /** The user's latest action may be what the pod of a waiting story needed, so its story takes the pod over. */
+  resume(waiting: Story, pod: Pod, atMs: number): Story {
+    const latest = this.#recent(atMs)
+    if (latest?.kind !== 'change' || latest === waiting || latest.workloads.size > 0) return waiting
+    const workload = this.#context.workloadOf(pod)
+    latest.follows('starting', pod.metadata.uid ?? '')
+    latest.addWorkload(workload)
+    latest.subjects.clear()
+    latest.main = workload.metadata.uid ?? ''
+    latest.state = 'open'
+    this.endings.touch(latest, atMs)
+    waiting.conclude('ended')
+    this.endings.forget(waiting)
+    return latest
+  }
+
+  #recent(atMs: number): Story | undefined {
+    const latest = this.stories.findLast(({ input }) => input !== 0)
+    return latest && !latest.applied && atMs <= (latest.steps.at(-1)?.atMs ?? 0) + pollingMs ? latest : undefined
   }
 
   /** Ends the other stories whose main subject a later action has written. */

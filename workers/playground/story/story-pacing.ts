@@ -63,8 +63,8 @@ export class StoryPacing implements Director {
     )
   }
 
-  isPaced({ id }: Story): boolean {
-    return this.#time.pacer.speed === 'story' && (this.#time.isInPast || id > this.#skippedThrough)
+  isPaced({ id, applied }: Story): boolean {
+    return !applied && this.#time.pacer.speed === 'story' && (this.#time.isInPast || id > this.#skippedThrough)
   }
 
   /** The time of this step is shown. */

@@ -303,6 +303,16 @@ it('a change to a route does not start a list for the proxy’s own request to i
   })
 })
 
+it('a scale-up has the details of a pod’s start only if a button asks for the walkthrough', async () => {
+  const { playground, run } = await boot(topologyOf(1))
+  await run('kubectl create deployment web --image=nginx:1.27', 8_000)
+  expect((await run('kubectl scale deployment web --replicas=2', 5_000)).keys.join(' ')).toBe(
+    'send scale-up create-pod schedule start ready workload-ready',
+  )
+  await playground.moveWalkthrough({ type: 'expect', kind: 'pod' })
+  expect((await run('kubectl scale deployment web --replicas=3', 5_000)).keys).toHaveLength(podSteps.length)
+})
+
 it('Play is not undone by moves that were requested before it', async () => {
   const { playground, clock } = await boot(topologyOf(1))
   void playground.exec('kubectl create deployment web --image=nginx')
@@ -345,7 +355,7 @@ describe('applying several workloads', () => {
     cluster = await boot()
   }, 60_000)
 
-  it('starts no list, and Auto speed gets through it in seconds', async () => {
+  it('has one summary, and Auto speed gets through it in seconds', async () => {
     const { playground, clock } = cluster
     await playground.exec('true')
     await playground.walkthrough()
@@ -358,7 +368,11 @@ describe('applying several workloads', () => {
     await playground.pause()
     clock.frameMs = 0
     expect((clock.nowMs - fromMs) / (clock.wallMs - fromWallMs)).toBeGreaterThan(3)
-    expect(await playground.walkthrough()).toMatchObject({ lists: [], application: { namespaces: ['default'] } })
+    expect(await playground.walkthrough()).toMatchObject({
+      lists: [{ kind: 'change' }],
+      application: { namespaces: ['default'] },
+    })
+    expect((await cluster.current()).steps.at(-1)).toMatchObject({ key: 'workloads-ready', values: { count: 3 } })
   })
 
   it.each([
@@ -373,6 +387,6 @@ describe('applying several workloads', () => {
     await playground.seek(clock.nowMs + 3000)
     const { application, lists } = await playground.walkthrough()
     expect(application?.id === before ? undefined : application?.namespaces).toEqual(namespaces)
-    expect(lists.map(({ id }) => id)).not.toContain(application?.id)
+    expect(lists.filter(({ id }) => id === application?.id)).toMatchObject(namespaces ? [{ kind: 'change' }] : [])
   })
 })

@@ -6,7 +6,8 @@ import type { Trace, TraceRecord } from '../../simulation/trace.ts'
 import type { Timekeeper } from '../playback/timekeeper.ts'
 import type { Projector } from '../projection/projector.ts'
 import type { Input } from '../recorder.ts'
-import { isMeantToWrite, Narrator } from './narrator.ts'
+import { isMeantToWrite } from './acts/client-exit.ts'
+import { Narrator } from './narrator.ts'
 import { nodeOutages } from './node-outages.ts'
 import { isReady } from './object-facts.ts'
 import type { Story } from './story.ts'
@@ -33,9 +34,8 @@ export class StoryPlayer {
   readonly #narrator: Narrator
   readonly #pacing: StoryPacing
   #slowsReads = false
-  /** The walkthrough that the next command is meant to show, and then that command's input. */
+  /** The walkthrough that the next command is meant to show. */
   #requested: ScenarioKind | undefined
-  #requestedInput = 0
   #moves: Promise<unknown> = Promise.resolve()
 
   constructor(trace: Trace, projector: Projector, time: Timekeeper, inputs: () => Recording['inputs']) {
@@ -55,7 +55,7 @@ export class StoryPlayer {
     const kind = this.#requested
     this.#requested = undefined
     if (!kind) return
-    this.#requestedInput = this.#trace.count + 1
+    this.#narrator.requestedInput = this.#trace.count + 1
     if (kind === 'request') this.#skipPreparation(kind).catch(() => undefined)
   }
 
@@ -63,8 +63,8 @@ export class StoryPlayer {
     const { shownMs, isInPast } = this.#time
     const position = this.#position()
     const { application, book } = this.#narrator
-    const isLatest = application !== undefined && book.stories.every(({ input }) => input < application.id)
-    const isSuperseded = isLatest && !this.#pacing.isPinned && !isInPast
+    const isLatest = application !== undefined && book.stories.every(({ input }) => input <= application.id)
+    const isSuperseded = isLatest && position?.story.input !== application.id && !this.#pacing.isPinned && !isInPast
     return {
       ...(isLatest && { application }),
       lists: book.stories.map(({ id, kind, subject }) => ({ id, kind, subject })),
@@ -94,7 +94,9 @@ export class StoryPlayer {
       isSpotlit: isPinned || (isUnderWay && shownMs - atMs < spotlightMs && this.#pacing.isPaced(story) && input !== 0),
       isHeld,
       isPaced: this.#pacing.isPaced(story),
-      isTyped: input !== this.#requestedInput && !(input === lastInput?.id && /^(apply|chaos)$/.test(lastInput.input)),
+      isTyped:
+        input !== this.#narrator.requestedInput &&
+        !(input === lastInput?.id && /^(apply|chaos)$/.test(lastInput.input)),
     }
   }
 
@@ -195,7 +197,7 @@ export class StoryPlayer {
   /** Skips what comes before a request, such as starting its client pod. */
   async #skipPreparation(kind: ScenarioKind): Promise<void> {
     const find = (): Story | undefined =>
-      this.#narrator.book.stories.find((story) => story.input === this.#requestedInput && story.kind === kind)
+      this.#narrator.book.stories.find((story) => story.input === this.#narrator.requestedInput && story.kind === kind)
     await this.#runUntil(this.#time.headMs + preparationMs, () => find() !== undefined)
     const story = find()
     if (story) this.#pacing.beginWith(story)
@@ -246,7 +248,8 @@ export class StoryPlayer {
   /** More steps follow, and no other story has taken their place. */
   #isUnderWay({ story, index }: Position): boolean {
     const [step, next] = [story.steps[index], story.steps[index + 1]]
-    if (!step || step.isResult) return false
+    // An application's steps pass at the cluster's own speed, and leave the map on screen.
+    if (!step || step.isResult || story.applied) return false
     const isCued = this.#narrator.book.cues.some((cue) => cue.story === story && cue.index === index + 1)
     return !next || isCued || this.#time.shownMs < next.atMs
   }

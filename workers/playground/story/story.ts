@@ -34,6 +34,11 @@ const notable: ReadonlySet<WalkthroughStepKey> = new Set<WalkthroughStepKey>([
   'component-stopped',
   'component-started',
 ])
+/** The details of a pod's start, which only the full walkthrough has. */
+const walkthroughDetail = /^(admit|store|bind|kubelet|pull|image-present)$/
+/** What goes without saying once a story has `briefSteps` steps, unless it is a full walkthrough. */
+const routine = /^(schedule|start|stop|removed|collect|bind-claim|endpoint-added|endpoint-removed|proxy-rules)$/
+const briefSteps = 7
 const maxSubjects = 20
 const maxWorkloads = 8
 /** Leaves room for the longest walkthrough. The result is added in any case. */
@@ -57,10 +62,18 @@ export class Story {
   readonly workloads = new Set<string>()
   /** One pod stands for all that start, stop or fail. */
   readonly followed: { starting?: string; stopping?: string; failing?: string } = {}
+  /** `full` if a button has asked for the walkthrough, and `brief` if the action is about more than a new pod. */
+  detail: 'full' | 'brief' | undefined
+  /** Set if the action applies several workloads: the UIDs of those that it has written. */
+  applied: Set<string> | undefined
+  /** A user's program has begun it, so it admits any act although nobody typed it. */
+  isByUserProgram = false
+  /** Webhooks answer before a request is known to have a step. */
+  readonly reviews: { readonly at: Moment; readonly values: Fact['values']; readonly focus: Focus }[] = []
   readonly followers = new Set<Follower>()
   /** The latest request of the action that the API server turned down. */
   refusal: { readonly key: WalkthroughStepKey; readonly values: Fact['values'] } | undefined
-  /** How the action's latest kubectl has ended. */
+  /** How the action's latest kubectl or Helm has ended. */
   clientExit: 'succeeded' | 'failed' | undefined
   /** The names of the pods that were deleted. */
   readonly deletedPods = new Set<string>()
@@ -149,9 +162,12 @@ export class Story {
   }
 
   #admits(key: WalkthroughStepKey): boolean {
+    const isBrief = this.detail === 'brief'
+    if (isBrief && walkthroughDetail.test(key)) return false
+    if ((isBrief || this.kind === 'change') && this.steps.length >= briefSteps && routine.test(key)) return false
     return (
       this.steps.length < maxSteps &&
-      (this.input !== 0 || notable.has(key) || (key === 'restart' && this.steps.length > 0))
+      (this.input !== 0 || this.isByUserProgram || notable.has(key) || (key === 'restart' && this.steps.length > 0))
     )
   }
 }

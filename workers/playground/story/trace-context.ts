@@ -1,10 +1,12 @@
 // What the cluster looked like at the record being read, and who caused that record.
+import { stringAt } from '../../apimachinery/json-value.ts'
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
 import type { Pod, Service } from '../../apis/core/types.ts'
 import type { MessageView } from '../../contract/views.ts'
 import type { NodeOutage } from '../../contract/walkthrough.ts'
 import type { KubeApiRequest } from '../../protocols/kube-api.ts'
 import type { MessageRecord, TraceRecord } from '../../simulation/trace.ts'
+import { userProgramAt } from '../explain/causes/user-programs.ts'
 import { messageView } from '../projection/message-view.ts'
 import type { Projector } from '../projection/projector.ts'
 import { parseRequestPath } from '../request-path.ts'
@@ -23,8 +25,9 @@ export type Change<T extends KubeObject = KubeObject> = {
   readonly after: T
   /** Undefined for what the API server writes by itself. */
   readonly origin: Origin | undefined
-  /** The program that sent the request. */
+  /** The program that sent the request, or its name from {@link userProgramAt}. */
   readonly actor: string
+  readonly isByUserProgram: boolean
 }
 
 /** Enough for admission webhooks and a Raft round between a request and its write. */
@@ -67,7 +70,9 @@ export class TraceContext {
     const [before, after] = [this.objects.get(write.ref.uid), write.object as KubeObject]
     this.#store(write.ref.uid, after, write.verb === 'deleted')
     const origin = this.#originOf(write)
-    return { write, before, after, origin, actor: origin?.request.from.program ?? 'kube-apiserver' }
+    const program = origin && userProgramAt(origin.request.from, this.projector)
+    const actor = program ?? origin?.request.from.program ?? 'kube-apiserver'
+    return { write, before, after, origin, actor, isByUserProgram: program !== undefined }
   }
 
   #store(uid: string, object: KubeObject, isGone: boolean): void {
@@ -175,6 +180,13 @@ export class TraceContext {
     if (this.#fulfilled.has(message) || request.method === 'GET' || (request.method === 'DELETE' && verb === 'created'))
       return false
     const { resource, namespace, name } = parseRequestPath(request)
+    if (resource === 'bindings')
+      return (
+        ref.kind === 'Pod' &&
+        verb === 'modified' &&
+        namespace === ref.namespace &&
+        stringAt(request.body, 'metadata', 'name') === ref.name
+      )
     // `/namespaces/NAME/finalize` reads like a collection in that namespace.
     if (ref.kind === 'Namespace' && namespace === ref.name) return resource === 'finalize' || resource === 'status'
     const plural = this.projector.kinds.of(ref.group, ref.kind)?.plural

@@ -1,4 +1,5 @@
 // Why?: follows a record's causes back through the trace, and returns the chain as facts and as spans on a time axis.
+
 import type { CauseStep, Why } from '../../../contract/causes.ts'
 import type { Fault } from '../../../contract/fault.ts'
 import type { Target } from '../../../contract/target.ts'
@@ -10,6 +11,7 @@ import type { Input } from '../../recorder.ts'
 import { spansOf } from './cause-spans.ts'
 import { factOf } from './facts.ts'
 import { findInManifest } from './manifest-line.ts'
+import { polledChange } from './user-programs.ts'
 
 const maxChainLength = 500
 
@@ -18,11 +20,14 @@ type Message = TraceRecord & MessageRecord
 /** `inputs` are the user's recorded inputs, which hold the text of applied files. */
 export function explainCauses(id: number, projector: Projector, inputs: readonly Input[]): Why {
   const chain: TraceRecord[] = []
+  let poll: ReturnType<typeof polledChange>
   for (let at = id; at !== 0 && chain.length < maxChainLength; ) {
     const found = projector.archive.find(at)
     if (!found) break
     chain.unshift(found)
-    at = (isNewAttempt(found, projector) ? 0 : projector.causeOf(found)) || originOfObject(found, projector)
+    if (!poll || poll.read > at) poll = polledChange(found, projector)
+    if (poll?.read === at) at = poll.write
+    else at = (isNewAttempt(found, projector) ? 0 : projector.causeOf(found)) || originOfObject(found, projector)
   }
   const [first] = chain
   const manifest = first && manifestLine(chain, inputs)
@@ -81,13 +86,14 @@ function stepOf(record: TraceRecord, projector: Projector, before: readonly Trac
   const line = projector.line(record)
   const target = targetOf(record, line.source, line.about, projector)
   const isSilence = record.cause === 0 && projector.causeOf(record) !== 0
-  const isAgain = !isSilence && before.length > 0 && before.at(-1)?.id !== record.cause
+  const isInferred = !isSilence && before.length > 0 && before.at(-1)?.id !== record.cause
+  const link = record.type === 'message' ? { isPolled: true } : { isAgain: true }
   return {
     ...line,
     fact: factOf(record, projector.names, record.type === 'write' ? requestBehind(before) : undefined),
     ...(target ? { target } : {}),
     ...(isSilence ? { isSilence } : {}),
-    ...(isAgain ? { isAgain } : {}),
+    ...(isInferred ? link : {}),
   }
 }
 

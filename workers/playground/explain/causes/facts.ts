@@ -134,6 +134,12 @@ function ofMessage(record: MessageRecord, names: EndNames): Fact {
       if (isInternet(record.from)) return fact('internet-response', { who, to, text, protocol: record.protocol })
       if (to.endsWith('/registry')) return fact('registry', { who, to, text })
       if (who.endsWith('/registry')) return fact('registry-answer', { who, to, text })
+      if (
+        record.part === 'response' &&
+        to.endsWith('/kube-apiserver') &&
+        textIn(record.payload, 'body').includes('AdmissionReview')
+      )
+        return fact('review', { who, to, text })
       return fact('packet', { who, to, text })
     default:
       return fact('message', { who, to, text })
@@ -199,9 +205,13 @@ function ofWrite(record: Extract<TraceRecord, { type: 'write' }>, request: KubeA
   const values = { ...refValues(ref), who: manager, revision: resourceVersion }
   if (verb === 'created') return fact('created', values)
   if (verb === 'deleted') return fact('deleted', values)
-  const { subresource, verb: asked } = request ? parseRequestPath(request) : { subresource: '', verb: '' }
+  const {
+    resource,
+    subresource,
+    verb: asked,
+  } = request ? parseRequestPath(request) : { resource: '', subresource: '', verb: '' }
   const status = memberOf(record.object, 'status')
-  if (subresource === 'binding')
+  if (subresource === 'binding' || resource === 'bindings')
     return fact('bound', { ...values, node: textIn(memberOf(record.object, 'spec'), 'nodeName') })
   if (subresource === 'status' && ref.kind === 'Pod') return ofPodStatus(record.object as Pod, values)
   if (subresource === 'status') return fact('reported', { ...values, phase: textIn(status, 'phase') })

@@ -39,7 +39,7 @@ export function narrateRuntime(story: Story, context: TraceContext, record: Reco
   const runtime = `${node}/containerd`
   const add = (key: WalkthroughStepKey, values: Fact['values'] = {}, path = [`${node}/kubelet`, runtime]): void => {
     if (!story.wants(key)) return
-    const message = /^(start|init|stop|restart)$/.test(key)
+    const message = /^(start|init|restart)$/.test(key)
       ? context.viewOf(context.requestBehind(record, 'cri'))
       : undefined
     story.add(key, record, { name, node, container, ...values }, { path, objects: [uid], machines: [node], message })
@@ -57,12 +57,21 @@ export function narrateRuntime(story: Story, context: TraceContext, record: Reco
     if (hasRun && uid === failing)
       add('restart', { policy: story.has('redefined') ? '' : (spec?.restartPolicy ?? pod.spec.restartPolicy ?? '') })
     else if (uid === starting || story.subjects.has(uid))
-      add(isInit ? 'init' : 'start', { mounted: mountedBy(pod, container) })
+      add(isInit ? 'init' : 'start', {
+        mounted: mountedBy(pod, container),
+        isSidecar: +(isInit && isSidecar(spec)),
+        count: pod.spec.containers.some((each) => each === spec) ? pod.spec.containers.length : 1,
+      })
   }
   if (change !== 'exited' || !spec) return
-  if (isTerminating(pod))
-    return uid === stopping ? add('stop', { isKilled: +(numberAt(detail, 'exitCode') === 137) }) : undefined
   const exitCode = numberAt(detail, 'exitCode')
+  if (isTerminating(pod)) {
+    const signal = story.steps.find(({ key }) => key === 'stop')
+    const isKilled = exitCode === 137 && stringAt(detail, 'reason') !== 'OOMKilled' && signal?.values['seconds']
+    return uid === stopping && isKilled ? add('killed', {}, [runtime]) : undefined
+  }
+  const inits = pod.spec.initContainers?.filter((each) => !isSidecar(each)) ?? []
+  if (exitCode === 0 && uid === starting && spec === inits.at(-1)) add('init-done', { count: inits.length }, [runtime])
   const isExpected = isInit
     ? exitCode === 0 || isSidecar(spec)
     : exitCode === 0 && controllerOf(pod)?.kind === 'Job' && uid !== starting
@@ -90,8 +99,9 @@ export function narrateKubelet(story: Story, context: TraceContext, record: Reco
   const { uid = '', name } = pod.metadata
   const node = pod.spec.nodeName ?? ''
   const focus = { path: [`${node}/kubelet`], objects: [uid], machines: [node] }
-  if (isTerminating(pod)) return
-  if (record.source.endsWith('/volumes')) {
+  const isAboutVolumes = record.source.endsWith('/volumes')
+  if (isTerminating(pod)) return isAboutVolumes ? undefined : narrateShutdown(story, context, record, pod)
+  if (isAboutVolumes) {
     const source = [...story.subjects.values()].find(
       ({ before, after }) => before && configUse(pod, after).isMounted,
     )?.after
@@ -119,6 +129,26 @@ export function narrateKubelet(story: Story, context: TraceContext, record: Reco
   // A readiness probe that fails while its container starts is routine.
   if (event.streak === numberAt(spec, `${probe}Probe`, 'failureThreshold') && (probe !== 'readiness' || isReady(pod)))
     add('probe-failed', { probe, count: event.streak })
+}
+
+function narrateShutdown(story: Story, context: TraceContext, record: RecordOf<'state'>, pod: Pod): void {
+  const { container, event } = record.state as ContainerReport
+  const { uid, name } = pod.metadata
+  if (uid !== story.followed.stopping || isLeftOver(story, pod)) return
+  const node = pod.spec.nodeName ?? ''
+  const focus = { path: [`${node}/kubelet`, `${node}/containerd`], objects: [uid], machines: [node] }
+  const hook = containersOf(pod).find((each) => each.name === container)?.lifecycle?.preStop
+  if (event.type === 'stop' && hook && event.graceSeconds > 0)
+    story.once('pre-stop', record, { name, node, container }, focus)
+  if (event.type !== 'signal' || !story.wants('stop')) return
+  const values = { name, node, container, seconds: Math.ceil(event.graceSeconds) }
+  // The kubelet's request to the runtime follows its report.
+  story.followers.add((next) => {
+    if (next.type !== 'message' || next.from.machine !== node || stringAt(next.payload, 'type') !== 'StopContainer')
+      return false
+    story.once('stop', next, values, { ...focus, message: context.viewOf(next) })
+    return true
+  })
 }
 
 /** A Warning event says why an object is stuck. One for each reason is enough. */

@@ -31,6 +31,8 @@ export function narrateReplicaSet(story: Story, context: TraceContext, change: C
     !before &&
     context.ofKind('ReplicaSet').some((one) => one !== after && context.ownerOf(one) === owner && replicasOf(one) > 0)
   if (story.kind === 'change' && isNewRevision && story.main === owner.metadata.uid) story.kind = 'rollout'
+  // An application's story follows one of its workloads.
+  if (story.applied && story.has('create-pod') && !before) return
   if (story.kind !== 'rollout') {
     const key = before ? (to > from ? 'scale-up' : 'shrink') : 'create-replica-set'
     return story.once(key, write, values, context.focusOn(change, owner.metadata.uid))

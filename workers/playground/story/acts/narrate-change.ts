@@ -6,8 +6,8 @@ import { narrateAutoscaling, narrateJob, narrateOwnership, narrateReplicaSet } f
 import { narrateNode } from './machines.ts'
 import { narratePod } from './pods.ts'
 import { narrateEndpoints, narrateService } from './services.ts'
-import { narrateClaim, narrateVolume } from './storage.ts'
-import { narrateAnyWrite, narrateOwnWrite } from './writes.ts'
+import { narrateClaim, narrateDefaultClass, narrateVolume } from './storage.ts'
+import { narrateAnyWrite, narrateOwnWrite, narrateProgramWrite } from './writes.ts'
 
 type Act = (story: Story, context: TraceContext, change: Change<never>) => void
 
@@ -31,6 +31,7 @@ export function narrateChange(story: Story, context: TraceContext, change: Chang
   const kind = builtInKind(change.after)
   const stepCount = story.steps.length
   if (isOwn && change.origin) narrateOwnWrite(story, context, change, change.origin)
+  if (isOwn && kind === 'PersistentVolumeClaim') narrateDefaultClass(story, change)
   if (isOwn && kind !== 'Pod' && kind !== 'Service') return
   if (change.actor === 'kube-controller-manager' && !bookkeeping.test(kind)) {
     narrateOwnership(story, context, change)
@@ -38,6 +39,7 @@ export function narrateChange(story: Story, context: TraceContext, change: Chang
   }
   actsByKind[kind]?.(story, context, change as Change<never>)
   if (isOwn || story.steps.length > stepCount || wordedActors.test(change.actor)) return
+  if (change.isByUserProgram) return narrateProgramWrite(story, context, change)
   // Network plugins keep their state in the annotations of pods and nodes.
   if (change.write.verb === 'modified' && (kind === 'Pod' || kind === 'Node')) return
   if (!bookkeeping.test(kind) && !kind.startsWith('PersistentVolume')) narrateAnyWrite(story, context, change)

@@ -1,11 +1,13 @@
 // A pod's life in the API: who creates, schedules and deletes it, and what its kubelet reports.
+
 import { stringAt } from '../../../apimachinery/json-value.ts'
 import { fromLabels, matchesSelector } from '../../../apimachinery/label-selector.ts'
 import { controllerOf } from '../../../apimachinery/object.ts'
 import type { DaemonSet } from '../../../apis/apps/types.ts'
 import { isPodTerminal } from '../../../apis/core/pod/conditions.ts'
 import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
-import type { Pod } from '../../../apis/core/types.ts'
+import type { Node, Pod } from '../../../apis/core/types.ts'
+import { untoleratedTaints } from '../../../cluster/explain/untolerated-taints.ts'
 import type { SchedulingView } from '../../../contract/scheduling.ts'
 import type { WalkthroughStepKey } from '../../../contract/walkthrough.ts'
 import { isInfrastructureNamespace } from '../../infrastructure-namespaces.ts'
@@ -23,7 +25,7 @@ import { movablePods } from '../results/nodes.ts'
 import type { Story } from '../story.ts'
 import type { Change, RecordOf, TraceContext } from '../trace-context.ts'
 import { addRolloutMove, isCurrentRevision } from './controllers.ts'
-import { isLeftOver, startsDeletion, taintsOf } from './writes.ts'
+import { isBinding, isLeftOver, startsDeletion, taintsOf, taintText } from './writes.ts'
 
 /** By the reason of the condition DisruptionTarget. */
 const disruptions: Readonly<Record<string, WalkthroughStepKey>> = {
@@ -172,7 +174,7 @@ function narrateStatus(story: Story, context: TraceContext, change: Change<Pod>,
     )
       add('ready')
   } else if (story.kind === 'pod' && story.followed.starting === uid) {
-    if (!before.spec.nodeName && node !== '') add('bind', [node])
+    if (isBinding(change) && actor === 'kube-scheduler') add('bind', [node])
     // The kubelet's first status update shows that its watch delivered the pod.
     else if (actor === 'kubelet' && !isPodTerminal(pod) && !story.has('kubelet', 'pull', 'image-present'))
       story.add(
@@ -185,7 +187,7 @@ function narrateStatus(story: Story, context: TraceContext, change: Change<Pod>,
 }
 
 export function narrateScheduling(story: Story, context: TraceContext, record: RecordOf<'decision'>, pod: Pod): void {
-  const { chosen, evaluated, feasible, message } = record.detail as SchedulingView
+  const { chosen, evaluated, feasible, message, nodes } = record.detail as SchedulingView
   const { uid = '', name, namespace } = pod.metadata
   const key = chosen === '' ? 'unschedulable' : 'schedule'
   if (!story.wants(key) || isLeftOver(story, pod)) return
@@ -208,6 +210,7 @@ export function narrateScheduling(story: Story, context: TraceContext, record: R
     evaluated,
     feasible,
     message: withoutPreemption(message),
+    taints: chosen === '' ? blockingTaints(context, pod, nodes) : '',
     ...(waitsForClaim && { claim }),
   }
   story.add(key, record, values, { path: [record.source], objects: [uid], machines: chosen === '' ? [] : [chosen] })
@@ -218,4 +221,14 @@ function withoutPreemption(message: string): string {
   return message
     .replace(/^0\/\d+ nodes are available: /, '')
     .replace(/ (no new claims to deallocate|preemption:|(?<=\. )not found).*/s, '')
+}
+
+/** The scheduler's message only counts them. The control plane's taint is the least surprising, so it comes last. */
+function blockingTaints(context: TraceContext, pod: Pod, nodes: SchedulingView['nodes']): string {
+  const rejected = new Set(nodes.filter(({ rejectedBy }) => rejectedBy === 'TaintToleration').map(({ name }) => name))
+  const taints = context
+    .ofKind<Node>('Node')
+    .flatMap((node) => (rejected.has(node.metadata.name) ? untoleratedTaints(node, pod) : []))
+    .sort((a, b) => +a.key.startsWith('node-role.') - +b.key.startsWith('node-role.'))
+  return shortList([...new Set(taints.map(taintText))])
 }

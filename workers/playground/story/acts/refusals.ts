@@ -1,15 +1,18 @@
 // The action's requests that change nothing: refused, unanswered, or dry runs.
-import { stringAt } from '../../../apimachinery/json-value.ts'
+
+import { listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import type { PodDisruptionBudget } from '../../../apis/policy/types.ts'
 import type { WalkthroughStepKey } from '../../../contract/walkthrough.ts'
 import type { KubeApiRequest, KubeApiResponse } from '../../../protocols/kube-api.ts'
+import { userProgramAt } from '../../explain/causes/user-programs.ts'
 import { parseRequestPath } from '../../request-path.ts'
 import { isBlockedEviction } from '../../views/blocked-eviction.ts'
 import { isTerminating, numberAt } from '../object-facts.ts'
 import type { Story } from '../story.ts'
 import type { Message, TraceContext } from '../trace-context.ts'
+import { narrateReviews } from './webhooks.ts'
 
 /** `deniedUser` is set if the authorizer has turned this request down. */
 export type Exchange = { readonly request: Message; readonly response: Message; readonly deniedUser: string }
@@ -21,7 +24,10 @@ export function narrateResponse(story: Story, context: TraceContext, exchange: E
   const sent = request.payload as KubeApiRequest
   const { verb, resource, subresource, namespace, isResource, ...target } = parseRequestPath(sent)
   const path = [request.from, request.to].map((end) => context.projector.names.of(end))
-  const actor = request.from.program
+  const { kinds } = context.projector
+  const program = userProgramAt(request.from, context.projector)
+  const actor = program ?? request.from.program
+  const kind = (kinds.withPlural(`${resource}.${target.group}`) ?? kinds.withPlural(resource))?.kind ?? resource
   if (response.part === 'refused')
     return story.once(
       'unreachable',
@@ -38,7 +44,7 @@ export function narrateResponse(story: Story, context: TraceContext, exchange: E
     story.add(
       'request',
       request,
-      { actor, verb, resource, name: target.name },
+      { actor, verb, resource, kind, name: target.name },
       { path, objects: [existing.metadata.uid] },
     )
   }
@@ -62,7 +68,18 @@ export function narrateResponse(story: Story, context: TraceContext, exchange: E
     return story.once('eviction-refused', response, values, { ...focus, objects: [pod?.metadata.uid] })
   }
   const what = subresource ? `${resource}/${subresource}` : resource
-  const values = { actor, verb, resource: what, name, namespace, status, user: deniedUser, message: reasonIn(body) }
+  const values = {
+    actor,
+    verb,
+    resource: what,
+    kind,
+    subresource,
+    name,
+    namespace,
+    status,
+    user: deniedUser,
+    message: reasonIn(body),
+  }
   // kubectl reads an object that it is about to create, and repeats an update that met a conflict.
   if ((status === 404 && sent.method === 'GET') || stringAt(body, 'reason') === 'Conflict') {
     story.refusal ??= { key, values }
@@ -71,8 +88,9 @@ export function narrateResponse(story: Story, context: TraceContext, exchange: E
   // The garbage collector was faster.
   if (status === 404 && story.has('collect')) return
   story.subject ||= name || resource
-  if (story.steps.length === 0 && isResource)
+  if ((story.steps.length === 0 || (program && story.wants(key))) && isResource)
     story.add('request', request, values, { path, message: context.viewOf(request) })
+  narrateReviews(story)
   story.once(key, response, values, focus)
 }
 
@@ -87,7 +105,23 @@ function keyOf({ method, path }: KubeApiRequest, status: number, deniedUser: str
 
 /** Without the opening that only repeats the request. */
 function reasonIn(status: unknown): string {
-  const [line = ''] = stringAt(status, 'message').split('\n')
-  const reason = line.replace(/^\S+ "[^"]*" is (forbidden|invalid): /, '').replace(/Invalid value: \S*\{.*\}: /, '')
+  const cause = stringAt(status, 'reason') === 'Invalid' ? listAt(status, 'details', 'causes') : []
+  const message =
+    cause.length > 1
+      ? `${stringAt(cause[0], 'field')}: ${stringAt(cause[0], 'message')}; …`
+      : stringAt(status, 'message')
+  return shortReason(
+    message
+      .replace(
+        /^\S+ "[^"]*" is (forbidden|invalid): |^Internal error occurred: |failed to call webhook: Post "[^"]*": /g,
+        '',
+      )
+      .replace(/Invalid value: \S*\{.*\}: /, ''),
+  )
+}
+
+/** The first line, cut to the length of a caption. */
+export function shortReason(text: string): string {
+  const [reason = ''] = text.split('\n')
   return reason.length > maxMessageLength ? `${reason.slice(0, maxMessageLength)}…` : reason
 }

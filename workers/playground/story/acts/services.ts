@@ -1,5 +1,6 @@
 // A Service's endpoints, and the rules that kube-proxy writes from them.
-import { stringAt } from '../../../apimachinery/json-value.ts'
+import { deepEqual } from '../../../apimachinery/deep-equal.ts'
+import { at, stringAt } from '../../../apimachinery/json-value.ts'
 import { fromLabels, matchesSelector } from '../../../apimachinery/label-selector.ts'
 import type { Service } from '../../../apis/core/types.ts'
 import { builtInKind, labelPairs, readyEndpoints, shortList } from '../object-facts.ts'
@@ -13,6 +14,9 @@ export function narrateEndpoints(story: Story, context: TraceContext, change: Ch
   const [was, is] = [readyEndpoints(change.before), readyEndpoints(change.after)]
   const focus = (...pods: readonly string[]) => ({ ...context.focusOn(change), objects: [uid, ...pods] })
   const { selector = {} } = service.spec
+  // A slice also copies the labels of its Service, which changes no rule.
+  const isSame = ['endpoints', 'ports'].every((field) => deepEqual(at(change.before, field), at(change.after, field)))
+  if (change.before && isSame) return
   if (story.main === uid && story.wants('find-endpoints')) {
     const pods = context.endpointsOf(service)
     const values = { service: name, count: pods.length, selector: shortList(labelPairs(selector)) }
@@ -45,7 +49,13 @@ export function narrateService(story: Story, context: TraceContext, change: Chan
   const address = externalAddressOf(after)
   if (address && address !== externalAddressOf(before))
     story.once('load-balancer', write, { service: write.ref.name, address, actor }, context.focusOn(change))
-  else if (before && story.main === write.ref.uid && (write.verb === 'deleted' || before.spec.type !== after.spec.type))
+  else if (
+    before &&
+    story.main === write.ref.uid &&
+    (write.verb === 'deleted' ||
+      before.spec.type !== after.spec.type ||
+      before.spec.sessionAffinity !== after.spec.sessionAffinity)
+  )
     followProxy(story, context, change, after)
 }
 

@@ -1,5 +1,5 @@
 // Claims and volumes: provisioning, binding and reclaiming.
-import { stringAt } from '../../../apimachinery/json-value.ts'
+import { at, stringAt } from '../../../apimachinery/json-value.ts'
 import type { Story } from '../story.ts'
 import type { Change, TraceContext } from '../trace-context.ts'
 import { startsDeletion } from './writes.ts'
@@ -11,8 +11,22 @@ export function narrateClaim(story: Story, context: TraceContext, change: Change
     namespace: write.ref.namespace,
     volume: stringAt(after, 'spec', 'volumeName'),
   }
-  if (!before && actor === 'kube-controller-manager') story.once('create-claim', write, values, context.focusOn(change))
+  if (!before && actor === 'kube-controller-manager')
+    story.once(
+      'create-claim',
+      write,
+      { ...values, isEphemeral: +(context.ownerOf(after)?.kind === 'Pod') },
+      context.focusOn(change),
+    )
   else if (enters(change, 'Bound')) story.once('bind-claim', write, values, context.focusOn(change))
+}
+
+export function narrateDefaultClass(story: Story, { write, before, after, origin }: Change): void {
+  const className = stringAt(after, 'spec', 'storageClassName')
+  const sent = at(origin?.request.payload, 'body', 'spec')
+  if (before || !className || !sent || at(sent, 'storageClassName')) return
+  const focus = { path: origin?.path.slice(-1) ?? [], objects: [write.ref.uid] }
+  story.once('default-class', write, { claim: write.ref.name, className }, focus)
 }
 
 export function narrateVolume(story: Story, context: TraceContext, change: Change): void {

@@ -1,9 +1,10 @@
 // The action's own writes, and the general sentences for a write by any actor that has no wording.
+
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { at } from '../../../apimachinery/json-value.ts'
 import { controllerOf, type KubeObject } from '../../../apimachinery/object.ts'
 import { isPodTerminal } from '../../../apis/core/pod/conditions.ts'
-import type { Node, Pod } from '../../../apis/core/types.ts'
+import type { Node, Pod, Taint } from '../../../apis/core/types.ts'
 import type { Fact } from '../../../contract/causes.ts'
 import type { ScenarioKind, WalkthroughStepKey } from '../../../contract/walkthrough.ts'
 import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
@@ -11,6 +12,7 @@ import { changedFields } from '../changed-fields.ts'
 import { builtInKind, isTerminating, isWorkload, labelPairs, nameOf, replicasOf, shortList } from '../object-facts.ts'
 import type { Story } from '../story.ts'
 import type { Change, Origin, TraceContext } from '../trace-context.ts'
+import { narrateReviews } from './webhooks.ts'
 
 type Wording = readonly [WalkthroughStepKey, Fact['values']]
 
@@ -31,6 +33,16 @@ export function narrateOwnWrite(story: Story, context: TraceContext, change: Cha
   const { write, before, after } = change
   const { method, path } = origin.request.payload as KubeApiRequest
   if (at(after, 'type') === 'helm.sh/release.v1') return
+  // One deletion can take several writes: a forced one first sets the grace period to 0.
+  const isInterim = write.verb !== 'deleted' && after.metadata.deletionGracePeriodSeconds === 0
+  if (method === 'DELETE' && isTerminating(before) && (isInterim || story.subjects.has(write.ref.uid))) return
+  if (story.applied) {
+    if (isWorkload(after)) story.applied.add(write.ref.uid)
+    narrateReviews(story)
+    return story.addSubject(before, after, false)
+  }
+  // As in `kubectl delete all`, which begins with the pods.
+  if (story.kind === 'deletion' && isWorkload(after) && startsDeletion(change)) story.kind = 'change'
   if (before && builtInKind(after) === 'Pod' && isLeftOver(story, after as Pod)) return
   if (write.ref.kind === 'Pod' && path.includes('/eviction')) {
     // An eviction first sets a condition.
@@ -42,9 +54,15 @@ export function narrateOwnWrite(story: Story, context: TraceContext, change: Cha
   }
   const kind = story.kind === 'change' ? walkthroughOf(change) : undefined
   const main = story.subjects.get(story.main)?.after
-  const isMain = kind !== undefined || (story.kind === 'change' && (!main || !isWorkload(main) || isWorkload(after)))
+  const isMain =
+    kind !== undefined ||
+    (story.kind === 'change' && (!main || !isWorkload(main) || (isWorkload(after) && !controllerOf(after))))
   story.addSubject(before, after, isMain)
-  if (!kind) return narrateAnyWrite(story, context, change)
+  if (!kind) {
+    narrateReviews(story)
+    return narrateAnyWrite(story, context, change)
+  }
+  if (kind === 'pod' && (before || change.actor === 'helm' || story.steps.length > 1)) story.detail ??= 'brief'
   story.kind = kind
   const values = { ...nameOf(after), actor: change.actor, method: kind === 'deletion' || before ? method : 'POST' }
   const focus = context.focusOn(change)
@@ -52,20 +70,47 @@ export function narrateOwnWrite(story: Story, context: TraceContext, change: Cha
   story.add('send', origin.request, { ...values, ...(before && changedFields(before, after)) }, focus)
   const server = origin.path.slice(-1)
   const stored = context.requestBehind(write, 'etcd')
-  if (kind === 'pod') story.add('admit', stored ?? write, values, { path: server })
+  if (kind === 'pod') story.add('admit', story.reviews[0]?.at ?? stored ?? write, values, { path: server })
+  narrateReviews(story)
   const etcd = stored ? [context.projector.names.of(stored.to)] : []
   story.add('store', write, values, { ...focus, path: [...server, ...etcd], message: context.viewOf(stored) })
 }
 
+/** A write by the user's own controller or scheduler. */
+export function narrateProgramWrite(story: Story, context: TraceContext, change: Change): void {
+  const { before, after, write } = change
+  if (isBinding(change)) {
+    const followed = context.pod(story.followed.starting)
+    if (story.has('direct-bind') || (followed && !followed.spec.nodeName)) return
+    if (story.kind !== 'rollout') story.followed.starting = write.ref.uid
+    story.addWorkload(context.workloadOf(after))
+    // The story of the scheduler's own pod ends on the pod that it has placed.
+    if (story.has('start')) story.main = context.workloadOf(after).metadata.uid ?? ''
+  } else story.addSubject(before, after, story.steps.length === 0)
+  narrateAnyWrite(story, context, change)
+}
+
+export function isBinding({ before, after }: Change): boolean {
+  return builtInKind(after) === 'Pod' && !!before && !at(before, 'spec', 'nodeName') && !!at(after, 'spec', 'nodeName')
+}
+
 export function narrateAnyWrite(story: Story, context: TraceContext, change: Change): void {
-  if (story.input === 0 || (story.count(...generalKeys) >= maxGeneralSteps && !isWorkload(change.after))) return
+  const isFull = story.count(...generalKeys) >= maxGeneralSteps && !isWorkload(change.after)
+  if (!change.isByUserProgram && (story.input === 0 || isFull)) return
   const isCleanUp = +story.steps.some(({ values }) => values['isAttached'] && values['name'] === change.write.ref.name)
   const [key, details] = wordingOf(change)
   const values = { ...nameOf(change.after), actor: change.actor, ...details, isCleanUp }
   const verbOf = (each: string): string => (each.startsWith('delet') ? 'delete' : each)
-  const isAlike = story.steps.some((step) => verbOf(step.key) === verbOf(key) && step.values['kind'] === values.kind)
+  const isAlike = story.steps.some(
+    (step) =>
+      verbOf(step.key) === verbOf(key) && step.values['kind'] === values.kind && step.values['actor'] === values.actor,
+  )
   // Nodes are few, and each one matters for where pods can go.
-  if (!isAlike || values.kind === 'Node') story.add(key, change.write, values, context.focusOn(change))
+  if (!isAlike || (values.kind === 'Node' && !change.isByUserProgram))
+    story.add(key, change.write, values, {
+      ...context.focusOn(change),
+      ...(key === 'direct-bind' && { machines: [String(details['node'])] }),
+    })
 }
 
 export function startsDeletion({ write, before, after }: Change): boolean {
@@ -104,6 +149,7 @@ function walkthroughOf(change: Change): ScenarioKind | undefined {
 function wordingOf(change: Change): Wording {
   const { write, before, after, origin } = change
   if (!before) return ['create', { isAttached: +(builtInKind(after) === 'Pod' && isInteractive(after as Pod)) }]
+  if (isBinding(change)) return ['direct-bind', { node: (after as Pod).spec.nodeName ?? '' }]
   const finalizers = shortList(after.metadata.finalizers ?? before.metadata.finalizers ?? [])
   const isUpdate = /^(PUT|PATCH)$/.test((origin?.request.payload as KubeApiRequest | undefined)?.method ?? '')
   if (write.verb === 'deleted') return isUpdate ? ['finalize', { finalizers }] : ['delete', {}]
@@ -124,7 +170,11 @@ function wordingOf(change: Change): Wording {
 
 export function taintsOf(node: KubeObject | undefined): string[] {
   const taints = (node as Node | undefined)?.spec?.taints ?? []
-  return taints.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`)
+  return taints.map(taintText)
+}
+
+export function taintText({ key, value, effect }: Taint): string {
+  return `${key}${value ? `=${value}` : ''}:${effect}`
 }
 
 function difference(before: readonly string[], after: readonly string[]): Fact['values'] | undefined {

@@ -39,7 +39,12 @@ export function podsUsing(context: TraceContext, object: KubeObject): Pod[] {
 export function configResult(object: KubeObject, context: TraceContext, story: Story): Result | undefined {
   const before = story.subjects.get(object.metadata.uid ?? '')?.before
   const pods = podsUsing(context, object)
-  const values = { ...nameOf(object), count: pods.length }
+  const values = {
+    ...nameOf(object),
+    count: pods.length,
+    type: stringAt(object, 'type'),
+    isFrozen: +(at(object, 'immutable') === true && !at(before, 'immutable')),
+  }
   const focus = { objects: pods.slice(0, 12).map(({ metadata }) => metadata.uid) }
   const isChanged =
     before !== undefined && ['data', 'binaryData'].some((key) => !deepEqual(at(before, key), at(object, key)))

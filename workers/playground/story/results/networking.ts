@@ -61,7 +61,24 @@ export function endpointsResult(object: KubeObject, context: TraceContext): Resu
 
 export function ingressResult(ingress: Ingress, context: TraceContext): Result {
   const address = externalAddressOf(ingress)
-  const values = { ...nameOf(ingress), address, classes: context.ofKind('IngressClass').length }
+  const { defaultBackend, rules = [] } = ingress.spec ?? {}
+  const backends = [
+    defaultBackend,
+    ...rules.flatMap(({ http }) => http?.paths.map(({ backend }) => backend) ?? []),
+  ].flatMap((backend) => backend?.service ?? [])
+  const missing = backends.flatMap(({ name, port }) => {
+    const spec = context.find<Service>('Service', name, ingress.metadata.namespace)?.spec
+    if (!spec) return name
+    const hasPort = spec.ports?.some((each) => (port?.name ? each.name === port.name : each.port === port?.number))
+    return hasPort || spec.type === 'ExternalName' ? [] : `${name}:${port?.name ?? port?.number}`
+  })
+  const values = {
+    ...nameOf(ingress),
+    address,
+    classes: context.ofKind('IngressClass').length,
+    backends: shortList([...new Set(backends.map(({ name }) => name))]),
+    missing: shortList([...new Set(missing)]),
+  }
   return { key: 'ingress', values, ...(address === '' && { patienceMs: patience.none }) }
 }
 
@@ -106,4 +123,14 @@ function peerText({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer
       selector ? `${kind} ${formatSelector(fromLabelSelector(selector) ?? []) || '*'}` : [],
     )
     .join(' & ')
+}
+
+/** Of the pods that a deleted policy selected, how many there are and how many another policy still selects. */
+export function podsLeftBy(deleted: NetworkPolicy, context: TraceContext): { selected: number; isolated: number } {
+  const { namespace } = deleted.metadata
+  const selects = ({ spec }: NetworkPolicy, pod: Pod): boolean =>
+    matchesLabelSelector(spec?.podSelector ?? {}, pod.metadata.labels)
+  const others = context.ofKind<NetworkPolicy>('NetworkPolicy', namespace)
+  const pods = context.ofKind<Pod>('Pod', namespace).filter((pod) => isActive(pod) && selects(deleted, pod))
+  return { selected: pods.length, isolated: pods.filter((pod) => others.some((other) => selects(other, pod))).length }
 }

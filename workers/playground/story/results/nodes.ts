@@ -33,10 +33,9 @@ export function nodeResult(object: Node, context: TraceContext, story: Story): R
     return result('drain-blocked', { name: refused['name'] ?? '', budget: refused['budget'] ?? '' }, patience.short)
   const counts = { pods: pods.length, evicted: story.deletedPods.size }
   if (object.spec?.unschedulable && story.has('evicted')) return result('drained', counts)
-  if (object.spec?.unschedulable && story.has('cordon'))
-    return result('cordoned', { hasFailed: +(story.clientExit === 'failed') })
+  if (object.spec?.unschedulable && story.has('cordon')) return result('cordoned')
   const { before, after } = story.subjects.get(uid) ?? {}
   const added = taintsOf(after).find((taint) => !taintsOf(before).includes(taint) && taintsOf(object).includes(taint))
   if (added) return result('tainted', { effect: added.replace(/.*:/, ''), pods: pods.length })
-  return story.workloads.size > 0 ? undefined : result('no-pod-moves')
+  return story.workloads.size > 0 ? undefined : result('no-pod-moves', { isLabeled: +story.has('label') })
 }

@@ -14,7 +14,13 @@ export function roleResult(role: KubeObject, context: TraceContext): Result {
   const count = bindings.filter(
     ({ roleRef }) => roleRef.kind === role.kind && roleRef.name === role.metadata.name,
   ).length
-  return { key: 'role', values: { ...nameOf(role), count } }
+  const rules = listAt(role, 'rules')
+  // Only a single rule without resource names fits in a caption.
+  const only = rules.length === 1 && !at(rules[0], 'resourceNames') ? rules[0] : undefined
+  const [verbs = '', resources = ''] = ['verbs', 'resources'].map((field) =>
+    shortList(listAt(only, field).map(String), 4),
+  )
+  return { key: 'role', values: { ...nameOf(role), count, verbs, resources } }
 }
 
 export function bindingResult(
@@ -76,4 +82,14 @@ export function signingResult(request: KubeObject): Result {
     ? 'Issued'
     : stringAt(listAt(request, 'status', 'conditions').at(-1), 'type')
   return { key: 'signing', values: { ...nameOf(request), state } }
+}
+
+export function webhookResult(configuration: KubeObject): Result {
+  const webhooks = listAt(configuration, 'webhooks')
+  const values = {
+    ...nameOf(configuration),
+    webhooks: shortList(webhooks.map((webhook) => stringAt(webhook, 'name'))),
+    failsClosed: +webhooks.every((webhook) => at(webhook, 'failurePolicy') === 'Fail'),
+  }
+  return { key: webhooks.length > 0 ? 'webhook-configuration' : 'stored', values }
 }

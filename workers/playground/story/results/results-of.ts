@@ -1,15 +1,25 @@
 // The results of a story: where the objects that it is about stand now.
+
 import { at, listAt, stringAt } from '../../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
+import type { NetworkPolicy } from '../../../apis/networking/types.ts'
 import { builtInKind, isTerminating, nameOf, shortList } from '../object-facts.ts'
 import type { Story } from '../story.ts'
 import type { TraceContext } from '../trace-context.ts'
 import { configResult, podsUsing } from './configuration.ts'
-import { endpointsResult, ingressResult, networkPolicyResult, serviceResult } from './networking.ts'
+import { endpointsResult, ingressResult, networkPolicyResult, podsLeftBy, serviceResult } from './networking.ts'
 import { movablePods, nodeResult } from './nodes.ts'
-import { autoscalerResult, bindingResult, budgetResult, quotaResult, roleResult, signingResult } from './policies.ts'
+import {
+  autoscalerResult,
+  bindingResult,
+  budgetResult,
+  quotaResult,
+  roleResult,
+  signingResult,
+  webhookResult,
+} from './policies.ts'
 import { patience, type Result } from './result.ts'
-import { claimResult, podUsingClaim, volumeResult } from './storage.ts'
+import { claimResult, podUsingClaim, storageClassResult, volumeResult } from './storage.ts'
 import { cronJobResult, jobResult, podResult, workloadResult } from './workloads.ts'
 
 const resultsByKind: Readonly<
@@ -33,6 +43,9 @@ const resultsByKind: Readonly<
   Secret: configResult,
   PersistentVolumeClaim: claimResult,
   PersistentVolume: volumeResult,
+  StorageClass: storageClassResult,
+  ValidatingWebhookConfiguration: webhookResult,
+  MutatingWebhookConfiguration: webhookResult,
   Role: roleResult,
   ClusterRole: roleResult,
   RoleBinding: bindingResult,
@@ -45,6 +58,9 @@ const resultsByKind: Readonly<
 
 /** The main subject's result is the last. */
 export function resultsOf(story: Story, context: TraceContext): Result[] {
+  if (story.applied?.size) return applicationResults(story, story.applied, context)
+  if (story.applied && story.subjects.size === 0 && story.clientExit === 'succeeded')
+    return [{ key: 'no-change', values: {} }]
   const others = new Set([...story.workloads, ...story.subjects.keys()])
   others.delete(story.main)
   const stopping = context.pod(story.followed.stopping)
@@ -56,6 +72,19 @@ export function resultsOf(story: Story, context: TraceContext): Result[] {
   })
 }
 
+/** The workloads that have not reached their desired state, or else one result for all. */
+function applicationResults(story: Story, applied: ReadonlySet<string>, context: TraceContext): Result[] {
+  const results = [...applied].flatMap((uid) => resultOf(uid, context, story) ?? [])
+  const unfinished = results.filter(
+    ({ key }) => !/^(workload-ready|pods-unchanged|job-complete|cron-waiting)$/.test(key),
+  )
+  if (unfinished.length > 0) return unfinished
+  const names = results.filter(({ values }) => 'ready' in values).map(({ values }) => String(values['name']))
+  if (names.length < 2) return results
+  const ready = results.reduce((sum, { values }) => sum + Number(values['ready'] ?? 0), 0)
+  return [{ key: 'workloads-ready', values: { names: shortList(names, 4), count: names.length, ready } }]
+}
+
 function resultOf(uid: string, context: TraceContext, story: Story): Result | undefined {
   const object = context.objects.get(uid)
   if (!object) return uid === story.main ? removalResult(context, story) : undefined
@@ -64,12 +93,23 @@ function resultOf(uid: string, context: TraceContext, story: Story): Result | un
   const ofKind = resultsByKind[kind]
   if (ofKind) return ofKind(object as never, context, story)
   if (uid !== story.main || story.workloads.size > 0) return undefined
-  const level = kind === 'Namespace' ? stringAt(object, 'metadata', 'labels', 'pod-security.kubernetes.io/enforce') : ''
+  // A custom resource has found its controller.
+  if (
+    kind === '' &&
+    new Set(story.steps.flatMap(({ key, values }) => (key === 'webhook' ? [] : (values['actor'] ?? [])))).size > 1
+  )
+    return undefined
+  const before = story.subjects.get(uid)?.before
+  const levelOf = (namespace: KubeObject | undefined, mode: string): string =>
+    kind === 'Namespace' ? stringAt(namespace, 'metadata', 'labels', `pod-security.kubernetes.io/${mode}`) : ''
+  const mode = ['enforce', 'warn', 'audit'].find((each) => levelOf(object, each) !== levelOf(before, each)) ?? ''
   const values = {
     ...nameOf(object),
     isCustom: +(kind === ''),
-    isNew: +!story.subjects.get(uid)?.before,
-    level,
+    isNew: +!before,
+    mode,
+    level: levelOf(object, mode),
+    pullSecrets: shortList(listAt(object, 'imagePullSecrets').map((secret) => stringAt(secret, 'name'))),
     hasNoToken: +(at(object, 'automountServiceAccountToken') === false),
   }
   return { key: 'stored', values, focus: { path: context.instancesOf('etcd').slice(0, 1), objects: [uid] } }
@@ -86,6 +126,7 @@ function terminationResult(object: KubeObject, context: TraceContext): Result {
       ...nameOf(object),
       finalizers: shortList(finalizers),
       pod: user?.metadata.name ?? '',
+      claim: stringAt(object, 'status', 'phase') === 'Bound' ? stringAt(object, 'spec', 'claimRef', 'name') : '',
       failedNode: context.failures.has(node) ? node : '',
     },
     focus: { objects: [uid, user?.metadata.uid] },
@@ -98,10 +139,12 @@ function removalResult(context: TraceContext, story: Story): Result | undefined 
   const object = story.subjects.get(story.main)?.after
   if (!object) return undefined
   const { kind, name } = nameOf(object)
-  const removed = [...story.subjects].filter(
+  const gone = [...story.subjects].filter(
     ([uid, { after }]) =>
       !context.objects.has(uid) && !context.find(after.kind ?? '', after.metadata.name, after.metadata.namespace),
-  ).length
+  )
+  const removed = gone.length
+  const others = gone.flatMap(([uid, { after }]) => (uid === story.main ? [] : `${after.kind} ${after.metadata.name}`))
   const isBack = context.find(kind, name, object.metadata.namespace) !== undefined
   if (removed === 1 && !isBack && story.steps.at(-1)?.key === 'not-replaced' && kind === 'Pod')
     return { key: 'not-replaced', values: { name } }
@@ -113,6 +156,7 @@ function removalResult(context: TraceContext, story: Story): Result | undefined 
   )
     return undefined
   if (isBack) return story.workloads.size > 0 ? undefined : { key: 'recreated', values: { kind, name } }
+  if (kind === 'EndpointSlice' && context.ownerOf(object)) return endpointsResult(object, context)
   const prefixes = listAt(object, 'spec', 'volumeClaimTemplates').map(
     (template) => `${stringAt(template, 'metadata', 'name')}-${name}-`,
   )
@@ -128,7 +172,9 @@ function removalResult(context: TraceContext, story: Story): Result | undefined 
     values: {
       kind,
       name,
-      others: removed - 1,
+      others: others.slice(0, 2).join(', '),
+      hasMore: +(others.length > 2),
+      ...(builtInKind(object) === 'NetworkPolicy' && podsLeftBy(object as NetworkPolicy, context)),
       pods,
       claims,
       isOrphaning: +story.has('orphan'),

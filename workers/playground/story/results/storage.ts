@@ -4,6 +4,7 @@ import { isPodTerminal } from '../../../apis/core/pod/conditions.ts'
 import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
 import type { Pod } from '../../../apis/core/types.ts'
 import { builtInKind, nameOf } from '../object-facts.ts'
+import type { Story } from '../story.ts'
 import type { TraceContext } from '../trace-context.ts'
 import { patience, type Result } from './result.ts'
 
@@ -29,7 +30,14 @@ export function claimResult(object: KubeObject, context: TraceContext): Result {
   const why = waitsForPod ? 'no-pod' : className && !storageClass ? 'no-class' : 'no-volume'
   return {
     key: 'claim-pending',
-    values: { claim, namespace, className, why, phase },
+    values: {
+      claim,
+      namespace,
+      className,
+      why,
+      phase,
+      provisioner: stringAt(object, 'metadata', 'annotations', 'volume.kubernetes.io/storage-provisioner'),
+    },
     patienceMs: waitsForPod ? patience.none : 20_000,
   }
 }
@@ -41,4 +49,18 @@ export function volumeResult(volume: KubeObject): Result {
     policy: stringAt(volume, 'spec', 'persistentVolumeReclaimPolicy'),
   }
   return { key: 'volume', values }
+}
+
+export function storageClassResult(object: KubeObject, context: TraceContext, story: Story): Result | undefined {
+  if (story.workloads.size > 0) return undefined
+  const isDefault = (each: KubeObject | undefined): boolean =>
+    stringAt(each, 'metadata', 'annotations', 'storageclass.kubernetes.io/is-default-class') === 'true'
+  const values = {
+    ...nameOf(object),
+    provisioner: stringAt(object, 'provisioner'),
+    isDefault: +isDefault(object),
+    wasDefault: +isDefault(story.subjects.get(object.metadata.uid ?? '')?.before),
+    defaults: context.ofKind('StorageClass').filter(isDefault).length,
+  }
+  return { key: 'storage-class', values }
 }

@@ -35,7 +35,7 @@ export function podResult(pod: Pod, context: TraceContext, story: Story): Result
     pod.spec.restartPolicy !== 'Always' && !isInteractive(pod) && story.followed.starting === pod.metadata.uid
   return {
     key: 'pod-running',
-    values: { ...values, restarts, isReleased },
+    values: { ...values, restarts, isReleased, isChanged: +(before !== undefined) },
     focus,
     ...(willFinish && { patienceMs: patience.short }),
   }
@@ -96,6 +96,9 @@ export function workloadResult(workload: KubeObject, context: TraceContext, stor
   }
   if (isRollout) return { key: 'rollout-complete', values }
   const subject = story.subjects.get(metadata.uid ?? '')
+  const cause = (object: KubeObject | undefined): string =>
+    stringAt(object, 'metadata', 'annotations', 'kubernetes.io/change-cause')
+  const hasCause = kind === 'Deployment' && cause(workload) !== '' && cause(workload) !== cause(subject?.before)
   const isEdited = subject !== undefined && hasNewTemplate(subject.before, subject.after)
   if (
     subject?.before &&
@@ -104,7 +107,7 @@ export function workloadResult(workload: KubeObject, context: TraceContext, stor
     replicasOf(subject.before) === replicasOf(workload) &&
     !(isRolled && isEdited)
   )
-    return { key: 'pods-unchanged', values: { ...values, isEdited: +isEdited } }
+    return { key: 'pods-unchanged', values: { ...values, isEdited: +isEdited, hasCause: +hasCause } }
   return { key: 'workload-ready', values }
 }
 

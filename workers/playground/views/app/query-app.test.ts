@@ -205,7 +205,7 @@ describe('the map of a running application', () => {
 
     await run.sh('kubectl rollout restart deployment ui reviews; kubectl rollout status deployment/ui')
     const { application, current } = await run.api.walkthrough()
-    expect([application?.namespaces, current]).toEqual([['default'], undefined])
+    expect([application?.namespaces, current?.isActive]).toEqual([['default'], false])
     expect(await arrows()).toEqual(['Deployment ui call Deployment catalog'])
     await run.sh('kubectl scale deployment ui --replicas=0; sleep 5')
     expect(await arrows()).toEqual(['Deployment ui call Deployment catalog'])
