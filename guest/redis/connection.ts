@@ -53,7 +53,7 @@ export function wordsOf(value: unknown): string[] {
 
 export function hashOf(reply: unknown): Record<string, string> {
   return Object.fromEntries(
-    (reply as string[]).flatMap((field, at, all) => (at % 2 === 0 ? [[field, all[at + 1]]] : [])),
+    (reply as string[]).flatMap((field, at, all) => (at % 2 === 0 ? [[field, `${all[at + 1]}`]] : [])),
   )
 }
 

@@ -2,8 +2,8 @@
 
 import type { FileSystem } from '../../os/fs/file-system.ts'
 import { absolutePath } from '../../os/fs/path.ts'
+import { commandWords } from '../../protocols/redis.ts'
 import { isPort } from '../server-flags.ts'
-import { commandWords } from './commands.ts'
 import { directiveNames } from './directive-names.ts'
 
 export type Settings = Map<string, string>
