@@ -16,6 +16,7 @@ import { measureLessons } from './bench/lesson-bench.ts'
 import type { Measure } from './bench/measure.ts'
 import { measurePage } from './bench/page-bench.ts'
 import { measureProblems } from './bench/problems-bench.ts'
+import { measurePrograms } from './bench/programs-bench.ts'
 import { measureRaft } from './bench/raft-bench.ts'
 import { measureRehearsal } from './bench/rehearsal-bench.ts'
 import { measureReopen } from './bench/reopen-bench.ts'
@@ -42,6 +43,7 @@ const sources: readonly Source[] = [
   measureHostileInput,
   measureProblems,
   measureStories,
+  measurePrograms,
   measureReopen,
   measureRewind,
   measureLessons,
