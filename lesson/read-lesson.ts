@@ -22,12 +22,12 @@ import {
   readSpeed,
   readTraffic,
 } from './read-step-keys.ts'
-import { readTaskKeys } from './read-task-keys.ts'
+import { readAllowedEffect, readTaskKeys } from './read-task-keys.ts'
 import { readVariables } from './variables.ts'
 import { parseViewName, unknownViewMessage } from './view-name.ts'
 
 const lessonKeys =
-  'title description minutes revision introduces topology workers login host user troubleshooting domain exams weight docs variables captions parts intro steps finish'
+  'title description minutes revision introduces topology workers login host user troubleshooting domain exams weight docs allowedEffects variables captions parts intro steps finish'
 const pageKeys =
   'title fault solution alternatives wrong hints quiz predict proof expect goals focus view speed moment captions parts pane traffic editor compare notes explanation'
 /** The keys that 0.2.0 rejects. A lesson with one of them was written for checks that repeat. */
@@ -97,6 +97,9 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
     ),
     isTroubleshooting: (troubleshooting.value ?? domain === 'troubleshooting') === true,
     ...task,
+    allowedEffects: ours
+      .get('allowedEffects')
+      .optional((list) => list.items().map((one) => readAllowedEffect(reader, one))),
     cluster,
     replacedBackend:
       cluster.isKillercoda && !/^kubernetes(-kubeadm|-cluster|$|:)/.test(backend ?? '') ? backend : undefined,

@@ -70,7 +70,8 @@ export function conditionEntries(samples: readonly CheckSample[]): ReviewEntry[]
   const broken = new Set<string>()
   for (const [index, { atMs, result }] of samples.entries()) {
     const before = samples[index - 1]?.result
-    for (const { text, isMet, weight } of result.conditions) {
+    for (const { text, isMet, weight, isSideEffect } of result.conditions) {
+      if (isSideEffect && !wasMet.has(text.en)) entries.push({ atMs, type: 'condition', change: 'mistake', text })
       const hasChanged = before !== undefined && isMet !== (wasMet.get(text.en) ?? false)
       wasMet.set(text.en, isMet)
       if (!hasChanged) continue

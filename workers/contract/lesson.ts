@@ -158,6 +158,8 @@ export type Lesson = {
   readonly domain: ExamDomain | undefined
   /** Not empty for a task that appears only in these exams. */
   readonly exams: readonly ExamName[]
+  /** If set, any other harmful side effect of an answer costs credit. */
+  readonly allowedEffects?: readonly string[] | undefined
   /** A task's points. */
   readonly weight: number | undefined
   /** Pages of the documentation that a task links to. */
@@ -204,6 +206,8 @@ export type Condition = {
   readonly weight: number
   /** The cluster meets it by itself once the earlier conditions hold. */
   readonly isEventual?: true
+  /** Names the harmful side effects of an answer. Such a condition is listed only while it is unmet. */
+  readonly isSideEffect?: boolean
   /** For an unmet condition that has a `GoalField`, if the object has that field. */
   readonly values?: { readonly expected: Localized; readonly found: string }
 }

@@ -7,6 +7,7 @@ import { checkPrelude } from './check-prelude.ts'
 import { advance, runHidden, virtualNow } from './hidden-script.ts'
 import { existingSubjects, goalValues, observeCommands } from './observe-page.ts'
 import { plainText } from './plain-text.ts'
+import { sideEffectsPrelude, withSideEffects } from './side-effects.ts'
 
 const timeoutMs = 300_000
 const firstRetryMs = 2000
@@ -97,9 +98,11 @@ export async function runCheck(
   const { result: run, needs } = await runHidden(playground, lesson, script, {
     timeoutMs,
     keepsPace,
-    ...(lesson.isNative && { prelude: await checkPrelude(playground, script.text, sinceMs) }),
+    ...(lesson.isNative && {
+      prelude: (await checkPrelude(playground, script.text, sinceMs)) + sideEffectsPrelude(lesson, script),
+    }),
   })
-  const result = grade(run?.exitCode ?? 1, run?.output ?? '', script.text)
+  const result = withSideEffects(grade(run?.exitCode ?? 1, run?.output ?? '', script.text), run?.output ?? '')
   if (needs.length === 0) return result
   // An unmet condition may be the missing feature's doing, so none is shown.
   const { mistakes: _, conditions, ...rest } = result

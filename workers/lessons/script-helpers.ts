@@ -8,7 +8,7 @@ const directory = '/var/tmp/.lesson'
 const [program, objects, files] = ['grade', 'objects.json', 'files'].map((name) => `${directory}/${name}`)
 
 /** The types of which a snapshot is taken, apart from custom resources. */
-const recordedTypes =
+export const recordedTypes: string =
   'namespaces,nodes,pods,deployments,statefulsets,daemonsets,jobs,cronjobs,services,ingresses,networkpolicies,configmaps,secrets,' +
   'serviceaccounts,resourcequotas,limitranges,pv,pvc,storageclasses,priorityclasses,pdb,hpa,crds,' +
   'roles,rolebindings,clusterroles,clusterrolebindings'

@@ -8,6 +8,7 @@ import { accountScript, handOverScript, laptopScript } from './exam-hosts.ts'
 import { advance, runHidden, type ScriptOptions, virtualNow } from './hidden-script.ts'
 import { existingSubjects } from './observe-page.ts'
 import { snapshotScript } from './script-helpers.ts'
+import { baselineScript } from './side-effects.ts'
 
 const rootShell = `echo 'alias k=kubectl' >> ~/.bashrc
 if [ -f /etc/kubernetes/admin.conf ]; then mkdir -p ~/.kube && cp /etc/kubernetes/admin.conf ~/.kube/config; fi`
@@ -59,12 +60,15 @@ export async function setUpPage(playground: Playground, lesson: Lesson, index: n
   if (page?.file) await writeLessonFile(playground, lesson, page.file.name, page.file.text)
   if (page?.traffic) await replaceTraffic(playground, page.traffic)
   const snapshot = lesson.isNative ? snapshotScript(page?.verify?.text ?? '') : undefined
+  const needsBaseline = lesson.allowedEffects && page?.verify
   // A fault may stop the API server.
+  if (needsBaseline && page?.fault) await run(baselineScript)
   if (snapshot && page?.fault) await run({ name: 'snapshot', text: snapshot })
   const faultAtMs = fault && (await virtualNow(playground))
   if (fault) await run(fault, { isTraced: true })
   if (user) await run({ name: 'backend', text: handOverScript(user) })
   if (snapshot) await run({ name: 'snapshot', text: snapshot })
+  if (needsBaseline) await run(baselineScript)
   const knownProblems = explainsChecks(lesson, index) ? (await playground.problems()).map(({ id }) => id) : []
   const subjects = explainsChecks(lesson, index) ? existingSubjects(playground, page) : []
   const readyAtMs = await virtualNow(playground)

@@ -154,7 +154,7 @@ function blockEdges(policies: readonly NetworkPolicy[]): string[] {
     .filter((address) => !specialRanges.some((range) => isWithin(address, range)))
 }
 
-function portsToTry(policies: readonly NetworkPolicy[], pods: readonly Pod[], rules: readonly Rule[]): Port[] {
+export function portsToTry(policies: readonly NetworkPolicy[], pods: readonly Pod[], rules: readonly Rule[]): Port[] {
   const ofPolicies = policies
     .flatMap(({ spec }) => [...(spec.ingress ?? []), ...(spec.egress ?? [])])
     .flatMap(({ ports }) => ports ?? [])

@@ -1,5 +1,5 @@
 // Values that the API server stores as they were written, although several spellings mean the same.
-import { formatQuantity, quantityOf } from '../../apimachinery/quantity.ts'
+import { formatQuantity, milliValue, quantityOf, quantityOfMillis } from '../../apimachinery/quantity.ts'
 import { parseSchedule } from '../../apis/batch/cron-job/schedule.ts'
 
 const sizeKeys: readonly string[] = ['memory', 'storage', 'sizeLimit']
@@ -10,7 +10,14 @@ export function normalizeValue(key: string, value: unknown): unknown {
   if (key === 'image') return value.replace(/^((index\.)?docker\.io\/)?(library\/)?/, '')
   if (key === 'mountPath') return value.replace(/(.)\/+$/, '$1')
   if (sizeKeys.includes(key) && /^\d{1,15}$/.test(value)) return formatQuantity(quantityOf(Number(value), 'BinarySI'))
+  if (key === 'cpu' && /^\d+e-?\d$/.test(value)) return formatQuantity(quantityOfMillis(milliValue(value)))
   return value
+}
+
+/** Like {@link normalizeValue}, for comparing two states of an object. It also drops the default tag. */
+export function normalizeForComparison(key: string, value: unknown): unknown {
+  const normal = normalizeValue(key, value)
+  return key === 'image' && typeof normal === 'string' ? normal.replace(/:latest$/, '') : normal
 }
 
 /** Whether two cron expressions fire at the same times. */

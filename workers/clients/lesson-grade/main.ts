@@ -4,8 +4,9 @@ import { type Context, tool } from '../../os/tools/context.ts'
 import type { Program } from '../../simulation/host.ts'
 import { conditionMarker } from '../../well-known/condition-marker.ts'
 import { connectionsOf } from './connections.ts'
-import { isSameSchedule, normalizeValue } from './equivalence.ts'
+import { isSameSchedule, normalizeForComparison, normalizeValue } from './equivalence.ts'
 import { excess, formatPermission, parsePermissions, permissionsOf } from './permissions.ts'
+import { findSideEffects } from './side-effects/find-side-effects.ts'
 import {
   type ApiObject,
   compare,
@@ -46,6 +47,20 @@ const comparisons: Readonly<Record<string, Comparison>> = {
     io.fs.writeFile(path, JSON.stringify(lists.flat().map(record)))
     return []
   },
+  baseline(io, [path = ''], [objects = []]) {
+    // No rule reads these fields, which can be large.
+    const brief = objects.map(({ data: _data, binaryData: _binary, spec, ...object }) =>
+      object.kind === 'CustomResourceDefinition' ? object : { ...object, spec },
+    )
+    io.fs.writeFile(path, JSON.stringify(brief))
+    return []
+  },
+  'side-effects'(io, [path = '', ...allowed], [objects = []]) {
+    const first = JSON.parse(io.fs.readFile(path)) as ApiObject[]
+    for (const { type, target, en, ko } of findSideEffects(first, objects, allowed))
+      io.print([`${conditionMarker}side-effect`, type, target.replace(/\s/g, ' '), en, ko].join('\t'))
+    return []
+  },
   unchanged(io, [path, name = ''], [objects = [], replicaSets = []]) {
     const snapshot = readSnapshot(io, path)
     const isMissing = objects.length === 0 || (snapshot && !name.includes('/') && isAnyMissing(snapshot, objects))
@@ -67,7 +82,7 @@ const comparisons: Readonly<Record<string, Comparison>> = {
     if (!object) return ['the object is missing']
     const snapshot = readSnapshot(io, path)
     const { state } = record(object)
-    io.print(JSON.stringify([snapshot ? findOriginal(snapshot, object)?.state : state, state]))
+    io.print(JSON.stringify([snapshot ? findOriginal(snapshot, object)?.state : state, state], normalizeForComparison))
     return []
   },
   'same-pods'(io, [path], [workloads, pods = []]) {

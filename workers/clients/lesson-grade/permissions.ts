@@ -31,17 +31,25 @@ export function formatPermission({ verb, resource, namespace, name }: Permission
 /** `subject` is a user, `NAMESPACE:ACCOUNT` or `group:NAME`. `types` are the names that `kubectl api-resources` prints. */
 export function permissionsOf(subject: string, objects: readonly ApiObject[], types: readonly string[]): Permission[] {
   const bindings = objects.filter(({ kind }) => kind.endsWith('Binding')) as unknown as readonly RoleBinding[]
-  return bindings.flatMap(({ metadata: { namespace }, roleRef, subjects }) => {
-    if (roleRef.kind === 'ClusterRole' && publicRoles.test(roleRef.name)) return []
-    if (!subjects?.some((one) => includes(one, subject, namespace))) return []
-    const role = objects.find(
-      ({ kind, metadata }) =>
-        kind === roleRef.kind &&
-        metadata.name === roleRef.name &&
-        (kind === 'ClusterRole' || metadata.namespace === namespace),
-    ) as ClusterRole | undefined
-    return (role?.rules ?? []).flatMap((rule) => expand(rule, namespace ?? '*', types))
-  })
+  return bindings
+    .filter(({ metadata, subjects }) => subjects?.some((one) => includes(one, subject, metadata.namespace)))
+    .flatMap((binding) => grantedBy(binding, objects, types))
+}
+
+/** Without `types`, every resource that a rule names is assumed to exist. */
+export function grantedBy(
+  { metadata: { namespace }, roleRef }: RoleBinding,
+  objects: readonly ApiObject[],
+  types?: readonly string[],
+): Permission[] {
+  if (roleRef.kind === 'ClusterRole' && publicRoles.test(roleRef.name)) return []
+  const role = objects.find(
+    ({ kind, metadata }) =>
+      kind === roleRef.kind &&
+      metadata.name === roleRef.name &&
+      (kind === 'ClusterRole' || metadata.namespace === namespace),
+  ) as ClusterRole | undefined
+  return (role?.rules ?? []).flatMap((rule) => expand(rule, namespace ?? '*', types))
 }
 
 function includes({ kind, name, namespace }: Subject, subject: string, bindingNamespace: string | undefined): boolean {
@@ -54,13 +62,14 @@ function includes({ kind, name, namespace }: Subject, subject: string, bindingNa
 }
 
 /** A rule also names combinations of group and resource that do not exist, which grant nothing. */
-function expand(rule: PolicyRule, namespace: string, types: readonly string[]): Permission[] {
+function expand(rule: PolicyRule, namespace: string, types?: readonly string[]): Permission[] {
   const resources = (rule.apiGroups ?? []).flatMap((group) =>
     (rule.resources ?? []).map((resource) => resource.replace(/^[^/]*/, (type) => (group ? `${type}.${group}` : type))),
   )
   const urls = namespace === '*' ? (rule.nonResourceURLs ?? []) : []
   const names = rule.resourceNames?.length ? rule.resourceNames : ['*']
-  const exists = (resource: string): boolean => resource.includes('*') || types.includes(resource.replace(/\/.*/, ''))
+  const exists = (resource: string): boolean =>
+    !types || resource.includes('*') || types.includes(resource.replace(/\/.*/, ''))
   return rule.verbs.flatMap((verb) =>
     [...resources.filter((resource) => exists(resource) || unlistedVerbs.test(verb)), ...urls].flatMap((resource) =>
       names.map((name) => ({ verb, resource, namespace, name })),

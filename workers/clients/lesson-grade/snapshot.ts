@@ -2,6 +2,7 @@
 import { at, canonicalJson, isObject, type JsonObject, jsonEqual, stringAt } from '../../apimachinery/json-value.ts'
 import { type Labels, matchesLabelSelector } from '../../apimachinery/label-selector.ts'
 import { hashText } from '../../simulation/random.ts'
+import { normalizeForComparison } from './equivalence.ts'
 
 export type ApiObject = JsonObject & {
   readonly kind: string
@@ -95,7 +96,8 @@ export function findOriginal(snapshot: readonly RecordedObject[], object: ApiObj
 
 export function compare(snapshot: readonly RecordedObject[], object: ApiObject): Verdict {
   const [first, now] = [findOriginal(snapshot, object), record(object)]
-  if (!first || !jsonEqual(first.state, now.state)) return 'changed'
+  const byValue = ({ state }: RecordedObject): unknown => JSON.parse(JSON.stringify(state, normalizeForComparison))
+  if (!first || !jsonEqual(byValue(first), byValue(now))) return 'changed'
   return first.uid === now.uid && first.generation === now.generation ? 'same' : 'detour'
 }
 

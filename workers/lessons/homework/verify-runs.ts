@@ -14,6 +14,7 @@ import type { Surroundings } from '../../playground/playback/timekeeper.ts'
 import { Playground } from '../../playground/playground.ts'
 import { pollPage } from '../check-page.ts'
 import { advance, maxScriptWaitMs, virtualNow } from '../hidden-script.ts'
+import { baselineScript } from '../side-effects.ts'
 import { expectedSetUp, isEditorSave, isSameInput } from './expected-inputs.ts'
 
 type Platform = Omit<Surroundings, 'fail'>
@@ -123,8 +124,11 @@ class Verifier {
 
   /** False unless the range has the teacher's set-up, whole and in order, and the learner changed nothing before it had finished. */
   async #setUp(page: number, { from, to, readyAtMs }: SetUpRange): Promise<boolean> {
-    const expected = await expectedSetUp(this.#surroundings, this.#lesson, page)
     const { inputs } = this.#run.recording
+    // A set-up from before 0.5.0 stored no baseline.
+    const hasBaseline = inputs.slice(from, to).some((one) => one.type === 'script' && one.name === baselineScript.name)
+    const lesson = hasBaseline ? this.#lesson : { ...this.#lesson, allowedEffects: undefined }
+    const expected = await expectedSetUp(this.#surroundings, lesson, page)
     let earliestMs = inputs[from - 1]?.atMs ?? 0
     let script = { isRunning: false, untilMs: 0 }
     const isWaiting = async (): Promise<boolean> =>

@@ -9,7 +9,7 @@ import { readInput } from '../read-input.ts'
 import { createLink, disable, enable, enablementOf } from './enablement.ts'
 import { systemdOf } from './systemd.ts'
 import type { JobDone, Unit, UnitResult } from './unit.ts'
-import { adminUnitDirectory, loadUnitFile } from './unit-file.ts'
+import { adminUnitDirectory, loadUnitFile, runtimeUnitDirectory } from './unit-file.ts'
 import { printProperties, printStatus, printUnitFiles, printUnits, type Request } from './unit-reports.ts'
 
 type Verb = (request: Request) => unknown
@@ -86,14 +86,21 @@ async function runJob(request: Request, unit: Unit, job: 'start' | 'stop' | 'res
   )
 }
 
+function unitDirectoryOf({ options }: Request): string {
+  return options.has('runtime') ? runtimeUnitDirectory : adminUnitDirectory
+}
+
 /** A verb that changes symlinks, reloads the manager and, with `--now`, runs `job`. */
-function changeLinks(change: (request: Request, name: string) => string[], job?: 'start' | 'stop'): Verb {
+function changeLinks(
+  change: (request: Request, name: string, directory: string) => string[],
+  job?: 'start' | 'stop',
+): Verb {
   return forEachUnit(async (request, { name }) => {
     const { systemd, options, verb, warn } = request
     requireRoot(request, `${verb} unit`)
     if (!verb.endsWith('mask') && !systemd.has(name))
       return warn(`Failed to ${verb} unit: Unit file ${name} does not exist.`)
-    for (const message of change(request, name)) if (!options.has('q')) warn(message, 0)
+    for (const message of change(request, name, unitDirectoryOf(request))) if (!options.has('q')) warn(message, 0)
     systemd.reload()
     if (job && options.has('now')) await runJob(request, systemd.unit(name), job)
   })
@@ -117,7 +124,7 @@ const edit: UnitVerb = async (request, { name, file }) => {
   const { host, fs, options, systemd } = request
   requireRoot(request, `edit ${name}`)
   if (file.state === 'not-found' && !options.has('force')) throw new Failure(`No files found for ${name}.`)
-  const path = `${adminUnitDirectory}/${name}${options.has('full') ? '' : '.d/override.conf'}`
+  const path = `${unitDirectoryOf(request)}/${name}${options.has('full') ? '' : '.d/override.conf'}`
   fs.mkdir(dirname(path), { recursive: true })
   if (options.has('stdin')) {
     fs.writeFile(path, await readInput(host))
@@ -175,28 +182,29 @@ const verbs: Readonly<Record<string, Verb>> = {
     request.host.stdio.stdout(paths.map((path, at) => `# ${path}\n${texts[at]}`).join('\n'))
   }),
   edit: forEachUnit(edit),
-  enable: changeLinks(({ fs }, name) => {
+  enable: changeLinks(({ fs }, name, directory) => {
     const state = enablementOf(fs, name)
-    if (state === 'masked') throw new Failure(`Failed to enable unit: Unit ${adminUnitDirectory}/${name} is masked`)
+    const maskDirectory = state === 'masked' ? adminUnitDirectory : runtimeUnitDirectory
+    if (state.startsWith('masked')) throw new Failure(`Failed to enable unit: Unit ${maskDirectory}/${name} is masked`)
     return state === 'static'
       ? ['The unit files have no installation config (WantedBy=, RequiredBy= or Alias= in the [Install] section).']
-      : enable(fs, name)
+      : enable(fs, name, directory)
   }, 'start'),
-  disable: changeLinks(({ fs }, name) => disable(fs, name), 'stop'),
-  mask: changeLinks(({ fs }, name) => {
-    const path = `${adminUnitDirectory}/${name}`
+  disable: changeLinks(({ fs }, name, directory) => disable(fs, name, directory), 'stop'),
+  mask: changeLinks(({ fs }, name, directory) => {
+    const path = `${directory}/${name}`
     if (fs.tryRead(path)) throw new Failure(`Failed to mask unit: File '${path}' already exists`)
     return createLink(fs, '/dev/null', path)
   }, 'stop'),
-  unmask: changeLinks(({ fs }, name) => {
-    const path = `${adminUnitDirectory}/${name}`
+  unmask: changeLinks(({ fs }, name, directory) => {
+    const path = `${directory}/${name}`
     if (fs.tryRead(path) !== '') return []
     fs.unlink(path)
     return [`Removed '${path}'.`]
   }),
   'is-active': query((_, unit) => unit.activeState, ['active'], 3),
   'is-failed': query((_, unit) => unit.activeState, ['failed'], 1),
-  'is-enabled': query(({ fs }, unit) => enablementOf(fs, unit.name), ['enabled', 'static'], 1),
+  'is-enabled': query(({ fs }, unit) => enablementOf(fs, unit.name), ['enabled', 'enabled-runtime', 'static'], 1),
   'reset-failed': (request) => {
     requireRoot(request, 'reset failed state')
     for (const unit of request.operands.length > 0 ? unitsOf(request) : request.systemd.units.values())
@@ -220,7 +228,7 @@ const systemctl = command(
   {
     usage: `{ ${Object.keys(verbs).join(' | ')} } [UNIT]...`,
     flags:
-      'a|all t|type= state= failed p|property= P= value n|lines= s|signal= q|quiet now no-block no-legend plain l|full f|force stdin',
+      'a|all t|type= state= failed p|property= P= value n|lines= s|signal= q|quiet now runtime no-block no-legend plain l|full f|force stdin',
     harmless: 'no-pager system no-ask-password',
   },
   (invocation) => run(invocation, invocation.operands),

@@ -107,3 +107,13 @@ it('signals stop, continue and kill a service', async () => {
   expect(await run('ps -C job -o stat=', 'killall -CONT job', 'pgrep job')).toBe('T\n[1]')
   expect(await run('pkill -9 kubelet', 'systemctl status kubelet')).toContain('code=killed, status=9/KILL')
 })
+
+it('--runtime enables and masks a unit until the next reboot', async () => {
+  const { run, wait } = await machineWorld()
+  await run('systemctl disable kubelet', 'systemctl mask --runtime containerd')
+  expect(await run('systemctl enable --runtime kubelet')).toContain('/run/systemd/system/multi-user.target.wants/')
+  expect(await run('systemctl is-enabled kubelet containerd')).toBe('enabled-runtime\nmasked-runtime\n')
+  await run('reboot')
+  await wait(15)
+  expect(await run('systemctl is-enabled kubelet containerd')).toBe('disabled\nenabled\n')
+})

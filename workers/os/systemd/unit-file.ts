@@ -4,10 +4,12 @@ import type { FileSystem } from '../fs/file-system.ts'
 import { configFiles } from '../kernel/config-files.ts'
 
 export const adminUnitDirectory = '/etc/systemd/system'
+/** Emptied by a reboot. */
+export const runtimeUnitDirectory = '/run/systemd/system'
 /** In order of precedence. */
 export const unitDirectories: readonly string[] = [
   adminUnitDirectory,
-  '/run/systemd/system',
+  runtimeUnitDirectory,
   '/usr/local/lib/systemd/system',
   '/usr/lib/systemd/system',
 ]

@@ -2,7 +2,7 @@ kubectl top node worker-1
 check 'kubectl top works' 'kubectl top이 동작합니다' 2
 [ "$(answer memory.txt)" = archiver ]
 check 'The answer names the Deployment that uses the most memory' '답안에 메모리를 가장 많이 쓰는 디플로이먼트가 적혀 있습니다' 2
-[ "$(k get deployment "$BUSY" -o jsonpath='{.spec.template.spec.containers[0].resources.limits.cpu}')" = 200m ] && rolled_out "$BUSY" 1
+holds "deployment/$BUSY" '.spec.template.spec.containers[0].resources.limits.cpu == "200m"' && rolled_out "$BUSY" 1
 check 'The busiest batch Deployment runs with the CPU limit' 'CPU를 가장 많이 쓰는 배치 디플로이먼트가 상한을 적용해 실행됩니다' 2
 unchanged deployment/archiver
 check 'The Deployment archiver is unchanged' 'archiver 디플로이먼트가 그대로입니다' 0

@@ -1,4 +1,4 @@
-bound() { [ "$(k get pvc "data-broker-$1" -o jsonpath='{.status.phase} {.spec.storageClassName} {.status.capacity.storage} {.spec.accessModes[*]}')" = "Bound $CLASS $SIZE ReadWriteOnce" ]; }
+bound() { holds "pvc/data-broker-$1" "[.status.phase, .spec.storageClassName, .status.capacity.storage, .spec.accessModes[]] | join(\" \") == \"Bound $CLASS $SIZE ReadWriteOnce\""; }
 mounted() { k get pod "broker-$1" -o json | jq -e --arg claim "data-broker-$1" '(.spec.volumes[] | select(.persistentVolumeClaim.claimName == $claim) | .name) as $volume | any(.spec.containers[0].volumeMounts[]; .name == $volume and (.mountPath | rtrimstr("/")) == "/data") and .status.containerStatuses[0].ready'; }
 
 holds "storageclass/$CLASS" '.provisioner == "rancher.io/local-path" and .volumeBindingMode == "WaitForFirstConsumer"'

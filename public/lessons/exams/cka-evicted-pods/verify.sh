@@ -2,7 +2,7 @@ answer condition.txt | grep -ix DiskPressure
 check 'The answer names the condition' '답안에 해당 컨디션이 적혀 있습니다' 1
 ssh worker-1 "! systemctl is-active $UNIT"
 check 'The service is stopped' '서비스가 중지되었습니다' 1
-ssh worker-1 "! systemctl is-enabled $UNIT"
+ssh worker-1 "! systemctl is-enabled $UNIT | grep -qx enabled"
 check 'It does not start at boot' '부팅할 때 시작되지 않습니다' 1
 [ "$(kubectl get node worker-1 -o jsonpath='{.status.conditions[?(@.type=="DiskPressure")].status}')" = False ]
 check 'The condition is cleared' '컨디션이 해소되었습니다' 2

@@ -1,8 +1,8 @@
 [ "$(kubectl get storageclass network-disk -o jsonpath='{.allowVolumeExpansion}')" = true ]
 check 'The class allows expansion' '클래스가 확장을 허용합니다' 1
-[ "$(k get pvc data-metrics-0 data-metrics-1 -o jsonpath='{.items[*].status.capacity.storage}')" = "$SIZE $SIZE" ]
+holds pvc/data-metrics-0 ".status.capacity.storage == \"$SIZE\"" && holds pvc/data-metrics-1 ".status.capacity.storage == \"$SIZE\""
 check "Both claims have a capacity of $SIZE" "두 클레임의 용량이 $SIZE입니다" 3
-[ "$(k get statefulset metrics -o jsonpath='{.spec.volumeClaimTemplates[0].spec.resources.requests.storage} {.status.readyReplicas}')" = "$SIZE 2" ]
+holds statefulset/metrics ".spec.volumeClaimTemplates[0].spec.resources.requests.storage == \"$SIZE\" and .status.readyReplicas == 2"
 check 'The StatefulSet gives new replicas that size' '스테이트풀셋이 새 레플리카에 그 크기를 줍니다' 3
 k exec metrics-0 -- ls /data/samples && k exec metrics-1 -- ls /data/samples
 check 'The pods have their data' '파드의 데이터가 보존되어 있습니다' 0

@@ -1,4 +1,4 @@
-ssh worker-1 systemctl is-enabled containerd
+ssh worker-1 systemctl is-enabled containerd | grep -qx enabled
 check 'containerd starts at boot' 'containerd가 부팅할 때 시작됩니다' 1
 ssh worker-1 crictl --runtime-endpoint unix:///run/containerd/containerd.sock info | grep -i '"SystemdCgroup": true'
 check 'containerd runs with the systemd cgroup driver' 'containerd가 systemd cgroup 드라이버로 실행됩니다' 2

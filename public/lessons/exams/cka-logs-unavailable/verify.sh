@@ -5,7 +5,7 @@ check 'kubectl logs and exec work' 'kubectl logs와 exec가 동작합니다' 4
 check 'The repair survives a reboot' '재부팅 후에도 유지됩니다' 2
 [ "$(answer receipt.txt)" = "$(cat /var/tmp/.receipt)" ]
 check 'The file has the log line' '파일에 해당 로그 줄이 있습니다' 1
-grep -e '--dport 23 -j DROP' <<<"$saved" && ssh worker-1 "systemctl is-enabled $UNIT && iptables -C INPUT -p tcp --dport 23 -j DROP"
+grep -e '--dport 23 -j DROP' <<<"$saved" && ssh worker-1 "systemctl is-enabled $UNIT | grep -qx enabled && iptables -C INPUT -p tcp --dport 23 -j DROP"
 check 'Port 23 stays blocked' '23 포트가 계속 차단됩니다' 0
 unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0

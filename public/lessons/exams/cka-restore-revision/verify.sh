@@ -2,7 +2,7 @@ orders() { k get deployment orders -o jsonpath="$1"; }
 
 [ "$(xargs < /opt/answers/revision.txt)" = 2 ]
 check 'The file names the last good revision' '파일에 마지막 정상 리비전이 적혀 있습니다' 1
-rolled_out orders 3 && [ "$(orders '{.spec.template.spec.containers[0].image} {.spec.template.spec.containers[0].env[*].value}')" = "example/shop:1 $REGION" ] && [ "$(orders '{.spec.paused}')" != true ]
+rolled_out orders 3 && holds deployment/orders '.spec.template.spec.containers[0].image == "example/shop:1"' && [ "$(orders '{.spec.template.spec.containers[0].env[*].value}')" = "$REGION" ] && [ "$(orders '{.spec.paused}')" != true ]
 check 'That template is fully rolled out' '그 템플릿의 롤아웃이 완료되었습니다' 4
 [[ $(orders '{.spec.strategy.rollingUpdate.maxUnavailable}/{.spec.strategy.rollingUpdate.maxSurge}/{.spec.minReadySeconds}') =~ ^0%?/(1|25%)/5$ ]]
 check 'Future rollouts are configured as required' '이후 롤아웃이 요구대로 설정되었습니다' 2

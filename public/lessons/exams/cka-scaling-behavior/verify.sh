@@ -10,7 +10,7 @@ hpa ".spec.behavior.scaleDown.stabilizationWindowSeconds == $WINDOW"
 check 'Scaling down has the stabilization window' '축소에 안정화 윈도우가 적용됩니다' 1
 hpa '.spec.behavior.scaleDown | .selectPolicy != "Disabled" and [.policies[]? | [.type, .value, .periodSeconds]] == [["Pods", 1, 60]]'
 check 'It removes at most one pod in 60 seconds' '60초에 파드를 최대 1개만 줄입니다' 1
-hpa 'any(.status.conditions[]?; .type == "ScalingActive" and .status == "True")' && [ "$(k get deployment quotes -o jsonpath='{.spec.template.spec.containers[?(@.name=="proxy")].resources.requests.cpu}')" = 50m ]
+hpa 'any(.status.conditions[]?; .type == "ScalingActive" and .status == "True")' && holds deployment/quotes 'any(.spec.template.spec.containers[]; .name == "proxy" and .resources.requests.cpu == "50m")'
 check 'The autoscaler computes the utilization' '오토스케일러가 사용률을 계산합니다' 3
 [ "$(field deployment/quotes '.spec.template.spec.containers[?(@.name=="app")].resources.requests.cpu')" = 150m ]
 check 'The existing request is kept' '기존 요청량이 그대로입니다' 0

@@ -4,9 +4,9 @@ has 'name: prod-feed' && has "namespace: $NS" && k get deployment/prod-feed serv
 check 'The objects exist with their prefix' '접두사가 붙은 오브젝트가 있습니다' 1
 has "replicas: $COUNT" && rolled_out prod-feed "$COUNT"
 check 'The overlay sets the replicas' '오버레이가 레플리카 수를 지정합니다' 1
-has 'image: example/shop:2' && holds deployment/prod-feed '.spec.template.spec.containers[0].image == "example/shop:2"'
+has 'image: (docker.io/)?example/shop:2' && holds deployment/prod-feed '.spec.template.spec.containers[0].image == "example/shop:2"'
 check 'The overlay sets the image' '오버레이가 이미지를 지정합니다' 1
-has 'memory: 128Mi' && holds deployment/prod-feed '.spec.template.spec.containers[0].resources.limits.memory == "128Mi"'
+has 'memory: "?(128Mi|0.125Gi|131072Ki|134217728)"?' && holds deployment/prod-feed '.spec.template.spec.containers[0].resources.limits.memory == "128Mi"'
 check 'The overlay sets the limit' '오버레이가 제한을 지정합니다' 1
 has 'LOG_LEVEL: warn' && [ "$(inside prod-feed printenv LOG_LEVEL)" = warn ]
 check 'The setting is overridden' '설정이 변경되었습니다' 1

@@ -1,4 +1,4 @@
-[ "$(field deployment/render '.spec.template.spec.containers[0].resources.requests.cpu') $(field deployment/render '.spec.template.spec.containers[0].resources.requests.memory')" = "150m ${MEMORY}Mi" ] || holds pods '[.items[] | select(.metadata.labels.app == "render") | .spec.containers[0].resources.requests | .cpu + " " + .memory] | unique == ["150m '"$MEMORY"'Mi"]'
+holds deployment/render ".spec.template.spec.containers[0].resources.requests | .cpu == \"150m\" and .memory == \"${MEMORY}Mi\"" || holds pods '[.items[] | select(.metadata.labels.app == "render") | .spec.containers[0].resources.requests | .cpu + " " + .memory] | unique == ["150m '"$MEMORY"'Mi"]'
 check 'Each app container requests its share' '각 app 컨테이너가 자기 몫을 요청합니다' 2
 rolled_out render && [ "$(field deployment/render .spec.replicas)" = 3 ]
 check 'Three pods are ready' '파드 세 개가 준비되었습니다' 3

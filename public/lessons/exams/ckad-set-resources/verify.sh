@@ -1,6 +1,6 @@
 resources='.spec.template.spec.containers[0].resources'
 
-[ "$(field deployment/resizer "$resources.requests.cpu")" = "$CPU" ]
+holds deployment/resizer "$resources.requests.cpu == \"$CPU\""
 check "The CPU request is $CPU" "CPU 요청량이 ${CPU}입니다" 1
 holds deployment/resizer "$resources.requests.memory == \"128Mi\""
 check 'The memory request is 128Mi' '메모리 요청량이 128Mi입니다' 1

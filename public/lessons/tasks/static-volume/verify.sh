@@ -1,4 +1,4 @@
-[ "$(kubectl get pv "$NAME" -o jsonpath='{.spec.capacity.storage} {.spec.hostPath.path} {.spec.storageClassName}')" = "$SIZE /srv/$NAME manual" ]
+holds "pv/$NAME" ".spec | [.capacity.storage, .hostPath.path, .storageClassName] == [\"$SIZE\", \"/srv/$NAME\", \"manual\"]"
 check 'The volume is as described' '볼륨이 조건에 맞습니다'
 [ "$(kubectl get pvc "$NAME" -o jsonpath='{.spec.volumeName}')" = "$NAME" ]
 check 'The claim is bound to it' '클레임이 그 볼륨에 바인딩되었습니다'

@@ -139,7 +139,7 @@ function serviceFinding({ host }: NodeRun, label: string): Finding {
   const state = enablementOf(host.fs, `${name}.service`)
   const problem =
     state === 'not-found' ? 'does not exist' : `is not enabled, please run 'systemctl enable ${name}.service'`
-  return [`Service-${label}`, state !== 'enabled' && `${name} service ${problem}`, 'WARNING']
+  return [`Service-${label}`, !state.startsWith('enabled') && `${name} service ${problem}`, 'WARNING']
 }
 
 function swapFinding({ host, minor }: NodeRun): Finding {
