@@ -338,7 +338,7 @@ writeFileSync(
 
 /**
  * Every API type by \`group.version.Name\`, each field in a short notation: a type, then marks after bars. Types that only
- * lazy kinds have been loaded (lazy-kind.ts); complete-openapi.ts has them all.
+ * lazy kinds use are added when they load (lazy-kind.ts); complete-openapi.ts has them all.
  * Types: s string, i int32, l int64, d double, b boolean, q quantity, x int-or-string, t time, T micro time, y bytes
  * (base64), o free-form object, j anything, or the name of another type; \`[\` before it makes a list, \`{\` a map.
  * Marks: R required, e=A,B enum, m=key merged by strategic merge patch (no key: a set of scalars), r retainKeys,
@@ -375,7 +375,7 @@ ${[...lazy.keys()]
   .join('\n')}
 import { openapi } from './openapi.ts'
 
-/** Every API type, those of lazy kinds too: for kubectl, which knows them without asking. */
+/** Every API type, including those of lazy kinds, for kubectl's built-in schema. */
 export const completeOpenapi: typeof openapi = {
   ...openapi,
 ${[...lazy.keys()].map((folder) => `  ...${camel(folder)}Types,`).join('\n')}

@@ -16,7 +16,7 @@ export const ageColumn: Column<KubeObject> = {
   cell: (object, nowMs) => humanAge(object.metadata.creationTimestamp, nowMs),
 }
 
-/** Of kinds that have no table of their own. Like rest.NewDefaultTableConvertor. */
+/** For kinds that define no columns. Like rest.NewDefaultTableConvertor. */
 export const createdAtColumn: Column<KubeObject> = {
   name: 'Created At',
   type: 'date',

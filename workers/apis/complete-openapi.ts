@@ -47,7 +47,7 @@ import { storageCsiStorageCapacityTypes } from './storage/csi-storage-capacity/t
 import { storageVolumeAttachmentTypes } from './storage/volume-attachment/types-table.ts'
 import { storageVolumeAttributesClassTypes } from './storage/volume-attributes-class/types-table.ts'
 
-/** Every API type, those of lazy kinds too: for kubectl, which knows them without asking. */
+/** Every API type, including those of lazy kinds, for kubectl's built-in schema. */
 export const completeOpenapi: typeof openapi = {
   ...openapi,
   ...corePodTemplateTypes,

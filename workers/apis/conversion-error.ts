@@ -1,5 +1,5 @@
-// What is wrong with a value, in the words of the converter that a strategic merge patch ends in: it fills Go's structs from
-// maps and lists, without JSON. Like apimachinery/pkg/runtime/converter.go.
+// The errors of the unstructured converter, which turns the result of a strategic merge patch into Go structs without JSON. Like
+// apimachinery/pkg/runtime/converter.go.
 
 export type Shape = 'list' | 'map' | 'struct' | 'scalar'
 
@@ -10,7 +10,7 @@ export function conversionError(value: unknown, shape: Shape, goType: string): s
   if (shape === 'map') return `cannot restore map from ${kind}`
   if (shape === 'struct') return `cannot restore struct from: ${kind}`
   const plain = goType.includes('.') ? 'string' : goType
-  // To Go an integer can become a string, which is then refused in other words.
+  // Go considers an integer convertible to a string, so that case has a different message.
   const couldBecome = plain === 'string' ? kind === 'int64' : plain !== 'bool' && typeof value === 'number'
   return couldBecome ? `cannot convert ${kind} to ${goType}` : `unrecognized type: ${plain}`
 }

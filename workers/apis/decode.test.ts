@@ -169,7 +169,7 @@ test('any JSON is decoded or refused', () => {
     fc.property(fc.constantFrom(...types), value, (type, object) => {
       const decoded = decode(type, object)
       if ('error' in decoded) return decoded.error.length > 0
-      // What came out is clean: decoding it again changes nothing.
+      // Decoding is idempotent.
       const again = decode(type, decoded.value)
       return !('error' in again) && again.unknownFields.length === 0 && again.value === decoded.value
     }),

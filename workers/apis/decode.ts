@@ -1,6 +1,6 @@
-// Turns what a client sent into an object of the API's types, or says what is wrong in the words of Go's JSON decoder.
-// Unknown fields are dropped and told; nulls and empty values vanish where Go leaves them out. What needs no change is
-// shared with the input: a pod made from a template that was decoded before costs next to nothing.
+// Decodes a request body into an API type, with the error messages of Go's JSON decoder. Unknown fields are dropped and reported.
+// Nulls and empty values are omitted where Go omits them. Unchanged values are shared with the input, so a pod from a previously
+// decoded template is cheap to decode.
 import { ListCache } from '../apimachinery/list-diff.ts'
 import { canonicalQuantity } from '../apimachinery/quantity.ts'
 import type { FieldSchema } from '../apimachinery/schema.ts'
@@ -21,7 +21,7 @@ export type Decoded =
   /** As in `json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32`. */
   | {
       readonly error: string
-      /** The same as the converter says it that knows no JSON, where its words are others. */
+      /** The unstructured converter's message for the same error, if it differs. */
       readonly conversion?: string | undefined
     }
 
@@ -40,7 +40,7 @@ export function decode(type: string, value: unknown, known?: object): Decoded {
   }
 }
 
-/** What the strict decoder says of what it found. Like runtime.NewStrictDecodingError. */
+/** Formats the errors of strict decoding. Like runtime.NewStrictDecodingError. */
 export function strictDecodingError(findings: readonly string[]): string {
   return `strict decoding error: ${findings.join(', ')}`
 }
@@ -57,7 +57,7 @@ class DecodeError extends Error {
   }
 }
 
-/** Types whose values often come again by reference: what came out for them last time is remembered. */
+/** Values of these types are often shared by reference, so their results are cached. */
 const remembered = new Set([
   'core.v1.PodSpec',
   'core.v1.PodTemplateSpec',
@@ -70,7 +70,7 @@ const remembered = new Set([
   'batch.v1.JobSpec',
   'meta.v1.LabelSelector',
 ])
-/** Elements of longer lists are not remembered: no pod has so many containers, and a table of a million is slow to fill. */
+/** Elements of longer lists are not cached: no pod has that many containers, and a very large cache is slow to fill. */
 const maxRememberedElements = 1000
 const maxUnknownFields = 100
 const maxFreeFormDepth = 200
@@ -79,7 +79,7 @@ const maxFreeFormValues = 1_000_000
 type Struct = {
   readonly name: string
   readonly fields: ReadonlyMap<string, FieldSchema>
-  /** What must be there even when it is empty. */
+  /** The fields that are written even when empty. */
   readonly fills: readonly (readonly [name: string, value: unknown])[]
   readonly seen: WeakMap<object, object> | undefined
   /** Long lists of this type that needed no change. */
@@ -87,7 +87,7 @@ type Struct = {
 }
 type Plain = Record<string, unknown>
 
-// Where the decoder is: it runs to its end at once, so one place will do.
+// The decoder's current position. Decoding is synchronous, so module-level state is safe.
 const path: (string | number)[] = []
 const owners: string[] = []
 let depth = 0
@@ -113,10 +113,10 @@ function structType(name: string): Struct {
   return type
 }
 
-/** Lists that may be empty although they are required: of limits, of drivers on a node, and of what a Job's failures mean. */
+/** Required lists that may be empty: a LimitRange's limits, a CSINode's drivers and a Job policy's rules. */
 const maybeEmpty: ReadonlySet<string> = new Set(['limits', 'drivers', 'rules'])
 
-/** What Go writes for a field that nobody has set. What has to be set anyway stays away instead of being null. */
+/** The value that Go encodes for an unset field. A required field stays absent instead of becoming null. */
 function emptyValue(field: FieldSchema): unknown {
   if (!field.isAlwaysWritten) return undefined
   if (field.isPointer || field.container !== 'one')
@@ -290,7 +290,7 @@ function decodeQuantity(value: unknown): string {
   const canonical = canonicalQuantity(text)
   if (canonical !== undefined) return canonical
   const regex = '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'
-  // Upstream quotes this expression, but takes no number with two points.
+  // Upstream quotes this pattern, but also rejects a number with two decimal points.
   if (!/^[+-]?(?:\d+\.?\d*|\.\d+)[eEinumkKMGTP]*[-+]?\d*$/.test(text))
     throw new DecodeError(`quantities must match the regular expression '${regex}'`)
   throw new DecodeError("unable to parse quantity's suffix")
@@ -316,7 +316,7 @@ function decodeBytes(value: unknown): string {
   return value
 }
 
-/** Anything JSON can say, within bounds. */
+/** Accepts any JSON value, up to a limit on depth and size. */
 function decodeFreeForm(value: unknown, level: number): unknown {
   if (--freeFormBudget < 0 || level > maxFreeFormDepth) throw new DecodeError('json: exceeded max depth')
   if (typeof value === 'object' && value !== null) {
@@ -325,9 +325,9 @@ function decodeFreeForm(value: unknown, level: number): unknown {
   return value
 }
 
-// ---- Go's words
+// ---- Go's error messages
 
-/** `own`: the type reads itself, and does not know where it is. */
+/** `own` marks a type with a custom unmarshaler, whose error has no field path. */
 function mismatch(value: unknown, shape: Shape | 'own', goType: string): DecodeError {
   const what = goValue(value, goType)
   const alone = `json: cannot unmarshal ${what} into Go value of type ${goType}`

@@ -1,5 +1,5 @@
-// A kind has one entry point: its `kind.ts`, which says all that the API server needs to know of it, in the order of use:
-// names, schema, defaults, strategy (prepare, validate), table.
+// A kind's entry point is its `kind.ts`. It defines everything that the API server needs, in order of use: names, schema,
+// defaults, strategy (prepare, validate) and table.
 import type { FieldError } from '../apimachinery/field-error.ts'
 import type { DeleteOptions, ObjectMeta } from '../apimachinery/meta-types.ts'
 import type { KubeObject } from '../apimachinery/object.ts'
@@ -9,7 +9,7 @@ import type { Decoded } from './decode.ts'
 
 /** A column of `kubectl get`. Priority 0 is always shown, 1 only by `-o wide`. */
 export type Column<T> = {
-  /** Empty: rows have its cell, but clients are not told of the column. */
+  /** If empty, rows have the cell but the column definition is omitted. */
   readonly name: string
   readonly type: 'string' | 'integer' | 'number' | 'boolean' | 'date'
   /** `name` for the name column. */
@@ -26,7 +26,7 @@ type TableRowCondition = {
   readonly message: string
 }
 
-/** Who sends a request. */
+/** The authenticated user of a request. */
 type Requester = {
   readonly name: string
   readonly uid?: string
@@ -38,28 +38,28 @@ type Requester = {
 export type Strategy<T> = {
   /** Drops what a client may not set at creation (status), sets what only the server sets. */
   prepareForCreate?(object: T): T
-  /** Notes in a new object who asked for it. */
+  /** Records the requesting user in a new object. */
   withRequester?(object: T, requester: Requester): T
   /** Saves memory: returns an equal update whose parts are shared with other objects. */
   intern?(object: T, old: T): T
   /**
-   * Keeps what this endpoint may not change (status, or all but status) and raises the generation. `now` gives the
-   * time, as objects hold it.
+   * Preserves the fields that this endpoint may not change (the status, or all but the status) and increments the generation.
+   * `now` returns an API timestamp.
    */
   prepareForUpdate?(object: T, old: T, now: () => string): T
   validate(object: T): FieldError[]
   validateUpdate(object: T, old: T): FieldError[]
   /** Lines of the Warning header. */
   warnings?(object: T, old: T | undefined): string[]
-  /** The same, for who has objects deleted in this way. */
+  /** Warnings for a deletion with these options. */
   deletionWarnings?(options: DeleteOptions): string[]
   /** A PUT to a name that does not exist creates it. Like AllowCreateOnUpdate. */
   readonly allowCreateOnUpdate?: boolean
   /** A PUT without resourceVersion overwrites. Like AllowUnconditionalUpdate. */
   readonly allowUnconditionalUpdate?: boolean
-  /** The grace period of a deletion in seconds; absent: objects of this kind go at once. Like CheckGracefulDelete. */
+  /** The grace period of a deletion in seconds. If absent, objects are deleted immediately. Like CheckGracefulDelete. */
   gracePeriodSeconds?(object: T, asked: number | undefined): number
-  /** A deletion that says nothing of dependents leaves them alone. Like DefaultGarbageCollectionPolicy. */
+  /** A deletion without a propagation policy orphans the dependents. Like DefaultGarbageCollectionPolicy. */
   readonly orphansDependents?: boolean
 }
 
@@ -68,7 +68,7 @@ type Subresource<T> = {
   readonly strategy: Strategy<T>
 }
 
-/** What can be told of a kind without knowing what its objects are. */
+/** The facts about a kind that are available without its implementation. */
 export type KindNames = {
   readonly group: string
   readonly version: string
@@ -80,33 +80,33 @@ export type KindNames = {
   readonly categories: readonly string[]
   readonly namespaced: boolean
   readonly verbs: readonly string[]
-  /** Which of the writable parts have endpoints of their own. */
+  /** The writable subresources. */
   readonly subresources: readonly ('approval' | 'scale' | 'status')[]
-  /** Where etcd keeps it, without namespace and name: `/registry/minions`. */
+  /** The etcd key prefix, such as `/registry/minions`. */
   readonly storagePrefix: string
   /** Name of its type in `openapi`: `apps.v1.Deployment`. */
   readonly schema: string
-  /** Objects of this kind go away by themselves after this many seconds (events: 3600). */
+  /** Objects expire after this many seconds (3600 for events). */
   readonly ttlSeconds?: number
-  /** Nothing of it is stored: who creates one is answered and that is all. */
+  /** Objects are not stored: a create request only returns a response. */
   readonly isVirtual?: boolean
-  /** The kind that objects of this one lie in etcd as: both are the same objects, in another version or group. */
+  /** The kind as which etcd stores these objects. Both kinds serve the same objects, in different versions or groups. */
   readonly storedAs?: Kind
 }
 
-/** Between a version that is served and the one that lies in etcd. */
+/** Converts between a served version and the storage version. */
 export type Conversion = {
-  /** The object in this version. All versions lie in etcd as one, the storage version. */
+  /** Converts a stored object to this version. */
   fromStorage(object: KubeObject): KubeObject
   toStorage(object: KubeObject): KubeObject
 }
 
-/** What it takes to write objects of a kind, and to show them in tables. */
+/** The code for writing objects of a kind and printing them in tables. */
 export type KindImplementation<T> = {
   /** Fills in defaults. Returns the object itself when there is nothing to fill in. `stored` has them already. */
   defaults(object: T, stored?: T): T
   readonly strategy: Strategy<T>
-  /** Writable parts with endpoints of their own. */
+  /** The writable subresources. */
   readonly status?: Subresource<T> | undefined
   readonly approval?: Subresource<T> | undefined
   readonly scale?: Scale<T> | undefined
@@ -115,7 +115,7 @@ export type KindImplementation<T> = {
   readonly rowOrder?: ((a: T, b: T) => number) | undefined
   /** Values for field selectors beside metadata.name and metadata.namespace: `spec.nodeName`. */
   readonly selectableFields?: ((object: T) => Readonly<Record<string, string>>) | undefined
-  /** Of a kind that is stored as another one. */
+  /** Set for a kind that is stored as another kind. */
   readonly conversion?: Conversion | undefined
 }
 
@@ -123,39 +123,39 @@ export type Kind<T extends KubeObject = KubeObject> = KindNames &
   KindImplementation<T> & {
     /** The field that watches are indexed by, so that a kubelet's watch does not see every pod. Not for lazy kinds. */
     readonly watchIndex?: string
-    /** What is told of an object's row in a table beside its cells. */
+    /** The conditions of an object's table row. */
     readonly rowConditions?: (object: T) => readonly TableRowCondition[] | undefined
-    /** Metadata as the server holds it, where it has a field for what the API has an annotation for. */
+    /** Converts metadata to the internal form, for kinds in which an annotation represents an internal field. */
     readonly innerMetadata?: (metadata: ObjectMeta) => ObjectMeta
     /** Only kinds that a CustomResourceDefinition defines have it. */
     readonly custom?: CustomType
-    /** Brings in the rules of what may change, which have to be there before an update; absent: they are. */
+    /** Loads the update validation. If present, it must be awaited before an update. */
     readonly openForUpdate?: () => Promise<unknown>
     /** Only lazy kinds have it: loads the implementation, which cannot be used before; see lazy-kind.ts. */
     readonly open?: () => Promise<KindImplementation<KubeObject>>
-    /** Of a lazy kind: whether its implementation is loaded. */
+    /** Whether a lazy kind's implementation has loaded. */
     readonly isOpen?: boolean
   }
 
-/** What is special about a kind whose objects are no types of the table: they are described by an OpenAPI schema. */
+/** The additional properties of a custom kind, whose objects follow an OpenAPI schema instead of the built-in type table. */
 export type CustomType = Conversion & {
   readonly listKind: string
   readonly schema: JSONSchemaProps
   readonly mergeType: MergeType
-  /** When the definition came into force; 0 if it has not. */
+  /** When the CRD was established, or 0. */
   readonly establishedAtMs: number
-  /** Whether the definition is on its way out: then nothing is created any more. */
+  /** Whether the CRD is being deleted, which blocks the creation of objects. */
   readonly isTerminating: boolean
-  /** What is told to all who use this version; '' if nothing is. */
+  /** The deprecation warning for this version, or ''. */
   readonly deprecation: string
-  /** Who brings objects from one version into another, before `fromStorage` and `toStorage` fit them to its schema. */
+  /** The conversion webhook. It runs before `fromStorage` and `toStorage` apply the schema. */
   readonly webhook: WebhookConversion | undefined
   decode(value: Readonly<Record<string, unknown>>): Decoded
 }
 
 /** How `scale` reads and writes a kind. */
 export type Scale<T> = {
-  /** Where the wanted number is; without, in `spec.replicas`. */
+  /** The path of the desired replica count. The default is `spec.replicas`. */
   readonly path?: readonly string[]
   replicas(object: T): number
   statusReplicas(object: T): number
@@ -170,7 +170,7 @@ export function defineKind<T extends KubeObject>(kind: GivenNames & Omit<Kind<T>
   return { ...(kind as unknown as Kind), ...withUsualNames(kind), subresources }
 }
 
-/** How objects of the kind become what lies in etcd; undefined: they lie there as they are. The kind must be open. */
+/** The conversion to and from the storage version, or undefined if none is needed. The kind must be loaded. */
 export function conversionOf(kind: Kind): Conversion | undefined {
   return kind.custom ?? (kind.storedAs && kind.conversion)
 }
@@ -180,7 +180,7 @@ export function apiVersionOf(kind: { readonly group: string; readonly version: s
   return kind.group === '' ? kind.version : `${kind.group}/${kind.version}`
 }
 
-/** What nearly all kinds have in common may be left out. */
+/** Names that have a common default are optional. */
 export type GivenNames = Pick<KindNames, 'group' | 'kind' | 'plural' | 'namespaced'> & Partial<KindNames>
 
 const usualVerbs = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch']

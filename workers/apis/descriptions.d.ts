@@ -2,6 +2,6 @@
 
 export declare const descriptions: {
   readonly texts: readonly string[]
-  /** By type (`core.v1.Pod`) and field: where its text is; under '' that of the type itself. */
+  /** Indexes into `texts`, by type (`core.v1.Pod`) and field. The field '' is the type's own description. */
   readonly types: Readonly<Record<string, Readonly<Record<string, number>>>>
 }

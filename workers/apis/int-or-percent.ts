@@ -25,7 +25,7 @@ export function validateAtMost100Percent(value: number | string | undefined, pat
   return isMore ? [invalid(path, value, 'must not be greater than 100%')] : []
 }
 
-/** 0 or 0%; what is no number counts as 0. */
+/** Whether the value is 0 or 0%. An invalid number counts as 0. */
 export function isZero(value: number | string | undefined): boolean {
   return typeof value !== 'string' ? !value : !/^[+-]?0*[1-9]\d*%?$/.test(value)
 }

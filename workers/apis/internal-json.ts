@@ -1,5 +1,5 @@
-// Objects as the API server of Kubernetes holds them inside: some error messages print that form, with Go's field names and
-// every field that is not set. Like pkg/apis/*/types.go.
+// The API server's internal form of objects. Some error messages print it, with Go's field names and all unset fields. Like
+// pkg/apis/*/types.go.
 import type { FieldSchema } from '../apimachinery/schema.ts'
 import { typeSchema } from '../apimachinery/schema.ts'
 import { openapi } from './openapi.ts'
@@ -7,7 +7,7 @@ import { zeroScalar } from './zero-value.ts'
 
 type Plain = Readonly<Record<string, unknown>>
 
-/** Any struct of the API as Go holds it inside; `order` names its fields where they are not the API's. */
+/** Converts an API struct to its internal form. `order` lists the internal fields if they differ from the API's. */
 export function internalObject(type: string, object: object, order?: readonly string[]): Plain {
   const value = object as Plain
   const schema = typeSchema(openapi, type)
@@ -23,7 +23,7 @@ export function internalObject(type: string, object: object, order?: readonly st
 
 function internalValue(field: FieldSchema, value: unknown): unknown {
   if (value === undefined || value === null) return emptyValue(field)
-  // Types of meta/v1 have no other form inside.
+  // meta/v1 types have no separate internal form.
   if (!field.isStruct || field.type.startsWith('meta.')) return sorted(value)
   if (field.container === 'list') return (value as readonly Plain[]).map((one) => internalObject(field.type, one))
   return internalObject(field.type, value as Plain)
@@ -36,10 +36,10 @@ function emptyValue(field: FieldSchema): unknown {
   return zero === undefined ? (otherZeros[field.type] ?? '') : zero
 }
 
-/** A quantity, and what is a number or a text: the API leaves them out, Go's own forms do not. */
+/** The zero values of Quantity and IntOrString, which the API omits and the internal form prints. */
 const otherZeros: Readonly<Record<string, unknown>> = { q: '0', x: 0 }
 
-/** Go writes maps by key. */
+/** Go encodes maps with sorted keys. */
 export function sorted(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))

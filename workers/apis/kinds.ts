@@ -1,9 +1,7 @@
-// Every kind that the API server serves. Adding a kind is one folder and one line here, and its type among the roots of
-// scripts/gen-api-types.mjs.
-//
-// A kind that the cluster writes while it boots has one file: `kind.ts` calls defineKind. Every other kind is
-// lazy, so that the cluster loads quickly: `names.ts` calls lazyKind with what discovery tells, and `kind.ts` exports the
-// `implementation` that is fetched when the first one is written or shown. apis/batch/job/ is the example to follow.
+// Every kind that the API server serves. A new kind needs a directory, a line here, and its type among the roots in
+// scripts/gen-api-types.mjs. A kind that is written during boot calls defineKind in `kind.ts`. All others are lazy, to keep the
+// first load small: `names.ts` calls lazyKind with the discovery information, and `kind.ts` exports the `implementation`, which
+// loads on first use. See apis/batch/job for an example.
 
 import { parseApiVersion } from '../apimachinery/object.ts'
 import { mutatingAdmissionPolicyKind } from './admissionregistration/mutating-admission-policy/names.ts'

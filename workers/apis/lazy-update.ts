@@ -2,7 +2,7 @@ import type { FieldError } from '../apimachinery/field-error.ts'
 
 type UpdateRule<T> = (object: T, old: T) => FieldError[]
 
-/** What may change of a kind, for its `openForUpdate` and `validateUpdate`: fetched for the first change. */
+/** Update validation that loads with the first update, for a kind's `openForUpdate` and `validateUpdate`. */
 export function lazyUpdate<T>(load: () => Promise<UpdateRule<T>>): {
   readonly open: () => Promise<unknown>
   readonly validate: UpdateRule<T>

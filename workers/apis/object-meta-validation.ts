@@ -12,7 +12,7 @@ export const fieldIsImmutable = 'field is immutable'
 export const mustNotBeNegative = 'must be greater than or equal to 0'
 const maxAnnotationBytes = 256 * 1024
 
-/** Of an object about to be created; its name was generated before, if that was asked for. Like core/validation. */
+/** Validates metadata on creation, after generateName has been applied. Like core/validation. */
 export function validateObjectMeta(
   metadata: ObjectMeta,
   namespaced: boolean,
@@ -26,7 +26,7 @@ export function validateObjectMetaUpdate(metadata: ObjectMeta, old: ObjectMeta, 
   return [...validateAnyObjectMetaUpdate(metadata, old, path), ...validateOwnFinalizers(metadata, path)]
 }
 
-/** Updates of some kinds are looked at as a whole, too: what is wrong with their metadata is told once more. */
+/** Some kinds also validate the whole object on update, so their metadata errors are reported twice. */
 export function validateWholeMetaUpdate(
   metadata: ObjectMeta,
   old: ObjectMeta,
@@ -39,7 +39,7 @@ export function validateWholeMetaUpdate(
 
 export const standardFinalizers: readonly string[] = ['kubernetes', 'orphan', 'foregroundDeletion']
 
-/** Who holds back an object of Kubernetes itself says from which domain. Like validateKubeFinalizerName. */
+/** A finalizer on a built-in object must be a standard name or have a domain prefix. Like validateKubeFinalizerName. */
 function validateOwnFinalizers({ finalizers }: ObjectMeta, path: string): FieldError[] {
   const errors: FieldError[] = []
   finalizers?.forEach((name, i) => {
@@ -50,7 +50,7 @@ function validateOwnFinalizers({ finalizers }: ObjectMeta, path: string): FieldE
   return errors
 }
 
-/** The same of an object of any kind, custom ones too. */
+/** Validates the metadata of any kind, including custom resources. */
 export function validateAnyObjectMeta(
   metadata: ObjectMeta,
   namespaced: boolean,
@@ -112,7 +112,7 @@ export function validateAnyObjectMetaUpdate(metadata: ObjectMeta, old: ObjectMet
   return errors
 }
 
-/** `type`: of a struct that is shown as the server holds it inside. */
+/** With `type`, the error prints the struct in its internal form. */
 export function validateImmutable(value: unknown, old: unknown, path: string, type?: string): FieldError[] {
   if (deepEqual(value, old)) return []
   const isStruct = type !== undefined && typeof value === 'object' && value !== null

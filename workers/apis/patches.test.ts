@@ -29,7 +29,7 @@ function patched(target: Deployment, { type, body }: Exchange): Deployment {
   return deploymentKind.defaults(decoded.value as Deployment) as Deployment
 }
 
-/** Controllers write between the patches; what they write is no business of the patch. */
+/** Controllers write between the patches, so their fields are left out of the comparison. */
 const wished = ({ metadata, spec }: Deployment) => ({
   labels: metadata.labels,
   finalizers: metadata.finalizers,

@@ -1,6 +1,6 @@
-// The hash that tells pods of one template from those of another: `pod-template-hash`, and the names of ReplicaSets and
-// ControllerRevisions. It is upstream's own: FNV over a dump of the Go struct with every type and field, so that a
-// manifest has the same names here as on a real cluster. Like pkg/controller ComputeHash and util/hash DeepHashObject.
+// The hash of a pod template, used in `pod-template-hash` and in the names of ReplicaSets and ControllerRevisions. It is
+// upstream's algorithm, FNV over a full dump of the Go struct, so a manifest gets the same names as on a real cluster. Like
+// pkg/controller ComputeHash and util/hash DeepHashObject.
 import { fnv32a, fnv32aBytes } from '../apimachinery/fnv.ts'
 import { parseQuantity } from '../apimachinery/quantity.ts'
 import type { FieldSchema } from '../apimachinery/schema.ts'
@@ -12,7 +12,7 @@ type Plain = Readonly<Record<string, unknown>>
 
 const dumped = new WeakMap<PodTemplateSpec, number>()
 
-/** `7988b68c98`. A collision count changes the hash, for when two templates have the same. */
+/** A hash such as `7988b68c98`. The collision count changes it when two templates collide. */
 export function podTemplateHash(template: PodTemplateSpec, collisionCount?: number): string {
   let sum = dumped.get(template)
   if (sum === undefined) {
@@ -28,7 +28,7 @@ export function podTemplateHash(template: PodTemplateSpec, collisionCount?: numb
 
 const alphabet = 'bcdfghjklmnpqrstvwxz2456789'
 
-/** Letters and digits that make no bad words. Like rand.SafeEncodeString. */
+/** Uses an alphabet that cannot spell offensive words. Like rand.SafeEncodeString. */
 export function safeEncode(text: string): string {
   return [...text].map((char) => alphabet[char.charCodeAt(0) % alphabet.length]).join('')
 }
@@ -116,7 +116,7 @@ function dumpValue(field: FieldSchema, value: unknown): string {
   }
 }
 
-/** An amount as Go holds it after reading: a number and a power of ten, and the text where that was kept. */
+/** Dumps a parsed Go Quantity: its value, its scale and its cached string, if any. */
 function dumpQuantity(text: string | undefined): string {
   const { value, scale, kept, format } = goQuantity(text ?? '')
   const amount = `i:(resource.int64Amount){value:(int64)${value} scale:(resource.Scale)${scale}}`

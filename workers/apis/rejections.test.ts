@@ -1,4 +1,4 @@
-// What manifests are refused for, and warned of, in the words and at the places that upstream has.
+// Validation errors and warnings must have upstream's messages and field paths.
 import { beforeAll, describe, expect, test } from 'vitest'
 import { formatFieldError } from '../apimachinery/field-error.ts'
 import { openOldAnnotationRules } from './core/pod/old-annotations.ts'

@@ -1,4 +1,4 @@
-// Where the resources are that programs read and write. Programs need no more of a kind than this and its types.
+// The API resources that programs read and write. A client needs only these descriptors and the types.
 import type { Resource } from '../apimachinery/resource.ts'
 
 export const namespaces: Resource = { group: '', version: 'v1', plural: 'namespaces', namespaced: false }
@@ -10,7 +10,7 @@ export const configMaps: Resource = { group: '', version: 'v1', plural: 'configm
 export const secrets: Resource = { group: '', version: 'v1', plural: 'secrets', namespaced: true }
 export const serviceAccounts: Resource = { group: '', version: 'v1', plural: 'serviceaccounts', namespaced: true }
 export const events: Resource = { group: '', version: 'v1', plural: 'events', namespaced: true }
-/** The same objects in the newer form. */
+/** The same objects in the events.k8s.io group. */
 export const newerEvents: Resource = { group: 'events.k8s.io', version: 'v1', plural: 'events', namespaced: true }
 export const replicaSets: Resource = { group: 'apps', version: 'v1', plural: 'replicasets', namespaced: true }
 export const deployments: Resource = { group: 'apps', version: 'v1', plural: 'deployments', namespaced: true }

@@ -1,11 +1,10 @@
-// Kinds whose objects lie in etcd as those of another kind, in another version or group: what the other kind does, this
-// one does too, after conversion.
+// Kinds that are stored as another version or group. They convert each object and delegate to the stored kind.
 import type { KubeObject } from '../apimachinery/object.ts'
 import type { Conversion, KindImplementation, Strategy } from './define-kind.ts'
 
 type Implementation = Pick<KindImplementation<KubeObject>, 'strategy' | 'status' | 'columns' | 'conversion'>
 
-/** The implementation for objects that are stored as `stored` has them. */
+/** Wraps the implementation of the stored kind in a conversion. */
 export function servedVersion(stored: Implementation, conversion: Conversion): Implementation {
   const { status } = stored
   return {

@@ -1,4 +1,4 @@
-// Counts in a status: not negative, and a part is not more than the whole.
+// Validates status counts: none may be negative or exceed its total.
 import type { FieldError } from '../apimachinery/field-error.ts'
 import { invalid } from '../apimachinery/field-error.ts'
 import { mustNotBeNegative } from './object-meta-validation.ts'

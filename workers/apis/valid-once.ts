@@ -1,7 +1,7 @@
-// Parts of objects that were fine before need no second look: they are shared by reference and never change.
+// Caches successful validation. Parts of objects are immutable and shared by reference, so a valid part stays valid.
 import type { FieldError } from '../apimachinery/field-error.ts'
 
-/** Validates a part of this sort, unless the very same part was valid before. */
+/** Wraps a validator to skip parts that it has already accepted. */
 export function validateOnce<T extends object>(
   validate: (part: T, path: string) => FieldError[],
 ): (part: T | undefined, path: string) => FieldError[] {

@@ -1,4 +1,4 @@
-// How the API server reaches a webhook: by URL, or by a Service. Like apiserver/pkg/util/webhook/validation.go.
+// Validates a webhook's client configuration: a URL or a Service reference. Like apiserver/pkg/util/webhook/validation.go.
 import { type FieldError, invalid, required } from '../apimachinery/field-error.ts'
 import { dns1123SubdomainErrors, portNumberErrors } from '../apimachinery/name-validation.ts'
 

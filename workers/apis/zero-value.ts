@@ -1,10 +1,10 @@
-// What Go writes of a value in which nothing is set: a bookmark of a watch shows such an object.
+// Go's JSON encoding of zero values, as used in watch bookmarks.
 import { type FieldSchema, typeSchema } from '../apimachinery/schema.ts'
 import { openapi } from './openapi.ts'
 
 const known = new WeakMap<object, Readonly<Record<string, unknown>>>()
 
-/** `{ metadata: {}, spec: { containers: null }, status: {} }` of `core.v1.Pod`. */
+/** For `core.v1.Pod`, this is `{ metadata: {}, spec: { containers: null }, status: {} }`. */
 export function zeroValue(type: string): Readonly<Record<string, unknown>> {
   const schema = typeSchema(openapi, type)
   if (!schema) return {}
@@ -21,7 +21,7 @@ function zeroField(field: FieldSchema): unknown {
   return field.isStruct ? zeroValue(field.type) : zeroScalar(field.type)
 }
 
-/** By the letter that the table of types has for a scalar. */
+/** `type` is a scalar's letter in the type table. */
 export function zeroScalar(type: string): unknown {
   switch (type) {
     case 's':

@@ -1,5 +1,5 @@
-// What expressions of webhooks and policies see, by type: the request, its namespace, who may do what, and variables.
-// Like BuildRequestType and BuildNamespaceType. Of the object nothing is known, as a rule.
+// The types available to webhook and policy expressions: the request, its namespace, the authorizer and variables. Like
+// BuildRequestType and BuildNamespaceType. The object is usually untyped.
 import type { Environment } from '@marcbachmann/cel-js'
 import { authorizerType } from '../cel/authorizer-library.ts'
 import { newCelEnvironment } from '../cel/environment.ts'
@@ -37,7 +37,7 @@ const namespaceMetadata: Fields = {
   finalizers: 'list<string>',
 }
 
-/** Those that others refer to come first. */
+/** Types are listed before the types that refer to them. */
 const types: readonly (readonly [name: string, fields: Fields])[] = [
   ['kubernetes.GroupVersionKind', { group: 'string', version: 'string', kind: 'string' }],
   ['kubernetes.GroupVersionResource', { group: 'string', version: 'string', resource: 'string' }],
@@ -63,7 +63,7 @@ let known: Environment | undefined
 
 type ObjectTypes = { readonly object: string | undefined; readonly params: string | undefined }
 
-/** An environment to check expressions in, not to run them. `declareTypes` says more of objects than that there are any. */
+/** An environment for type checking, not evaluation. Without `declareTypes`, the object and the parameters are `dyn`. */
 export function admissionEnvironment(
   hasParams: boolean,
   variables: Fields | undefined,

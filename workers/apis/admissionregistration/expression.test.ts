@@ -10,7 +10,7 @@ it('an expression has to evaluate to what it is asked for', () => {
   expect(errorOf('[1, 2]', 'string')).toBe('must evaluate to string but got list(int)')
   expect(errorOf('null', '[string null_type]')).toBeUndefined()
   expect(errorOf('true', '[string null_type]')).toBe('must evaluate to one of [string null_type] but got bool')
-  // What lies in an object may be anything, and so is no truth value until it is compared.
+  // An object's field has the type dyn, so it needs a comparison to become a bool.
   expect(errorOf('object.spec.flag', 'bool')).toBe('must evaluate to bool but got dyn')
   expect(errorOf('object.spec.flag == true && !object.spec.other', 'bool')).toBeUndefined()
   expect(errorOf('object.metadata.name', 'string')).toBe('must evaluate to string but got dyn')

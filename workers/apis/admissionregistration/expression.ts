@@ -1,20 +1,19 @@
-// CEL in webhooks and policies: whether an expression is one, and names only what there is.
-// Like apiserver/pkg/admission/plugin/cel/compile.go.
+// Validates the syntax and types of CEL expressions in webhooks and policies. Like apiserver/pkg/admission/plugin/cel/compile.go.
 import type { Environment } from '@marcbachmann/cel-js'
 import { type FieldError, internalError, invalid } from '../../apimachinery/field-error.ts'
 import { compileExpression } from '../cel/compile-expression.ts'
 import { admissionEnvironment } from './expression-types.ts'
 
-/** What an expression can name beside the request and its objects. */
+/** The variables available to an expression, besides the request and its objects. */
 export type Scope = {
   readonly hasParams: boolean
-  /** The types of the policy's own variables; undefined: there can be none. */
+  /** The types of the policy's variables. Undefined where variables are not allowed. */
   readonly variables?: Readonly<Record<string, string>>
 }
-/** What an expression may evaluate to, in cel-go's words. */
+/** The allowed result types, as cel-go names them. */
 export type Result = 'bool' | 'string' | '[string null_type]' | 'anything'
 
-/** What is wrong with the expression at `path`, if anything. */
+/** The compilation errors of the expression at `path`. */
 export function validateCompiles(expression: string, scope: Scope, result: Result, path: string): FieldError[] {
   const compiled = compileExpression(environmentFor(expression, scope), expression)
   if ('error' in compiled) return [invalid(path, expression, `compilation failed: ${compiled.error}`)]
@@ -24,21 +23,21 @@ export function validateCompiles(expression: string, scope: Scope, result: Resul
   return cannotRun === undefined ? [] : [internalError(path, `program instantiation failed: ${cannotRun}`)]
 }
 
-/** The type of a policy's variable. One that does not compile may be anything. */
+/** The type of a policy variable, or `dyn` if it does not compile. */
 export function variableType(expression: string, scope: Scope): string {
   const compiled = compileExpression(environmentFor(expression, scope), expression)
   return 'type' in compiled ? (wholeNames[compiled.type] ?? compiled.type) : 'dyn'
 }
 
-/** Types that the checker names by half. */
+/** Full names for the types that the checker abbreviates. */
 const wholeNames: Readonly<Record<string, string>> = { list: 'list<dyn>', map: 'map<dyn, dyn>', null: 'dyn' }
 
-/** There may be thousands of variables: they are declared to who asks for them. */
+/** A policy can have thousands of variables, so they are declared only for expressions that use them. */
 function environmentFor(expression: string, { hasParams, variables }: Scope): Environment {
   return admissionEnvironment(hasParams, expression.includes('variables') ? variables : undefined)
 }
 
-/** What may be anything will not do: `object.spec.hostNetwork` needs a `== true`. */
+/** A `dyn` result is rejected: `object.spec.hostNetwork` needs `== true`. */
 function resultError(type: string, wanted: Result): string | undefined {
   const found = type === 'null' ? 'null_type' : (wholeNames[type] ?? type).replaceAll('<', '(').replaceAll('>', ')')
   if (wanted === 'anything' || found === wanted) return undefined

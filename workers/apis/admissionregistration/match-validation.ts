@@ -1,4 +1,4 @@
-// Which objects and requests are meant. Like validateMatchResources and validateMatchConditions in
+// Validates the criteria that match objects and requests. Like validateMatchResources and validateMatchConditions in
 // pkg/apis/admissionregistration/validation.
 import { duplicate, type FieldError, invalid, notSupported, required, tooMany } from '../../apimachinery/field-error.ts'
 import { qualifiedNameErrors } from '../../apimachinery/name-validation.ts'

@@ -13,7 +13,7 @@ type Binding = KubeObject & {
   readonly spec: Pick<MutatingAdmissionPolicyBindingSpec, 'matchResources' | 'paramRef' | 'policyName'>
 }
 
-/** `validateRest` looks at what only this sort of binding has. */
+/** `validateRest` validates the fields that are specific to this kind of binding. */
 export function policyBindingImplementation<T extends Binding>(
   validateRest: (spec: T['spec']) => FieldError[],
 ): KindImplementation<T> {

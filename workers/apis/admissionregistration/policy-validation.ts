@@ -1,4 +1,4 @@
-// What both sorts of policies, and their bindings, must say. Like pkg/apis/admissionregistration/validation.
+// Validation shared by validating and mutating policies and their bindings. Like pkg/apis/admissionregistration/validation.
 import { type FieldError, forbidden, invalid, notSupported, required } from '../../apimachinery/field-error.ts'
 import {
   dns1123SubdomainErrors,
@@ -21,7 +21,7 @@ type PolicySpec = {
 
 const failurePolicies = ['Fail', 'Ignore']
 
-/** The part of a policy that says when it is asked, and what its expressions see by that. */
+/** Validates a policy's match criteria, parameters and variables, and returns the scope of its expressions. */
 export function validatePolicyScope(spec: PolicySpec): { readonly errors: FieldError[]; readonly scope: Scope } {
   const errors: FieldError[] = []
   const { failurePolicy, paramKind, matchConstraints, matchConditions = [], variables = [] } = spec
@@ -110,7 +110,7 @@ export function validateParamRef(reference: ParamRef | undefined, path: string):
   return errors
 }
 
-/** `default/limits`, or what selects them. */
+/** A name such as `default/limits`, or the selector. */
 export function paramRefCell(reference: ParamRef | undefined): string {
   if (reference === undefined) return '<unset>'
   const { name = '', namespace = '', selector } = reference

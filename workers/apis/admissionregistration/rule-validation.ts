@@ -1,4 +1,5 @@
-// Which requests webhooks and policies look at. Like validateRule in pkg/apis/admissionregistration/validation.
+// Validates the rules that match requests to webhooks and policies. Like validateRule in
+// pkg/apis/admissionregistration/validation.
 import { duplicate, type FieldError, invalid, notSupported, repeats, required } from '../../apimachinery/field-error.ts'
 import { nameIsPathSegment } from '../../apimachinery/name-validation.ts'
 import { fillIn, mapShared } from '../../apimachinery/share.ts'

@@ -1,4 +1,4 @@
-// What in a policy's expressions does not fit the types of the objects that it is for. Such a policy works all the same.
+// Type-checks a policy's expressions against the kinds that it matches. Mismatches are warnings, and the policy still applies.
 // Like apiserver/pkg/admission/plugin/policy/validating/typechecking.go.
 import type { Environment } from '@marcbachmann/cel-js'
 import { declareType } from '../apiextensions/cel/schema-types.ts'

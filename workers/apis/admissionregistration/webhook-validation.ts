@@ -1,4 +1,4 @@
-// What both sorts of webhooks must say. Like validateValidatingWebhook and validateMutatingWebhook in
+// Validation shared by validating and mutating webhooks. Like validateValidatingWebhook and validateMutatingWebhook in
 // pkg/apis/admissionregistration/validation.
 import { duplicate, type FieldError, invalid, notSupported, repeats, required } from '../../apimachinery/field-error.ts'
 import { dns1123SubdomainErrors, nameIsDns1035Label } from '../../apimachinery/name-validation.ts'
@@ -11,7 +11,7 @@ import type { MutatingWebhook, ValidatingWebhook, WebhookClientConfig } from './
 
 type Webhook = ValidatingWebhook | MutatingWebhook
 
-/** Like SetDefaults_ValidatingWebhook; what only mutating ones have comes on top. */
+/** Like SetDefaults_ValidatingWebhook. Mutating webhooks have additional defaults. */
 export function defaultWebhook<T extends Webhook>(webhook: T): T {
   const filled = fillIn<Webhook>(webhook, {
     failurePolicy: 'Fail',

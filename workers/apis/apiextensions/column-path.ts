@@ -9,7 +9,7 @@ type Step =
   | { readonly type: 'all' }
   | { readonly type: 'filter'; readonly path: readonly Step[]; readonly operator: string; readonly value: unknown }
 
-/** The steps of `.status.conditions[?(@.type=="Ready")].status`; undefined when it cannot be read. */
+/** Parses a path such as `.status.conditions[?(@.type=="Ready")].status`. Undefined if it is invalid. */
 export function parseColumnPath(text: string): readonly Step[] | undefined {
   const steps: Step[] = []
   let rest = text
@@ -68,7 +68,7 @@ function filterStep(text: string): Step | undefined {
   return { type: 'filter', path, operator, value }
 }
 
-/** Everything that the path leads to; what is missing leads to nothing. */
+/** All values that match the path. Missing fields are skipped. */
 export function findByPath(steps: readonly Step[], root: unknown): readonly unknown[] {
   let found: readonly unknown[] = [root]
   for (const step of steps) found = found.flatMap((value) => follow(step, value))

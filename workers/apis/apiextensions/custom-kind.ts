@@ -1,5 +1,5 @@
-// A kind as the API server serves it, made of what a CustomResourceDefinition says of one version.
-// Like apiextensions-apiserver/pkg/apiserver/customresource_handler.go and pkg/registry/customresource.
+// Builds the served Kind for one version of a CustomResourceDefinition. Like
+// apiextensions-apiserver/pkg/apiserver/customresource_handler.go and pkg/registry/customresource.
 
 import type { KubeObject } from '../../apimachinery/object.ts'
 import { byPriority } from '../../apimachinery/version-priority.ts'
@@ -19,7 +19,7 @@ import type { CustomResourceDefinition, CustomResourceDefinitionVersion } from '
 const verbs = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch']
 const terminatingVerbs = ['delete', 'deletecollection', 'get', 'list', 'watch']
 
-/** The kind of one version. Its objects lie in etcd in the storage version. */
+/** The Kind of one version. etcd stores its objects in the storage version. */
 export function customKind(definition: CustomResourceDefinition, version: CustomResourceDefinitionVersion): Kind {
   const { spec, status } = definition
   const names = status?.acceptedNames ?? spec.names
@@ -51,7 +51,7 @@ export function customKind(definition: CustomResourceDefinition, version: Custom
   }
 }
 
-/** The version to use instead, if there is one that comes before. */
+/** The version to recommend instead, if one has a higher priority. */
 function replacement(
   { group, versions }: CustomResourceDefinition['spec'],
   { name }: CustomResourceDefinitionVersion,
@@ -94,14 +94,14 @@ function customType(
       return converted
     },
     toStorage: (object) => {
-      // What the storage version has no field for is lost.
+      // Fields that the storage version lacks are pruned.
       const kept = storage === version ? object : (prune(object, storageSchema, true).value as KubeObject)
       return withApiVersion(kept, `${spec.group}/${storage.name}`)
     },
   }
 }
 
-/** Defaulted, then pruned, like a body that is read. */
+/** Applies defaults and then prunes, as for a request body. */
 function decodeCustom(value: Json, schema: Schema, apiVersion: string): ReturnType<typeof decode> {
   const { metadata } = value
   if (metadata !== undefined && metadata !== null && !isJsonObject(metadata))
@@ -114,7 +114,7 @@ function decodeCustom(value: Json, schema: Schema, apiVersion: string): ReturnTy
   return { value: object, unknownFields: [...coerced.unknownFields, ...pruned.unknownFields].sort() }
 }
 
-/** An object that was written when the definition may have been another one. */
+/** Defaults and prunes a stored object, because the CRD may have changed since it was written. */
 function fromStorage(object: KubeObject, schema: Schema, apiVersion: string): KubeObject {
   const defaulted = withDefaults(object, schema)
   const pruned = prune(defaulted, schema, true).value as KubeObject

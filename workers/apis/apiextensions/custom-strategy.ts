@@ -26,7 +26,7 @@ type Definition = {
 }
 
 const maxInt32 = 2_147_483_647
-/** What makes a value such that rules cannot be asked of it. */
+/** These error types prevent the evaluation of CEL rules. */
 const blocking: readonly string[] = [
   'FieldValueNotSupported',
   'FieldValueRequired',
@@ -185,7 +185,7 @@ function valueAt(object: KubeObject, path: string): unknown {
   return value
 }
 
-/** Like generateWarningsFromObj: names of finalizers that others might use too. */
+/** Warns about finalizer names that could collide with others. Like generateWarningsFromObj. */
 function finalizerWarnings(object: KubeObject, old: KubeObject | undefined): string[] {
   const known = old?.metadata.finalizers ?? []
   const added = [...new Set(object.metadata.finalizers)].filter((one) => !known.includes(one)).sort()

@@ -1,5 +1,5 @@
-// Who may own what of a custom resource: how its schema says that lists and maps are merged.
-// Like structured-merge-diff's types made from OpenAPI (apiextensions-apiserver/pkg/controller/openapi/builder).
+// Derives a custom resource's merge type, which determines field ownership, from its schema. Like structured-merge-diff's types
+// made from OpenAPI (apiextensions-apiserver/pkg/controller/openapi/builder).
 import {
   anythingType,
   deducedType,

@@ -1,4 +1,4 @@
-// What the workloads of this group demand of their selector and template.
+// Selector and template validation for the workloads of the apps group.
 import type { FieldError } from '../../apimachinery/field-error.ts'
 import { firstErrors, forbidden, invalid, notSupported, required } from '../../apimachinery/field-error.ts'
 import { matchesLabelSelector } from '../../apimachinery/label-selector.ts'
@@ -7,7 +7,7 @@ import { validatePodTemplate } from '../core/pod/validation.ts'
 import type { PodTemplateSpec } from '../core/types.ts'
 import { validateLabelSelector } from '../object-meta-validation.ts'
 
-/** There must be one, and it must not select everything. `kind` as upstream's message has it. */
+/** The selector is required and must not be empty. `kind` is spelled as in upstream's message. */
 export function validateSelector(selector: LabelSelector | undefined, kind: string): FieldError[] {
   if (selector === undefined) return [required('spec.selector')]
   const errors = validateLabelSelector(selector, 'spec.selector')
@@ -16,12 +16,12 @@ export function validateSelector(selector: LabelSelector | undefined, kind: stri
   return errors
 }
 
-/** Whether it can be applied to labels at all. Like LabelSelectorAsSelector, which does not say where it fails. */
+/** Whether the selector is well formed. Like LabelSelectorAsSelector, which reports no field path. */
 export function isValidSelector(selector: LabelSelector | undefined): boolean {
   return firstErrors(() => validateLabelSelector(selector, '')).length === 0
 }
 
-/** Pods made from the template must be selected; what selects nothing sensible is told of elsewhere. */
+/** The selector must match the template's labels. An invalid selector is reported elsewhere. */
 export function validateSelectsTemplate(selector: LabelSelector | undefined, template: PodTemplateSpec): FieldError[] {
   if (!isValidSelector(selector)) return []
   const labels = template.metadata?.labels
@@ -29,7 +29,7 @@ export function validateSelectsTemplate(selector: LabelSelector | undefined, tem
   return [invalid('spec.template.metadata.labels', labels, '`selector` does not match template `labels`')]
 }
 
-/** Of Deployments and ReplicaSets: nobody looks at the template before the selector is right. */
+/** For Deployments and ReplicaSets, the template is validated only if the selector is valid. */
 export function validateSelectedTemplate(
   selector: LabelSelector | undefined,
   template: PodTemplateSpec,
@@ -39,7 +39,7 @@ export function validateSelectedTemplate(
   return [...validateSelectsTemplate(selector, template), ...validateLastingTemplate(template, kind)]
 }
 
-/** Pods that run for ever. `kind` as upstream's message has it. */
+/** Validates the template of long-running pods. `kind` is spelled as in upstream's message. */
 export function validateLastingTemplate(template: PodTemplateSpec, kind: string): FieldError[] {
   const errors = validatePodTemplate(template, 'spec.template')
   const { restartPolicy, activeDeadlineSeconds } = template.spec

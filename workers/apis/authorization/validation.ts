@@ -1,4 +1,4 @@
-// What a question about access has to say. Like pkg/apis/authorization/validation.
+// Validates access reviews. Like pkg/apis/authorization/validation.
 import { type FieldError, invalid, required } from '../../apimachinery/field-error.ts'
 import type { ObjectMeta } from '../../apimachinery/meta-types.ts'
 import type { SubjectAccessReviewSpec } from './types.ts'

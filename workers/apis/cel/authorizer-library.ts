@@ -1,5 +1,5 @@
-// Who may do what, as an expression asks for it. Like apiserver/pkg/cel/library/authz.go. Unlike Kubernetes: selectors make
-// no difference to the answer, and nobody tells the reason of one.
+// Authorization checks in CEL. Like apiserver/pkg/cel/library/authz.go. Unlike Kubernetes: selectors do not affect the decision,
+// and no reason is reported.
 import type { Environment } from '@marcbachmann/cel-js'
 
 export const authorizerType = 'kubernetes.authorization.Authorizer'
@@ -15,9 +15,9 @@ type Resource = {
   readonly namespace?: string
   readonly name?: string
 }
-/** What is to be done to a resource, or with a path. */
+/** A verb on a resource or on a non-resource path. */
 export type Question = { readonly verb: string } & (Resource | { readonly path: string })
-/** `account`: a service account that is meant instead of who sends the request. */
+/** `account` is a service account to check instead of the requesting user. */
 export type Authorize = (question: Question, account?: { readonly namespace: string; readonly name: string }) => boolean
 
 /** The value of `authorizer`. */

@@ -1,4 +1,4 @@
-// What is wrong with an expression, in the words and the form of cel-go.
+// Formats compilation errors as cel-go does.
 
 import type { ASTNode, TypeError as CelTypeError, ParseError } from '@marcbachmann/cel-js'
 import { newCelEnvironment } from './environment.ts'
@@ -22,7 +22,7 @@ export function typeMistakesOf(expression: string, { error, node, askedBy }: Wro
   return askedBy === undefined ? found : found.map(({ message }) => ({ message, offset: placeOf(askedBy) }))
 }
 
-/** In the order in which they are read. */
+/** Errors are listed in source order. */
 export function describeMistakes(expression: string, mistakes: readonly Mistake[]): string {
   return [...mistakes]
     .sort((a, b) => a.offset - b.offset)
@@ -50,8 +50,8 @@ function mistakesOf(expression: string, error: ParseError | CelTypeError): reado
 }
 
 /**
- * A condition that is no truth value. `all` and `exists` say so; other loops are made of `condition ? more : as before`,
- * and that is what does not fit.
+ * The error for a condition that is not a bool. `all` and `exists` report it directly. Other macros expand to a ternary, so they
+ * report a missing overload for that.
  */
 function conditionMistake(summary: string, node: ASTNode): readonly Mistake[] | undefined {
   if (summary.startsWith('Ternary condition') && node.op === '?:')
@@ -69,7 +69,7 @@ function noOverload(name: string, types: readonly string[], offset: number): Mis
   return { message: `found no matching overload for '${name}' applied to '(${types.join(', ')})'`, offset }
 }
 
-/** Mistakes that are told with the types of what they are about; none: it is another one. */
+/** Errors whose messages include operand types. Empty for any other error. */
 function typeMistakes(summary: string, node: ASTNode): readonly Mistake[] {
   const mismatch = (name: string, of: readonly ASTNode[]) => [noOverload(name, of.map(typeOf), placeOf(node))]
   const operator = /^no such overload: (.+) (==|!=|<=|>=|<|>|\+|-|\*|\/|%|in) (.+)$/.exec(summary)
@@ -106,14 +106,14 @@ function typeMistakes(summary: string, node: ASTNode): readonly Mistake[] {
   return [{ message: `expression of type '${goType(range[1] ?? '')}' ${range[2]}`, offset: placeOf(node) }]
 }
 
-/** They are part of the names of their functions. */
+/** These prefixes are part of function names, and are not variables. */
 const namespaces: ReadonlySet<string> = new Set(['lists', 'sets', 'strings'])
 
 function noBool(type: string, node: ASTNode): Mistake {
   return { message: `expected type 'bool' but found '${type}'`, offset: placeOf(node) }
 }
 
-/** Where cel-go says that an expression is: at its operator, the dot of a field, or the bracket of a call. */
+/** The offset that cel-go reports for a node: its operator, the dot of a selection, or the parenthesis of a call. */
 export function placeOf(node: ASTNode): number {
   const after = (one: ASTNode, text: string) => Math.max(node.start, node.input.indexOf(text, one.end))
   switch (node.op) {
@@ -138,7 +138,7 @@ export function placeOf(node: ASTNode): number {
   }
 }
 
-/** The checker leaves the type at what it has checked. */
+/** The checker stores the inferred type on each node. */
 export function typeOf(node: ASTNode): string {
   const { checkedType } = node as { readonly checkedType?: { readonly name: string } }
   return goType(checkedType?.name ?? 'dyn')
@@ -153,7 +153,7 @@ function goType(name: string): string {
     .replaceAll('>', ')')
 }
 
-/** The message, and how far from the marked source its place is; without a message it is a mistake of syntax. */
+/** cel-go's message, and its offset from the marked source. A syntax error has no message. */
 function wordsOf(
   summary: string,
   source: string,

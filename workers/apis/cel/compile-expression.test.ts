@@ -7,7 +7,7 @@ const environment = newCelEnvironment()
   .registerVariable('m', 'map<string, string>')
   .registerVariable('any', 'dyn')
 
-/** Place and message of each mistake. */
+/** The position and message of each error. */
 function mistakesIn(expression: string): readonly string[] {
   const compiled = compileExpression(environment, expression)
   if (!('error' in compiled)) return compiled.cannotRun === undefined ? [] : [compiled.cannotRun]

@@ -1,4 +1,4 @@
-// Makes an expression ready to run, or says why it cannot be, in the words of cel-go.
+// Compiles an expression, or returns an error in cel-go's wording.
 import type { ASTNode, Environment, ParseError, ParseResult } from '@marcbachmann/cel-js'
 import { describeMistakes, describeSyntaxError, placeOf, typeMistakesOf } from './compile-error.ts'
 import { literalMistakes, preparationError, wrongKey } from './literal-mistakes.ts'
@@ -8,11 +8,11 @@ import { nodesIn } from './syntax-tree.ts'
 import { checkTypes } from './type-check.ts'
 
 export type CompiledExpression =
-  /** `cannotRun`: it is right, but for a constant that something cannot be made of. */
+  /** `cannotRun` is set if the expression type-checks, but has a constant that cannot be converted or compiled. */
   | { readonly program: ParseResult; readonly type: string; readonly cannotRun: string | undefined }
   | { readonly error: string }
 
-/** `binds`: `cel.bind(x, value, expression)` is an extension that Kubernetes has for devices alone. */
+/** `binds` enables `cel.bind(x, value, expression)`, which Kubernetes allows only in device selectors. */
 export function compileExpression(environment: Environment, expression: string, binds = false): CompiledExpression {
   let program: ParseResult
   try {

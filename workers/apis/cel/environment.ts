@@ -1,5 +1,5 @@
-// CEL as Kubernetes has it: the language, cel-go's strings and the functions of apiserver/pkg/cel/library. Schemas add the
-// types of what is looked at.
+// The Kubernetes CEL environment: the standard library, cel-go's string extension and apiserver/pkg/cel/library. Schemas add
+// their own types.
 import { Environment } from '@marcbachmann/cel-js'
 import { addAddresses } from './address-library.ts'
 import { addAuthorizer } from './authorizer-library.ts'
@@ -30,7 +30,7 @@ export function newCelEnvironment(): Environment {
 function completeEnvironment(): Environment {
   const environment = new Environment({ enableOptionalTypes: true, homogeneousAggregateLiterals: false })
   for (const add of libraries) add(environment)
-  // Messages may be compared with null, and never are.
+  // Protobuf messages can be compared with null, and the result is always false.
   for (const type of ['Duration', 'Timestamp'])
     environment.registerOperator(`google.protobuf.${type} == null`, () => false)
   return environment

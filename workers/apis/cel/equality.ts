@@ -1,4 +1,4 @@
-/** Whether two values of CEL are equal: numbers by value, lists and maps by what is in them. */
+/** CEL equality: numbers compare by value, and lists and maps by content. */
 export function celEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (isNumber(a) && isNumber(b)) return Number(a) === Number(b)

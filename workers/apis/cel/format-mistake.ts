@@ -1,9 +1,9 @@
-// What is wrong with a constant text that is to be filled in. Like the validator of cel-go/ext/formatting.go.
+// Validates constant format strings. Like the validator of cel-go/ext/formatting.go.
 import type { ASTNode } from '@marcbachmann/cel-js'
 import { placeOf, typeOf } from './compile-error.ts'
 import type { Mistake } from './syntax-error.ts'
 
-/** What a clause takes, and how a mistake is told. */
+/** The types that a clause accepts, and its error message. */
 type Clause = { readonly takes: readonly string[]; readonly message: string }
 
 const whole = ['int', 'uint']
@@ -18,7 +18,7 @@ const clauses: Readonly<Record<string, Clause>> = {
       'string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, types, durations, and timestamps',
   },
   d: { takes: whole, message: 'decimal clause can only be used on integers' },
-  // Infinity and NaN are texts.
+  // Infinity and NaN are passed as strings.
   f: { takes: ['double', 'string'], message: 'fixed-point clause can only be used on doubles' },
   e: { takes: ['double', 'string'], message: 'scientific clause can only be used on doubles' },
   b: { takes: [...whole, 'bool'], message: 'only integers and bools can be formatted as binary' },
@@ -27,7 +27,7 @@ const clauses: Readonly<Record<string, Clause>> = {
   X: hexadecimal,
 }
 
-/** The first mistake of `text.format(values)`, when both are written there. */
+/** The first error in `text.format(values)`, if both are literals. */
 export function formatMistake(call: ASTNode, text: ASTNode, values: ASTNode | undefined): readonly Mistake[] {
   if (text.op !== 'value' || typeof text.args !== 'string' || values?.op !== 'list') return []
   const wrong = (message: string, node = call) => [{ message, offset: placeOf(node) }]

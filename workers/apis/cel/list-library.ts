@@ -43,7 +43,7 @@ export function addLists(environment: Environment): void {
   add('Sets.intersects(list, list): bool', (_: Sets, a: List, b: List) => a.some((one) => has(b, one)))
 }
 
-/** What one expression may cost at most, of which each number takes one. */
+/** The cost limit of one expression. Each number in a range costs 1. */
 const perCallLimit = 1_000_000
 
 function range(to: bigint): List {

@@ -1,5 +1,5 @@
-// What is wrong with an expression although its types fit, as cel-go finds it out before anything runs: lists and maps of
-// mixed types, keys that a map cannot have, and constants that a function does not take. Like cel-go/cel/validator.go.
+// Static checks that follow type checking: list and map literals of mixed types, invalid map keys, and invalid constant
+// arguments. Like cel-go/cel/validator.go.
 import type { ASTNode } from '@marcbachmann/cel-js'
 import { goRegExpError } from '../../lib/go-regexp.ts'
 import { placeOf, typeOf } from './compile-error.ts'
@@ -11,7 +11,7 @@ export function literalMistakes(ast: ASTNode): readonly Mistake[] {
   return [...nodesIn(ast).flatMap(wrongConstants), ...mixedAggregates(ast)]
 }
 
-/** Why the expression cannot be made ready to run: constants are worked out, and expressions compiled, only once. */
+/** An error from folding constants or compiling regular expressions, which happens once before evaluation. */
 export function preparationError(ast: ASTNode): string | undefined {
   for (const { op, args } of nodesIn(ast)) {
     if (op === 'rcall' && (args[0] === 'find' || args[0] === 'findAll')) {
@@ -26,7 +26,7 @@ export function preparationError(ast: ASTNode): string | undefined {
   return undefined
 }
 
-/** Texts that are numbers or truth values. */
+/** The strings that each conversion function accepts. */
 const conversions: Readonly<Record<string, RegExp>> = {
   int: /^[+-]?\d+$/,
   uint: /^\d+$/,
@@ -38,7 +38,7 @@ function textOf(node: ASTNode | undefined): string | undefined {
   return node?.op === 'value' && typeof node.args === 'string' ? node.args : undefined
 }
 
-/** What the evaluator takes for any map's key. */
+/** Checks the type of a map index, because the evaluator accepts any type. */
 export function wrongKey(node: ASTNode): readonly Mistake[] {
   if (node.op !== '[]') return []
   const [map, key] = node.args.map(typeOf)
@@ -59,21 +59,21 @@ function wrongConstants(node: ASTNode): readonly Mistake[] {
   return name === 'matches' ? wrongConstant(name, values[0], isExpression) : []
 }
 
-/** Only what fills in a text may be of any types. */
+/** Only the argument list of `format` may mix types. */
 function mixedAggregates(node: ASTNode): readonly Mistake[] {
   if (node.op === 'rcall' && node.args[0] === 'format') return mixedAggregates(node.args[1])
   return [...mixedIn(node), ...childrenOf(node.args).flatMap(mixedAggregates)]
 }
 
 function mixedIn({ op, args }: ASTNode): readonly Mistake[] {
-  // Of a list, only the first is told.
+  // For a list, only the first mismatch is reported.
   if (op === 'list') return mixedTypes(args).slice(0, 1)
   return op === 'map' ? [...mixedTypes(args.map(([key]) => key)), ...mixedTypes(args.map(([, value]) => value))] : []
 }
 
 const isExpression = (text: string) => goRegExpError(text) === undefined
 
-/** What functions of one text take. */
+/** Validators for the constant argument of these functions. */
 const constants: Readonly<Record<string, (text: string) => boolean>> = {
   duration: (text) => /^[+-]?(?:0|(?:(?:\d+\.?\d*|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+)$/.test(text),
   timestamp: (text) =>
@@ -86,13 +86,13 @@ function wrongConstant(
   isRight: ((text: string) => boolean) | undefined,
 ): readonly Mistake[] {
   const text = textOf(node)
-  // Of numbers, only those that are worked out may be a duration's length.
+  // `duration` accepts a computed integer, but not an integer literal.
   const isNumber = name === 'duration' && node?.op === 'value' && typeof node.args === 'bigint'
   if (isRight === undefined || node === undefined || !(isNumber || (text !== undefined && !isRight(text)))) return []
   return [{ message: `invalid ${name} argument`, offset: node.start }]
 }
 
-/** All have the type of the first. */
+/** Every element must have the type of the first. */
 function mixedTypes([first, ...others]: readonly ASTNode[]): readonly Mistake[] {
   if (first === undefined) return []
   const wanted = typeOf(first)
@@ -104,7 +104,7 @@ function mixedTypes([first, ...others]: readonly ASTNode[]): readonly Mistake[] 
   })
 }
 
-/** An empty list or map is one of anything. */
+/** An empty list or map matches any element type. */
 function isSame(wanted: string, type: string): boolean {
   return wanted === type || [wanted, type].some((one) => /\b[A-Z]\b/.test(one))
 }

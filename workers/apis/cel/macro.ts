@@ -1,4 +1,4 @@
-// What the evaluator hands to a macro, and does not declare.
+// Types for the undeclared internals that the evaluator passes to a macro.
 import type { ASTNode } from '@marcbachmann/cel-js'
 
 export type Type = {
@@ -15,7 +15,7 @@ export type Context = {
 }
 export type Checker = {
   readonly check: (node: ASTNode, context: Context) => Type
-  /** What a field of the type has; it throws where there is no such field. */
+  /** Returns the type of a field. Throws if there is no such field. */
   readonly checkAccessOnType: (node: ASTNode, context: Context, type: Type) => Type
   readonly getType: (name: string) => Type
   readonly registry: {
@@ -27,7 +27,7 @@ export type Checker = {
 export type Evaluator = { readonly run: (node: ASTNode, context: Context) => unknown }
 export type Call = { readonly receiver: ASTNode; readonly args: readonly [ASTNode, ASTNode, ...ASTNode[]] }
 
-/** What the evaluator's nodes have besides what it declares. */
+/** The undeclared members of the evaluator's nodes. */
 export type Checkable = {
   check: (checker: Checker, node: ASTNode, context: Context) => Type
   readonly checkedType?: Type

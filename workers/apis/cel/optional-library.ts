@@ -10,13 +10,13 @@ export function addOptionals(environment: Environment): void {
   const add = (name: string, isFlat: boolean) =>
     environment.registerFunction(`optional.${name}(ast, ast): dyn`, ((call: Call) =>
       expandMap(name, isFlat, call)) as never)
-  // cel-go lets any opaque type be compared with null, and an optional never is.
+  // cel-go allows comparing any opaque type with null. For an optional, the result is always false.
   environment.registerOperator('optional == null', () => false)
   add('optMap', false)
   add('optFlatMap', true)
 }
 
-/** `self.?name.optMap(n, n + '!')`: what the expression makes of the value, if there is one. */
+/** `self.?name.optMap(n, n + '!')` transforms the value if it is present. */
 function expandMap(name: string, isFlat: boolean, { receiver, args: [variable, expression] }: Call) {
   if (variable.op !== 'id')
     throw new ParseError({ message: `${name}() variable name must be a simple identifier`, node: variable })
@@ -43,7 +43,7 @@ function valueIn(type: Type, node: ASTNode): Type {
   throw new CelTypeError({ message: `found no matching overload for '${type.name}.hasValue()'`, node })
 }
 
-/** As cel-go's IsZeroValue: what a field has that was never set. */
+/** Whether a value is its type's zero value. Like cel-go's IsZeroValue. */
 function isZero(value: unknown): boolean {
   if (value === null || value === undefined || value === '' || value === false || value === 0 || value === 0n)
     return true

@@ -1,4 +1,5 @@
-// Reads what cel-go reads and cel-js does not: optional entries (`[?x]`, `{?k: x}`), and `has()` behind an index or a call.
+// Parses the syntax that cel-go supports and cel-js does not: optional entries (`[?x]`, `{?k: x}`), and `has()` after an index or
+// a call.
 import {
   type ASTNode,
   TypeError as CelTypeError,
@@ -9,7 +10,7 @@ import {
 import type { Checkable, Checker, Context, Evaluator, Type } from './macro.ts'
 import { nodesIn } from './syntax-tree.ts'
 
-/** What the evaluator keeps with a node, and does not declare. */
+/** The undeclared metadata that the evaluator stores on a node. */
 type WithMeta = {
   readonly meta: {
     evaluate: (evaluator: Evaluator, node: { readonly args: unknown }, context: Context) => unknown
@@ -23,7 +24,7 @@ type WithMeta = {
 /** Throws as `environment.parse` does. */
 export function parseExpression(environment: Environment, expression: string): ParseResult {
   const marks = optionalMarks(expression)
-  // With a space for each mark, mistakes are told at their places.
+  // Replace each marker with a space, so that error offsets stay correct.
   const program = environment.parse(expression.replaceAll('?', (mark, at: number) => (marks.has(at) ? ' ' : mark)))
   for (const node of nodesIn(program.ast)) {
     if (node.op === 'call' && node.args[0] === 'has' && node.args[1].length === 1) widenHas(node, node.args[1][0])
@@ -35,14 +36,14 @@ export function parseExpression(environment: Environment, expression: string): P
       )
     if (node.op === 'map') takeOptionals(node, node.args, marks)
   }
-  // A mark that stands before no entry is a mistake, which the parser will tell.
+  // A marker that precedes no entry is a syntax error, which the parser reports.
   return marks.size === 0 ? program : environment.parse(expression)
 }
 
-/** Comments, raw strings, other strings, words and signs. */
+/** Matches comments, raw strings, other strings, words and punctuation. */
 const tokens = /\/\/[^\n]*|b?r("""|'''|"|').*?(?:\1|$)|("""|'''|"|')(?:\\.?|[^\\])*?(?:\2|$)|\w+|\S/gis
 
-/** Where a `?` begins an entry; that of `list[?0]` does not. */
+/** The offsets of each `?` that starts an optional entry. The one in `list[?0]` does not. */
 function optionalMarks(expression: string): Set<number> {
   const marks = new Set<number>()
   let [before, last] = ['', '']
@@ -56,7 +57,7 @@ function optionalMarks(expression: string): Set<number> {
   return marks
 }
 
-/** `entries`: each a value, or a key and a value. Their marks are taken out of `marks`. */
+/** Each entry is a value, or a key and a value. Their markers are removed from `marks`. */
 function takeOptionals(node: ASTNode, entries: readonly (readonly ASTNode[])[], marks: Set<number>): void {
   const optionals = new Set<ASTNode>()
   let at = node.start
@@ -91,7 +92,7 @@ function checkAsItsValue(node: ASTNode): void {
   }
 }
 
-/** The evaluator's `has()` goes from any value along fields, but by itself begins only at a variable. */
+/** Extends the evaluator's `has()`, which accepts only a path that starts at a variable, to start at any value. */
 function widenHas(call: ASTNode, field: ASTNode | undefined): void {
   if (field?.op !== '.') return
   const fields: ASTNode[] = []

@@ -40,7 +40,7 @@ function semverOf(text: string): CelSemver {
   return version
 }
 
-/** Without the leading v and leading zeros, with what is missing of major.minor.patch. */
+/** Removes the leading v and leading zeros, and pads the version to major.minor.patch. */
 function normalized(text: string): string {
   const [, numbers = '', rest = ''] = /^v?([\d.]*)(.*)$/.exec(text) ?? []
   const parts = numbers.split('.').map((part) => part.replace(/^0+(?=\d)/, ''))

@@ -1,11 +1,10 @@
-// Where an expression stops being one, as the parser of cel-go tells it: what it cannot read, and what it meets instead of
-// what it expects.
+// Formats syntax errors as cel-go's parser does: unrecognized input, and unexpected tokens.
 
-/** What may begin an operand. */
+/** The tokens that can start an operand. */
 const operands =
   "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}"
 
-/** The mistakes at `offset`, which the parser that found them tells of in `summary`. */
+/** Translates the parser's error `summary` at `offset`. */
 export function syntaxMistakes(expression: string, offset: number, summary: string): readonly Mistake[] {
   const one = (message: string) => [{ message: `Syntax error: ${message}`, offset }]
   if (summary === 'Unexpected token: EOF') return one(`mismatched input '<EOF>' expecting ${operands}`)
@@ -25,16 +24,16 @@ function isOperandWanted(before: string): boolean {
   return /(?:^|[-+*/%<>=!&|?:,([{]|\bin)\s*$/.test(before)
 }
 
-/** `a = 1`: the sign is not read, and then there is something behind what could have been all. */
+/** In `a = 1`, the `=` is unrecognized, and the next token then follows a complete expression. */
 function strayMistakes(expression: string, offset: number): readonly Mistake[] {
   const mistakes: Mistake[] = []
   let at = offset
-  // Half of `==`, `&&` or `||` is only known to be none by the character that follows.
+  // The lexer rejects half of `==`, `&&` or `||` only after it has consumed the next character.
   const unread = /^(?:[=&|].?|[;#$@^~\\`])/s.exec(expression.slice(at))?.[0]
   if (unread !== undefined) {
     mistakes.push({ message: `Syntax error: token recognition error at: '${unread}'`, offset: at })
     at += unread.length
-    // Nothing is amiss without the character.
+    // The expression is valid without the character.
     if (isOperandWanted(expression.slice(0, offset))) return mistakes
   }
   const [next, after] = tokensFrom(expression, at)
@@ -54,7 +53,7 @@ function tokensFrom(expression: string, start: number): readonly { readonly text
 
 const closing: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' }
 
-/** What ends the innermost bracket that is still open. */
+/** The closing token of the innermost open bracket. */
 function closingOf(before: string): string {
   const open: string[] = []
   for (const { text } of tokensFrom(before, 0)) {
@@ -65,5 +64,5 @@ function closingOf(before: string): string {
   return open.at(-1) ?? '<EOF>'
 }
 
-/** One mistake, and where in the text it is. */
+/** An error message and its offset in the source. */
 export type Mistake = { readonly message: string; readonly offset: number }

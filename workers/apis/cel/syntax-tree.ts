@@ -1,7 +1,7 @@
-// An expression as the parser leaves it.
+// Traverses the syntax tree of an expression.
 import type { ASTNode } from '@marcbachmann/cel-js'
 
-/** The node and all that are in it, in the order in which they are read. */
+/** The node and its descendants, in source order. */
 export function nodesIn(node: ASTNode): readonly ASTNode[] {
   return [node, ...childrenOf(node.args).flatMap(nodesIn)]
 }

@@ -1,4 +1,4 @@
-// Loops that see an item with its index, or a value with its key. Like cel-go/ext/comprehensions.go.
+// Comprehensions over index and item, or over key and value. Like cel-go/ext/comprehensions.go.
 import {
   type ASTNode,
   TypeError as CelTypeError,
@@ -8,11 +8,11 @@ import {
 } from '@marcbachmann/cel-js'
 import type { Call, Checker, Context, Evaluator, Type } from './macro.ts'
 
-/** One time round: the key, and what the expressions after the variables come to, each worked out when asked for. */
+/** One iteration: its key, and a function that evaluates the macro's arguments lazily. */
 type Turn = { readonly key: unknown; readonly run: (part: number) => unknown }
 type Macro = {
   readonly name: string
-  /** How many conditions stand before what the loop makes. */
+  /** The number of predicate arguments before the transform. */
   readonly conditions: number
   readonly makes: boolean
   readonly type: (checker: Checker, key: Type, made: Type | undefined) => Type
@@ -112,7 +112,7 @@ function entriesOf(range: unknown): readonly (readonly [unknown, unknown])[] {
   return Object.entries(range ?? {})
 }
 
-/** Whether one of them is `wanted`; one that fails matters only when none is. */
+/** Whether any iteration yields `wanted`. An error is thrown only if none does. */
 function decide(turns: Iterable<Turn>, wanted: boolean): boolean {
   let failure: unknown
   for (const { run } of turns) {

@@ -1,13 +1,13 @@
-// Looks for all mistakes of types in an expression, as cel-go does: what is wrong has any type, and the search goes on.
+// Collects all type errors in an expression. As in cel-go, an invalid node gets the type `dyn` and checking continues.
 import type { ASTNode, TypeError as CelTypeError, ParseResult } from '@marcbachmann/cel-js'
 import type { Checkable, Checker, Context } from './macro.ts'
 import { nodesIn } from './syntax-tree.ts'
 
 export type WrongType = {
   readonly error: CelTypeError
-  /** What has no type because of it. */
+  /** The node that failed to type-check. */
   readonly node: ASTNode
-  /** The `has()` that asks for the field, where it is one that is only asked for. */
+  /** The enclosing `has()`, if the node is its argument. */
   readonly askedBy: ASTNode | undefined
 }
 export type CheckedTypes = { readonly type: string; readonly wrong: readonly WrongType[] }
@@ -28,7 +28,7 @@ export function checkTypes(program: ParseResult): CheckedTypes {
         return type
       } catch (error) {
         wrong.push({ error: error as CelTypeError, node, askedBy: askedFor.get(node) })
-        // The evaluator looks at the branches only when it likes the condition.
+        // The evaluator checks the branches only if the condition is valid.
         if (node.op === '?:') for (const branch of node.args) checker.check(branch, context)
         return checker.getType('dyn')
       }
@@ -38,7 +38,7 @@ export function checkTypes(program: ParseResult): CheckedTypes {
   return { type, wrong }
 }
 
-/** That a field is optional does not make it one that the type has: the evaluator lets any name pass. */
+/** An optional selection must still name an existing field, but the evaluator accepts any name. */
 function checkOptionalField(checker: Checker, node: ASTNode & { readonly op: '.' | '.?' }, context: Context): void {
   const { checkedType: type } = node.args[0] as unknown as Checkable
   if (type?.kind === 'optional') checker.checkAccessOnType(node, context, type.valueType)

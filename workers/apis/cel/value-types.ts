@@ -1,4 +1,4 @@
-// Values that only Kubernetes' functions make. A type of CEL is a class here: that is how the evaluator tells them apart.
+// The value types of Kubernetes' CEL libraries. Each is a class, because the evaluator identifies types by class.
 import type { Quantity } from '../../apimachinery/quantity.ts'
 
 export class CelIp {
@@ -54,7 +54,7 @@ export class CelSemver {
   }
 }
 
-/** A named format of strings: what is wrong with a text, if anything. */
+/** A named string format and its validator. */
 export class CelFormat {
   readonly errors: (text: string) => readonly string[]
   constructor(errors: (text: string) => readonly string[]) {

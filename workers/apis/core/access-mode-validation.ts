@@ -1,4 +1,4 @@
-// How volumes may be mounted. Like the rules that PersistentVolumes and their claims share.
+// Access mode validation, shared by PersistentVolumes and their claims.
 import { type FieldError, forbidden, notSupported } from '../../apimachinery/field-error.ts'
 
 const modes = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod']

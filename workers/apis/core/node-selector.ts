@@ -1,4 +1,4 @@
-// Which nodes are meant by nodeSelector and node affinity. Like component-helpers/scheduling/corev1/nodeaffinity.
+// Matches nodes against nodeSelector and node affinity. Like component-helpers/scheduling/corev1/nodeaffinity.
 import { matchesSelector, type Requirement, type Selector } from '../../apimachinery/label-selector.ts'
 import type { NodeSelectorRequirement, NodeSelectorTerm, PodSpec } from './types.ts'
 
@@ -11,7 +11,7 @@ export type NodeTerm = { readonly labels: Selector; readonly fields: Selector } 
 /** All that a pod requires of its node: `nodeSelector` and required node affinity. */
 export type RequiredNodeAffinity = {
   readonly nodeSelector: Readonly<Record<string, string>> | undefined
-  /** One of these must match; undefined: the pod requires nothing. */
+  /** At least one must match. Undefined if the pod has no required node affinity. */
   readonly terms: readonly NodeTerm[] | undefined
 }
 
@@ -24,7 +24,7 @@ const operators: Readonly<Record<NodeSelectorRequirement['operator'], Requiremen
   Lt: 'lt',
 }
 
-/** Returns undefined when any node will do. */
+/** Returns undefined if every node matches. */
 export function requiredNodeAffinity(spec: PodSpec): RequiredNodeAffinity | undefined {
   const terms = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms
   if (spec.nodeSelector === undefined && terms === undefined) return undefined

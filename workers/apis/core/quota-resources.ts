@@ -1,4 +1,5 @@
-// Which resources limits and quotas may speak of. Like validateResourceName and its kin in pkg/apis/core/validation.
+// The resource names that LimitRanges and quotas accept. Like validateResourceName and related functions in
+// pkg/apis/core/validation.
 import { type FieldError, invalid } from '../../apimachinery/field-error.ts'
 import { qualifiedNameErrors } from '../../apimachinery/name-validation.ts'
 
@@ -46,7 +47,10 @@ export function validateContainerResourceName(name: string, path: string): Field
   return [...errors, invalid(path, name, "doesn't follow extended resource name standard")]
 }
 
-/** `example.com/gpu`: of a domain that is not Kubernetes' own, and no name of a quota. Like IsExtendedResourceName. */
+/**
+ * A name such as `example.com/gpu`: outside the kubernetes.io domain, and without the quota prefix `requests.`. Like
+ * IsExtendedResourceName.
+ */
 export function isExtendedResourceName(name: string): boolean {
   const isOthers = name.includes('/') && !name.includes('kubernetes.io/') && !name.startsWith('requests.')
   return isOthers && qualifiedNameErrors(`requests.${name}`).length === 0

@@ -1,4 +1,4 @@
-// Amounts of resources outside pods: of volumes, limits and quotas. Like the quantity rules of pkg/apis/core/validation.
+// Validates the quantities of volumes, LimitRanges and quotas. Like the quantity rules of pkg/apis/core/validation.
 import { type FieldError, invalid } from '../../apimachinery/field-error.ts'
 import { integerValue, parseQuantity } from '../../apimachinery/quantity.ts'
 import { mustNotBeNegative } from '../object-meta-validation.ts'
@@ -21,7 +21,7 @@ export function validateBasicAmount(amount: string, path: string): FieldError[] 
   return value < 0 ? [invalid(path, value, 'must be a valid resource quantity')] : []
 }
 
-/** Like ValidateResourceQuantityValue: some resources come whole. */
+/** Like ValidateResourceQuantityValue. Some resources must be integers. */
 export function validateAmountOf(resource: string, amount: string, path: string): FieldError[] {
   const errors = validateAmount(amount, path)
   if (isCounted(resource) && unitsOf(amount) % unit !== 0n) errors.push(invalid(path, amount, 'must be an integer'))

@@ -1,4 +1,4 @@
-// What the tables of volumes and claims share.
+// Table helpers shared by volumes and claims.
 
 const shortModes = [
   ['ReadWriteOnce', 'RWO'],
@@ -12,7 +12,7 @@ export function formatAccessModes(modes: readonly string[] | undefined): string 
   return shortModes.flatMap(([mode, short]) => (modes?.includes(mode) ? [short] : [])).join(',')
 }
 
-/** The class that a volume or claim is of, in the field or in the annotation that was there before it. */
+/** The storage class of a volume or claim. The legacy annotation takes precedence over the field. */
 export function storageClassOf({ metadata, spec }: WithClass): string {
   return metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? spec.storageClassName ?? ''
 }

@@ -1,4 +1,4 @@
-// Conditions of flow schemas and priority levels: each type once.
+// Validates the conditions of FlowSchemas and priority levels. Each type must be unique.
 import { duplicate, type FieldError, required } from '../../apimachinery/field-error.ts'
 
 export function validateConditions(conditions: readonly { readonly type?: string | undefined }[]): FieldError[] {

@@ -2,7 +2,7 @@ import { type FieldError, invalid } from '../../apimachinery/field-error.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import { internalObject } from '../internal-json.ts'
 
-/** The API server cannot do without some objects, and nobody may change what they say. */
+/** The specs of mandatory objects are immutable. */
 export function fixedSpec(
   type: string,
   { metadata, spec }: KubeObject & { readonly spec: object },

@@ -1,5 +1,5 @@
-// What the FlowSchemas and priority levels say that the API server cannot do without: nobody may have them say anything
-// else. Like MandatoryFlowSchemas and MandatoryPriorityLevelConfigurations in pkg/apis/flowcontrol/bootstrap.
+// The immutable specs of the mandatory FlowSchemas and priority levels. Like MandatoryFlowSchemas and
+// MandatoryPriorityLevelConfigurations in pkg/apis/flowcontrol/bootstrap.
 import type { FlowSchemaSpec, PolicyRulesWithSubjects, PriorityLevelConfigurationSpec, Subject } from './types.ts'
 
 export const groupSubject = (name: string): Subject => ({ kind: 'Group', group: { name } })

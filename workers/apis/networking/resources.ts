@@ -1,4 +1,4 @@
-// Where the resources of traffic's rules are. They stand apart from the others: few clusters have a program that reads them.
+// The API resources of the networking group. They are in a separate module because few clusters run a program that reads them.
 import type { Resource } from '../../apimachinery/resource.ts'
 
 const kinds = { group: 'networking.k8s.io', version: 'v1' }

@@ -1,4 +1,4 @@
-// What bindings leave out. Like pkg/apis/rbac/v1/defaults.go.
+// Defaults for bindings. Like pkg/apis/rbac/v1/defaults.go.
 import { fillIn, mapShared, withFields } from '../../apimachinery/share.ts'
 import type { ClusterRoleBinding, RoleBinding, Subject } from './types.ts'
 

@@ -1,4 +1,4 @@
-// What roles and bindings may say. Like pkg/apis/rbac/validation.
+// Validates roles and bindings. Like pkg/apis/rbac/validation.
 import { type FieldError, invalid, notSupported, required } from '../../apimachinery/field-error.ts'
 import { nameIsDnsSubdomain } from '../../apimachinery/name-validation.ts'
 import { validateLabelSelector, validateObjectMeta, validateObjectMetaUpdate } from '../object-meta-validation.ts'
@@ -25,7 +25,7 @@ export function validateRole(role: Role | ClusterRole, isNamespaced: boolean): F
 
 export function validateRoleUpdate(role: Role | ClusterRole, old: Role | ClusterRole, isNamespaced: boolean) {
   const errors = validateRole(role, isNamespaced)
-  // Upstream looks at the whole object, and then again when it compares it with the old one.
+  // Upstream runs this validation twice on update, so its errors are repeated.
   return [...errors, ...errors, ...validateObjectMetaUpdate(role.metadata, old.metadata)]
 }
 

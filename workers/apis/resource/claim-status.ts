@@ -1,4 +1,4 @@
-// How the devices of a claim, and those who use them, may change. Like validateResourceClaimStatusUpdate.
+// Validates updates to a claim's allocation and consumers. Like validateResourceClaimStatusUpdate.
 import { deepEqual } from '../../apimachinery/deep-equal.ts'
 import { duplicate, type FieldError, forbidden, invalid, repeats, tooMany } from '../../apimachinery/field-error.ts'
 import type { ResourceClaim } from './types.ts'
@@ -31,7 +31,7 @@ export function validateClaimStatus({ metadata, status = {} }: ResourceClaim, ol
   return errors
 }
 
-/** What a driver said of devices goes with them. Like dropDeallocatedStatusDevices. */
+/** Drops the status of devices that have been deallocated. Like dropDeallocatedStatusDevices. */
 export function withoutLostDevices(claim: ResourceClaim): ResourceClaim {
   if (claim.status?.allocation || !claim.status?.devices) return claim
   const { devices: _lost, ...status } = claim.status

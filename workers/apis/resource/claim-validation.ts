@@ -1,4 +1,4 @@
-// What a claim may ask for. Like validateDeviceClaim in pkg/apis/resource/validation.
+// Validates the device requests of a claim. Like validateDeviceClaim in pkg/apis/resource/validation.
 import { type FieldError, invalid, notSupported, required, tooLong, tooMany } from '../../apimachinery/field-error.ts'
 import { nameIsDnsSubdomain } from '../../apimachinery/name-validation.ts'
 import { fillIn, mapShared, withFields } from '../../apimachinery/share.ts'

@@ -1,4 +1,4 @@
-// CEL that picks devices: what a DeviceClass or a request says of `device`. Like dynamic-resource-allocation/cel.
+// The CEL device selectors of DeviceClasses and requests. Like dynamic-resource-allocation/cel.
 import { type Environment, EvaluationError, type ParseResult } from '@marcbachmann/cel-js'
 import { parseQuantity } from '../../apimachinery/quantity.ts'
 import { compileExpression } from '../cel/compile-expression.ts'
@@ -7,9 +7,9 @@ import { CelQuantity } from '../cel/value-types.ts'
 import type { Device, DeviceAttribute } from './types.ts'
 
 export type DeviceExpression = {
-  /** Why it is none. */
+  /** The compilation error. */
   readonly error?: string
-  /** Throws an error in the words of cel-go when the device cannot be judged. */
+  /** Throws an error in cel-go's wording if evaluation fails. */
   matches(driver: string, device: Device): boolean
 }
 
@@ -55,14 +55,14 @@ function run(program: ParseResult, values: object): boolean {
 
 type Domains<T> = Map<string, Map<string, T>>
 
-/** Maps by domain: one that a device has nothing of is empty, and no error to ask for. The evaluator takes no subclass of Map. */
+/** A map that returns an empty map for an unknown domain. It patches an instance, because the evaluator rejects subclasses of Map. */
 function noDomains<T>(): Domains<T> {
   const get = (domain: string): Map<string, T> => Map.prototype.get.call(domains, domain) ?? new Map()
   const domains: Domains<T> = Object.assign(new Map(), { get })
   return domains
 }
 
-/** A name without a domain is the driver's own. */
+/** An unqualified name belongs to the driver's domain. */
 function add<T>(domains: Domains<T>, name: string, driver: string, value: T): void {
   const slash = name.indexOf('/')
   const domain = slash < 0 ? driver : name.slice(0, slash)

@@ -1,5 +1,5 @@
-// What claims and slices both say of devices: names of attributes, taints and tolerations, who may not be named twice.
-// Like pkg/apis/resource/validation.
+// Device validation shared by claims and slices: attribute names, taints, tolerations and uniqueness. Like
+// pkg/apis/resource/validation.
 import {
   duplicate,
   type FieldError,
@@ -18,7 +18,7 @@ import {
 import { validateDriverName } from '../core/persistent-volume/sources.ts'
 import type { DeviceTaint, DeviceToleration } from './types.ts'
 
-/** `name`, or `domain/name`: what a device has. */
+/** An attribute or capacity name: `name` or `domain/name`. */
 export function validateQualifiedName(name: string, path: string): FieldError[] {
   const [domain = '', id, ...more] = name.split('/')
   if (more.length > 0) return [invalid(path, name, 'must not contain more than one slash')]
@@ -29,7 +29,7 @@ export function validateQualifiedName(name: string, path: string): FieldError[] 
   ]
 }
 
-/** What a constraint names is one driver's or another's: it needs the domain. */
+/** A constraint can span drivers, so its attribute needs a domain. */
 export function validateFullyQualifiedName(name: string, path: string): FieldError[] {
   const errors = validateQualifiedName(name, path)
   const detail = 'a fully qualified name must be a domain and a name separated by a slash'
@@ -47,7 +47,7 @@ function validateIdentifier(id: string, path: string): FieldError[] {
   return [...errors, invalid(path, id, regexError(detail, identifier, 'my_name', 'MY_NAME', 'MyName'))]
 }
 
-/** No more than `most`, each right, none twice. */
+/** Requires at most `most` items, each valid and unique. */
 export function validateSet<T>(
   items: readonly T[],
   most: number,

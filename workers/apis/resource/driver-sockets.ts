@@ -1,4 +1,4 @@
-// Where the kubelet and the drivers of devices on its node find each other.
+// The socket paths through which the kubelet and device drivers communicate.
 
 const folder = '/var/lib/kubelet/plugins_registry/'
 const ending = '-reg.sock'

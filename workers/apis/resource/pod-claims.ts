@@ -1,12 +1,12 @@
-// Which ResourceClaims a pod has, and whether they are its own. Like dynamic-resource-allocation/resourceclaim.
+// Resolves a pod's ResourceClaims and checks their ownership. Like dynamic-resource-allocation/resourceclaim.
 import { isControlledBy } from '../../apimachinery/object.ts'
 import type { Pod, PodResourceClaim } from '../core/types.ts'
 import type { ResourceClaim } from './types.ts'
 
-/** A claim of a pod that cannot be used; the message says why in upstream's words. */
+/** A pod's claim cannot be used. The message is upstream's. */
 export class PodClaimError extends Error {}
 
-/** Undefined: none was needed. Throws a {@link PodClaimError} while it is not made yet. */
+/** Undefined if no claim was needed. Throws a {@link PodClaimError} if the claim has not been created yet. */
 export function claimNameOf(pod: Pod, { name, resourceClaimName }: PodResourceClaim): string | undefined {
   if (resourceClaimName !== undefined) return resourceClaimName
   const made = pod.status?.resourceClaimStatuses?.find((status) => status.name === name)
@@ -14,7 +14,7 @@ export function claimNameOf(pod: Pod, { name, resourceClaimName }: PodResourceCl
   throw new PodClaimError(`pod "${pod.metadata.namespace}/${pod.metadata.name}": ResourceClaim not created yet`)
 }
 
-/** Why a claim that should have been made for the pod was not. */
+/** The error for a claim from a template that the pod does not own. */
 export function whyNotFor(pod: Pod, podClaim: PodResourceClaim, { metadata }: ResourceClaim): string | undefined {
   if (podClaim.resourceClaimTemplateName === undefined || isControlledBy({ metadata }, pod.metadata.uid))
     return undefined
@@ -26,5 +26,5 @@ export function isReservedFor({ metadata }: Pod, { status }: ResourceClaim): boo
   return status?.reservedFor?.some(({ uid }) => uid === metadata.uid) ?? false
 }
 
-/** Keeps a claim that has devices from going away under those who use them. */
+/** The finalizer that keeps an allocated claim from being deleted while it is in use. */
 export const deleteProtection = 'resource.kubernetes.io/delete-protection'

@@ -1,4 +1,4 @@
-// Where the resources of dynamic resource allocation are. They stand apart from the others: few clusters need them.
+// The API resources of dynamic resource allocation. They are in a separate module because few clusters need them.
 import type { Resource } from '../../apimachinery/resource.ts'
 
 const kinds = { group: 'resource.k8s.io', version: 'v1' }

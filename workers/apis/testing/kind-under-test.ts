@@ -1,4 +1,4 @@
-// Kinds as the API server uses them, for tests: what becomes of a manifest, what is wrong with it, how a table shows it.
+// Test helpers that decode, validate and print objects as the API server does.
 import '../core/pod/install-spec-checks.ts'
 import { formatFieldError } from '../../apimachinery/field-error.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
@@ -10,7 +10,7 @@ import { findKindOf, kinds } from '../kinds.ts'
 /** The time of updates. */
 export const now = (): string => '2026-01-01T00:00:00Z'
 
-/** Before all tests of a file that uses kinds: late ones come in. */
+/** Loads the lazy kinds and rules. Call it before the tests of a file. */
 export async function openKinds(): Promise<void> {
   for (const kind of kinds) await kind.open?.()
   await openRareFieldRules()
@@ -22,7 +22,7 @@ export function kindOf(apiVersion: string, kind: string): Kind {
   return found
 }
 
-/** The object as it is stored when the manifest is created, but for what the server itself sets. */
+/** The object that creating this manifest would store, without server-generated metadata. */
 export function create(kind: Kind, manifest: object): KubeObject {
   const decoded = decode(kind.schema, manifest)
   if ('error' in decoded) throw new Error(decoded.error)
@@ -46,7 +46,7 @@ export function updateErrors(kind: Kind, before: object, after: object): string[
     .map(formatFieldError)
 }
 
-/** The cells of the table, ten minutes after the beginning of time. */
+/** The table cells, ten minutes after the simulation's epoch. */
 export function row(kind: Kind, object: object): unknown[] {
   const nowMs = Date.parse('2026-01-01T00:10:00Z')
   return kind.columns.map((column) => column.cell(object as KubeObject, nowMs))

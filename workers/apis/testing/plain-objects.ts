@@ -1,4 +1,4 @@
-// One plain, valid object of every kind that is stored: what random ones are made of.
+// A minimal valid object of every stored kind, from which random objects are derived.
 import { apiVersionOf, type Kind } from '../define-kind.ts'
 
 type Json = Readonly<Record<string, unknown>>
@@ -27,7 +27,7 @@ const mutation = {
 const request =
   'LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlIUU1IZ0NBUUF3RmpFVU1CSUdBMVVFQXd3TFpYaGhiWEJzWlM1amIyMHdXVEFUQmdjcWhrak9QUUlCQmdncQpoa2pPUFFNQkJ3TkNBQVE9Ci0tLS0tRU5EIENFUlRJRklDQVRFIFJFUVVFU1QtLS0tLQo='
 
-/** What an object of a kind is besides its metadata, by the kind's name. */
+/** The fields other than metadata, by kind. */
 const bodies: Readonly<Record<string, Json>> = {
   APIService: {
     spec: {
@@ -114,7 +114,7 @@ const bodies: Readonly<Record<string, Json>> = {
   VolumeAttributesClass: { driverName: 'd.example.com', parameters: { a: 'b' } },
 }
 
-/** Kinds of the same name in another group are something else. */
+/** Overrides for kinds that share their name with one in another group. */
 const others: Readonly<Record<string, Json>> = {
   'events.k8s.io/v1/Event': {
     regarding: { kind: 'Pod', name: 'p', namespace: 'default' },
@@ -127,7 +127,7 @@ const others: Readonly<Record<string, Json>> = {
   },
 }
 
-/** A plain object of a kind; `index` tells it from others of its kind. */
+/** A minimal object of a kind. `index` makes its name unique. */
 export function plainObject(kind: Kind, index: number): Json & { readonly metadata: { readonly name: string } } {
   const apiVersion = apiVersionOf(kind)
   const body = others[`${apiVersion}/${kind.kind}`] ?? bodies[kind.kind] ?? {}
@@ -141,7 +141,7 @@ export function plainObject(kind: Kind, index: number): Json & { readonly metada
   return { apiVersion, kind: kind.kind, metadata: { name }, ...filled }
 }
 
-/** Some names follow from what the object is. */
+/** Some kinds require a name that matches their content. */
 function nameOf(kind: string, index: number): string {
   if (kind === 'IPAddress') return `10.96.7.${index}`
   if (kind === 'APIService') return `v1.g${index}.example.com`

@@ -1,5 +1,5 @@
-// Random objects of a kind: a plain one with fields added as the kind's schema has them. Most are not valid; `without`
-// takes away what a server finds wrong, until it finds nothing.
+// Generates random objects by adding schema fields to a minimal object. Most are invalid, so `without` removes rejected fields
+// until the API server accepts the object.
 import { type FieldSchema, typeSchema } from '../../apimachinery/schema.ts'
 import type { Random } from '../../simulation/random.ts'
 import { completeOpenapi } from '../complete-openapi.ts'
@@ -9,7 +9,7 @@ import { plainObject } from './plain-objects.ts'
 type Json = { readonly [name: string]: unknown }
 export type NamedObject = Json & { readonly metadata: Json & { readonly name: string } }
 
-/** What only the server sets, or what the tests set themselves. */
+/** The fields that the server or the tests set. */
 const ownFields = new Set(['apiVersion', 'kind', 'metadata', 'status'])
 const oddTexts = [
   '',
@@ -45,7 +45,7 @@ export function randomObject(kind: Kind, index: number, random: Random): NamedOb
   return { ...body, metadata: { ...metadata, ...labels, ...annotations } } as NamedObject
 }
 
-/** The object with more fields of its type. */
+/** Adds random fields of the object's type. */
 function grown(type: string, value: Json, random: Random, depth: number, left: ReadonlySet<string> = new Set()): Json {
   const schema = typeSchema(completeOpenapi, type)
   const result: Record<string, unknown> = { ...value }
@@ -69,7 +69,7 @@ function grownField(field: FieldSchema, given: unknown, random: Random, depth: n
 
 function randomField(field: FieldSchema, random: Random, depth: number): unknown {
   const one = () => (field.isStruct ? grown(field.type, {}, random, depth + 1) : randomScalar(field, random))
-  // Each but once: a strategic merge patch takes lists of scalars for sets.
+  // No duplicates, because a strategic merge patch treats lists of scalars as sets.
   if (field.container === 'list') return distinct(Array.from({ length: 1 + random.below(2) }, one))
   if (field.container === 'map')
     return Object.fromEntries(
@@ -115,7 +115,7 @@ function randomScalar(field: FieldSchema, random: Random): unknown {
   }
 }
 
-/** The object without what stands at a field's path, or in the plain object's words if that has something there too. */
+/** Removes the field at `path`, or resets it to the minimal object's value if that has one. */
 export function without(object: NamedObject, plain: NamedObject, path: string): NamedObject {
   const steps = path.split(/[.[\]]+/).filter((step) => step !== '')
   return (removed(object, plain, steps) as NamedObject | undefined) ?? plain
@@ -123,12 +123,12 @@ export function without(object: NamedObject, plain: NamedObject, path: string): 
 
 function removed(value: unknown, plain: unknown, steps: readonly string[]): unknown {
   const [step, ...rest] = steps
-  // What is wrong is the whole of it.
+  // The whole value is invalid.
   if (step === undefined) return plain
   if (typeof value !== 'object' || value === null) return plain
   const key = Array.isArray(value) ? Number(step) : step
   const isThere = Array.isArray(value) ? value.length > Number(step) : Object.hasOwn(value, step)
-  // What is missing is no fault of what is there beside it, but it came with it.
+  // A required field is missing, so reset its parent.
   if (!isThere) return plain
   const inner = removed((value as Json)[key], at(plain, key), rest)
   if (Array.isArray(value)) {

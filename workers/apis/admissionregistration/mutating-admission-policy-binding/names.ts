@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Where a MutatingAdmissionPolicy holds. */
+/** Binds a MutatingAdmissionPolicy to resources. */
 export const mutatingAdmissionPolicyBindingKind = lazyKind(
   {
     group: 'admissionregistration.k8s.io',

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Changes, written in CEL, to what is sent before it is stored. */
+/** CEL mutations that are applied to an object before it is stored. */
 export const mutatingAdmissionPolicyKind = lazyKind(
   {
     group: 'admissionregistration.k8s.io',

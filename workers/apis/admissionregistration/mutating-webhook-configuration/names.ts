@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Services that may change what is sent before it is stored. */
+/** Webhooks that can modify an object before it is stored. */
 export const mutatingWebhookConfigurationKind = lazyKind(
   {
     group: 'admissionregistration.k8s.io',

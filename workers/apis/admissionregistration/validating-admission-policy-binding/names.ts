@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Where a ValidatingAdmissionPolicy holds, and what happens to who breaks it. */
+/** Binds a ValidatingAdmissionPolicy to resources, and sets the actions for a violation. */
 export const validatingAdmissionPolicyBindingKind = lazyKind(
   {
     group: 'admissionregistration.k8s.io',

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Rules, written in CEL, on what a change may be. */
+/** CEL rules that admit or reject a request. */
 export const validatingAdmissionPolicyKind = lazyKind(
   {
     group: 'admissionregistration.k8s.io',

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Services that are asked whether a change may be. */
+/** Webhooks that admit or reject a request. */
 export const validatingWebhookConfigurationKind = lazyKind(
   {
     group: 'admissionregistration.k8s.io',

@@ -1,5 +1,5 @@
-// What the rules of a definition may cost at most, each by itself and all together.
-// Like apiextensions-apiserver/pkg/apis/apiextensions/validation TotalCost and getCostErrorMessage.
+// Limits on the estimated cost of a CRD's validation rules, for each rule and in total. Like
+// apiextensions-apiserver/pkg/apis/apiextensions/validation TotalCost and getCostErrorMessage.
 import { type FieldError, forbidden } from '../../../apimachinery/field-error.ts'
 import type { Schema } from '../schema/json.ts'
 import { mostCost } from './cost.ts'
@@ -8,14 +8,14 @@ import type { CompiledRule } from './rules.ts'
 
 const limitOfOne = 10_000_000
 const limitOfAll = 100_000_000
-/** As many as are named when all together cost too much. */
+/** The number of rules that are named when the total cost exceeds its limit. */
 const named = 4
 
 export class CostLimits {
   #total = 0
   #expensive: { readonly path: string; readonly cost: number }[] = []
 
-  /** What is too expensive of the rules of `schema`, which is there `often` at most; undefined: nobody knows how often. */
+  /** Reports the rules of `schema` that cost too much. `often` is its maximum cardinality, or undefined if that is unbounded. */
   check(
     rules: readonly CompiledRule[],
     schema: Schema,
@@ -44,7 +44,7 @@ export class CostLimits {
     return cost > limitOfOne ? [forbidden(path, exceeded(what, cost, limitOfOne))] : []
   }
 
-  /** What is wrong with all of them together. */
+  /** The errors for a total cost that exceeds its limit. */
   errorsOfAll(path: string): FieldError[] {
     if (this.#total <= limitOfAll) return []
     const contributed = 'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema'
@@ -58,7 +58,7 @@ export class CostLimits {
 
 function costOf(program: CompiledRule['program'], extent: Extent): number {
   if (program === undefined) return 0
-  // Costs go by the types that checking finds.
+  // The estimate needs the types that the checker infers.
   program.check()
   return mostCost(program.ast, extent)
 }
@@ -70,7 +70,7 @@ function exceeded(what: string, cost: number, limit: number): string {
   return `${what} exceeds budget by factor of ${times}x (try simplifying the rule, or ${advice})`
 }
 
-/** How many of its children one value of the schema can have; undefined: as many as fit. Like extractMaxElements. */
+/** The maximum number of children of one value, or undefined if it is unbounded. Like extractMaxElements. */
 export function mostChildren({ type, additionalProperties, maxProperties, maxItems }: Schema): number | undefined {
   if (type === 'array') return maxItems
   return type === 'object' && additionalProperties !== undefined ? maxProperties : 1

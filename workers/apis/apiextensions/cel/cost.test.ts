@@ -34,11 +34,11 @@ function costOf(rule: string): number {
 
 describe('a rule costs at most', () => {
   test.each([
-    // Two steps to the field, and nothing to compare a number.
+    // Selecting the field costs 2, and comparing numbers is free.
     ['self.number == 5', 2],
     ["self.phase == 'Pending'", 3],
     ["self.phase in ['Pending', 'Bound']", 14],
-    // A text may fill a request of 3 MiB.
+    // An unbounded string can fill a request of 3 MiB.
     ['self.text == self.other', 314577],
     ["self.text.startsWith('Rook')", 3],
     ["self.text.lowerAscii() == 'rook'", 314576],

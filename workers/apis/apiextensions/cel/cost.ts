@@ -1,16 +1,16 @@
-// What an expression can cost at most, before it has ever run. Like cel-go/checker/cost.go with the costs of
-// apiserver/pkg/cel/library. The literal lists' elements are taken for unknown.
+// Estimates the worst-case cost of an expression without running it. Like cel-go/checker/cost.go, with the costs of
+// apiserver/pkg/cel/library. The elements of list literals are treated as unknown.
 import type { ASTNode } from '@marcbachmann/cel-js'
 import type { Extent } from './extent.ts'
 
-/** Beyond this all is the same: the most that 64 bits hold. */
+/** Costs saturate at the 64-bit limit. */
 const most = 2 ** 64
 const textFactor = 0.1
 const regexFactor = 0.25
 const listCost = 10
 const mapCost = 30
 
-/** The most that `node`, checked, can cost when `self` is no larger than `root`. */
+/** The worst-case cost of a type-checked node, given the size bounds `root` for `self`. */
 export function mostCost(node: ASTNode, root: Extent | undefined): number {
   return new Estimate(root).cost(node)
 }
@@ -19,7 +19,7 @@ type Local = { readonly path: readonly string[]; readonly size: number | undefin
 
 class Estimate {
   readonly #root: Extent | undefined
-  /** Where in `self` what an expression stands for lies: names of fields, and what is between them. */
+  /** Each node's path within `self`, through fields, list items and map entries. */
   readonly #paths = new Map<ASTNode, readonly string[]>()
   readonly #sizes = new Map<ASTNode, number>()
   readonly #locals = new Map<string, Local[]>()
@@ -66,7 +66,7 @@ class Estimate {
 
   #select(operand: ASTNode, field: string, node: ASTNode): number {
     if (/^google\.protobuf\.\w+$/.test(node.input.slice(node.start, node.end))) {
-      // The name of a type, which has dots in it.
+      // A qualified type name, not a field selection.
       this.#paths.set(node, [field])
       return 1
     }
@@ -116,7 +116,7 @@ class Estimate {
 
   #call(name: string, args: readonly ASTNode[], node: ASTNode): number {
     const [first] = args
-    // That something is there costs what it takes to get to where it would be.
+    // A presence test costs only as much as evaluating the field's parent.
     if (name === 'has' && first?.op === '.') return this.cost(first.args[0])
     const cost = args.reduce((sum, one) => plus(sum, this.cost(one)), 0)
     if (first === undefined) return plus(cost, 1)
@@ -141,7 +141,7 @@ class Estimate {
     return plus(cost, own)
   }
 
-  /** What it takes to compare one item of a list with another. */
+  /** The cost of comparing two items of a list. */
   #itemCost(list: ASTNode): number | undefined {
     const item = /^list<(.*)>$/.exec(typeOf(list))?.[1]
     if (item === undefined) return undefined
@@ -209,7 +209,7 @@ class Estimate {
 const inside = '@items'
 const keys = '@keys'
 
-/** What a loop costs besides its body: at its beginning and end, and each time round. */
+/** The overhead of each comprehension, apart from its body: once, and for each iteration. */
 const loops = {
   all: { once: 1, step: 3 },
   exists: { once: 1, step: 4 },
@@ -272,7 +272,7 @@ function methodCost(
   }
 }
 
-/** Every shortest piece becomes the longest other one. */
+/** In the worst case, every occurrence of the shortest pattern gets the longest replacement. */
 function replacedSize(size: number, piece: number, other: number): number {
   if (piece === 0) return plus(times(plus(size, 1), other), size)
   return other <= piece ? size : times(Math.ceil(size / piece), other)
@@ -285,7 +285,7 @@ function literalSize(node: ASTNode): number | undefined {
   return node.args instanceof Uint8Array ? node.args.length : 1
 }
 
-/** The type that checking has found; '' of what was not checked. */
+/** The inferred type, or '' for a node that was not checked. */
 function typeOf(node: ASTNode): string {
   return (node as ASTNode & { readonly checkedType?: { readonly name: string } }).checkedType?.name ?? ''
 }

@@ -1,15 +1,15 @@
-// Why a rule could not be evaluated, in the words of cel-go, up to where the rule is named.
-// Like apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go.
+// Formats evaluation errors as cel-go does. The caller appends the rule. Like
+// apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go.
 import { EvaluationError } from '@marcbachmann/cel-js'
 
-/** Codes of what cel-go says of them all: that there is no such overload. */
+/** The error codes that cel-go reports as "no such overload". */
 const mismatches: ReadonlySet<string> = new Set([
   'no_such_overload',
   'invalid_logical_operand',
   'invalid_condition_type',
 ])
 
-/** What a function that reads texts makes of them. */
+/** The target type of each failed string conversion. */
 const conversions: Readonly<Record<string, string>> = {
   'int() type error': 'int',
   'double() type error': 'double',
@@ -18,7 +18,7 @@ const conversions: Readonly<Record<string, string>> = {
   'timestamp() requires a string': 'google.protobuf.Timestamp',
 }
 
-/** What went wrong, where nobody has more to say about it. */
+/** The error's message in cel-go's wording, without further context. */
 export function evaluationProblem(error: unknown): string {
   return wordsOf(summaryOf(error).split('\n')[0] ?? '')
 }

@@ -1,19 +1,18 @@
-// How large what a schema describes can be: what the cost of a rule is estimated from.
-// Like apiserver/pkg/cel/common SchemaDeclType.
+// Size bounds for the values of a schema, from which rule costs are estimated. Like apiserver/pkg/cel/common SchemaDeclType.
 import type { Schema } from '../schema/json.ts'
 import { escaped } from './schema-types.ts'
 
 export type Extent = {
-  /** Elements of a list or map, bytes of a text; 0 of all else. */
+  /** The maximum number of elements of a list or map, or of bytes of a string. 0 for other types. */
   readonly most: number
-  /** Bytes that it takes as JSON. */
+  /** The minimum size as JSON. */
   readonly leastBytes: number
-  /** Of a list's items or a map's values. */
+  /** The bounds of a list's items or a map's values. */
   readonly items?: Extent | undefined
   readonly fields?: ReadonlyMap<string, Extent>
 }
 
-/** A request has no more, so nothing in it can be larger. */
+/** The maximum request size, which bounds every value. */
 const requestBytes = 3 * 1024 * 1024
 const text: Schema = { type: 'string' }
 const objectFields: Readonly<Record<string, Schema>> = {
@@ -22,7 +21,7 @@ const objectFields: Readonly<Record<string, Schema>> = {
   metadata: { type: 'object', properties: { name: text, generateName: text } },
 }
 
-/** Undefined: rules cannot see it. */
+/** Undefined if the schema is not accessible to rules. */
 export function extentOf(schema: Schema, isRoot: boolean): Extent | undefined {
   if (schema['x-kubernetes-int-or-string']) return { most: mostBytes(schema), leastBytes: 1 }
   switch (schema.type) {
@@ -90,7 +89,7 @@ function isEmbedded(schema: Schema): boolean {
   return schema['x-kubernetes-embedded-resource'] === true
 }
 
-/** How often at most something of this size can be in one request. Like maxCardinality. */
+/** The maximum number of such values in one request. Like maxCardinality. */
 export function mostOften({ leastBytes }: Extent): number {
   return Math.floor(requestBytes / (leastBytes + 1))
 }

@@ -1,5 +1,5 @@
-// x-kubernetes-validations: expressions that a custom resource, or a change of it, has to fulfil.
-// Like apiextensions-apiserver/pkg/apiserver/schema/cel.
+// x-kubernetes-validations: the CEL rules that a custom resource or its update must satisfy. Like
+// apiextensions-apiserver/pkg/apiserver/schema/cel.
 import { type ASTNode, type Environment, Optional, type ParseResult } from '@marcbachmann/cel-js'
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import { type FieldError, forbidden, invalid, required } from '../../../apimachinery/field-error.ts'
@@ -18,7 +18,7 @@ export type CompiledRule = {
   readonly rule: ValidationRule
   readonly program?: ParseResult
   readonly messageProgram?: ParseResult
-  /** Why it cannot be run. */
+  /** The compilation error. */
   readonly error?: string
   readonly messageError?: string
   readonly usesOldSelf: boolean
@@ -26,23 +26,23 @@ export type CompiledRule = {
   readonly loops: number
 }
 
-/** Steps that all rules of an object may take together. */
+/** The evaluation budget, in steps, for all rules of an object. */
 const budget = 2_000_000
 const longestMessage = 5 * 1024
 const outOfBudget = 'validation failed due to running out of cost budget, no further validation rules will be run'
 
-/** The value before an update, where it can be told which it was. */
+/** The value before an update, if it can be correlated with the new one. */
 type Before = { readonly old: unknown } | undefined
 type Place = {
   readonly path: string
   readonly before: Before
-  /** Whether the nearest value that can be compared is as it was: then nothing in it is held against it. */
+  /** Whether the nearest correlatable value is unchanged. Its errors are then ignored (ratcheting). */
   readonly isUnchanged: boolean
 }
 
 const compiled = new WeakMap<Schema, RuleSet>()
 
-/** The rules of a schema and of all that is in it. */
+/** Compiles the rules of a schema and its descendants. */
 export function compileRules(schema: Schema, isRoot: boolean): RuleSet {
   const known = compiled.get(schema)
   if (known !== undefined && known.isRoot === isRoot) return known
@@ -76,7 +76,7 @@ export class RuleSet {
     this.own = rules.map((rule) => compileRule(rule, rule.optionalOldSelf ? optional : plain))
   }
 
-  /** What the rules say of a value, and of the change from `old` (undefined: it is new). */
+  /** Evaluates the rules for a value. `old` is undefined on creation. */
   validate(value: unknown, old: unknown, path = ''): FieldError[] {
     if (!this.#hasAny) return []
     const run = { left: budget, errors: [] as FieldError[] }
@@ -214,7 +214,7 @@ function loopsIn({ op, args }: ASTNode): number {
   return own + Math.max(0, ...childrenOf(args).map(loopsIn))
 }
 
-/** A failure ends where the rule is to be named. */
+/** `failure` is a message to which the caller appends the rule. */
 type Outcome = { readonly result: unknown } | { readonly failure: string }
 
 function evaluate(program: ParseResult, values: object): Outcome {
@@ -225,7 +225,7 @@ function evaluate(program: ParseResult, values: object): Outcome {
   }
 }
 
-/** A message that the rule makes itself; undefined when it fails at that, or makes none that could be shown. */
+/** The result of a rule's messageExpression. Undefined if it fails or is not a valid message. */
 function ownMessage(program: ParseResult, values: object): string | undefined {
   const outcome = evaluate(program, values)
   if ('failure' in outcome || typeof outcome.result !== 'string') return undefined
@@ -241,7 +241,7 @@ function ruleText({ rule, message }: ValidationRule): string {
   return (message || rule).trim()
 }
 
-/** How many values there are in it. */
+/** Counts a value and all values nested in it. */
 function sizeOf(value: unknown): number {
   if (typeof value !== 'object' || value === null) return 1
   let size = 1

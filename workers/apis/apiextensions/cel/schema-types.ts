@@ -1,12 +1,12 @@
-// A schema as types of CEL, and JSON as values of them. Like apiserver/pkg/cel/common SchemaDeclType and UnstructuredToVal:
-// only what the schema specifies can be seen by a rule.
+// Converts schemas to CEL types, and JSON to CEL values. Rules can access only the fields that the schema specifies. Like
+// apiserver/pkg/cel/common SchemaDeclType and UnstructuredToVal.
 import type { Environment } from '@marcbachmann/cel-js'
 import { base64Bytes } from '../../../apimachinery/base64.ts'
 import { newCelEnvironment } from '../../cel/environment.ts'
 import { celEqual } from '../../cel/equality.ts'
 import { isJsonObject, preservesUnknown, type Schema } from '../schema/json.ts'
 
-/** How values of one schema look in CEL; undefined when rules cannot see them. */
+/** The CEL type of a schema, and the conversion of its values. */
 export type CelType = { readonly name: string; convert(value: unknown): unknown }
 
 const metadataSchema: Schema = {
@@ -15,8 +15,8 @@ const metadataSchema: Schema = {
 }
 
 /**
- * Declares the type of what a schema describes, with all that is in it. `isRoot`: it is a whole object. Where there are
- * several, each has a `name` of its own.
+ * Declares the CEL type of a schema and its descendants. `isRoot` marks the schema of a whole object. Types that share an
+ * environment need distinct names.
  */
 export function declareType(
   environment: Environment,
@@ -95,7 +95,7 @@ class Declaration {
       const type = this.declare(property, false)
       if (field !== undefined && type !== undefined) fields.set(key, { field, type })
     }
-    // Each type is a class of its own: that is how the evaluator knows a value's type.
+    // The evaluator identifies a value's type by its class, so each type needs one.
     const ctor = class {}
     const types = Object.fromEntries([...fields.values()].map(({ field, type }) => [field, type.name]))
     this.#environment.registerType(name, { ctor, fields: types })
@@ -104,7 +104,7 @@ class Declaration {
     const convert = (value: unknown) => {
       if (!isJsonObject(value)) return value
       const object = new ctor() as Record<string, unknown>
-      // Nothing compares to null: a field that holds it is not there.
+      // A null field is treated as absent.
       for (const [key, { field, type }] of fields)
         if (Object.hasOwn(value, key) && value[key] !== null) object[field] = type.convert(value[key])
       return object
@@ -133,7 +133,7 @@ function convertIntOrString(value: unknown): unknown {
 
 const readers = new Map<string, (values: { readonly text: string }) => unknown>()
 
-/** Lets CEL read a text as its own function would. */
+/** Parses a string with one of CEL's own conversion functions. */
 function reading(call: string): (value: unknown) => unknown {
   return (value) => {
     if (typeof value !== 'string') return value
@@ -163,7 +163,7 @@ const escapes: Readonly<Record<string, string>> = {
   '/': '__slash__',
 }
 
-/** What a property is called in an expression; undefined when it cannot be. Like apiserver/pkg/cel Escape. */
+/** A property's name in an expression, or undefined if it cannot be escaped. Like apiserver/pkg/cel Escape. */
 export function escaped(name: string): string | undefined {
   if (name === '' || /^\d/.test(name)) return undefined
   if (reserved.has(name)) return `__${name}__`

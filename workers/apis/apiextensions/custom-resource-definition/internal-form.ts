@@ -1,5 +1,5 @@
-// A definition as the server has it in memory, which its refusals show: what all versions have in common is taken out of
-// them. Like apiextensions-apiserver/pkg/apis/apiextensions/v1/conversion.go.
+// The API server's internal form of a CRD, which validation errors show. Fields that are equal in all versions move to the top
+// level. Like apiextensions-apiserver/pkg/apis/apiextensions/v1/conversion.go.
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import type {
   CustomResourceColumnDefinition,
@@ -16,7 +16,7 @@ export type CommonParts = {
   readonly selectableFields: readonly SelectableField[] | undefined
 }
 
-/** What every version says alike. */
+/** The fields that are equal in all versions. */
 export function commonParts(versions: readonly CustomResourceDefinitionVersion[]): CommonParts {
   const common = <T>(part: (version: CustomResourceDefinitionVersion) => T | undefined): T | undefined => {
     const [first] = versions

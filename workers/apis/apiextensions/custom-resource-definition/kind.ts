@@ -52,7 +52,7 @@ const emptyStatus = {
   storedVersions: [],
 } as unknown as Status
 
-/** Objects may lie in etcd in every version that was ever the storage version. */
+/** etcd may hold objects in any version that was ever the storage version. */
 function withStoredVersion({ spec }: CustomResourceDefinition, status: Status): Status {
   const storage = spec.versions?.find((version) => version.storage)?.name
   const stored = status.storedVersions ?? []

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** A kind that somebody else defines; the API server serves it from then on. */
+/** Defines a custom kind for the API server to serve. */
 export const customResourceDefinitionKind = lazyKind(
   {
     group: 'apiextensions.k8s.io',

@@ -1,5 +1,5 @@
-// Like apiextensions-apiserver/pkg/apis/apiextensions/validation. What all versions have in common lies in the spec itself
-// there, and is called so in the refusals: `spec.validation.openAPIV3Schema`.
+// Like apiextensions-apiserver/pkg/apis/apiextensions/validation. Upstream moves fields that are equal in all versions into the
+// spec, so errors have paths such as `spec.validation.openAPIV3Schema`.
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { type FieldError, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
 import {
@@ -74,7 +74,7 @@ function preserving(): FieldError {
 function validateSpec(spec: CustomResourceDefinitionSpec): FieldError[] {
   const errors: FieldError[] = []
   const { group, scope, names } = spec
-  // Whoever sent it may have left out what the type demands.
+  // The client may have omitted required fields.
   const { versions = [] } = spec as Partial<CustomResourceDefinitionSpec>
   if (!group) errors.push(required('spec.group'))
   else {
@@ -92,7 +92,7 @@ function validateSpec(spec: CustomResourceDefinitionSpec): FieldError[] {
         errors.push(required(`spec.versions[${i}].schema.openAPIV3Schema`))
   for (const [i, version] of versions.entries()) errors.push(...validateVersion(version, common, `spec.versions[${i}]`))
   const [first] = versions
-  // The field of old that held the only version still says the first.
+  // The legacy field `spec.version` mirrors the first version.
   const wrong = first ? nameIsDns1035Label(first.name, false) : []
   if (wrong.length > 0) errors.push(invalid('spec.version', first?.name, wrong.join(',')))
   errors.push(...versionListErrors(versions), ...nameErrors(names), ...validateNames(names, 'spec.names'))
@@ -165,7 +165,7 @@ function nameErrors(names: CustomResourceDefinitionNames): FieldError[] {
 export function validateNames(names: CustomResourceDefinitionNames, path: string): FieldError[] {
   const errors: FieldError[] = []
   const check = (field: string, value: string, prefix = '') => {
-    // A name that is missing is told of elsewhere; in a list there is none.
+    // A missing name is reported elsewhere, but an empty list item is invalid here.
     const wrong =
       value === '' && !field.endsWith(']') ? [] : nameIsDns1035Label(prefix === '' ? value : value.toLowerCase(), false)
     if (wrong.length > 0) errors.push(invalid(`${path}.${field}`, value, prefix + wrong.join(',')))
@@ -237,7 +237,7 @@ function validateStatus({ spec, status }: CustomResourceDefinition): FieldError[
   return errors
 }
 
-/** Groups of Kubernetes itself need an approval. Like apihelpers.GetAPIApprovalState. */
+/** Kubernetes' own API groups need an approval annotation. Like apihelpers.GetAPIApprovalState. */
 function validateApproval(
   definition: CustomResourceDefinition,
   old: CustomResourceDefinition | undefined,

@@ -1,5 +1,5 @@
-// Whether the defaults of a schema are values that the schema itself lets pass.
-// Like apiextensions-apiserver/pkg/apiserver/schema/defaulting/validation.go.
+// Validates a schema's defaults against the schema itself. Like
+// apiextensions-apiserver/pkg/apiserver/schema/defaulting/validation.go.
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
 import { compileRules } from '../cel/rules.ts'
@@ -12,7 +12,7 @@ export function validateDefaults(schema: Schema, path: string): FieldError[] {
   return check({ ...schema, 'x-kubernetes-embedded-resource': true }, path, false)
 }
 
-/** `insideMeta`: the schema is of a part of metadata, whose defaults are metadata's own business. */
+/** `insideMeta` marks a schema within metadata, whose defaults follow the rules for metadata. */
 function check(schema: Schema, path: string, insideMeta: boolean): FieldError[] {
   const inMeta = insideMeta && !isEmbedded(schema)
   const errors = schema.default === undefined ? [] : defaultErrors(schema, `${path}.default`, inMeta)

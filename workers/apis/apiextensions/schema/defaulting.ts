@@ -1,7 +1,7 @@
 // Fills a custom resource with the defaults of its schema. Like apiextensions-apiserver/pkg/apiserver/schema/defaulting.
 import { isJsonObject, type Json, mapItems, mapValues, propertyOf, type Schema, withKey } from './json.ts'
 
-/** Drops nulls that the schema neither allows nor replaces, and fills in defaults. What needs no change is shared. */
+/** Drops non-nullable nulls that have no default, and fills in defaults. Unchanged values are shared with the input. */
 export function withDefaults(value: unknown, schema: Schema): unknown {
   return fill(withoutNulls(value, schema), schema)
 }
@@ -31,7 +31,7 @@ function fill(value: unknown, schema: Schema | undefined): unknown {
   })
 }
 
-/** A null that must not be one is as good as nothing. */
+/** A null in a non-nullable field is treated as absent. */
 function orDefault(value: unknown, schema: Schema | undefined): unknown {
   return value === null && schema !== undefined && !schema.nullable ? (schema.default ?? null) : value
 }

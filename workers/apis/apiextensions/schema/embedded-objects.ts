@@ -1,5 +1,5 @@
-// Whole API objects inside of a custom resource: what their metadata must be.
-// Like apiextensions-apiserver/pkg/apiserver/schema/objectmeta.
+// Coerces and validates the metadata of API objects that are embedded in a custom resource. Like
+// apiextensions-apiserver/pkg/apiserver/schema/objectmeta.
 import { type FieldError, invalid, required } from '../../../apimachinery/field-error.ts'
 import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
 import { nameIsDns1035Label } from '../../../apimachinery/name-validation.ts'

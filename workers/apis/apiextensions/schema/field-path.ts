@@ -4,7 +4,7 @@ import type { Schema } from './json.ts'
 
 type Found = { readonly path: string; readonly schema: Schema | undefined }
 
-/** Where a path leads in the schema, in the notation of field errors; or what is wrong with it. */
+/** Resolves a path in the schema, and returns it in the notation of field errors, or an error. */
 export function findField(path: string, root: Schema, allowsBrackets = true): Found | { readonly error: string } {
   let schema: Schema | undefined = root
   let found = ''

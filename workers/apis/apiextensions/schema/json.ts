@@ -1,4 +1,4 @@
-// What custom resources are made of: plain JSON, of which nothing is known but what a schema says.
+// Helpers for the untyped JSON of custom resources and their schemas.
 import type { JSONSchemaProps } from '../types.ts'
 
 export type Schema = JSONSchemaProps
@@ -17,17 +17,17 @@ export function isEmbedded(schema: Schema | undefined): boolean {
   return schema?.['x-kubernetes-embedded-resource'] === true
 }
 
-/** The schema of what is under `key`; undefined when the schema knows nothing of it. */
+/** The schema of the property `key`, or undefined if it is not specified. */
 export function propertyOf(schema: Schema | undefined, key: string): Schema | undefined {
   const { properties, additionalProperties } = schema ?? {}
   if (properties && Object.hasOwn(properties, key)) return properties[key]
   return typeof additionalProperties === 'object' ? additionalProperties : undefined
 }
 
-/** Keys of objects that every API object has; a schema of a whole object need not speak of them. */
+/** The keys that every API object has. A root schema need not specify them. */
 export const metaKeys: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata'])
 
-/** An object with this key, whatever it is called: assignment would take `__proto__` for something else. */
+/** Returns a copy with this key set. Unlike assignment, it treats `__proto__` as an ordinary key. */
 export function withKey(object: Json, key: string, value: unknown): Json {
   if (key !== '__proto__') return { ...object, [key]: value }
   return Object.fromEntries([...Object.entries(object).filter(([one]) => one !== key), [key, value]])

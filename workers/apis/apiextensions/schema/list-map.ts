@@ -1,10 +1,10 @@
-// Lists whose items are told apart by their keys (`x-kubernetes-list-type: map`) or by themselves (`set`).
-// Like apiextensions-apiserver/pkg/apiserver/schema/listtype.
+// Lists whose items are identified by their keys (`x-kubernetes-list-type: map`) or by their values (`set`). Like
+// apiextensions-apiserver/pkg/apiserver/schema/listtype.
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import { duplicate, type FieldError, invalid } from '../../../apimachinery/field-error.ts'
 import { isJsonObject, type Json, type Schema } from './json.ts'
 
-/** Every key of a map and every element of a set must be there only once. */
+/** Rejects duplicate keys in map lists, and duplicate items in sets. */
 export function validateListTypes(value: unknown, schema: Schema | undefined, path = ''): FieldError[] {
   if (schema === undefined) return []
   if (Array.isArray(value)) {
@@ -40,7 +40,7 @@ function ownErrors(list: readonly unknown[], schema: Schema, path: string): Fiel
   }
 }
 
-/** Where something is told for the second time. */
+/** The index of the second occurrence of each duplicate. */
 function repeated(list: readonly unknown[]): number[] {
   const seen = new Map<string, number>()
   const found: number[] = []
@@ -53,7 +53,7 @@ function repeated(list: readonly unknown[]): number[] {
   return found
 }
 
-/** JSON with sorted keys, which Go's always has. */
+/** JSON with sorted keys, as Go encodes maps. */
 function canonical(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`
   if (!isJsonObject(value)) return JSON.stringify(value) ?? 'null'
@@ -67,7 +67,7 @@ function keysOf(item: unknown, schema: Schema): Json {
   return Object.fromEntries(names.filter((name) => Object.hasOwn(item, name)).map((name) => [name, item[name]]))
 }
 
-/** The item of the list before an update that this one was; nothing when items cannot be told apart. */
+/** The corresponding item before an update. Undefined if the items cannot be correlated. */
 export function oldItemOf(item: unknown, old: unknown, schema: Schema): { readonly old: unknown } | undefined {
   if (schema['x-kubernetes-list-type'] !== 'map' || !Array.isArray(old)) return undefined
   const keys = keysOf(item, schema)

@@ -1,13 +1,14 @@
-// Takes out of a custom resource what its schema does not know. Like apiextensions-apiserver/pkg/apiserver/schema/pruning.
+// Removes the fields of a custom resource that its schema does not specify. Like
+// apiextensions-apiserver/pkg/apiserver/schema/pruning.
 import { isEmbedded, isJsonObject, mapItems, mapValues, metaKeys, preservesUnknown, type Schema } from './json.ts'
 
 export type Pruned = {
   readonly value: unknown
-  /** What was taken out: `spec.template.containers[0].imagee`, sorted. */
+  /** The sorted paths of the pruned fields, such as `spec.template.containers[0].imagee`. */
   readonly unknownFields: readonly string[]
 }
 
-/** `isRoot`: the value is a whole object, whose metadata are none of the schema's business. */
+/** `isRoot` marks a whole object, whose metadata is not pruned by the schema. */
 export function prune(value: unknown, schema: Schema, isRoot: boolean): Pruned {
   const unknownFields: string[] = []
   const root = isRoot && !isEmbedded(schema) ? { ...schema, 'x-kubernetes-embedded-resource': true } : schema
@@ -32,7 +33,7 @@ function pruneValue(value: unknown, schema: Schema | undefined, path: string, un
     const at = path === '' ? key : `${path}.${key}`
     const { properties, additionalProperties } = schema ?? {}
     if (properties && Object.hasOwn(properties, key)) return pruneValue(one, properties[key], at, unknown)
-    // `additionalProperties: true` allows any key, but knows nothing of what is in it.
+    // `additionalProperties: true` allows any key, but specifies no fields below it.
     if (additionalProperties !== undefined)
       return pruneValue(one, typeof additionalProperties === 'object' ? additionalProperties : undefined, at, unknown)
     if (keeps) return one
@@ -41,7 +42,7 @@ function pruneValue(value: unknown, schema: Schema | undefined, path: string, un
   })
 }
 
-/** Items of a list that preserves what it does not know: only what their own schema specifies is pruned. */
+/** In a list that preserves unknown fields, pruning applies only within the fields that the item schema specifies. */
 function keepItem(item: unknown, schema: Schema | undefined, path: string, unknown: string[]): unknown {
   if (schema === undefined) return item
   const keeping = preservesUnknown(schema) ? schema : { ...schema, 'x-kubernetes-preserve-unknown-fields': true }

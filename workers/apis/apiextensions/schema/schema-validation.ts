@@ -1,5 +1,5 @@
-// Whether a schema is one that custom resources may have.
-// Like apiextensions-apiserver/pkg/apis/apiextensions/validation ValidateCustomResourceDefinitionOpenAPISchema.
+// Validates the OpenAPI schema of a CRD. Like apiextensions-apiserver/pkg/apis/apiextensions/validation
+// ValidateCustomResourceDefinitionOpenAPISchema.
 import { type FieldError, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
 import { CostLimits, mostChildren } from '../cel/cost-limits.ts'
 import { compileRules } from '../cel/rules.ts'
@@ -36,22 +36,22 @@ const allowedAtRoot = [
   'XValidations',
 ]
 
-/** What holds for a part of the schema because of where it lies. */
+/** The constraints that a subschema inherits from its position. */
 type Place = {
   readonly isRoot: boolean
   readonly insideMeta: boolean
-  /** Why there must not be defaults; '' where there may be. */
+  /** Why defaults are forbidden here, or '' if they are allowed. */
   readonly noDefaults: string
-  /** Where it begins that old values cannot be told; '' where they can. */
+  /** The path below which old values cannot be correlated, or '' if they can. */
   readonly uncorrelatable: string
-  /** Rules are not looked at below anyOf and the like. */
+  /** Rules are not checked below anyOf, oneOf, allOf and not. */
   readonly hasRules: boolean
-  /** How many values there can be in an object; undefined: as many as fit into a request. */
+  /** The maximum cardinality in one object. Undefined if only the request size limits it. */
   readonly often: number | undefined
   readonly costs: CostLimits
 }
 
-/** Everything that is wrong with the schema of a version. */
+/** Validates the schema of one version. */
 export function validateSchema(schema: Schema, hasStatus: boolean, path: string): FieldError[] {
   const errors: FieldError[] = []
   if (hasStatus) errors.push(...rootErrors(schema, path))
@@ -66,7 +66,7 @@ export function validateSchema(schema: Schema, hasStatus: boolean, path: string)
   return [...errors, ...found.schema, ...found.rules, ...costs.errorsOfAll(path)]
 }
 
-/** The status has an endpoint of its own, and only its own part of the schema is looked at there. */
+/** The status subresource validates only its part of the schema, so the keywords at the root are restricted. */
 function rootErrors(schema: Schema, path: string): FieldError[] {
   for (const [key, value] of Object.entries(schema)) {
     if (value === undefined || value === false || value === '') continue
@@ -146,7 +146,7 @@ function checkProperties(schema: Schema, path: string, place: Place, add: (found
   }
 }
 
-/** Keywords of JSON Schema that are not for custom resources. */
+/** Rejects the JSON Schema keywords that CRDs do not support. */
 function keywordErrors(schema: Schema, path: string, place: Place): FieldError[] {
   const errors: FieldError[] = []
   const { type = '' } = schema
@@ -297,7 +297,7 @@ function compileErrors(schema: Schema, path: string, place: Place): FieldError[]
   return [...expensive, ...wrong]
 }
 
-/** A rule as Go prints the struct that it is to the server. */
+/** A rule as the API server's internal Go struct, for error messages. */
 function goRule(rule: ValidationRule): Json {
   return {
     Rule: rule.rule,

@@ -89,7 +89,7 @@ function metaErrors(schema: Schema, level: Level, path: string): FieldError[] {
   return errors
 }
 
-/** Whether a schema of metadata says no more than what its names may be. */
+/** Whether a metadata schema restricts only `name` and `generateName`. */
 function restrictsOnlyNames({ properties, type: _type, default: _default, ...rest }: Schema): boolean {
   if (Object.keys(rest).length > 0) return false
   return Object.keys(properties ?? {}).every((key) => key === 'name' || key === 'generateName')
@@ -109,7 +109,7 @@ function valueValidation(schema: Schema, skipAnyOf: boolean, skipFirstAllOf: boo
   return errors
 }
 
-/** What alternatives must not say, with the detail of the refusal. */
+/** The keywords that are forbidden in anyOf, oneOf, allOf and not, with their error details. */
 const forbiddenInAlternatives = [
   ['type', 'must be empty to be structural'],
   ['additionalProperties', 'must be undefined to be structural'],
@@ -140,7 +140,7 @@ function nested(schema: Schema, skipAnyOf: boolean, path: string): FieldError[] 
   return errors
 }
 
-/** Fields that alternatives speak of must be specified outside of them too. */
+/** Fields that appear in anyOf, oneOf, allOf or not must also be specified outside them. */
 function completeness(validation: Schema, schema: Schema, path: string, at: string): FieldError[] {
   const errors: FieldError[] = []
   if (validation === schema) {

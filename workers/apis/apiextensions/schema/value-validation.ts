@@ -1,6 +1,5 @@
-// Checks a value against an OpenAPI schema, in the words of the library that upstream uses.
-// Like kube-openapi/pkg/validation/validate, with apiextensions-apiserver/pkg/apiserver/validation on top: an update that
-// leaves a wrong value as it was is not told of it again (ratcheting).
+// Validates a value against an OpenAPI schema, with upstream's messages. An update may keep an invalid value unchanged
+// (ratcheting). Like kube-openapi/pkg/validation/validate and apiextensions-apiserver/pkg/apiserver/validation.
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { invalid, notSupported, required, tooLong, tooMany } from '../../../apimachinery/field-error.ts'
@@ -9,23 +8,23 @@ import { isKnownFormat, matchesFormat } from '../../string-formats.ts'
 import { isJsonObject, type Schema } from './json.ts'
 import { oldItemOf } from './list-map.ts'
 
-/** What a path without a name is called. */
+/** How errors print an empty path. */
 export const noPath = '<nil>'
 
-/** Checks a value; `path` is where it lies in the object, '' for the object itself. */
+/** `path` is the value's location in the object, or '' for the root. */
 export function validateValue(value: unknown, schema: Schema, path = ''): FieldError[] {
   return new Validation(path).check(value, schema, '', undefined).errors
 }
 
-/** Checks what an update makes of `old`: what is as it was is not held against it. */
+/** Validates an update, and ignores errors in unchanged values. */
 export function validateValueUpdate(value: unknown, old: unknown, schema: Schema, path = ''): FieldError[] {
   return new Validation(path).check(value, schema, '', { old }).errors
 }
 
-/** `matches` counts what was right: of alternatives that all fail, the best one's errors are told. */
+/** `matches` counts the passed checks. If all alternatives fail, the errors of the closest match are reported. */
 type Result = { readonly errors: FieldError[]; matches: number }
 
-/** The value before an update, where it can be told which it was. */
+/** The value before an update, if it can be correlated with the new one. */
 type Before = { readonly old: unknown } | undefined
 
 class Validation {
@@ -106,7 +105,7 @@ class Validation {
   #number(value: number, schema: Schema, path: string): Result {
     const errors: FieldError[] = []
     const wrong = (text: string) => errors.push(invalid(this.#at(path), value, `${path} in body should be ${text}`))
-    // An integer is compared with what is left of a bound when it is one, too.
+    // Bounds are truncated when the value is an integer.
     const bound = (limit: number | undefined) =>
       limit !== undefined && Number.isInteger(value) ? Math.trunc(limit) : limit
     const [multipleOf, minimum, maximum] = [schema.multipleOf, schema.minimum, schema.maximum].map(bound)
@@ -168,7 +167,7 @@ class Validation {
     return merged(...results)
   }
 
-  /** anyOf, oneOf, allOf and not. Old values are not looked at below them. */
+  /** Validates anyOf, oneOf, allOf and not. Ratcheting does not apply below them. */
   #alternatives(value: unknown, schema: Schema, path: string): Result {
     const { anyOf = [], oneOf = [], allOf = [], not } = schema
     const results: Result[] = [passed()]
@@ -212,7 +211,7 @@ function typeOf(value: unknown): { readonly name: string; readonly format: strin
   if (typeof value === 'boolean') return { name: 'boolean', format: '' }
   if (Array.isArray(value)) return { name: 'array', format: '' }
   if (typeof value !== 'number') return { name: 'object', format: '' }
-  // JSON's integers that Go's cannot hold are read as floating.
+  // Integers that overflow int64 are decoded as floats.
   return Number.isInteger(value) && Math.abs(value) < 2 ** 63
     ? { name: 'integer', format: 'int64' }
     : { name: 'number', format: 'float64' }

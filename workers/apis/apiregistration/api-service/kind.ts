@@ -45,7 +45,7 @@ export const implementation = defineImplementation<APIService>({
   ],
 })
 
-/** What this server serves itself is there at once. */
+/** A local APIService is available immediately. */
 function firstStatus({ metadata, spec }: APIService): APIService['status'] {
   if (spec.service !== undefined) return {}
   return {

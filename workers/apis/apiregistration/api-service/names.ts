@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Who serves a version of a group: this API server, or one behind a Service. */
+/** Registers the server of an API group version: this API server, or one behind a Service. */
 export const apiServiceKind = lazyKind(
   {
     group: 'apiregistration.k8s.io',

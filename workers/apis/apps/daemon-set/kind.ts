@@ -13,7 +13,7 @@ import { validateDaemonSetSpec, validateDaemonSetStatusUpdate, validateDaemonSet
 
 const noStatus = { currentNumberScheduled: 0, numberMisscheduled: 0, desiredNumberScheduled: 0, numberReady: 0 }
 
-/** One pod on every node that will have it. */
+/** Runs one pod on every eligible node. */
 export const daemonSetKind = defineKind<DaemonSet>({
   group: 'apps',
   kind: 'DaemonSet',
@@ -57,7 +57,7 @@ export const daemonSetKind = defineKind<DaemonSet>({
   },
 })
 
-/** A field of old versions, kept in an annotation since. */
+/** A field of earlier API versions, now stored as an annotation. */
 const templateGeneration = 'deprecated.daemonset.template.generation'
 
 function withTemplateGeneration(daemonSet: DaemonSet, value: string): DaemonSet {
@@ -67,7 +67,7 @@ function withTemplateGeneration(daemonSet: DaemonSet, value: string): DaemonSet 
   return { ...daemonSet, metadata }
 }
 
-/** Like SetDefaults_DaemonSet, and the conversion that writes the old field down: its annotation is whose the object is. */
+/** Like SetDefaults_DaemonSet. It also adds the template generation annotation, as upstream's conversion does. */
 function defaultDaemonSet(sent: DaemonSet): DaemonSet {
   const isCounted = sent.metadata?.annotations?.[templateGeneration] !== undefined
   const daemonSet = isCounted || !sent.metadata ? sent : withTemplateGeneration(sent, '0')

@@ -12,7 +12,7 @@ import { containerColumns, selectorColumn } from '../../workload-columns.ts'
 import type { Deployment } from '../types.ts'
 import { validateDeploymentSpec, validateDeploymentStatusUpdate, validateDeploymentUpdate } from './validation.ts'
 
-/** Pods of one template, replaced step by step when the template changes. */
+/** Manages replicated pods, and rolls them out when their template changes. */
 export const deploymentKind = defineKind<Deployment>({
   group: 'apps',
   kind: 'Deployment',
@@ -41,7 +41,7 @@ export const deploymentKind = defineKind<Deployment>({
   },
   status: {
     strategy: {
-      // Labels stay too: the deployment controller of old removed them.
+      // Labels are preserved too, because earlier deployment controllers removed them.
       prepareForUpdate: (deployment, old) => ({
         ...keepSpec(deployment, old),
         metadata: withFields(deployment.metadata, { labels: old.metadata.labels }),

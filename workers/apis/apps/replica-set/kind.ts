@@ -18,7 +18,7 @@ import { containerColumns, selectorColumn } from '../../workload-columns.ts'
 import { validateSelectedTemplate, validateSelector } from '../template-validation.ts'
 import type { ReplicaSet, ReplicaSetSpec } from '../types.ts'
 
-/** So many pods of one template, whatever happens to them. */
+/** Maintains a number of pods from one template. */
 export const replicaSetKind = defineKind<ReplicaSet>({
   group: 'apps',
   kind: 'ReplicaSet',
@@ -66,7 +66,7 @@ export const replicaSetKind = defineKind<ReplicaSet>({
   ],
 })
 
-/** Like ValidateReplicaSetSpec; the template of a ReplicaSet may be absent in its schema, not here. */
+/** Like ValidateReplicaSetSpec. The template is optional in the schema, but validation requires it. */
 function validateSpec(spec: ReplicaSetSpec): FieldError[] {
   const template = spec.template ?? { spec: { containers: [] } }
   return [

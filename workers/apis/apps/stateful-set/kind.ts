@@ -43,7 +43,7 @@ export const implementation = defineImplementation<StatefulSet>({
   ],
 })
 
-/** `maxUnavailable` belongs to a feature that is off in 1.36: it is dropped without a word. */
+/** `maxUnavailable` is dropped silently, because its feature gate is disabled in 1.36. */
 function withoutMaxUnavailable(statefulSet: StatefulSet): StatefulSet {
   const { updateStrategy } = statefulSet.spec
   if (updateStrategy?.rollingUpdate?.maxUnavailable === undefined) return statefulSet

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Pods with names of their own that stay, and storage that stays with the name. */
+/** Manages pods with stable names and storage. */
 export const statefulSetKind = lazyKind(
   {
     group: 'apps',

@@ -52,12 +52,12 @@ function validateSpec(spec: StatefulSetSpec): FieldError[] {
   }
   if (!isValidSelector(spec.selector)) return [...errors, invalid('spec.selector', spec.selector, '')]
   errors.push(...validateSelectsTemplate(spec.selector, spec.template))
-  // Upstream looks at them here, and again with the rest of the template.
+  // Upstream validates the template's metadata here, and again with the rest of the template.
   errors.push(...validateTemplateMetadata(spec.template, 'spec.template'))
   return [...errors, ...validateLastingTemplate(templateWithClaims(spec), 'StatefulSet')]
 }
 
-/** What only a new set is held to: old ones may have worse. */
+/** These rules apply only on creation, because existing StatefulSets may violate them. */
 function validateNewParts({ serviceName, volumeClaimTemplates = [] }: StatefulSetSpec): FieldError[] {
   const at = 'spec.serviceName'
   return [
@@ -68,7 +68,7 @@ function validateNewParts({ serviceName, volumeClaimTemplates = [] }: StatefulSe
   ]
 }
 
-/** Containers may mount what the claims of the set will be. */
+/** Adds a volume for each claim template, so that containers can mount it. */
 function templateWithClaims({ template, volumeClaimTemplates = [] }: StatefulSetSpec): PodTemplateSpec {
   if (volumeClaimTemplates.length === 0) return template
   const claimed = new Set(volumeClaimTemplates.map(({ metadata }) => metadata.name))
@@ -98,7 +98,7 @@ function validateUpdateStrategy(strategy: StatefulSetUpdateStrategy): FieldError
   return [...errors, ...validateAtMost100Percent(maxUnavailable, at)]
 }
 
-/** What of the spec may change. */
+/** The mutable fields of the spec. */
 const changeable = {
   replicas: undefined,
   template: undefined,

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Asks who oneself is. */
+/** Returns the identity of the requesting user. */
 export const selfSubjectReviewKind = lazyKind(
   {
     group: 'authentication.k8s.io',

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Asks whose a token is. */
+/** Authenticates a token. */
 export const tokenReviewKind = lazyKind(
   {
     group: 'authentication.k8s.io',

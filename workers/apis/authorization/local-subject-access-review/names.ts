@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Asks whether somebody may do something in a namespace. */
+/** Checks whether a user may perform an action in a namespace. */
 export const localSubjectAccessReviewKind = lazyKind(
   {
     group: 'authorization.k8s.io',

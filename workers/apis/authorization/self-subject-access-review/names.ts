@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Asks whether oneself may do something. */
+/** Checks whether the requesting user may perform an action. */
 export const selfSubjectAccessReviewKind = lazyKind(
   {
     group: 'authorization.k8s.io',

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Asks for all that oneself may do in a namespace. */
+/** Lists the actions that the requesting user may perform in a namespace. */
 export const selfSubjectRulesReviewKind = lazyKind(
   {
     group: 'authorization.k8s.io',

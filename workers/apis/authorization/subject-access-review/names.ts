@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Asks whether somebody may do something. */
+/** Checks whether a user may perform an action. */
 export const subjectAccessReviewKind = lazyKind(
   {
     group: 'authorization.k8s.io',

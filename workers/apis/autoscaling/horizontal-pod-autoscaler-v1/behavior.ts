@@ -1,4 +1,4 @@
-// How fast an autoscaler may scale, as older versions keep it in an annotation: with the names that Go has for it inside.
+// The scaling behavior, which earlier API versions store in an annotation with Go's internal field names.
 import { isObject } from '../../../apimachinery/json-value.ts'
 import type { HorizontalPodAutoscalerBehavior, HPAScalingRules } from '../v2-types.ts'
 
@@ -19,11 +19,11 @@ function goRules(rules: HPAScalingRules | undefined) {
   }
 }
 
-/** undefined: there is none, or nobody can read it. */
+/** Undefined if the annotation is absent or invalid. */
 export function behaviorFrom(text: string | undefined): HorizontalPodAutoscalerBehavior | undefined {
   if (text === undefined) return undefined
   try {
-    // Names without values are as good as left out; Go reads them whatever letters are large.
+    // Null fields count as absent, and Go matches field names case-insensitively.
     const value: unknown = JSON.parse(text, (_, part: unknown) => (isObject(part) ? withSmallNames(part) : part))
     return isObject(value) && Object.keys(value).length > 0 ? value : undefined
   } catch {

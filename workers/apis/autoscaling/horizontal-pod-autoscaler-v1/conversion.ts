@@ -1,4 +1,4 @@
-// Autoscalers by their CPU alone, and those by any metrics. Like pkg/apis/autoscaling/v1/conversion.go.
+// Converts between autoscaling/v1, which supports only CPU, and autoscaling/v2. Like pkg/apis/autoscaling/v1/conversion.go.
 import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
 import { defaultAutoscaler } from '../horizontal-pod-autoscaler/defaults.ts'
 import type { HorizontalPodAutoscaler } from '../types.ts'
@@ -11,7 +11,7 @@ import type {
 import { behaviorFrom, behaviorText } from './behavior.ts'
 import { fromOldMetric, fromOldStatus, type OldMetric, toOldMetric, toOldStatus } from './old-metrics.ts'
 
-/** What of a newer autoscaler an older one cannot say is kept here. */
+/** The annotations that hold the v2 fields that v1 lacks. */
 const annotation = {
   metrics: 'autoscaling.alpha.kubernetes.io/metrics',
   current: 'autoscaling.alpha.kubernetes.io/current-metrics',
@@ -95,13 +95,13 @@ function toStoredStatus(
     ...rest,
     ...(currentReplicas && { currentReplicas }),
     desiredReplicas,
-    // Go writes a list that nobody has filled as null.
+    // Go encodes a nil slice as null.
     currentMetrics: readList<OldMetric>(converted[annotation.current])?.map(fromOldStatus) ?? own ?? (null as never),
     ...(conditions && { conditions }),
   }
 }
 
-/** The list that the text is; what cannot be read is passed over. */
+/** Parses a JSON list. Invalid input is ignored. */
 function readList<T>(text: string | undefined): readonly T[] | undefined {
   if (text === undefined) return undefined
   try {
@@ -112,7 +112,7 @@ function readList<T>(text: string | undefined): readonly T[] | undefined {
   }
 }
 
-/** `metadata` with these of the annotations instead of those that it may have had. */
+/** Replaces the conversion annotations in `metadata`. */
 function withAnnotations(metadata: ObjectMeta, converted: Readonly<Record<string, string>>): ObjectMeta {
   const { annotations, ...rest } = metadata
   const known = Object.values(annotation)

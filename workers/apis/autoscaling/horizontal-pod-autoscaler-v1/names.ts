@@ -1,7 +1,7 @@
 import { lazyKind } from '../../lazy-kind.ts'
 import { horizontalPodAutoscalerKind } from '../horizontal-pod-autoscaler/names.ts'
 
-/** How many replicas a workload gets for how much CPU. What it cannot say is in annotations. */
+/** Scales a workload by CPU utilization. Other settings are stored in annotations. */
 export const horizontalPodAutoscalerV1Kind = lazyKind(
   {
     group: 'autoscaling',

@@ -1,5 +1,4 @@
-// Metrics as they were written before autoscaling/v2: the fields of what a metric is, and of how much of it there should
-// be, lie side by side.
+// The metric format before autoscaling/v2, in which a metric's identifier and target are sibling fields.
 import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
 import type { CrossVersionObjectReference, MetricSpec, MetricStatus, MetricTarget } from '../v2-types.ts'
 
@@ -198,7 +197,7 @@ function identifier(name: string | undefined, selector: LabelSelector | undefine
   return { name: name ?? '', ...(selector && { selector }) }
 }
 
-/** The fields that there are. */
+/** Drops undefined fields. */
 function given<T extends object>(fields: T): T {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as T
 }

@@ -1,4 +1,4 @@
-// What an autoscaler does when it does not say. Like pkg/apis/autoscaling/v2/defaults.go.
+// Defaults for HorizontalPodAutoscalers. Like pkg/apis/autoscaling/v2/defaults.go.
 import { fillIn, withFields } from '../../../apimachinery/share.ts'
 import type { HorizontalPodAutoscaler, HPAScalingRules, MetricSpec } from '../v2-types.ts'
 

@@ -8,7 +8,7 @@ import { formatMetrics } from './metrics-cell.ts'
 import { autoscalingHorizontalPodAutoscalerTypes } from './types-table.ts'
 import { validateAutoscaler, validateAutoscalerStatusUpdate, validateSpec } from './validation.ts'
 
-/** Go writes a list that nobody has filled as null, and this one has no way of being left out. */
+/** Go encodes a nil slice as null, and this field has no omitempty. */
 const noStatus = { desiredReplicas: 0, currentMetrics: null as never }
 
 export const implementation = defineImplementation<HorizontalPodAutoscaler>({

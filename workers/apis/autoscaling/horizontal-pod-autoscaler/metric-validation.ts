@@ -1,4 +1,4 @@
-// What an autoscaler may look at. Like validateMetricSpec in pkg/apis/autoscaling/validation.
+// Validates an autoscaler's metrics. Like validateMetricSpec in pkg/apis/autoscaling/validation.
 import { type FieldError, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
 import { dns1123LabelErrors, nameIsPathSegment } from '../../../apimachinery/name-validation.ts'
 import { validateContainerResourceName } from '../../core/quota-resources.ts'
@@ -8,7 +8,7 @@ import { validateReference } from './reference-validation.ts'
 
 const types = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource']
 
-/** In upstream's order; of several sources only the first is looked at. */
+/** In upstream's order. If several sources are set, only the first is validated. */
 const fields = ['object', 'external', 'pods', 'resource', 'containerResource'] as const
 
 export function validateMetric(metric: MetricSpec, path: string): FieldError[] {

@@ -1,4 +1,4 @@
-// How much there is and how much there may be: `cpu: 40%/80%, memory: <unknown>/1Gi`. Like formatHPAMetrics.
+// Formats current and target values: `cpu: 40%/80%, memory: <unknown>/1Gi`. Like formatHPAMetrics.
 import type { MetricSpec, MetricStatus, MetricTarget, MetricValueStatus } from '../v2-types.ts'
 
 const mostShown = 2

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** How many replicas a workload gets for how much load. */
+/** Scales a workload according to metrics. */
 export const horizontalPodAutoscalerKind = lazyKind(
   {
     group: 'autoscaling',

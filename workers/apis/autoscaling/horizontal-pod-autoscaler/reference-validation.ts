@@ -1,4 +1,4 @@
-// What an autoscaler points at. Like pkg/apis/autoscaling/validation.
+// Validates an autoscaler's object references. Like pkg/apis/autoscaling/validation.
 import { type FieldError, invalid, required } from '../../../apimachinery/field-error.ts'
 import { nameIsPathSegment } from '../../../apimachinery/name-validation.ts'
 import type { CrossVersionObjectReference } from '../v2-types.ts'
@@ -18,7 +18,7 @@ export function validateReference(reference: CrossVersionObjectReference, path: 
   return errors
 }
 
-/** What is scaled; of the core group that is only ReplicationControllers. */
+/** Validates the scale target. In the core group, only ReplicationControllers can be scaled. */
 export function validateScaleTarget(reference: CrossVersionObjectReference, path: string): FieldError[] {
   const errors = validateReference(reference, path)
   const { apiVersion = '', kind } = reference

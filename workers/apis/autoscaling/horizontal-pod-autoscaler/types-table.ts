@@ -29,7 +29,7 @@ export const autoscalingHorizontalPodAutoscalerTypes: TypeTable = {
   'autoscaling.v2.HPAScalingRules': {
     stabilizationWindowSeconds: 'i|p',
     selectPolicy: 's|p|g=v2.ScalingPolicySelect',
-    // An empty list is no list that was left out: there are defaults for that.
+    // An empty list differs from an absent one, which gets defaults.
     policies: '[autoscaling.v2.HPAScalingPolicy|p',
     tolerance: 'q|p',
   },

@@ -30,7 +30,7 @@ export function validateAutoscalerStatusUpdate(
 export function validateSpec(spec: HorizontalPodAutoscalerSpec): FieldError[] {
   const { minReplicas, maxReplicas, metrics = [], behavior } = spec
   const errors: FieldError[] = []
-  // To zero only behind a gate that is off.
+  // Scaling to zero needs a feature gate that is disabled.
   if (minReplicas !== undefined && minReplicas < 1) {
     errors.push(invalid('spec.minReplicas', minReplicas, 'must be greater than or equal to 1'))
   }

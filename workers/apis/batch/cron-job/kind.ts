@@ -42,7 +42,7 @@ export const implementation = defineImplementation<CronJob>({
   ],
 })
 
-/** Like SetDefaults_CronJob. What a Job has besides its pods, it gets when it is made. */
+/** Like SetDefaults_CronJob. Only the pod template is defaulted: a Job gets its other defaults when it is created. */
 function defaultCronJob(cronJob: CronJob): CronJob {
   const spec = fillIn(cronJob.spec, {
     concurrencyPolicy: 'Allow',

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Jobs that are made again and again, by the clock. */
+/** Creates Jobs on a schedule. */
 export const cronJobKind = lazyKind(
   {
     group: 'batch',

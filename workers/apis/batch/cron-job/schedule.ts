@@ -1,7 +1,7 @@
-// When a CronJob runs: `*/5 * * * *`, `@daily`, `@every 1h30m`. Like github.com/robfig/cron ParseStandard, whose words
-// for what is wrong with a schedule are told to users.
+// Parses CronJob schedules: `*/5 * * * *`, `@daily`, `@every 1h30m`. Like github.com/robfig/cron ParseStandard, including its
+// error messages.
 
-/** Of each field the values at which it fires; `any` days do not restrict the other sort of days. */
+/** The matching values of each field. A wildcard in one day field leaves the decision to the other. */
 export type CronSchedule =
   | {
       readonly type: 'fields'
@@ -131,6 +131,6 @@ function parseDescriptor(text: string): CronSchedule {
   }
   const parts = [...length.matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/g)]
   const ms = parts.reduce((sum, [, amount = '0', unit = 's']) => sum + Number(amount) * (unitsMs[unit] ?? 0), 0)
-  // Whole seconds, one at least.
+  // Rounded down to whole seconds, with a minimum of one.
   return { type: 'every', ms: Math.max(1000, Math.floor(ms / 1000) * 1000) }
 }

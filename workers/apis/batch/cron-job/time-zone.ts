@@ -1,4 +1,4 @@
-// Names of time zones. Which there are is what the machine's own calendar knows: the same IANA names everywhere.
+// Validates IANA time zone names against the JavaScript runtime's database.
 
 const wellFormed = /^[A-Za-z0-9_.+-]+(\/[A-Za-z0-9_.+-]+)*$/
 

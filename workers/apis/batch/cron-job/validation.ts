@@ -8,7 +8,7 @@ import type { CronJob, CronJobSpec, JobTemplateSpec } from '../types.ts'
 import { parseSchedule } from './schedule.ts'
 import { isTimeZone } from './time-zone.ts'
 
-/** A Job's name is this one and eleven characters more. */
+/** Job names add a suffix of eleven characters. */
 const maxName = 52
 
 export function validateCronJob({ metadata, spec }: CronJob): FieldError[] {
@@ -53,7 +53,7 @@ function validateSchedule({ schedule, timeZone }: CronJobSpec, old: CronJobSpec 
   if (timeZone) {
     return [...errors, invalid(path, schedule, 'cannot use both timeZone field and TZ or CRON_TZ in schedule')]
   }
-  // Schedules of old may keep theirs.
+  // An existing schedule may keep its TZ prefix.
   if (old?.schedule.includes('TZ')) return errors
   return [...errors, invalid(path, schedule, 'cannot use TZ or CRON_TZ in schedule, use timeZone field instead')]
 }
@@ -71,7 +71,7 @@ function validateTimeZone(zone: string | undefined): FieldError[] {
 
 function validateTemplate({ spec }: JobTemplateSpec, path: string): FieldError[] {
   const errors = validateJobTemplateSpec(spec, `${path}.spec`)
-  // The Job's selector is made with the Job.
+  // The selector is generated when the Job is created.
   if (spec.selector !== undefined) {
     errors.push(invalid(`${path}.spec.selector`, spec.selector, '`selector` will be auto-generated'))
   }

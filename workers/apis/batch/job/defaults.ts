@@ -1,4 +1,4 @@
-// What a Job has when its manifest does not say. Like pkg/apis/batch/v1/defaults.go and the job strategy.
+// Defaults for Jobs. Like pkg/apis/batch/v1/defaults.go and the job strategy.
 import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
 import { fillIn, mapShared, withFields } from '../../../apimachinery/share.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
@@ -6,7 +6,7 @@ import type { Job, PodFailurePolicy } from '../types.ts'
 
 export const uidLabel = 'batch.kubernetes.io/controller-uid'
 export const nameLabel = 'batch.kubernetes.io/job-name'
-/** The labels as they were called before they had a prefix; both are set. */
+/** The legacy labels without a prefix. Both forms are set. */
 export const oldUidLabel = 'controller-uid'
 export const oldNameLabel = 'job-name'
 
@@ -16,7 +16,7 @@ export function defaultJob(job: Job): Job {
   const filled = fillIn(spec, {
     ...(single && { completions: 1 }),
     parallelism: 1,
-    // Where indexes have limits of their own, the Job as a whole has none.
+    // With a backoff limit per index, the Job's overall limit defaults to unlimited.
     backoffLimit: spec.backoffLimitPerIndex === undefined ? 6 : 2 ** 31 - 1,
     completionMode: 'NonIndexed',
     suspend: false,
@@ -45,29 +45,29 @@ function defaultFailurePolicy(policy: PodFailurePolicy): PodFailurePolicy {
   return withFields(policy, { ...(rules && { rules }) })
 }
 
-/** A Job without labels has those of its pods. */
+/** A Job without labels inherits those of its pod template. */
 function withTemplateLabels(job: Job): Job {
   const labels = job.spec.template?.metadata?.labels
   if (Object.keys(job.metadata.labels ?? {}).length > 0 || !labels || Object.keys(labels).length === 0) return job
   return { ...job, metadata: { ...job.metadata, labels } }
 }
 
-/** Where there are none but the labels made from the name, they are told of at the template if the name won't do. */
+/** Drops the labels if all are generated, so that errors caused by the Job's name are reported only on the template. */
 export function withoutGeneratedLabels({ metadata }: Job): ObjectMeta {
   const generated = [uidLabel, nameLabel, oldUidLabel, oldNameLabel]
   const isOwn = (label: string) => !generated.includes(label)
   return Object.keys(metadata.labels ?? {}).some(isOwn) ? metadata : { ...metadata, labels: {} }
 }
 
-/** Unless it is written by hand, a Job selects its pods by its own uid. Like generateSelector. */
+/** Without `manualSelector`, a Job selects its pods by its UID. Like generateSelector. */
 export function withGeneratedSelector(job: Job): Job {
   if (job.spec.manualSelector) return job
   const { name, uid = '' } = job.metadata
   const generated = { [uidLabel]: uid, [oldUidLabel]: uid, [nameLabel]: name, [oldNameLabel]: name }
   const { template, selector } = job.spec
-  // What the user wrote stays: validation tells of the contradiction.
+  // Keep the user's labels. Validation reports any conflict.
   const labels = { ...generated, ...template.metadata?.labels }
-  // Labels that the Job has from its pods are one map with theirs: what is added to one is in both.
+  // Inherited labels share the template's map upstream, so generated labels appear in both.
   const isShared = job.metadata.labels !== undefined && job.metadata.labels === template.metadata?.labels
   return withTemplateLabels({
     ...(isShared ? { ...job, metadata: { ...job.metadata, labels } } : job),

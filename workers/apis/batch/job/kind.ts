@@ -16,7 +16,7 @@ export const implementation = defineImplementation<Job>({
   types: batchJobTypes,
   defaults: defaultJob,
   strategy: {
-    // For compatibility: clients of old expected their pods to stay.
+    // For compatibility, deleting a Job orphans its pods by default.
     orphansDependents: true,
     prepareForCreate: (job) => withGeneratedSelector(startGeneration(job, {})),
     prepareForUpdate: updateSpec,
@@ -44,7 +44,7 @@ export const implementation = defineImplementation<Job>({
   selectableFields: ({ status }) => ({ 'status.successful': String(status?.succeeded ?? 0) }),
 })
 
-/** Who does not say what becomes of a Job's pods may be surprised. Like Delete of the storage of Jobs. */
+/** Warns that a deletion without a propagation policy orphans the pods. Like Delete in upstream's Job storage. */
 function deletionWarnings({ propagationPolicy, orphanDependents }: DeleteOptions): string[] {
   if (propagationPolicy !== undefined || orphanDependents !== undefined) return []
   const advice =

@@ -1,5 +1,5 @@
-// The rules that a Job has for the failures of its pods and for its success. Like validatePodFailurePolicy and
-// validateSuccessPolicy in pkg/apis/batch/validation.
+// Validates a Job's pod failure policy and success policy. Like validatePodFailurePolicy and validateSuccessPolicy in
+// pkg/apis/batch/validation.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { duplicate, invalid, notSupported, required, tooMany } from '../../../apimachinery/field-error.ts'
 import { qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
@@ -21,7 +21,7 @@ const statuses = ['False', 'True', 'Unknown']
 export function validateFailurePolicy(spec: JobSpec, path: string): FieldError[] {
   const rules = spec.podFailurePolicy?.rules ?? []
   if (rules.length > maxRules) return [tooMany(`${path}.rules`, rules.length, maxRules)]
-  // What is required may be missing all the same: that is said elsewhere.
+  // Required fields may be missing, which is reported elsewhere.
   const { containers = [], initContainers = [] } = spec.template.spec as Partial<PodSpec>
   const names = new Set([...containers, ...initContainers].map(({ name }) => name))
   return rules.flatMap((rule, i) => validateRule(spec, rule, names, `${path}.rules[${i}]`))
@@ -58,7 +58,7 @@ function validateRule(
   return errors
 }
 
-/** The rule itself is not shown. */
+/** The error omits the rule's value. */
 function wrongRule(field: string, detail: string): FieldError {
   return { type: 'FieldValueInvalid', field, body: `Invalid value: ${detail}` }
 }
@@ -123,7 +123,7 @@ function validateSuccessRule(
     const detail = `must be less than or equal to ${completions} (the number of specified completions)`
     errors.push(invalid(at, succeededCount, detail))
   }
-  // Indexes that cannot be read are none.
+  // An invalid index list counts as empty.
   const indexes = typeof total === 'string' ? 0 : total
   if (indexes !== undefined && succeededCount > indexes) {
     const detail = `must be less than or equal to ${indexes} (the number of indexes in the specified succeededIndexes field)`
@@ -132,7 +132,7 @@ function validateSuccessRule(
   return errors
 }
 
-/** How many indexes `0-2,5` names, or what is wrong with it. Like validateIndexesFormat. */
+/** Counts the indexes in a list such as `0-2,5`, or returns an error message. Like validateIndexesFormat. */
 function countIndexes(text: string, completions: number): number | string {
   let [total, last] = [0, -1]
   for (const part of text === '' ? [] : text.split(',')) {

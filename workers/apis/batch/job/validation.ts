@@ -28,7 +28,7 @@ export function validateJob(job: Job): FieldError[] {
   return [...validateGeneratedSelector(job), ...validateJobSpec(job.spec), ...validateHostnames(job)]
 }
 
-/** Pods of an indexed Job have its name and their index as host name: the last one's is the longest. */
+/** An indexed Job's pods use its name and their index as the host name, so the last index gives the longest. */
 function validateHostnames({ metadata, spec }: Job): FieldError[] {
   if (spec.completionMode !== 'Indexed' || !spec.completions || spec.completions < 0) return []
   const last = `${metadata.name}-${spec.completions - 1}`
@@ -49,7 +49,7 @@ function validateJobSpec(spec: JobSpec): FieldError[] {
   return errors
 }
 
-/** What a CronJob may say of its Jobs too: all but the selector. Like validateJobSpec upstream. */
+/** The validation that Jobs share with CronJob templates: everything except the selector. Like validateJobSpec upstream. */
 export function validateJobTemplateSpec(spec: JobSpec, path: string): FieldError[] {
   const errors: FieldError[] = []
   for (const name of [
@@ -102,7 +102,7 @@ function validateIndexes(spec: JobSpec, path: string): FieldError[] {
   return errors
 }
 
-/** Like validateManagedBy: who looks after the Job, as `domain/name`. */
+/** Like validateManagedBy. The controller's name has the form `domain/name`. */
 function validateManagedBy({ managedBy }: JobSpec, path: string): FieldError[] {
   if (managedBy === undefined) return []
   const at = `${path}.managedBy`
@@ -146,7 +146,7 @@ function validateGeneratedSelector({ metadata, spec }: Job): FieldError[] {
     if (actual === undefined) return [required(path, `must be '${value}'`)]
     return actual === value ? [] : [invalid(path, labels, `must be '${value}'`)]
   })
-  // One that is no selector is told elsewhere.
+  // An invalid selector is reported elsewhere.
   const isSelector = validateLabelSelector(spec.selector, 'spec.selector').length === 0
   if (isSelector && !matchesLabelSelector(spec.selector, expected)) {
     errors.push(invalid('spec.selector', spec.selector, '`selector` not auto-generated'))
@@ -171,7 +171,7 @@ export function validateJobUpdate(job: Job, old: Job): FieldError[] {
   const errors = validateWholeMetaUpdate(job.metadata, old.metadata, true, nameIsDnsSubdomain)
   if (job.spec === old.spec) return errors
   const ofSpec = validateJobSpec(job.spec)
-  // Upstream looks at the whole object, and then again when it compares it with the old one.
+  // Upstream runs this validation twice on update, so its errors are repeated.
   errors.push(...validateGeneratedSelector(job), ...ofSpec, ...ofSpec)
   errors.push(...validateCompletionsUpdate(job.spec, old.spec))
   errors.push(...validateImmutable(job.spec.selector, old.spec.selector, 'spec.selector'))
@@ -182,7 +182,7 @@ export function validateJobUpdate(job: Job, old: Job): FieldError[] {
   return errors
 }
 
-/** Indexed Jobs may grow and shrink, with completions and parallelism hand in hand. */
+/** An indexed Job can be resized if completions and parallelism change together. */
 function validateCompletionsUpdate(spec: JobSpec, old: JobSpec): FieldError[] {
   if (spec.completions === old.completions) return []
   if (old.completionMode !== 'Indexed') return validateImmutable(spec.completions, old.completions, 'spec.completions')
@@ -191,7 +191,7 @@ function validateCompletionsUpdate(spec: JobSpec, old: JobSpec): FieldError[] {
   return [invalid('spec.completions', spec.completions, 'can only be modified in tandem with spec.parallelism')]
 }
 
-/** Before a suspended Job has started, where its pods may go may still change. */
+/** The scheduling constraints of a suspended Job can change until it has started. */
 function validateTemplateUpdate(job: Job, old: Job): FieldError[] {
   const { template } = job.spec
   let before = old.spec.template

@@ -13,7 +13,7 @@ export const implementation = defineImplementation<Request>({
   defaults: (request) => request,
   strategy: {
     prepareForCreate: (request) => ({ ...request, status: {} }),
-    // Who asked stays who asked, and for what.
+    // The spec, including the requester, is immutable.
     prepareForUpdate: (request, old) => keepStatus(keepSpec(request, old), old),
     withRequester: (request, { name, uid, groups, extra }) => {
       const { uid: _uid, extra: _extra, ...spec } = request.spec
@@ -58,14 +58,14 @@ export const implementation = defineImplementation<Request>({
   selectableFields: ({ spec }) => ({ 'spec.signerName': spec?.signerName ?? '' }),
 })
 
-/** What happened to the request: it is denied before it is approved, and then it failed, or there is a certificate. */
+/** The Condition column. Denied takes precedence over Approved, and Failed or Issued may follow. */
 function conditionCell({ status }: Request): string {
   const has = (type: string) => status?.conditions?.some((condition) => condition.type === type)
   const verdict = has('Denied') ? 'Denied' : has('Approved') ? 'Approved' : 'Pending'
   return `${verdict}${has('Failed') ? ',Failed' : ''}${status?.certificate ? ',Issued' : ''}`
 }
 
-/** Who issues certificates leaves the verdict as it was, times and all. Like preserveConditionInstances. */
+/** A status update preserves the Approved and Denied conditions, including their timestamps. Like preserveConditionInstances. */
 function keepVerdict(request: Request, old: Request): Request {
   const conditions = request.status?.conditions
   if (conditions === undefined) return request
@@ -77,7 +77,7 @@ function keepVerdict(request: Request, old: Request): Request {
   return { ...request, status: { ...request.status, conditions: kept } }
 }
 
-/** Conditions that do not say since when they hold do so since now. Like populateConditionTimestamps. */
+/** Missing condition timestamps default to now. Like populateConditionTimestamps. */
 function withTimes(request: Request, old: Request, now: string): Request {
   const conditions = request.status?.conditions
   if (conditions === undefined) return request

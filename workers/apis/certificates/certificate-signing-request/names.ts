@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** A wish for a certificate, to be approved and then signed. */
+/** A request for a certificate, which is approved and then signed. */
 export const certificateSigningRequestKind = lazyKind(
   {
     group: 'certificates.k8s.io',

@@ -48,7 +48,7 @@ export function validateRequest({ metadata, spec, status }: CertificateSigningRe
   return [...errors, ...validateConditions(status?.conditions ?? [], 'status.conditions')]
 }
 
-/** Whether there is a certificate request in it: what it asks for is read by who signs it. */
+/** Checks only for a PEM certificate request. The signer parses its content. */
 function isRequestPem(request: string | undefined): boolean {
   const text = decodeBase64(request ?? '')
   return (
@@ -109,7 +109,7 @@ function validateConditions(conditions: readonly CertificateSigningRequestCondit
   return errors
 }
 
-/** `changes` says what this way of writing may set besides. */
+/** `changes` names the part of the status that this endpoint may modify. */
 export function validateRequestUpdate(
   request: CertificateSigningRequest,
   old: CertificateSigningRequest,

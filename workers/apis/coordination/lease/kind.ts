@@ -7,7 +7,7 @@ import { defineKind } from '../../define-kind.ts'
 import { mustNotBeNegative, validateAnyObjectMeta, validateAnyObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { Lease } from '../types.ts'
 
-/** A promise to be alive that has to be renewed: kubelets' heartbeats, and who leads among controllers. */
+/** A renewable lease, used for node heartbeats and leader election. */
 export const leaseKind = defineKind<Lease>({
   group: 'coordination.k8s.io',
   kind: 'Lease',
@@ -37,7 +37,7 @@ function validateLease({ spec }: Lease): FieldError[] {
   if (spec.preferredHolder && !spec.strategy) {
     errors.push(forbidden('spec.preferredHolder', 'can only be specified when `strategy` is defined'))
   }
-  // Coordinated leader election is not simulated: nobody would act on these.
+  // Coordinated leader election is not simulated, so these fields would have no effect.
   if (spec.strategy !== undefined) errors.push(forbidden('spec.strategy', notSupported('coordinated leader election')))
   return errors
 }

@@ -7,7 +7,7 @@ import { coreComponentStatusTypes } from './types-table.ts'
 export const implementation = defineImplementation<ComponentStatus>({
   types: coreComponentStatusTypes,
   defaults: (status) => status,
-  // Nobody can write one.
+  // This kind is read-only.
   strategy: { validate: () => [], validateUpdate: () => [] },
   columns: [
     nameColumn,

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** How a part of the control plane is, by its own word. */
+/** The self-reported health of a control plane component. */
 export const componentStatusKind = lazyKind(
   {
     group: '',

@@ -15,7 +15,7 @@ import { validateIp } from '../pod/ip-validation.ts'
 import { validateNonSpecialIp } from '../service/validation.ts'
 import type { EndpointAddress, EndpointPort, EndpointSubset, Endpoints } from '../types.ts'
 
-/** The addresses behind a Service, as they were told before EndpointSlices. */
+/** The addresses behind a Service. It is the predecessor of EndpointSlice. */
 export const endpointsKind = defineKind<Endpoints>({
   group: '',
   kind: 'Endpoints',
@@ -77,7 +77,7 @@ function validateAddress(address: EndpointAddress, path: string): FieldError[] {
     const nodeErrors = nameIsDnsSubdomain(nodeName, false)
     errors.push(...nodeErrors.map((text) => invalid(`${path}.nodeName`, nodeName, text)))
   }
-  // What is no address is told of twice.
+  // An invalid address is reported twice.
   return [
     ...errors,
     ...(isIp ? validateNonSpecialIp(address.ip, at) : [invalid(at, address.ip, 'must be a valid IP address')]),

@@ -5,7 +5,7 @@ import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-
 import type { Event } from '../types.ts'
 import { validateObjectSense } from './validation.ts'
 
-/** Something that happened to an object. Forgotten after an hour. */
+/** A report about an object. It expires after an hour. */
 export const eventKind = defineKind<Event>({
   group: '',
   kind: 'Event',

@@ -6,14 +6,14 @@ import type { Event } from '../types.ts'
 const maxMessage = 1024
 const maxWord = 128
 
-/** Whether the event makes sense; `reporter` is what its group calls who reports it. Like legacyValidateEvent. */
+/** `reporter` is the name of the reporting controller's field in the event's API group. Like legacyValidateEvent. */
 export function validateObjectSense(event: Event, reporter: string): FieldError[] {
   const { namespace = '' } = event.metadata
   const nameErrors = dns1123SubdomainErrors(namespace).map((text) => invalid('namespace', namespace, text))
   return [...(event.eventTime ? validateNewEvent(event, reporter) : validateOldEvent(event)), ...nameErrors]
 }
 
-/** Events without eventTime, as the first recorder made them. */
+/** Validates legacy events, which have no eventTime. */
 function validateOldEvent({ involvedObject, metadata }: Event): FieldError[] {
   const namespace = involvedObject.namespace ?? ''
   return metadata.namespace === (namespace || 'default') ? [] : [mismatch(namespace)]

@@ -29,7 +29,10 @@ export const implementation = defineImplementation<LimitRange>({
 
 type Amounts = Readonly<Record<string, string>>
 
-/** Like SetDefaults_LimitRangeItem: a container's limit is the highest, its request the limit, or else the lowest. */
+/**
+ * Like SetDefaults_LimitRangeItem. A container's default limit falls back to max, and its default request to that limit and then
+ * to min.
+ */
 function defaultItem(item: LimitRangeItem): LimitRangeItem {
   if (item.type !== 'Container') return item
   const limits = completed(item.default, item.max)

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** What resources pods and claims of a namespace may ask for, and what they have when they do not say. */
+/** Resource bounds and defaults for the pods and claims of a namespace. */
 export const limitRangeKind = lazyKind(
   {
     group: '',

@@ -51,7 +51,7 @@ function validateItem(item: LimitRangeItem, path: string): FieldError[] {
   return [...errors, ...[...names].flatMap((name) => validateOrder(item, isPod, name, path))]
 }
 
-/** The lowest is not above the default, and that not above the highest. */
+/** Requires min <= default <= max. */
 function validateOrder(item: LimitRangeItem, isPod: boolean, name: string, path: string): FieldError[] {
   const amountOf = (part: 'min' | 'max' | 'default' | 'defaultRequest') =>
     isPod && part.startsWith('default') ? undefined : item[part]?.[name]

@@ -13,7 +13,7 @@ import {
 import { keepSpec } from '../../strategy.ts'
 import type { Namespace } from '../types.ts'
 
-/** A room for names. Its content is removed by the namespace controller, which then takes its finalizer away. */
+/** A scope for names. On deletion, the namespace controller removes its content and then its finalizer. */
 export const namespaceKind = defineKind<Namespace>({
   group: '',
   kind: 'Namespace',

@@ -1,4 +1,4 @@
-// What a Node says about its state.
+// Helpers for Node conditions.
 import type { Node, NodeCondition } from '../types.ts'
 
 export function nodeCondition(node: Node, type: string): NodeCondition | undefined {

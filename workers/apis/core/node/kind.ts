@@ -32,7 +32,7 @@ export const nodeKind = defineKind<Node>({
   selectableFields: ({ spec }) => ({ 'spec.unschedulable': String(spec?.unschedulable ?? false) }),
 })
 
-/** The range of the pods' addresses is there twice; the older field wins. Like Convert_v1_NodeSpec_To_core_NodeSpec. */
+/** Reconciles podCIDR and podCIDRs. If they differ, podCIDR wins. Like Convert_v1_NodeSpec_To_core_NodeSpec. */
 function withOneRange(spec: NodeSpec): NodeSpec {
   const { podCIDR, podCIDRs } = spec
   if (podCIDR) return podCIDRs?.[0] === podCIDR ? spec : { ...spec, podCIDRs: [podCIDR] }

@@ -43,7 +43,7 @@ export function validateNodeUpdate(node: Node, old: Node): FieldError[] {
 
 const otherFields = `node updates may only change labels, taints, or capacity (or configSource, if the DynamicKubeletConfig feature gate is enabled)`
 
-/** What of the spec no update may touch. */
+/** The immutable part of the spec. */
 function rest(node: Node): unknown {
   const {
     podCIDR: _a,
@@ -80,7 +80,7 @@ function duplicateAddresses({ status }: Node): FieldError[] {
 
 const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute']
 
-/** Upstream looks for them in the metadata. */
+/** Upstream reports taint errors under `metadata`. */
 function validateTaints(taints: readonly Taint[]): FieldError[] {
   const errors: FieldError[] = []
   const seen = new Set<string>()

@@ -52,19 +52,19 @@ export function defaultClaim(claim: PersistentVolumeClaim): PersistentVolumeClai
   })
 }
 
-/** Two fields that say the same are both written. Like NormalizeDataSources. */
+/** Keeps dataSource and dataSourceRef in sync. Like NormalizeDataSources. */
 function withDataSources(spec: PersistentVolumeClaimSpec, old?: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
-  // References into other namespaces are behind a gate that is off.
+  // Cross-namespace references need a feature gate that is disabled.
   const dataSourceRef = spec.dataSourceRef?.namespace ? undefined : spec.dataSourceRef
-  // What a claim has is checked, and not dropped.
+  // If the claim already has a data source, validate it instead of dropping it.
   const isKept = old?.dataSource !== undefined || old?.dataSourceRef !== undefined
   const dataSource = spec.dataSource && (isKept || isKnownSource(spec.dataSource)) ? spec.dataSource : undefined
   return withFields(spec, { dataSource: dataSource ?? dataSourceRef, dataSourceRef: dataSourceRef ?? dataSource })
 }
 
-/** The older of the two fields drops what it does not know. Like EnforceDataSourceBackwardsCompatibility. */
+/** `dataSource` is dropped unless it names a claim or a snapshot. Like EnforceDataSourceBackwardsCompatibility. */
 function isKnownSource({ apiGroup, kind }: TypedLocalObjectReference): boolean {
-  // Who names no group has null there.
+  // An omitted apiGroup is null.
   if (kind === 'PersistentVolumeClaim') return !apiGroup
   return kind === 'VolumeSnapshot' && apiGroup === 'snapshot.storage.k8s.io'
 }

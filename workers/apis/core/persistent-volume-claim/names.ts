@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** A wish for storage, which a PersistentVolume fulfils. */
+/** A request for storage, which binds to a PersistentVolume. */
 export const persistentVolumeClaimKind = lazyKind(
   {
     group: '',

@@ -100,7 +100,7 @@ export function validateClaimUpdate(claim: PersistentVolumeClaim, old: Persisten
   }
   const [before, after] = [old.spec.resources?.requests?.['storage'], claim.spec.resources?.requests?.['storage']]
   if (unitsOf(after ?? '0') < unitsOf(before ?? '0')) {
-    // A wish for more that cannot be fulfilled may be taken back.
+    // A failed expansion can be reduced, as long as the request stays above the current capacity.
     if (unitsOf(after ?? '0') <= unitsOf(old.status?.capacity?.['storage'] ?? '0')) {
       const path = 'spec.resources.requests.storage'
       errors.push(forbidden(path, 'field can not be less than status.capacity'))
@@ -125,7 +125,7 @@ function isClassUpgrade(claim: PersistentVolumeClaim, old: PersistentVolumeClaim
   return claim.spec.storageClassName === before && (claim.metadata.annotations?.[betaClass] ?? before) === before
 }
 
-/** Both specs without the changes that are allowed: [the old one, the new one]. */
+/** The old and the new spec, with the allowed changes removed. */
 function comparable(
   claim: PersistentVolumeClaim,
   old: PersistentVolumeClaim,

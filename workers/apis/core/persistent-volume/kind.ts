@@ -70,7 +70,7 @@ function defaultVolume(volume: PersistentVolume): PersistentVolume {
   })
 }
 
-/** A phase holds since now, unless who sets it knows better. Like persistentvolumeStatusStrategy.PrepareForUpdate. */
+/** A new phase's transition time defaults to now. Like persistentvolumeStatusStrategy.PrepareForUpdate. */
 function withPhaseTime(volume: PersistentVolume, old: PersistentVolume, now: () => string): PersistentVolume {
   const [since, before] = [volume.status?.lastPhaseTransitionTime, old.status?.lastPhaseTransitionTime]
   const isSamePhase = volume.status?.phase === old.status?.phase

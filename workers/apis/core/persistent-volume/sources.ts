@@ -1,12 +1,11 @@
-// What a PersistentVolume may be made of, and what each sort of storage must say. Like the volume sources in
-// pkg/apis/core/validation; most of them are only stored here.
+// Validates PersistentVolume sources, as pkg/apis/core/validation does. Most source types are stored but not simulated.
 import { type FieldError, forbidden, invalid, required, tooLong } from '../../../apimachinery/field-error.ts'
 import { dns1123SubdomainErrors, nameIsDnsLabel, nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { validateNoBacksteps } from '../pod/local-path.ts'
 import { validateHostPath } from '../pod/volume-validation.ts'
 import type { CSIPersistentVolumeSource, PersistentVolumeSpec, SecretReference } from '../types.ts'
 
-/** In upstream's order, which tells the extra source when there is more than one; with the fields each needs. */
+/** Each source with its required fields. The order is upstream's, and decides which source is reported if several are set. */
 const sources = [
   ['hostPath', []],
   ['gcePersistentDisk', ['pdName']],

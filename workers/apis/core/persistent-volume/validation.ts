@@ -75,7 +75,7 @@ function validateAttributesClass(spec: PersistentVolumeSpec, path: string): Fiel
 
 export function validateVolumeUpdate(volume: PersistentVolume, old: PersistentVolume): FieldError[] {
   const ownErrors = validateVolume(volume)
-  // Upstream looks at the whole object, and then again when it compares it with the old one.
+  // Upstream runs this validation twice on update, so its errors are repeated.
   const errors = [...ownErrors, ...ownErrors]
   const [before, after] = [sourceOf(old.spec), sourceOf(withoutNewSecret(volume.spec, old.spec))]
   if (!deepEqual(before, after)) {
@@ -96,13 +96,13 @@ export function validateVolumeUpdate(volume: PersistentVolume, old: PersistentVo
   return errors
 }
 
-/** The secret for growing may be named later. */
+/** controllerExpandSecretRef can be added after creation. */
 function withoutNewSecret(spec: PersistentVolumeSpec, old: PersistentVolumeSpec): PersistentVolumeSpec {
   const isNew = spec.csi?.controllerExpandSecretRef && old.csi && !old.csi.controllerExpandSecretRef
   return isNew ? { ...spec, csi: { ...spec.csi, controllerExpandSecretRef: undefined } } : spec
 }
 
-/** The sources as Go holds them, each absent but one. */
+/** The volume source as a Go struct, in which all fields but one are nil. */
 function sourceOf(spec: PersistentVolumeSpec): Readonly<Record<string, unknown>> {
   const inner = internalObject('core.v1.PersistentVolumeSpec', spec)
   const names = new Set(sourceNames.map((name) => name.toLowerCase()))

@@ -1,4 +1,4 @@
-// What is accepted but going away. Like pkg/api/persistentvolume/util.go.
+// Deprecation warnings for PersistentVolumes. Like pkg/api/persistentvolume/util.go.
 import type { PersistentVolume } from '../types.ts'
 
 const annotations = {

@@ -1,4 +1,4 @@
-// Devices that a pod claims, and which of its containers have them. Like validatePodResourceClaims.
+// Validates a pod's resource claims and its containers' references to them. Like validatePodResourceClaims.
 import { duplicate, type FieldError, invalid, notFound, required } from '../../../apimachinery/field-error.ts'
 import { dns1123LabelErrors, nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { internalObject } from '../../internal-json.ts'

@@ -1,4 +1,4 @@
-// What a pod says about its state. Like pkg/api/v1/pod.
+// Helpers for a pod's conditions and phase. Like pkg/api/v1/pod.
 import type { Container, Pod, PodCondition } from '../types.ts'
 
 export function podCondition(pod: Pod, type: string): PodCondition | undefined {
@@ -11,7 +11,7 @@ export function isPodReady(pod: Pod): boolean {
   return podCondition(pod, 'Ready')?.status === 'True'
 }
 
-/** Nothing of it will run again. */
+/** Whether the pod has finished, so that no container will run again. */
 export function isPodTerminal(pod: Pod): boolean {
   return pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed'
 }

@@ -1,4 +1,5 @@
-// Containers of all sorts. Like validateContainers and validateInitContainers in pkg/apis/core/validation.
+// Validates regular, init and ephemeral containers. Like validateContainers and validateInitContainers in
+// pkg/apis/core/validation.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { duplicate, forbidden, invalid, notFound, notSupported, required } from '../../../apimachinery/field-error.ts'
 import { dns1123LabelErrors, portNameErrors, portNumberErrors } from '../../../apimachinery/name-validation.ts'
@@ -58,7 +59,7 @@ export function validateInitContainers(spec: PodSpec, volumes: ReadonlySet<strin
   return errors
 }
 
-/** What a debugging container may have. */
+/** The fields that an ephemeral container must not set. */
 const ephemeralForbidden = [
   'ports',
   'livenessProbe',
@@ -92,7 +93,7 @@ export function validateEphemeralContainers(spec: PodSpec, volumes: ReadonlySet<
   return errors
 }
 
-/** What all containers must be. Like validateContainerCommon. */
+/** The validation that all container types share. Like validateContainerCommon. */
 function validateContainer(
   container: Container,
   spec: PodSpec,

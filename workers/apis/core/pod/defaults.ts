@@ -1,4 +1,4 @@
-// What a pod has when its manifest does not say. Like pkg/apis/core/v1/defaults.go.
+// Defaults for pods and pod templates. Like pkg/apis/core/v1/defaults.go.
 import { canonicalQuantity, formatQuantity, parseQuantity, quantityOfMillis } from '../../../apimachinery/quantity.ts'
 import { fillIn, mapShared, rememberByReference, withFields } from '../../../apimachinery/share.ts'
 import type {
@@ -17,20 +17,20 @@ import type {
 } from '../types.ts'
 import { imageTag } from './image-name.ts'
 
-/** Of a pod: what templates have, and what only pods get, so that templates stay as they were written. */
+/** Applies the template defaults, and those that only pods get so that templates stay as written. */
 export function defaultPod(pod: Pod, stored?: Pod): Pod {
   const spec = stored && pod.spec === stored.spec ? pod.spec : defaultPodOnly(defaultPodSpec(pod.spec))
   const status = withOneAddress(pod.status)
   return spec === pod.spec && status === pod.status ? pod : withFields(pod, { spec, status })
 }
 
-/** The address is told twice: where the two differ, the older field counts. Like Convert_v1_PodStatus_To_core_PodStatus. */
+/** Reconciles podIP and podIPs. If they differ, podIP wins. Like Convert_v1_PodStatus_To_core_PodStatus. */
 function withOneAddress(status: Pod['status']): Pod['status'] {
   if (!status?.podIP || status.podIPs?.[0]?.ip === status.podIP) return status
   return { ...status, podIPs: [{ ip: status.podIP }] }
 }
 
-/** Of the template of a Deployment, ReplicaSet, DaemonSet or Job. */
+/** Defaults for a workload's pod template. */
 export function defaultPodTemplate(template: PodTemplateSpec): PodTemplateSpec {
   return withFields(template, { spec: defaultPodSpec(template.spec) })
 }
@@ -47,7 +47,7 @@ const defaultPodSpec = rememberByReference((spec: PodSpec): PodSpec => {
   })
   const { serviceAccountName } = filled
   return withFields(filled, {
-    // The old name of the same field: it says what the new one says.
+    // `serviceAccount` is a deprecated alias of `serviceAccountName`.
     ...(serviceAccountName && { serviceAccount: serviceAccountName }),
     ...(containers && { containers }),
     ...(spec.initContainers && { initContainers: mapShared(spec.initContainers, defaultContainer) }),
@@ -77,7 +77,7 @@ const defaultPodOnly = rememberByReference((spec: PodSpec): PodSpec => {
   })
 })
 
-/** A limit without a request is the request too. */
+/** A missing request defaults to the limit. */
 function requestsFromLimits(resources: ResourceRequirements | undefined): ResourceRequirements | undefined {
   if (resources?.limits === undefined) return resources
   const requests = fillIn(resources.requests ?? {}, resources.limits)
@@ -189,7 +189,7 @@ function defaultResources(resources: ResourceRequirements): ResourceRequirements
   })
 }
 
-/** The API keeps nothing finer than a thousandth. */
+/** The API rounds quantities up to milli-units. */
 function roundUpToMillis(list: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   if (!Object.values(list).some(isFinerThanMillis)) return list
   return Object.fromEntries(

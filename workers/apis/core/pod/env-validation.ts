@@ -101,7 +101,7 @@ export const volumeFieldPaths = [
   'metadata.namespace',
   'metadata.uid',
 ]
-/** All that the downward API knows, for whatever purpose. Like ConvertDownwardAPIFieldLabel. */
+/** All field paths of the downward API, for variables and for volumes. Like ConvertDownwardAPIFieldLabel. */
 const knownFieldPaths = new Set([
   ...envFieldPaths,
   ...volumeFieldPaths,
@@ -165,7 +165,7 @@ export function validateResourceFieldRef(ref: ResourceFieldSelector, path: strin
   return [invalid(`${path}.divisor`, ref.resource, detail)]
 }
 
-/** Which of the sources has no or too many places, upstream does not say. */
+/** Upstream omits the index when an entry has no source or several. */
 export function validateEnvFrom(sources: readonly EnvFromSource[], path: string): FieldError[] {
   return sources.flatMap((source, i) => {
     const at = `${path}[${i}]`

@@ -1,5 +1,5 @@
-// `pods/ephemeralcontainers`: debugging containers join a pod that runs. They are added, and never changed or removed.
-// Like podEphemeralContainersStrategy in pkg/registry/core/pod and ValidatePodEphemeralContainersUpdate.
+// The `pods/ephemeralcontainers` subresource. Debug containers can be added to a running pod, but not changed or removed. Like
+// podEphemeralContainersStrategy in pkg/registry/core/pod and ValidatePodEphemeralContainersUpdate.
 import { deepEqual, deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { forbidden } from '../../../apimachinery/field-error.ts'

@@ -1,4 +1,4 @@
-// Volumes for which a claim is made that lives as long as the pod. Like validateEphemeralVolumeSource in
+// Generic ephemeral volumes, whose claims have the lifetime of their pod. Like validateEphemeralVolumeSource in
 // pkg/apis/core/validation, and component-helpers/storage/ephemeral.
 import { type FieldError, forbidden, invalid, required } from '../../../apimachinery/field-error.ts'
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
@@ -13,7 +13,7 @@ export function validateEphemeralVolume({ ephemeral }: Volume, volumePath: strin
   if (!ephemeral?.volumeClaimTemplate) return [required(path)]
   const { metadata, spec } = ephemeral.volumeClaimTemplate
   const { annotations, labels, ...others } = metadata ?? {}
-  // Upstream makes the path of the name that the field has in Go.
+  // Upstream derives the path from the Go field name.
   const set = Object.entries(others).flatMap(([field, value]) => (value ? [field === 'uid' ? 'uID' : field] : []))
   return [
     ...validateAnnotations(annotations, `${path}.metadata.annotations`),
@@ -23,7 +23,7 @@ export function validateEphemeralVolume({ ephemeral }: Volume, volumePath: strin
   ]
 }
 
-/** What only a pod can get wrong, for a template has no name. */
+/** Generated claim names include the pod's name, so this does not apply to templates. */
 export function validateClaimNames(pod: Pod): FieldError[] {
   const { volumes = [] } = pod.spec
   const made = ephemeralClaimsOf(pod)
@@ -46,7 +46,7 @@ export function ephemeralClaimsOf(pod: Pod): ReadonlyMap<string, Volume> {
   return new Map(volumes.map((volume) => [claimOf(pod, volume) ?? '', volume]))
 }
 
-/** Why a pod may not use a claim that only happens to be called as one of its own would be. */
+/** The error for a claim that has the name of one of the pod's ephemeral claims, but is not owned by the pod. */
 export function foreignClaimProblem(pod: Pod, claim: PersistentVolumeClaim): string | undefined {
   if (!ephemeralClaimsOf(pod).has(claim.metadata.name) || isControlledBy(claim, pod.metadata.uid)) return undefined
   return `PVC ${keyOf(claim)} was not created for pod ${keyOf(pod)} (pod is not owner)`

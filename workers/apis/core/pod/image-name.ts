@@ -1,10 +1,10 @@
-// Names of images as far as the API server reads them. Like pkg/util/parsers.
+// The image reference parsing that the API server needs. Like pkg/util/parsers.
 
 const repository =
   /^(?:(?:[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?)(?::\d+)?\/)?[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)*$/
 const maxLength = 255
 
-/** The tag that the name asks for: `latest` without tag and digest, '' by digest or when it is no name at all. */
+/** The image's tag: `latest` if it has neither tag nor digest, and '' if it has only a digest or is invalid. */
 export function imageTag(image: string): string {
   const [name = '', digest] = image.split('@', 2)
   const colon = name.lastIndexOf(':')

@@ -1,11 +1,10 @@
-// A pod's spec as the API server of Kubernetes holds it inside, where a few fields have places of their own. Like
-// pkg/apis/core/types.go.
+// The API server's internal form of a pod spec, in which a few fields are located differently. Like pkg/apis/core/types.go.
 import { internalObject, sorted } from '../../internal-json.ts'
 import type { PodSpec, PodTemplateSpec } from '../types.ts'
 
 type Plain = Readonly<Record<string, unknown>>
 
-/** Where the inner form has other fields, or in another order, than the API. */
+/** The field order of the internal types that differ from the versioned API. */
 const orders = {
   spec: [
     ...['volumes', 'initContainers', 'containers', 'ephemeralContainers', 'restartPolicy'],
@@ -23,7 +22,7 @@ const orders = {
   ],
 }
 
-/** Fields of the API's pod spec that are in the security context inside. */
+/** The pod spec fields that the internal type keeps in the security context. */
 const hostFields = ['hostNetwork', 'hostPID', 'hostIPC', 'shareProcessNamespace', 'hostUsers'] as const
 
 export function internalPodSpec(spec: PodSpec): Plain {

@@ -15,7 +15,7 @@ import { podWarnings } from './warnings.ts'
 
 const update = lazyUpdate<Pod>(async () => (await import('./update-validation.ts')).validatePodUpdate)
 
-/** Containers that live and die together on one node. */
+/** A group of containers that run together on one node. */
 export const podKind = defineKind<Pod>({
   group: '',
   kind: 'Pod',
@@ -43,7 +43,7 @@ export const podKind = defineKind<Pod>({
   status: {
     strategy: {
       intern: internConditions,
-      // The kubelets of old corrupted owner references; the QoS class was decided at creation.
+      // Preserve the owner references, which old kubelets corrupted, and the QoS class, which is set on creation.
       prepareForUpdate: (pod, old) => ({
         ...keepSpec(pod, old),
         metadata: withFields(pod.metadata, { ownerReferences: old.metadata.ownerReferences }),
@@ -63,7 +63,7 @@ export const podKind = defineKind<Pod>({
     'spec.hostNetwork': String(spec?.hostNetwork ?? false),
     'status.phase': status?.phase ?? '',
     'status.podIP': status?.podIP ?? '',
-    // It can be asked for, but no pod has it: the server does not look at the list.
+    // The selector is accepted, but the API server never populates its value.
     'status.podIPs': '',
     'status.nominatedNodeName': status?.nominatedNodeName ?? '',
   }),
@@ -86,14 +86,17 @@ function rowConditions({ status }: Pod) {
   return status?.phase === 'Succeeded' ? succeeded : status?.phase === 'Failed' ? failed : undefined
 }
 
-/** Like podStrategy.CheckGracefulDelete: what no kubelet runs goes at once. */
+/** Like podStrategy.CheckGracefulDelete. An unscheduled or finished pod is deleted immediately. */
 function gracePeriodSeconds(pod: Pod, asked: number | undefined): number {
   if (!pod.spec.nodeName || isPodTerminal(pod)) return 0
   const seconds = asked ?? pod.spec.terminationGracePeriodSeconds ?? 0
   return seconds < 0 ? 1 : seconds
 }
 
-/** A pod with gates says from the start why it is not scheduled. Like applySchedulingGatedCondition. */
+/**
+ * A pod with scheduling gates is created with a condition that explains why it is not scheduled. Like
+ * applySchedulingGatedCondition.
+ */
 function gatedCondition(pod: Pod): Pod['status'] {
   if (!pod.spec.schedulingGates?.length) return {}
   const message = 'Scheduling is blocked due to non-empty scheduling gates'

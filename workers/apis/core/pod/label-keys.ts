@@ -1,5 +1,5 @@
-// Selectors that go by the pod's own labels: the pod gets the values written into them when it is made, so that everybody
-// who looks at it later sees what it means. Like mutatePodAffinity and mutateTopologySpreadConstraints of podStrategy.
+// On creation, merges a pod's values for matchLabelKeys and mismatchLabelKeys into its label selectors. Like mutatePodAffinity
+// and mutateTopologySpreadConstraints of podStrategy.
 import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
 import { mapShared, withFields } from '../../../apimachinery/share.ts'
 import type { Affinity, Pod, PodAffinityTerm, PodSpec } from '../types.ts'

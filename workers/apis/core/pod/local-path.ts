@@ -1,7 +1,7 @@
 // Validates a relative path.
 import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
 
-/** Not absolute, and not out of the volume. Like validateLocalDescendingPath. */
+/** The path must be relative and must not leave the volume. Like validateLocalDescendingPath. */
 export function validateLocalPath(path: string | undefined, at: string): FieldError[] {
   const errors = path?.startsWith('/') ? [invalid(at, path, 'must be a relative path')] : []
   return [...errors, ...validateNoBacksteps(path ?? '', at)]

@@ -1,11 +1,11 @@
-// Pods asked for profiles, sysctls and to be critical by annotations before there were fields for that. Few still do: what
-// comes of it (profile-annotations.ts) is brought in with the first body that has such an annotation.
+// Legacy annotations for security profiles, sysctls and critical pods. They are rare, so their rules (profile-annotations.ts)
+// load with the first request that has one.
 
 type Rules = typeof import('./profile-annotations.ts')
 
 let rules: Rules | undefined
 
-/** Undefined: nobody has sent any. */
+/** Undefined until a request has used such an annotation. */
 export function oldAnnotationRules(): Rules | undefined {
   return rules
 }
@@ -16,16 +16,16 @@ export async function openOldAnnotationRules(): Promise<Rules> {
 }
 
 const old = /(?:security|scheduler)\.(?:alpha|beta)\.kubernetes\.io\//
-/** Where templates of pods are. */
+/** The keys that lead to a pod template. */
 const inner = ['spec', 'jobTemplate', 'template']
 
-/** Of what is sent to the API server: JSON, YAML, or an object. */
+/** `body` is a request body: JSON, YAML or an object. */
 export function hasOldAnnotations(body: unknown): boolean {
   if (typeof body === 'string') return old.test(body)
   if (typeof body !== 'object' || body === null) return false
   const object = body as Readonly<Record<string, unknown>>
   const { annotations } = (object['metadata'] ?? {}) as { readonly annotations?: object }
   if (annotations && Object.keys(annotations).some((name) => old.test(name))) return true
-  // A template within a string is none.
+  // A nested string is not a template.
   return inner.some((name) => typeof object[name] === 'object' && hasOldAnnotations(object[name]))
 }

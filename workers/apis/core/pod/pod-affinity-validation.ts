@@ -1,4 +1,4 @@
-// Which pods a pod wants to be near, or far from. Like validatePodAffinity in pkg/apis/core/validation.
+// Validates pod affinity and anti-affinity. Like validatePodAffinity in pkg/apis/core/validation.
 import { type FieldError, forbidden, invalid, required } from '../../../apimachinery/field-error.ts'
 import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
 import { nameIsDnsLabel, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
@@ -64,7 +64,7 @@ function validateMatchLabelKeys(term: PodAffinityTerm, path: string): FieldError
   return errors
 }
 
-/** The selector has the pod's own values of these labels already; it may not ask for anything else of them. */
+/** These keys have already been merged into the selector, so a second requirement for one is a conflict. */
 export function validateOwnKeys(
   keys: readonly string[],
   selector: LabelSelector | undefined,

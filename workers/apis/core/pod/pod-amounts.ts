@@ -1,4 +1,4 @@
-// What a whole pod asks for and is limited to. Like component-helpers/resource PodRequests and PodLimits.
+// The total resource requests and limits of a pod. Like component-helpers/resource PodRequests and PodLimits.
 import { addQuantities, compareQuantities, parseQuantity, type Quantity } from '../../../apimachinery/quantity.ts'
 import type { Container, Pod } from '../types.ts'
 

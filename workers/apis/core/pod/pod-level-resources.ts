@@ -1,5 +1,5 @@
-// `spec.resources`: what a pod asks for as a whole, for its containers to share. Like defaultPodRequests in
-// pkg/apis/core/v1 and validatePodResources in pkg/apis/core/validation.
+// `spec.resources`: pod-level resources, which the containers share. Like defaultPodRequests in pkg/apis/core/v1 and
+// validatePodResources in pkg/apis/core/validation.
 import { type FieldError, forbidden, invalid, notSupported } from '../../../apimachinery/field-error.ts'
 import { formatQuantity } from '../../../apimachinery/quantity.ts'
 import { fillIn, withFields } from '../../../apimachinery/share.ts'
@@ -11,7 +11,7 @@ import { validateResources } from './resource-validation.ts'
 
 type Which = 'requests' | 'limits'
 
-/** A pod with limits asks for what its containers ask for, or else for the limit. */
+/** If a pod has limits, its requests default to those of its containers, or else to the limits. */
 export function withPodRequests(pod: Pod): Pod {
   const { spec } = pod
   const { resources } = spec

@@ -1,5 +1,5 @@
-// How pods asked for seccomp and AppArmor profiles before there were fields for them. Annotations for AppArmor still become
-// fields; those for seccomp do nothing, but must not contradict them. Like pkg/apis/core/validation and podStrategy.
+// The legacy seccomp and AppArmor annotations. AppArmor annotations are still copied to fields. Seccomp annotations have no
+// effect, but must not contradict the fields. Like pkg/apis/core/validation and podStrategy.
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { type FieldError, forbidden, invalid } from '../../../apimachinery/field-error.ts'
 import { joined, mapShared } from '../../../apimachinery/share.ts'
@@ -33,7 +33,7 @@ export function validateProfileAnnotations(annotations: Annotations, spec: PodSp
   return [...errors, ...unfit]
 }
 
-/** Whoever asks in both ways has to ask for the same. */
+/** If both an annotation and a field are set, they must agree. */
 export function validateSameProfiles({ metadata: { annotations }, spec }: Pod): FieldError[] {
   if (annotations === undefined) return []
   const errors = differing('seccomp', annotations[ofPod], spec.securityContext?.seccompProfile, 'spec.securityContext')
@@ -63,7 +63,7 @@ function profileType(annotation: string): Profile['type'] | undefined {
   return annotation.startsWith(localhost) ? 'Localhost' : undefined
 }
 
-/** Fields that nobody has set: they came from annotations. */
+/** The profiles that were copied from annotations. */
 const copied = new WeakSet<object>()
 
 /** Gives containers the AppArmor profiles that annotations ask for. Like applyAppArmorVersionSkew. */
@@ -91,7 +91,7 @@ function profileFrom(annotation: string): AppArmorProfile | undefined {
   return localhostProfile === '' ? undefined : { type, localhostProfile }
 }
 
-/** Told of a new pod whose fields do not say what its annotations ask for. */
+/** Warnings for a new pod whose AppArmor annotations have no matching fields. */
 export function appArmorWarnings({ metadata: { annotations }, spec }: Pod): string[] {
   if (annotations === undefined) return []
   return [...(spec.initContainers ?? []), ...spec.containers].flatMap(({ name, securityContext }) => {
@@ -113,7 +113,7 @@ const withoutEffect = [
   ['security.alpha.kubernetes.io/unsafe-sysctls', 'non-functional in v1.11+', 'sysctls'],
 ] as const
 
-/** Annotations that nobody reads any more. Of a template also those for AppArmor: there they become no fields. */
+/** Warnings for obsolete annotations. In a template they include those for AppArmor, which are not copied to fields there. */
 export function annotationWarnings(
   annotations: Annotations,
   spec: PodSpec,

@@ -4,9 +4,9 @@ import type { Pod } from '../types.ts'
 
 type Amounts = Readonly<Record<string, string>>
 
-/** Who is thrown out first when memory runs out. Like ComputePodQOS. */
+/** The QoS class, which affects the order of eviction under memory pressure. Like ComputePodQOS. */
 export function podQosClass(pod: Pod): 'Guaranteed' | 'Burstable' | 'BestEffort' {
-  // What the pod says as a whole counts alone.
+  // Pod-level resources take precedence over those of the containers.
   const containers = pod.spec.resources
     ? [pod.spec]
     : [...(pod.spec.containers ?? []), ...(pod.spec.initContainers ?? [])]

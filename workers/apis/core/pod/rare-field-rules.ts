@@ -12,7 +12,7 @@ export { validatePodResources, withPodRequests } from './pod-level-resources.ts'
 export { validateSpreadConstraints } from './spread-validation.ts'
 export { validateSysctls } from './sysctl-validation.ts'
 
-/** Users of its own are no good to a pod in a namespace of the node's. */
+/** A user namespace cannot be combined with host namespaces. */
 export function validateHostUsers(spec: PodSpec, path: string): FieldError[] {
   if (spec.hostUsers !== false) return []
   const shared = [spec.hostNetwork && 'hostNetwork', spec.hostPID && 'HostPID', spec.hostIPC && 'HostIPC']

@@ -1,12 +1,12 @@
-// Fields that no pod of a booting cluster has: their rules (rare-field-rules.ts) are brought in with the first pod or
-// template that has one, and find nothing to say of any other.
+// Fields that no built-in pod uses. Their rules (rare-field-rules.ts) load with the first pod or template that has one, and
+// report nothing for other pods.
 import type { Container, PodSpec } from '../types.ts'
 
 type Rules = typeof import('./rare-field-rules.ts')
 
 let rules: Rules | undefined
 
-/** Undefined: nobody has sent any. */
+/** Undefined until a request has used such a field. */
 export function rareFieldRules(): Rules | undefined {
   return rules
 }

@@ -1,5 +1,5 @@
-// `pods/resize`: what containers of a running pod are given changes in place; the kubelet sees to it, or says why not.
-// Like podResizeStrategy in pkg/registry/core/pod and ValidatePodResize.
+// The `pods/resize` subresource changes a running pod's resources in place. The kubelet applies the change or reports why it
+// cannot. Like podResizeStrategy in pkg/registry/core/pod and ValidatePodResize.
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { forbidden, invalid } from '../../../apimachinery/field-error.ts'
@@ -17,7 +17,7 @@ export const resizeStrategy: Strategy<Pod> = {
   prepareForUpdate: (pod, old) => {
     const { containers, initContainers = [] } = pod.spec
     const isOther = (after: Containers, before: Containers) => after.length !== before.length
-    // Validation tells what is wrong with it.
+    // Validation rejects a changed list of containers.
     if (isOther(containers, old.spec.containers) || isOther(initContainers, old.spec.initContainers ?? []))
       return withGeneration(pod, old, true)
     const spec = withFields(old.spec, {
@@ -33,7 +33,7 @@ export const resizeStrategy: Strategy<Pod> = {
   allowUnconditionalUpdate: true,
 }
 
-/** The old containers with the new resources; the new ones as they are when they are others. */
+/** The old containers with the new resources. If the names differ, returns the new containers unchanged. */
 function resized(containers: Containers, old: Containers): Containers {
   if (containers.some(({ name }, i) => name !== old[i]?.name)) return containers
   return containers.map(({ resources, resizePolicy }, i) =>
@@ -77,7 +77,7 @@ function validateResize(pod: Pod, old: Pod): FieldError[] {
   return errors
 }
 
-/** Like validateContainerResize: an amount may be another, but not none. */
+/** Like validateContainerResize. A request or limit can be changed, but not removed. */
 function validateKept(container: Container | undefined, old: Container, path: string): FieldError[] {
   const lost = (part: 'limits' | 'requests') =>
     Object.keys(old.resources?.[part] ?? {}).some((name) => container?.resources?.[part]?.[name] === undefined)
@@ -87,7 +87,7 @@ function validateKept(container: Container | undefined, old: Container, path: st
   ]
 }
 
-/** The container with the old amounts of cpu and memory: whatever still differs may not. */
+/** Restores the old CPU and memory values, so that any remaining difference is a forbidden change. */
 function withAmountsOf(container: Container, old: Container | undefined): Container {
   const munged = (part: 'limits' | 'requests'): ResourceRequirements['limits'] => {
     const { cpu: _cpu, memory: _memory, ...others } = container.resources?.[part] ?? {}

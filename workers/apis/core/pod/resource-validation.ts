@@ -1,4 +1,4 @@
-// Rules for amounts of resources. Like validateContainerResourceName and ValidateResourceQuantityValue.
+// Validates resource names and quantities. Like validateContainerResourceName and ValidateResourceQuantityValue.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
 import { compareQuantities, parseQuantity } from '../../../apimachinery/quantity.ts'
@@ -29,7 +29,7 @@ export function validateResources(
   return [...errors, ...hugePagesErrors(limits, requests, path)]
 }
 
-/** Only cpu, memory and ephemeral storage may be promised twice. */
+/** Huge pages and extended resources cannot be overcommitted. */
 export function isOvercommitAllowed(name: string): boolean {
   return !name.startsWith('hugepages-') && (!name.includes('/') || name.includes('kubernetes.io/'))
 }
@@ -62,7 +62,7 @@ function validateAmount(
   ]
 }
 
-/** Of `hugepages-2Mi` there are whole pages. */
+/** The quantity must be a multiple of the page size. */
 function validateHugePages(name: string, amount: string, path: string): FieldError[] {
   const size = name.startsWith('hugepages-') ? parseQuantity(name.slice('hugepages-'.length)) : undefined
   const quantity = parseQuantity(amount)

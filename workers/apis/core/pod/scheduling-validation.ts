@@ -1,4 +1,4 @@
-// Where a pod may and wants to run. Like validateAffinity and ValidateTolerations in pkg/apis/core/validation.
+// Validates a pod's scheduling constraints. Like validateAffinity and ValidateTolerations in pkg/apis/core/validation.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
 import { labelValueErrors, nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
@@ -20,7 +20,7 @@ export function validateAffinity(affinity: Affinity, path: string): FieldError[]
   return [...errors, ...(rareFieldRules()?.validatePodAffinities(affinity, path) ?? [])]
 }
 
-/** Which nodes will do: one of the terms must match. */
+/** Validates a node selector, which needs at least one term. */
 export function validateNodeSelector(selector: NodeSelector, path: string): FieldError[] {
   const terms = selector.nodeSelectorTerms ?? []
   const at = `${path}.nodeSelectorTerms`

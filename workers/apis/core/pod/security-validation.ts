@@ -1,5 +1,4 @@
-// Security contexts. They make no difference here beyond being checked. Like ValidateSecurityContext and
-// validatePodSpecSecurityContext in pkg/apis/core/validation.
+// Validates security contexts. Like ValidateSecurityContext and validatePodSpecSecurityContext in pkg/apis/core/validation.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { invalid, notSupported, required, tooLong } from '../../../apimachinery/field-error.ts'
 import { internalObject } from '../../internal-json.ts'
@@ -91,7 +90,7 @@ function validateSeccomp(profile: SeccompProfile | undefined, path: string): Fie
   return errors
 }
 
-/** The longest path of Linux. */
+/** The maximum path length on Linux. */
 const longestProfile = 4095
 
 function validateAppArmor(profile: AppArmorProfile | undefined, path: string): FieldError[] {

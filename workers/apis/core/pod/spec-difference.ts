@@ -1,4 +1,4 @@
-// What was changed in a pod's spec, as the API server tells it: a unified diff of the inner form's JSON.
+// The unified diff of a pod spec's internal JSON, as the API server prints it for a forbidden update.
 
 import type { PodSpec } from '../types.ts'
 import { internalPodSpec } from './internal-pod.ts'
@@ -43,7 +43,7 @@ function formatHunk(edits: readonly Edit[], start: number, stop: number): string
   return `@@ -${position('-')} +${position('+')} @@\n${lines.join('')}`
 }
 
-/** The shortest way from one list of lines to the other, by their longest common part. */
+/** The shortest edit script between two lists of lines, from their longest common subsequence. */
 function editsBetween(before: readonly string[], after: readonly string[]): Edit[] {
   let head = 0
   while (head < before.length && head < after.length && before[head] === after[head]) head++

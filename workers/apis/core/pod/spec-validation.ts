@@ -58,7 +58,7 @@ function oneOf(value: string | undefined, values: readonly string[], path: strin
   return values.includes(value) ? [] : [notSupported(path, value, values)]
 }
 
-/** With the node's network a container's port is the node's port. */
+/** With hostNetwork, hostPort must equal containerPort. */
 function validateHostPorts(spec: PodSpec, path: string): FieldError[] {
   if (!spec.hostNetwork) return []
   const detail = 'must match `containerPort` when `hostNetwork` is true'

@@ -17,7 +17,7 @@ function deprecation(label: string): string | undefined {
   return Object.hasOwn(deprecatedLabels, label) ? deprecatedLabels[label] : undefined
 }
 
-/** `ofAnnotations` stand between those of labels of nodes and all others. */
+/** `ofAnnotations` are inserted after the warnings about node labels, and before all others. */
 export function specWarnings(spec: PodSpec, path: string, ofAnnotations: readonly string[] = []): string[] {
   const warnings: string[] = []
   for (const label in spec.nodeSelector) {
@@ -78,7 +78,7 @@ function affinityWarnings(spec: PodSpec, path: string): string[] {
   return warnings
 }
 
-/** Values that no label can have are refused where a node is demanded, and only told of where one is preferred. */
+/** Invalid label values are errors in required terms, and only warnings in preferred terms. */
 function nodeTermWarnings({ matchExpressions = [] }: NodeSelectorTerm, checksValues: boolean, path: string): string[] {
   return matchExpressions.flatMap(({ key, values = [] }, i) => {
     const at = `${path}.matchExpressions[${i}]`
@@ -101,7 +101,7 @@ function repeated(values: readonly string[] | undefined, where: (index: number) 
   })
 }
 
-/** An answer has no room for more. */
+/** The maximum number of warnings in a response. */
 const mostWarnings = 1000
 
 function eachWarning(
@@ -141,7 +141,7 @@ function containerWarnings(spec: PodSpec, path: string): string[] {
   return warnings
 }
 
-/** Bytes come whole. */
+/** Warns about fractional byte values. */
 function byteWarnings({ resources }: Container, path: string): string[] {
   const warnings: string[] = []
   for (const name of ['memory', 'ephemeral-storage']) {
@@ -156,7 +156,7 @@ function byteWarnings({ resources }: Container, path: string): string[] {
   return warnings
 }
 
-/** A variable that is set again without building on the value before. */
+/** Warns about a variable that is redefined without referring to its previous value. */
 function envWarnings({ env }: Container, path: string): string[] {
   if (env === undefined || env.length < 2) return []
   const names = new Set<string>()

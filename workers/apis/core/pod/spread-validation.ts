@@ -1,4 +1,4 @@
-// How a pod wants to be spread. Like validateTopologySpreadConstraints in pkg/apis/core/validation.
+// Validates topology spread constraints. Like validateTopologySpreadConstraints in pkg/apis/core/validation.
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { duplicate, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
 import { qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
@@ -24,7 +24,7 @@ export function validateSpreadConstraints(
     if (!topologyKey) errors.push(required(`${at}.topologyKey`, 'can not be empty'))
     if (!whenUnsatisfiable.includes(when)) errors.push(notSupported(`${at}.whenUnsatisfiable`, when, whenUnsatisfiable))
     const pair = pairOf(constraint)
-    // Upstream tells of a duplicate at the first of the two.
+    // Upstream reports a duplicate at its first occurrence.
     if (lastOf.get(pair) !== i) errors.push(duplicate(`${at}.{topologyKey, whenUnsatisfiable}`, pair))
     if (minDomains !== undefined) {
       if (minDomains <= 0) errors.push(invalid(`${at}.minDomains`, minDomains, 'must be greater than zero'))

@@ -1,4 +1,4 @@
-// Settings of the kernel that a pod asks for. Like validateSysctls in pkg/apis/core/validation.
+// Validates a pod's sysctls. Like validateSysctls in pkg/apis/core/validation.
 import { duplicate, type FieldError, invalid, required } from '../../../apimachinery/field-error.ts'
 import type { PodSecurityContext, PodSpec } from '../types.ts'
 
@@ -6,7 +6,7 @@ const sysctlPattern = /^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[./])*[a-z0-9]([-_a-z0-9]
 const sysctlRule = String.raw`^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$`
 const maxSysctl = 253
 
-/** Settings that belong to the node when the pod has no namespace of its own for them. Like pkg/apis/core/validation. */
+/** A pod that shares a host namespace must not set that namespace's sysctls. Like pkg/apis/core/validation. */
 export type SharedNamespaces = Pick<PodSpec, 'hostIPC' | 'hostNetwork' | 'hostPID' | 'shareProcessNamespace'>
 const ownedBy = { hostIPC: /^(?:kernel\.sem$|kernel\.shm|kernel\.msg|fs\.mqueue\.)/, hostNetwork: /^net\./ } as const
 

@@ -35,7 +35,7 @@ type Summary = {
 let lastPod: Pod | undefined
 let lastSummary: Summary | undefined
 
-/** Three cells of a row ask for it one after another. */
+/** Caches the last result, because three cells of a row need it in turn. */
 function summarize(pod: Pod): Summary {
   if (pod !== lastPod || lastSummary === undefined) {
     lastPod = pod
@@ -105,7 +105,7 @@ function runningSummary(pod: Pod, init: InitSummary): Omit<Summary, 'total'> {
   let { ready, reason } = init
   let [restarts, lastRestart] = [init.sidecarRestarts, init.lastSidecarRestart]
   let hasRunning = false
-  // From the last to the first: the first container's trouble is the one that is told.
+  // Iterate in reverse, so that the first container's reason is the one shown.
   for (const status of [...(pod.status?.containerStatuses ?? [])].reverse()) {
     restarts += status.restartCount
     const ended = status.lastState?.terminated?.finishedAt ?? ''

@@ -1,5 +1,5 @@
-// Fields of a pod that Kubernetes knows and this cluster does not act on. Where taking them would be a lie they are
-// refused here; those that make no difference to be seen are listed, with the reason, in docs/fields.md.
+// Pod fields that the simulation does not implement. Those that would be misleading to accept are rejected here. Those without a
+// visible effect are listed in docs/fields.md.
 
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { forbidden } from '../../../apimachinery/field-error.ts'

@@ -1,4 +1,4 @@
-// What of a pod may change. Fetched for the first change. Like ValidatePodUpdate in pkg/apis/core/validation.
+// Validates pod updates, and loads with the first one. Like ValidatePodUpdate in pkg/apis/core/validation.
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import type { FieldError } from '../../../apimachinery/field-error.ts'
 import { forbidden, invalid, required } from '../../../apimachinery/field-error.ts'
@@ -38,7 +38,7 @@ export function validatePodUpdate(pod: Pod, old: Pod): FieldError[] {
   return errors
 }
 
-/** Upstream looks at images once more than at the rest. */
+/** Upstream has an additional check for images. */
 function validateImageUpdate(image: string, path: string): FieldError[] {
   if (image === '') return [required(path)]
   return image.trim() === image ? [] : [invalid(path, image, 'must not have leading or trailing whitespace')]
@@ -69,7 +69,7 @@ function validateGateUpdate(spec: PodSpec, old: PodSpec): FieldError[] {
   })
 }
 
-/** The new spec with all that may change put back: whatever still differs may not. */
+/** Restores the old values of all mutable fields, so that any remaining difference is a forbidden change. */
 function withUpdatableFieldsOf(spec: PodSpec, old: PodSpec): PodSpec {
   const withImages = (name: 'containers' | 'initContainers') =>
     spec[name]?.map((container, i) => ({ ...container, image: old[name]?.[i]?.image }))
@@ -84,7 +84,7 @@ function withUpdatableFieldsOf(spec: PodSpec, old: PodSpec): PodSpec {
     schedulingGates: old.schedulingGates,
     tolerations: old.tolerations,
     ...(grace && { terminationGracePeriodSeconds: old.terminationGracePeriodSeconds }),
-    // A pod that waits at a gate may still be told where to go.
+    // A pod with scheduling gates may still gain node selectors.
     ...(isGated && onlyAddsSelectors(spec, old) && { nodeSelector: old.nodeSelector }),
   }
 }

@@ -1,5 +1,5 @@
-// What a pod must be like, and what its status may become; what else of it may change is in update-validation.ts.
-// Like ValidatePodCreate and ValidatePodStatusUpdate in pkg/apis/core/validation.
+// Validates pod creation and status updates. Other updates are in update-validation.ts. Like ValidatePodCreate and
+// ValidatePodStatusUpdate in pkg/apis/core/validation.
 
 import { type FieldError, forbidden, invalid } from '../../../apimachinery/field-error.ts'
 import { nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
@@ -37,7 +37,7 @@ export function validatePod(pod: Pod): FieldError[] {
   return errors
 }
 
-/** A pod of which a part was changed. Like validatePodMetadataAndSpec. */
+/** Validates the metadata and spec of an updated pod. Like validatePodMetadataAndSpec. */
 export function validatePodAsItIs(pod: Pod, old: Pod): FieldError[] {
   return [
     ...validateObjectMetaUpdate(pod.metadata, old.metadata),
@@ -93,7 +93,7 @@ function profileErrors(
   return oldAnnotationRules()?.validateProfileAnnotations(annotations, spec, path) ?? []
 }
 
-/** Templates may have spaces around their images, pods not. */
+/** Whitespace around an image is allowed in templates, but not in pods. */
 export function validateImageNames(spec: PodSpec): FieldError[] {
   const check = (images: readonly (string | undefined)[], path: string) =>
     images.flatMap((image, i) =>
@@ -160,7 +160,7 @@ export function validatePodStatusUpdate(pod: Pod, old: Pod): FieldError[] {
   return errors
 }
 
-/** What has ended for good does not run again. */
+/** A terminated container must not run again unless the restart policy allows it. */
 function validateStateTransitions(
   pod: Pod,
   old: Pod,
@@ -174,7 +174,7 @@ function validateStateTransitions(
     const container = [...(old.spec.initContainers ?? []), ...old.spec.containers].find(
       (one) => one.name === before.name,
     )
-    // A container with a policy of its own goes by that.
+    // A container's own restart policy overrides the pod's.
     if (container?.restartPolicy !== undefined) return []
     const after = pod.status?.[name]?.find((status) => status.name === before.name)
     if (after === undefined || after.state?.terminated) return []

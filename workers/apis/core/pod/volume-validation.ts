@@ -1,4 +1,4 @@
-// Volumes and what mounts them. Like ValidateVolumes and ValidateVolumeMounts in pkg/apis/core/validation.
+// Validates volumes and volume mounts. Like ValidateVolumes and ValidateVolumeMounts in pkg/apis/core/validation.
 import {
   duplicate,
   type FieldError,
@@ -23,7 +23,7 @@ import { validateLocalPath, validateNoBacksteps } from './local-path.ts'
 import { rareFieldRules } from './rare-fields.ts'
 import { unsupportedVolume } from './unsupported.ts'
 
-/** In upstream's order, which tells the extra source when there is more than one; with the fields each needs. */
+/** Each source with its required fields. The order is upstream's, and decides which source is reported if several are set. */
 const sourceTypes = [
   ['emptyDir'],
   ['hostPath'],
@@ -57,7 +57,7 @@ const sourceTypes = [
   ['image'],
 ] as const
 
-/** `names`: those that containers can mount. A volume with a mistake in it is none of them. */
+/** `names` in the result lists the volumes that containers can mount, which excludes invalid ones. */
 export function validateVolumes(
   volumes: readonly Volume[],
   path: string,
@@ -77,7 +77,7 @@ export function validateVolumes(
   return { names, errors }
 }
 
-/** Sources in which no mistake was found: all pods that mount a token share its source. */
+/** Caches valid sources. All pods that mount a service account token share one source object. */
 const sound = new WeakSet<object>()
 
 function validateSource(volume: Volume, path: string): FieldError[] {
@@ -98,7 +98,7 @@ function validateSource(volume: Volume, path: string): FieldError[] {
   return errors
 }
 
-/** As upstream spells them where they are one too many. */
+/** Upstream's spelling in the error for more than one source. */
 const extraNames: Readonly<Record<string, string>> = { cephfs: 'cephFS', downwardAPI: 'downwarAPI' }
 
 function hasValue(value: unknown): boolean {
@@ -225,7 +225,7 @@ function validateProjected(projected: ProjectedVolumeSource, path: string): Fiel
   return errors
 }
 
-/** Nor one of the names with which a volume is written at once. Like validateLocalNonReservedPath. */
+/** Also rejects names that start with `..`, which are reserved for atomic volume updates. Like validateLocalNonReservedPath. */
 function validateFilePath(path: string | undefined, at: string): FieldError[] {
   const errors = validateLocalPath(path, at)
   return path !== undefined && /^\.\.(?!\/)/.test(path)

@@ -1,4 +1,4 @@
-// Volumes that are accepted but hold nothing any more. Like pkg/api/pod/warnings.go.
+// Warnings for deprecated and removed volume types. Like pkg/api/pod/warnings.go.
 import type { Volume } from '../types.ts'
 
 const deprecated: Readonly<Record<string, string>> = {

@@ -1,4 +1,4 @@
-// What is accepted but likely not meant. Like pkg/api/pod/warnings.go.
+// Warnings for pod settings that are valid but probably unintended. Like pkg/api/pod/warnings.go.
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { dns1123LabelErrors } from '../../../apimachinery/name-validation.ts'
 import type { Pod, PodTemplateSpec } from '../types.ts'
@@ -23,7 +23,7 @@ export function podWarnings(pod: Pod, old: Pod | undefined): string[] {
   ]
 }
 
-/** A pod's name is its host name; and pods are named after what makes them. */
+/** A pod's name becomes its host name, and is derived from its workload's name. */
 export function podNameWarnings(name: string, use = 'Pod names and hostnames'): string[] {
   const problems = dns1123LabelErrors(name)
   if (problems.length === 0) return []

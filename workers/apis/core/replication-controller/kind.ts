@@ -15,7 +15,7 @@ export const implementation = defineImplementation<ReplicationController>({
   types: coreReplicationControllerTypes,
   defaults: defaultController,
   strategy: {
-    // Its pods outlived it when kubectl itself removed them.
+    // Pods are orphaned by default, for compatibility with kubectl versions that deleted them on the client.
     orphansDependents: true,
     prepareForCreate: (controller) => startGeneration(controller, { replicas: 0 }),
     prepareForUpdate: (controller, old) =>
@@ -48,7 +48,7 @@ export const implementation = defineImplementation<ReplicationController>({
   selectableFields: ({ status }) => ({ 'status.replicas': String(status?.replicas ?? 0) }),
 })
 
-/** Like SetDefaults_ReplicationController: without a selector, and without labels, it has those of its pods. */
+/** Like SetDefaults_ReplicationController. The selector and the labels default to the template's labels. */
 function defaultController(controller: ReplicationController): ReplicationController {
   const { template } = controller.spec
   const labels = template?.metadata?.labels

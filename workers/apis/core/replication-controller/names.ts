@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** So many pods of one template: what there was before ReplicaSets. */
+/** Maintains a number of pods from one template. It is the predecessor of ReplicaSet. */
 export const replicationControllerKind = lazyKind(
   {
     group: '',

@@ -13,7 +13,7 @@ export function validateController({ metadata, spec }: ReplicationController): F
 
 export function validateControllerUpdate(controller: ReplicationController, old: ReplicationController): FieldError[] {
   const errors = controller.spec === old.spec ? [] : validateSpec(controller.spec)
-  // Upstream looks at the whole object, and then again when it compares it with the old one.
+  // Upstream runs this validation twice on update, so its errors are repeated.
   return [...errors, ...validateObjectMetaUpdate(controller.metadata, old.metadata), ...errors]
 }
 

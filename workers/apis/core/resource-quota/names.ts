@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** How much the objects of a namespace may use in all. */
+/** Limits the total resource usage of a namespace. */
 export const resourceQuotaKind = lazyKind(
   {
     group: '',

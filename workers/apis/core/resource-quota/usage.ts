@@ -1,5 +1,5 @@
-// What an object counts for in a ResourceQuota, for the API server, which charges it, and the controller, which counts
-// again. Like pkg/quota/v1/evaluator/core and apiserver/pkg/quota/v1/generic.
+// Computes an object's quota usage, for admission in the API server and for recalculation in the controller. Like
+// pkg/quota/v1/evaluator/core and apiserver/pkg/quota/v1/generic.
 import type { KubeObject } from '../../../apimachinery/object.ts'
 import { type Quantity, quantityOf } from '../../../apimachinery/quantity.ts'
 import { type Amounts, amountsOf, podAmounts } from '../pod/pod-amounts.ts'
@@ -18,7 +18,7 @@ type Resource = { readonly group: string; readonly plural: string }
 const one = quantityOf(1)
 const zero = quantityOf(0)
 
-/** Counted under their own name too, as they were before `count/…` was there. */
+/** These resources also have a legacy quota name without `count/`. */
 const countedByName: ReadonlySet<string> = new Set([
   'configmaps',
   'secrets',
@@ -35,7 +35,7 @@ export function countName({ group, plural }: Resource): string {
   return `count/${plural}${group === '' ? '' : `.${group}`}`
 }
 
-/** Which of a quota's resources objects of this kind may count for. Like MatchingResources. */
+/** The resources of a quota that objects of this kind can consume. Like MatchingResources. */
 export function concernedNames(resource: Resource, names: readonly string[]): string[] {
   const count = countName(resource)
   const isOwn = (name: string): boolean => {
@@ -70,7 +70,7 @@ export function usageOf(resource: Resource, object: KubeObject, nowMs: number): 
   return usage
 }
 
-/** What is over counts for nothing but itself. Like QuotaV1Pod. */
+/** A finished pod counts only toward the object count. Like QuotaV1Pod. */
 function podUsage(pod: Pod, usage: Map<string, Quantity>, nowMs: number): Amounts {
   const phase = pod.status?.phase
   if (phase === 'Failed' || phase === 'Succeeded') return usage
@@ -125,7 +125,7 @@ function claimUsage(claim: PersistentVolumeClaim, usage: Map<string, Quantity>):
   return usage
 }
 
-/** Whether a quota is about the object at all; one that was never counted is about none. Like generic.Matches. */
+/** Whether a quota applies to the object. A quota without a status applies to nothing. Like generic.Matches. */
 export function quotaMatches({ spec, status }: ResourceQuota, resource: Resource, object: KubeObject): boolean {
   const names = Object.keys(status?.hard ?? {})
   if (concernedNames(resource, names).length === 0) return false

@@ -14,7 +14,7 @@ export const implementation = defineImplementation<Secret>({
   defaults: (secret) => fillIn(withStringData(secret), { type: 'Opaque' }),
   strategy: {
     validate: (secret) => [...validateObjectMeta(secret.metadata, true, nameIsDnsSubdomain), ...validateSecret(secret)],
-    // A stored Secret of no type keeps the one it had. Like secret.strategy PrepareForUpdate.
+    // An update without a type keeps the stored type. Like secret.strategy PrepareForUpdate.
     prepareForUpdate: (secret, old) => fillIn(secret, { type: old.type }),
     validateUpdate: validateSecretUpdate,
     warnings: tlsWarnings,
@@ -35,7 +35,7 @@ function tlsWarnings({ type, data = {} }: Secret): string[] {
   return problem === undefined ? [] : [problem]
 }
 
-/** stringData is written only: its values go into data. */
+/** stringData is write-only, and is merged into data. */
 function withStringData(secret: Secret): Secret {
   const { stringData, ...rest } = secret
   if (stringData === undefined) return secret

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** A ConfigMap whose values are not for everyone's eyes. They are not encrypted at rest here. */
+/** Holds sensitive values, such as passwords and keys. */
 export const secretKind = lazyKind(
   {
     group: '',

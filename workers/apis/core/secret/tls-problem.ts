@@ -1,4 +1,4 @@
-// What keeps a certificate and its key from being a pair, as far as it is seen without reading them. Like Go's tls.X509KeyPair.
+// Checks the PEM blocks of a certificate and its key, without parsing their content. Like Go's tls.X509KeyPair.
 
 const blocks = /-----BEGIN ([A-Z0-9 ]+)-----[\s\S]*?-----END \1-----/g
 

@@ -5,7 +5,7 @@ import { defineKind } from '../../define-kind.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { ServiceAccount } from '../types.ts'
 
-/** Who a pod is for the API server. */
+/** The identity with which a pod authenticates to the API server. */
 export const serviceAccountKind = defineKind<ServiceAccount>({
   group: '',
   kind: 'ServiceAccount',
@@ -29,7 +29,7 @@ function validate({ metadata }: ServiceAccount): FieldError[] {
   return validateObjectMeta(metadata, true, nameIsDnsSubdomain)
 }
 
-/** Of a secret only the name counts. Like cleanSecretReferences. */
+/** Keeps only the name of each secret reference. Like cleanSecretReferences. */
 function withSecretNames(account: ServiceAccount): ServiceAccount {
   if (!account.secrets) return account
   return { ...account, secrets: account.secrets.map(({ name }) => (name ? { name } : {})) }

@@ -37,7 +37,7 @@ export const serviceKind = defineKind<Service>({
   selectableFields: ({ spec }) => ({ 'spec.clusterIP': spec?.clusterIP ?? '', 'spec.type': spec?.type ?? '' }),
 })
 
-/** Whoever wants no load balancer any more need not see how it is taken away. Like dropTypeDependentFields. */
+/** Clears the load balancer status when the type is no longer LoadBalancer. Like dropTypeDependentFields. */
 function withFittingStatus(service: Service): Service {
   const { spec, status } = service
   if (spec.type === 'LoadBalancer' || !status?.loadBalancer?.ingress) return service
@@ -76,7 +76,7 @@ function defaultService(service: Service): Service {
   })
 }
 
-/** From outside the cluster. Like service.ExternallyAccessible. */
+/** Whether the Service is reachable from outside the cluster. Like service.ExternallyAccessible. */
 function isExternallyAccessible(spec: ServiceSpec): boolean {
   if (spec.type === 'LoadBalancer' || spec.type === 'NodePort') return true
   return spec.type === 'ClusterIP' && Boolean(spec.externalIPs?.length)

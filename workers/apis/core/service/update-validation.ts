@@ -1,4 +1,4 @@
-// What may change of a Service. Like ValidateServiceUpdate in pkg/apis/core/validation.
+// Validates Service updates. Like ValidateServiceUpdate in pkg/apis/core/validation.
 import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
 import { validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { Service } from '../types.ts'

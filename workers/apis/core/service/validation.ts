@@ -143,7 +143,7 @@ export function validateClusterIps(spec: ServiceSpec): FieldError[] {
   return errors
 }
 
-/** Addresses that cannot be anybody's. Like ValidateNonSpecialIP. */
+/** Rejects unspecified, loopback and link-local addresses. Like ValidateNonSpecialIP. */
 export function validateNonSpecialIp(ip: string, path: string): FieldError[] {
   if (ip === '0.0.0.0' || ip === '::') return [invalid(path, ip, `may not be unspecified (${ip})`)]
   if (ip.startsWith('127.') || ip === '::1') {

@@ -1,4 +1,4 @@
-// What is accepted but likely not meant. Like pkg/api/service/warnings.go.
+// Warnings for Service settings that are valid but probably unintended. Like pkg/api/service/warnings.go.
 import type { Service } from '../types.ts'
 
 export function serviceWarnings({ spec }: Service, old: Service | undefined): string[] {

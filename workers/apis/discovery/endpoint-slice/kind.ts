@@ -47,7 +47,7 @@ export const endpointSliceKind = defineKind<EndpointSlice>({
   ],
 })
 
-/** What counts for the generation, apart from metadata; labels do too. */
+/** The fields whose change increments the generation, including the labels. */
 function content({ endpoints, ports, addressType, metadata }: EndpointSlice): unknown {
   return { endpoints, ports, addressType, labels: metadata.labels }
 }

@@ -20,7 +20,7 @@ const maxPorts = 20_000
 const maxHints = 8
 const addressTypes = ['FQDN', 'IPv4', 'IPv6']
 
-/** An update of a slice of a thousand changes one or two of its endpoints. */
+/** Results are cached, because an update usually changes only one or two of up to a thousand endpoints. */
 const endpointOnce = {
   IPv4: validateOnce(validateEndpoint('IPv4')),
   IPv6: validateOnce(validateEndpoint('IPv6')),
@@ -73,7 +73,7 @@ function validateEndpoint(type: string): (endpoint: Endpoint, path: string) => F
   }
 }
 
-/** For whom an endpoint is best: zones, or nodes. */
+/** Validates an endpoint's zone or node hints. */
 function validateHints(
   hints: readonly { readonly name: string }[] = [],
   path: string,

@@ -13,7 +13,7 @@ const conversion = {
 }
 const served = servedVersion(eventKind, conversion)
 
-/** Something that happened to an object, in the newer form. The same objects as in the core group. */
+/** The events.k8s.io form of an Event. It serves the same objects as the core group. */
 export const eventsEventKind = defineKind<KubeObject>({
   group: 'events.k8s.io',
   kind: 'Event',
@@ -26,7 +26,7 @@ export const eventsEventKind = defineKind<KubeObject>({
   defaults: (event) => event,
   strategy: {
     ...served.strategy,
-    // What the older group takes for the sake of old clients is refused here.
+    // This group rejects input that the core group accepts for compatibility.
     validate: (event) => validateEvent(toCore(event as Event)),
     validateUpdate: (event, old) => validateEventUpdate(toCore(event as Event), toCore(old as Event)),
   },

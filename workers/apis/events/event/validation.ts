@@ -1,5 +1,5 @@
-// What is asked of events in their own group, beside what the core group asks of them: the paths are the core group's.
-// Like ValidateEventCreate and ValidateEventUpdate in pkg/apis/core/validation/events.go.
+// The additional validation of events.k8s.io. Errors use the core group's field paths. Like ValidateEventCreate and
+// ValidateEventUpdate in pkg/apis/core/validation/events.go.
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
 import { type FieldError, invalid, required } from '../../../apimachinery/field-error.ts'
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'

@@ -27,7 +27,7 @@ export const implementation = defineImplementation<FlowSchema>({
     strategy: {
       prepareForUpdate: (schema, old) => ({
         ...keepSpec(schema, old),
-        // The controller's own fields are all that it changes besides.
+        // A status update preserves the metadata.
         metadata: { ...old.metadata, resourceVersion: schema.metadata.resourceVersion },
       }),
       validate: () => [],

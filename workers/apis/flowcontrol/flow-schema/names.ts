@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Which requests to the API server belong together, and how urgent they are. */
+/** Classifies API requests into flows, and assigns them a priority level. */
 export const flowSchemaKind = lazyKind(
   {
     group: 'flowcontrol.apiserver.k8s.io',

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** How many requests of one urgency the API server serves at once. */
+/** The API server's concurrency limit for one priority level. */
 export const priorityLevelConfigurationKind = lazyKind(
   {
     group: 'flowcontrol.apiserver.k8s.io',

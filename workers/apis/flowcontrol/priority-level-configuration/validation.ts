@@ -36,7 +36,7 @@ function validateSpec(name: string, { type, exempt, limited }: PriorityLevelConf
   return errors
 }
 
-/** Of the exempt level the shares may be changed. */
+/** The shares of the exempt level are mutable. */
 function validateMandatory(name: 'exempt' | 'catch-all', level: PriorityLevelConfiguration): FieldError[] {
   const type = 'flowcontrol.v1.PriorityLevelConfigurationSpec'
   const fixed = mandatoryPriorityLevels[name]

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Which controller looks after an Ingress. */
+/** Names the controller that implements an Ingress. */
 export const ingressClassKind = lazyKind(
   {
     group: 'networking.k8s.io',

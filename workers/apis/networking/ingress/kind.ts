@@ -36,7 +36,7 @@ function classWarnings({ metadata }: Ingress, old: Ingress | undefined): string[
 
 const mostHosts = 3
 
-/** Like formatHosts: the hosts of the first rules, and how many rules there are beyond. */
+/** Like formatHosts: the first hosts, and the number of remaining rules. */
 function hostsCell({ spec: { rules = [] } }: Ingress): string {
   const hosts: string[] = []
   let hasMore = false

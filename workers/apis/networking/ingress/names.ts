@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Which Service answers to which HTTP host and path from outside. */
+/** Routes external HTTP requests to Services by host and path. */
 export const ingressKind = lazyKind(
   {
     group: 'networking.k8s.io',

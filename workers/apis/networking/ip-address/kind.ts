@@ -25,7 +25,7 @@ export const implementation = defineImplementation<IPAddress>({
       return [...errors, invalid('spec.parentRef', address.spec.parentRef, fieldIsImmutable)]
     },
   },
-  // The age is in the rows, but upstream tells of no such column.
+  // Upstream includes the age in the rows, but defines no column for it.
   columns: [nameColumn, { name: 'ParentRef', type: 'string', cell: parentCell }, { ...ageColumn, name: '' }],
   selectableFields: ({ spec }) => ({
     'spec.parentRef.group': spec?.parentRef?.group ?? '',

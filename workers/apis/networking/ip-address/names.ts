@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** A cluster IP that is taken, and by whom. */
+/** An allocated cluster IP and its owner. */
 export const ipAddressKind = lazyKind(
   {
     group: 'networking.k8s.io',

@@ -55,7 +55,7 @@ function clusterWith(policies: readonly NetworkPolicy[]): Cluster {
   }
 }
 
-/** Specs as they stand in manifests, with the defaults that the API server fills in. */
+/** Parses manifest specs, and applies the API server's defaults. */
 function policiesOf(specs: readonly string[], namespace = 'default'): NetworkPolicy[] {
   const kind = kindOf('networking.k8s.io/v1', 'NetworkPolicy')
   return specs.map((spec, i) => create(kind, { metadata: { name: `p${i}`, namespace }, spec: parse(spec) })) as never
@@ -68,7 +68,7 @@ function passes(specs: readonly string[], line: string): boolean {
   return denialOf(packet, clusterWith(policiesOf(specs))) === undefined
 }
 
-/** The resource that the page about NetworkPolicies begins with. */
+/** The first example in the Kubernetes documentation of NetworkPolicies. */
 const documented = `
 podSelector: {matchLabels: {role: db}}
 policyTypes: [Ingress, Egress]
@@ -195,7 +195,7 @@ describe('a NetworkPolicy', () => {
     const name = fc.constantFrom(...Object.keys(addresses))
     fc.assert(
       fc.property(fc.array(spec, { minLength: 1, maxLength: 3 }), spec, name, (specs, more, source) => {
-        // Of pods that are selected already: the first policy for a pod is the one that isolates it.
+        // Policies are additive only for pods that are already selected, because the first policy isolates a pod.
         const line = `${source} > db:6379`
         const isOneOf = [...specs, more].some((one) => passes([one], line))
         expect(passes([...specs, more], line)).toBe(isOneOf)

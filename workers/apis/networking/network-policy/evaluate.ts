@@ -4,7 +4,7 @@ import { containsIp, parseCidr } from '../../../lib/ip.ts'
 import type { Pod } from '../../core/types.ts'
 import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../types.ts'
 
-/** The first packet of a connection. The destination is behind all Services: policies are about pods. */
+/** The first packet of a connection, after Service address translation, because policies apply to pods. */
 export type Packet = {
   readonly source: string
   readonly destination: string
@@ -13,7 +13,7 @@ export type Packet = {
 }
 
 export type Cluster = {
-  /** The pod that has the address for itself. */
+  /** The pod that owns this address. Pods on the host network own none. */
   podAt(address: string): Pod | undefined
   policiesIn(namespace: string): readonly NetworkPolicy[]
   namespaceLabels(name: string): Labels | undefined
@@ -34,7 +34,7 @@ type Peer = { readonly address: string; readonly pod: Pod | undefined }
 /** One decision for each end that a policy selects. The packet may pass unless one of them denies it. */
 export function policyDecisions(packet: Packet, cluster: Cluster): Decision[] {
   const { source, destination } = packet
-  // No policy keeps a pod from itself.
+  // A pod can always reach itself.
   if (source === destination) return []
   const from = { address: source, pod: cluster.podAt(source) }
   const to = { address: destination, pod: cluster.podAt(destination) }
@@ -52,7 +52,7 @@ function decide(
   packet: Packet,
   cluster: Cluster,
 ): Decision | undefined {
-  // Nor from the node that it runs on: kubelets could not probe it.
+  // Traffic between a pod and its node is always allowed, so that the kubelet can probe it.
   if (pod === undefined || peer.address === pod.status?.hostIP) return undefined
   const policies = cluster
     .policiesIn(pod.metadata.namespace ?? '')
@@ -92,7 +92,7 @@ function isPort(
   )
 }
 
-/** Selectors are about pods that have addresses of their own; all others are known by their addresses alone. */
+/** Selectors match only pods with their own address. Other peers match only by ipBlock. */
 function isPeer(
   { ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer,
   { address, pod }: Peer,

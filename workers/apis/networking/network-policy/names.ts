@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Who may talk to the pods that it selects, and to whom they may talk. */
+/** Restricts the ingress and egress traffic of the pods that it selects. */
 export const networkPolicyKind = lazyKind(
   {
     group: 'networking.k8s.io',

@@ -13,7 +13,7 @@ export function validateNetworkPolicy({ metadata, spec }: NetworkPolicy): FieldE
 
 export function validateNetworkPolicyUpdate(policy: NetworkPolicy, old: NetworkPolicy): FieldError[] {
   const errors = validateSpec(policy.spec)
-  // Upstream looks at the whole object, and then again when it compares it with the old one.
+  // Upstream runs this validation twice on update, so its errors are repeated.
   return [...errors, ...validateWholeMetaUpdate(policy.metadata, old.metadata, true, nameIsDnsSubdomain), ...errors]
 }
 

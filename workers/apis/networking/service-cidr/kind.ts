@@ -44,7 +44,7 @@ function validateRanges(cidrs: readonly string[]): FieldError[] {
   return errors
 }
 
-/** A range stays; one of the other family may join it. */
+/** An existing range is immutable, but one of the other IP family can be added. */
 function validateUpdate(range: ServiceCIDR, old: ServiceCIDR): FieldError[] {
   const errors = validateObjectMetaUpdate(range.metadata, old.metadata)
   const [before, after] = [old.spec.cidrs ?? [], range.spec.cidrs ?? []]

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** A way to run containers, which nodes may offer. */
+/** Selects a container runtime configuration. */
 export const runtimeClassKind = lazyKind(
   {
     group: 'node.k8s.io',

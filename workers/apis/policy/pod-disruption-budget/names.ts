@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** How many pods of a selection must stay when pods are evicted. */
+/** Limits how many of the selected pods can be evicted at once. */
 export const podDisruptionBudgetKind = lazyKind(
   {
     group: 'policy',

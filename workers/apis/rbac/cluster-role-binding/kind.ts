@@ -4,7 +4,7 @@ import { defaultBinding } from '../defaults.ts'
 import type { ClusterRoleBinding } from '../types.ts'
 import { validateBinding, validateBindingUpdate } from '../validation.ts'
 
-/** Who has a cluster role everywhere. */
+/** Grants a ClusterRole to subjects across the cluster. */
 export const clusterRoleBindingKind = defineKind<ClusterRoleBinding>({
   group: 'rbac.authorization.k8s.io',
   kind: 'ClusterRoleBinding',

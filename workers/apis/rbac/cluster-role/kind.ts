@@ -3,7 +3,7 @@ import { roleColumns } from '../columns.ts'
 import type { ClusterRole } from '../types.ts'
 import { validateRole, validateRoleUpdate } from '../validation.ts'
 
-/** What may be done in the whole cluster. */
+/** A cluster-scoped set of permissions. */
 export const clusterRoleKind = defineKind<ClusterRole>({
   group: 'rbac.authorization.k8s.io',
   kind: 'ClusterRole',

@@ -4,7 +4,7 @@ import { defaultBinding } from '../defaults.ts'
 import type { RoleBinding } from '../types.ts'
 import { validateBinding, validateBindingUpdate } from '../validation.ts'
 
-/** Who has a role in a namespace. */
+/** Grants a role to subjects within a namespace. */
 export const roleBindingKind = defineKind<RoleBinding>({
   group: 'rbac.authorization.k8s.io',
   kind: 'RoleBinding',

@@ -3,7 +3,7 @@ import { roleColumns } from '../columns.ts'
 import type { Role } from '../types.ts'
 import { validateRole, validateRoleUpdate } from '../validation.ts'
 
-/** What may be done in a namespace. */
+/** A set of permissions within a namespace. */
 export const roleKind = defineKind<Role>({
   group: 'rbac.authorization.k8s.io',
   kind: 'Role',

@@ -23,7 +23,7 @@ export const implementation = defineImplementation<DeviceClass>({
     ],
     validateUpdate: ({ metadata, spec }, old) => {
       const errors = validateSpec(spec)
-      // Upstream looks at the whole object, and then again when it compares it with the old one.
+      // Upstream runs this validation twice on update, so its errors are repeated.
       return [...errors, ...validateObjectMetaUpdate(metadata, old.metadata), ...errors]
     },
   },

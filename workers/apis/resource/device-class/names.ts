@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** A sort of devices. */
+/** A category of devices that claims can request. */
 export const deviceClassKind = lazyKind(
   {
     group: 'resource.k8s.io',

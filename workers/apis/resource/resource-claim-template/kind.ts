@@ -38,7 +38,7 @@ function validateTemplate({ metadata, spec }: ResourceClaimTemplate): FieldError
   ]
 }
 
-/** In the order in which they are told; a claim has them from nobody but the server. */
+/** The metadata fields that a template must not set, in the order in which they are reported. */
 const own = [
   ...(['name', 'generateName', 'namespace', 'selfLink', 'uid', 'resourceVersion', 'generation'] as const),
   ...(['creationTimestamp', 'deletionTimestamp', 'deletionGracePeriodSeconds'] as const),

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** What the ResourceClaim of each pod is made from. */
+/** A template from which a ResourceClaim is created for each pod. */
 export const resourceClaimTemplateKind = lazyKind(
   {
     group: 'resource.k8s.io',

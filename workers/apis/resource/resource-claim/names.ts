@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** A wish for devices. */
+/** A request for devices. */
 export const resourceClaimKind = lazyKind(
   {
     group: 'resource.k8s.io',

@@ -37,7 +37,7 @@ export const implementation = defineImplementation<ResourceSlice>({
   selectableFields: ({ spec }) => ({ 'spec.nodeName': spec?.nodeName ?? '', 'spec.driver': spec?.driver ?? '' }),
 })
 
-/** Taints that do not say since when are as old as the slice. Like SetDefaults_DeviceTaint. */
+/** A taint's timeAdded defaults to the slice's creation time. Like SetDefaults_DeviceTaint. */
 function withTaintTimes(slice: ResourceSlice): ResourceSlice {
   const { devices } = slice.spec
   const timeAdded = slice.metadata.creationTimestamp

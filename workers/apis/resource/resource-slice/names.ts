@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Devices that a driver has to offer. */
+/** The devices that a driver publishes. */
 export const resourceSliceKind = lazyKind(
   {
     group: 'resource.k8s.io',

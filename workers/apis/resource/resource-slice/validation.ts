@@ -1,4 +1,4 @@
-// What a driver may tell of its devices. Like validateResourceSliceSpec in pkg/apis/resource/validation.
+// Validates ResourceSlices. Like validateResourceSliceSpec in pkg/apis/resource/validation.
 import { type FieldError, forbidden, invalid, required, tooLong, tooMany } from '../../../apimachinery/field-error.ts'
 import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
 import { validateDriverName } from '../../core/persistent-volume/sources.ts'
@@ -52,7 +52,7 @@ function validatePool({ name, resourceSliceCount, generation }: ResourcePool, pa
 
 type Place = 'nodeName' | 'nodeSelector' | 'allNodes' | 'perDeviceNodeSelection'
 
-/** From where devices can be reached is said in one way. */
+/** Exactly one of the node selection fields must be set. */
 function validatePlace(
   object: { readonly [place in Place]?: ResourceSliceSpec[place] },
   path: string,

@@ -7,7 +7,7 @@ import { defineKind } from '../../define-kind.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { PriorityClass } from '../types.ts'
 
-/** Which pods go first when room is scarce. */
+/** Sets the priority of pods for scheduling and preemption. */
 export const priorityClassKind = defineKind<PriorityClass>({
   group: 'scheduling.k8s.io',
   kind: 'PriorityClass',
@@ -42,7 +42,7 @@ export const priorityClassKind = defineKind<PriorityClass>({
   ],
 })
 
-/** Values above this are for the cluster's own classes. */
+/** Higher values are reserved for system classes. */
 const highestUserDefinablePriority = 1_000_000_000
 const systemClasses: Readonly<Record<string, number>> = {
   'system-cluster-critical': 2_000_000_000,

@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** What a storage driver can do. */
+/** The capabilities of a CSI driver. */
 export const csiDriverKind = lazyKind(
   {
     group: 'storage.k8s.io',

@@ -47,7 +47,7 @@ function validateDriver(driver: CSINodeDriver, path: string): FieldError[] {
   return errors
 }
 
-/** What a driver said of the node stays until the driver is taken off. */
+/** A driver's entry is immutable until it is removed. */
 function validateNodeUpdate(node: CSINode, old: CSINode): FieldError[] {
   const errors = validateNode(node)
   for (const before of old.spec.drivers ?? []) {

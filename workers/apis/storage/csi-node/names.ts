@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** Which storage drivers a node has. */
+/** The CSI drivers that are installed on a node. */
 export const csiNodeKind = lazyKind(
   {
     group: 'storage.k8s.io',

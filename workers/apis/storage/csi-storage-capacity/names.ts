@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** How much storage of a class there is left in a part of the cluster. */
+/** The available capacity of a storage class in one topology segment. */
 export const csiStorageCapacityKind = lazyKind(
   {
     group: 'storage.k8s.io',

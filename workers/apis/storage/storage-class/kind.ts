@@ -4,7 +4,7 @@ import { defineKind } from '../../define-kind.ts'
 import type { StorageClass } from '../types.ts'
 import { validateStorageClass, validateStorageClassUpdate } from './validation.ts'
 
-/** A sort of storage, and who makes volumes of it. */
+/** A class of storage and its provisioner. */
 export const storageClassKind = defineKind<StorageClass>({
   group: 'storage.k8s.io',
   kind: 'StorageClass',

@@ -34,13 +34,13 @@ export function validateStorageClass(object: StorageClass): FieldError[] {
   return [...errors, ...validateTopologies(object.allowedTopologies ?? [], 'allowedTopologies')]
 }
 
-/** Who makes a volume, or changes it: a driver's name, which may have a prefix. */
+/** A provisioner or driver name is a qualified name, with an optional prefix. */
 export function validateProvisioner(name: string, path: string): FieldError[] {
   if (!name) return [required(path)]
   return qualifiedNameErrors(name.toLowerCase()).map((text) => invalid(path, name.toLowerCase(), text))
 }
 
-/** What a driver is told when it makes a volume. */
+/** Validates the parameters that are passed to the provisioner. */
 export function validateParameters(parameters: Readonly<Record<string, string>>, path: string): FieldError[] {
   const entries = Object.entries(parameters)
   if (entries.length > maxParameters) return [tooLong(path, maxParameters)]
@@ -56,7 +56,7 @@ function validateTopologies(terms: readonly TopologySelectorTerm[], path: string
     const keys = new Set<string>()
     term.matchLabelExpressions?.forEach((expression, j) => {
       const { key } = expression
-      // One without values is still to be refused.
+      // `values` may be missing, which is rejected below.
       const values = expression.values ?? []
       const at = `${path}[${i}].matchLabelExpressions[${j}]`
       if (values.length === 0) errors.push(required(`${at}.values`))
@@ -75,7 +75,7 @@ function validateTopologies(terms: readonly TopologySelectorTerm[], path: string
   })
 }
 
-/** A text that two terms share if they have the same values of the same keys, in whatever order. */
+/** A key that is equal for terms with the same keys and values, in any order. */
 function valuesByKey(term: TopologySelectorTerm): string {
   const byKey = new Map((term.matchLabelExpressions ?? []).map(({ key, values }) => [key, [...(values ?? [])].sort()]))
   return JSON.stringify([...byKey].sort(([a], [b]) => (a < b ? -1 : 1)))

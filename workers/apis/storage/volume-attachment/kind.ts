@@ -17,7 +17,7 @@ export const implementation = defineImplementation<VolumeAttachment>({
   },
   status: {
     strategy: {
-      // Only the status: its metadata is that of before too.
+      // A status update preserves the spec and the metadata.
       prepareForUpdate: (attachment, old) => ({
         ...keepSpec(attachment, old),
         metadata: { ...old.metadata, resourceVersion: attachment.metadata.resourceVersion },

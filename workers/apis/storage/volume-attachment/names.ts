@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** A wish that a volume be attached to a node. */
+/** A request to attach a volume to a node. */
 export const volumeAttachmentKind = lazyKind(
   {
     group: 'storage.k8s.io',

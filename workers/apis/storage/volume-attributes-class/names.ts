@@ -1,6 +1,6 @@
 import { lazyKind } from '../../lazy-kind.ts'
 
-/** What of a volume can be changed while it is in use. */
+/** Volume attributes that can be modified while the volume is in use. */
 export const volumeAttributesClassKind = lazyKind(
   {
     group: 'storage.k8s.io',
