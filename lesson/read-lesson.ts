@@ -27,9 +27,9 @@ import { readVariables } from './variables.ts'
 import { parseViewName, unknownViewMessage } from './view-name.ts'
 
 const lessonKeys =
-  'title description minutes revision introduces topology workers login host user troubleshooting domain exams weight docs allowedEffects variables captions parts intro steps finish'
+  'title description minutes settle revision introduces topology workers login host user troubleshooting domain exams weight docs allowedEffects variables captions parts intro steps finish'
 const pageKeys =
-  'title fault solution alternatives wrong hints quiz predict proof expect goals focus view speed moment captions parts pane traffic editor compare notes explanation'
+  'title fault solution alternatives wrong hints quiz predict proof settle expect goals focus view speed moment captions parts pane traffic editor compare notes explanation'
 /** The keys that 0.2.0 rejects. A lesson with one of them was written for checks that repeat. */
 const repeatingKeys =
   'revision host exams weight docs alternatives predict proof view speed traffic editor compare'.split(' ')
@@ -57,6 +57,7 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
       ? [
           {
             ...readPage(reader, type, field, addition, ours.isPresent),
+            ...((readFlag(addition.get('settle')) ?? readFlag(ours.get('settle'))) && { settles: true as const }),
             captions: readCaptions(ours.get('captions'), addition.get('captions')),
             parts: readParts(ours.get('parts'), addition.get('parts')),
           },
@@ -80,9 +81,6 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
   const { domain } = task
   if (domain && pages.filter(({ verify }) => verify).length !== 1)
     ours.get('domain').fail('makes the lesson an exam task, which needs exactly one step with a verify script')
-  const troubleshooting = ours.get('troubleshooting')
-  if (troubleshooting.isPresent && typeof troubleshooting.value !== 'boolean')
-    troubleshooting.fail('must be true or false')
   return {
     id,
     seed,
@@ -95,7 +93,7 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
     repeatsChecks: [ours, ours.get('intro'), ...additions, ours.get('finish')].some((field) =>
       repeatingKeys.some((key) => field.get(key).isPresent),
     ),
-    isTroubleshooting: (troubleshooting.value ?? domain === 'troubleshooting') === true,
+    isTroubleshooting: readFlag(ours.get('troubleshooting')) ?? domain === 'troubleshooting',
     ...task,
     allowedEffects: ours
       .get('allowedEffects')
@@ -107,6 +105,10 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
     assets: [...descriptionScripts(files), ...readAssets(details.get('assets'), files, cluster)],
     pages,
   }
+}
+
+function readFlag(field: JsonField): boolean | undefined {
+  return field.optional(({ value }) => (typeof value === 'boolean' ? value : field.fail('must be true or false')))
 }
 
 function readCluster(ours: JsonField, backend: string | undefined): LessonCluster {

@@ -26,7 +26,7 @@ Flags:
                Do not play the mistakes that are derived from the solutions
   --skip-dead-ends
                Of those, leave out the dropped flag, the deleted object and the change of directory
-  --verbose    Print the learner's terminal, and how each derived mistake ends, to standard error
+  --verbose    Print the learner's terminal, each step's effects and how each derived mistake ends to standard error
   --allow-download HOST
                Let lessons fetch real files from this host over HTTPS; repeatable`,
   flags: {
@@ -68,7 +68,8 @@ async function test(directories: readonly string[], flags: Flags, io: Io): Promi
       report = await testDirectory(lesson, ++seed, downloader, depth)
     const { id, setupOk, failsBefore, passesAfter, problems, warnings, mistakes, transcript } = report
     const outcomes = mistakes.map(({ page, kind, outcome }) => `${id} ${page}, ${kind}: ${outcome}\n`)
-    if (flags.has('verbose')) io.stderr(`${transcript}\n${outcomes.join('')}`)
+    const effects = report.effects.map((line) => `${id} ${line}\n`)
+    if (flags.has('verbose')) io.stderr(`${transcript}\n${effects.join('')}${outcomes.join('')}`)
     io.stdout(`${flags.has('json') ? JSON.stringify({ id, setupOk, failsBefore, passesAfter }) : summary(report)}\n`)
     for (const problem of problems) io.stderr(`  ${id} (seed ${seed}): ${problem.replaceAll('\n', '\n    ')}\n`)
     for (const warning of warnings) io.stderr(`  ${id} (seed ${seed}): warning: ${warning}\n`)

@@ -151,3 +151,15 @@ it('disproves a wrong answer and a false claim, and starts a compared step from 
     "step 1: the prediction's answer is 1, but what happened is: 0",
   ])
 })
+
+it('reports a wrong solution that passes for a moment, and a pattern that did cannot use', async () => {
+  const solution = 'kubectl create configmap a'
+  const lesson = read([{ speed: 1, solution, wrong: `${solution}\nkubectl delete configmap a` }], {
+    '0.sh': `did "logs $pod" '('; kubectl get configmap a`,
+  })
+  expect((await testLesson(lesson, nodePlatform, 'authored')).problems).toEqual([
+    expect.stringContaining('did cannot expand "logs $pod"'),
+    "step 1: did has the invalid regular expression '('",
+    expect.stringContaining('accepts this wrong solution for a moment'),
+  ])
+}, 120_000)

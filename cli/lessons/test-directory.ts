@@ -34,6 +34,7 @@ export async function testDirectory(
       problems,
       warnings: [],
       mistakes: [],
+      effects: [],
       transcript: '',
     }
   }

@@ -3,7 +3,7 @@
 import type { CheckResult, Lesson, LessonPage, ObservedCommand } from '../../workers/contract/lesson.ts'
 import { mayChange } from '../command-effect.ts'
 import type { DeadEnd } from './protocol.ts'
-import { hasCommand, isMatchedBy } from './step-commands.ts'
+import { hasCommand, isIntendedFailure, isMatchedBy } from './step-commands.ts'
 
 type Situation = {
   /** The objects that the page needs and began with. */
@@ -70,9 +70,10 @@ function unexpectedFailure(
 ): { readonly line: string; readonly error: string } | undefined {
   const squeeze = (text: string): string => text.toLowerCase().replace(/\W/g, '')
   const prose = squeeze(`${page.text.en} ${page.explanation?.en ?? ''}`)
-  for (const { line, output } of failures) {
+  for (const command of failures) {
+    const { line, output } = command
     const error = output.split('\n').find((one) => pattern.test(one))
-    if (error === undefined || isMatchedBy('ran', page, line) || isMatchedBy('ran_failed', page, line)) continue
+    if (error === undefined || isMatchedBy('ran', page, line) || isIntendedFailure(page, command)) continue
     if (!prose.includes(squeeze(pattern.exec(error)?.[0] ?? ''))) return { line, error: error.trim() }
   }
   return undefined

@@ -26,3 +26,11 @@ it.each([
 ])('only a command can meet %s: %s', (en, expected) => {
   expect(needsCommand(page, { text: { en } } as Condition)).toBe(expected)
 })
+
+it.each([
+  ['failed default/shop/app cat /order', 'failed-as-intended'],
+  ['failed laptop kubectl exec shop -- cat /order', 'failed'],
+])('a command with the effect "%s" is %s', (effect, expected) => {
+  const own = { verify: { text: "did 'failed default/shop/app cat'" } } as LessonPage
+  expect(blockOutcome(own, 'look', [{ line: 'look', outcome: 'failed', failures: [effect] }])).toBe(expected)
+})

@@ -1,5 +1,6 @@
 // Compares the commands that a learner has typed with those that the page gives.
 import type { Condition, LessonPage, TypedCommand } from '../../workers/contract/lesson.ts'
+import { didCalls, occurInOrder } from '../effect-patterns.ts'
 import { noCommand } from '../shell-lines.ts'
 
 function linesOf(script: string): string[] {
@@ -32,11 +33,17 @@ export function isMatchedBy(helper: 'ran' | 'ran_failed', page: LessonPage | und
   })
 }
 
-/** Whether a condition tests only what was typed, so that the cluster cannot meet it. */
+/** Whether the check asks for the way in which a command has failed. */
+export function isIntendedFailure(page: LessonPage | undefined, { line, failures = [] }: TypedCommand): boolean {
+  const patterns = didCalls(page?.verify?.text ?? '').flat()
+  return isMatchedBy('ran_failed', page, line) || patterns.some((pattern) => occurInOrder([pattern], failures))
+}
+
+/** Whether a condition tests only what the learner did, so that the cluster cannot meet it. */
 export function needsCommand({ verify }: LessonPage, { text }: Condition): boolean {
   const lines = linesOf(verify?.text.replace(/; *check /g, '\ncheck ') ?? '')
   const test = lines[lines.findIndex((line) => line.startsWith('check ') && line.includes(text.en)) - 1] ?? ''
-  return test.split(/&&|\|\|/).every((part) => /^ ?ran(_ok|_failed)? /.test(part))
+  return test.split(/&&|\|\|/).every((part) => /^ ?(did|ran(_ok|_failed)?) /.test(part))
 }
 
 export type BlockOutcome = TypedCommand['outcome'] | 'failed-as-intended'
@@ -49,7 +56,7 @@ export function blockOutcome(
 ): BlockOutcome {
   const own = commands.filter(({ line }) => hasCommand(code, line))
   const failed = own.filter(({ outcome }) => outcome === 'failed')
-  if (failed.some(({ line }) => !isMatchedBy('ran_failed', page, line))) return 'failed'
+  if (failed.some((command) => !isIntendedFailure(page, command))) return 'failed'
   const isTyped = own.flatMap(({ line }) => linesOf(line)).length >= linesOf(code).length
   if (!isTyped || own.at(-1)?.outcome === 'unfinished') return 'unfinished'
   return failed.length > 0 ? 'failed-as-intended' : 'succeeded'

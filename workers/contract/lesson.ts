@@ -119,6 +119,8 @@ export type LessonPage = {
   readonly comparison: readonly [Localized, Localized] | undefined
   /** Run only by `lesson test`, to prove the prediction's answer and the text's claims. */
   readonly proof: LessonScript | undefined
+  /** A pass counts only once the pods have finished starting and stopping. */
+  readonly settles?: true
   readonly expectation?: Expectation | undefined
   readonly goals?: readonly GoalField[] | undefined
   readonly notes: LessonText | undefined
@@ -191,7 +193,12 @@ export type SetUpResult = {
   readonly subjects?: readonly string[]
 }
 
-export type TypedCommand = { readonly line: string; readonly outcome: 'succeeded' | 'failed' | 'unfinished' }
+export type TypedCommand = {
+  readonly line: string
+  readonly outcome: 'succeeded' | 'failed' | 'unfinished'
+  /** The effects that failed or were refused, if the command failed. */
+  readonly failures?: readonly string[]
+}
 
 export type ObservedCommand = TypedCommand & {
   /** The end of its output, if it failed. */

@@ -7,6 +7,7 @@ import { checkPrelude } from './check-prelude.ts'
 import { advance, runHidden, virtualNow } from './hidden-script.ts'
 import { existingSubjects, goalValues, observeCommands } from './observe-page.ts'
 import { plainText } from './plain-text.ts'
+import { isSettling, unsettled } from './settling.ts'
 import { sideEffectsPrelude, withSideEffects } from './side-effects.ts'
 
 const timeoutMs = 300_000
@@ -79,8 +80,10 @@ async function checkOnce(
     subjects: existingSubjects(playground, page),
   }
   const valuesByGoal = goalValues(playground, page)
+  // The script takes time, in which a rollout can begin or end.
+  const wasSettling = await isSettling(playground, page, sinceMs)
   const result = await runCheck(playground, lesson, verify, sinceMs, keepsPace)
-  if (result.isPassed) return result
+  if (result.isPassed) return wasSettling || (await isSettling(playground, page, sinceMs)) ? unsettled(result) : result
   const conditions = result.conditions.map((condition) => {
     const values = valuesByGoal.get(condition.text.en)
     return values && !condition.isMet ? { ...condition, values } : condition

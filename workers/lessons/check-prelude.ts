@@ -1,4 +1,5 @@
 // The functions and variables that a check can use. They become part of the recorded script, so it gets only those that it names.
+import { didCalls, occurInOrder } from '../../lesson/effect-patterns.ts'
 import { shellQuote } from '../../lesson/shell-quote.ts'
 import type { TypedCommand } from '../contract/lesson.ts'
 import type { Playground } from '../playground/playground.ts'
@@ -43,7 +44,19 @@ export async function checkPrelude(playground: Playground, script: string, since
   const used = Object.entries(definitions).filter(([name]) =>
     new RegExp(`\\b${name}(?![a-z]|_ok|_failed)`).test(script),
   )
-  return [reporter('check'), ...new Set(used.map(([, define]) => define()))].join('; ')
+  return [
+    reporter('check'),
+    ...new Set(used.map(([, define]) => define())),
+    ...didFunction(script, playground.effects(sinceMs)),
+  ].join('; ')
+}
+
+/** It lists the calls that succeed. */
+function didFunction(script: string, effects: readonly string[]): string[] {
+  const calls = didCalls(script)
+  const met = calls.filter((patterns) => occurInOrder(patterns, effects))
+  const tests = new Set(met.map((patterns) => `[ "$*" = ${shellQuote(patterns.join(';'))} ]`))
+  return calls.length > 0 ? [`did() { local IFS=';'; ${[...tests].join(' || ') || 'false'}; }`] : []
 }
 
 function commandsSince({ inputs }: Playground, sinceMs: number): string {

@@ -6,18 +6,25 @@ import { virtualNow } from './hidden-script.ts'
 import { plainText } from './plain-text.ts'
 import { typedCommands } from './typed-commands.ts'
 
+const failure = /^(failed|refused|request \S+ (failed|[45]\d\d)) /
+
 export async function observeCommands(playground: Playground, sinceMs: number): Promise<ObservedCommand[]> {
-  return typedCommands(playground.inputs, sinceMs, await virtualNow(playground)).map(({ input, line, outcome }) => {
-    const logged = playground.commandLog.find(input.type === 'exec' ? input.line : input.text, input.atMs)
-    // A command that opens a shell, such as ssh, has succeeded once that shell prompts.
-    const hasPrompted = outcome === 'unfinished' && logged?.directory !== undefined
-    return {
-      line,
-      outcome: hasPrompted ? 'succeeded' : outcome,
-      output: outcome === 'failed' ? plainText(logged?.output ?? '') : '',
-      directory: logged?.directory ?? '~',
-    }
-  })
+  return typedCommands(playground.inputs, sinceMs, await virtualNow(playground)).map(
+    ({ input, line, outcome }, index, all) => {
+      const logged = playground.commandLog.find(input.type === 'exec' ? input.line : input.text, input.atMs)
+      // A command that opens a shell, such as ssh, has succeeded once that shell prompts.
+      const hasPrompted = outcome === 'unfinished' && logged?.directory !== undefined
+      return {
+        line,
+        outcome: hasPrompted ? 'succeeded' : outcome,
+        output: outcome === 'failed' ? plainText(logged?.output ?? '') : '',
+        ...(outcome === 'failed' && {
+          failures: playground.effects(input.atMs, all[index + 1]?.input.atMs).filter((effect) => failure.test(effect)),
+        }),
+        directory: logged?.directory ?? '~',
+      }
+    },
+  )
 }
 
 /** As `Kind/name`. An object with an owner is left out, because its controller replaces it. */

@@ -20,6 +20,7 @@ import { checkPage, runCheck } from './check-page.ts'
 import { advance, virtualNow } from './hidden-script.ts'
 import { findMoment } from './moment.ts'
 import { setUpPage, writeLessonFile } from './set-up-page.ts'
+import { isSettling } from './settling.ts'
 import { Typist } from './typist.ts'
 import { collectNeeds } from './unsupported.ts'
 
@@ -154,8 +155,28 @@ export class SimulatedLearner {
   }
 
   prove(proof: LessonScript): Promise<CheckResult> {
+    return runCheck(this.#cluster.playground, this.#lesson, proof, this.#readyAtMs)
+  }
+
+  /** Those of the open page. */
+  get effects(): string[] {
+    return this.#cluster.playground.effects(this.#readyAtMs)
+  }
+
+  /** Changes whenever an object does, apart from heartbeats and events. */
+  get clusterVersion(): string {
+    return this.#cluster.playground.liveObjects
+      .flatMap(({ kind, metadata }) => (kind === 'Lease' || kind === 'Event' ? [] : metadata.resourceVersion))
+      .join()
+  }
+
+  isSettling(): Promise<boolean> {
+    return isSettling(this.#cluster.playground, this.#lesson.pages[this.state.attempt.page], this.#readyAtMs)
+  }
+
+  get #readyAtMs(): number {
     const { entries, page } = this.state.attempt
-    return runCheck(this.#cluster.playground, this.#lesson, proof, entries[page]?.result?.readyAtMs ?? 0)
+    return entries[page]?.result?.readyAtMs ?? 0
   }
 
   /** The other effects change only what the page shows. */

@@ -1,7 +1,8 @@
 // Plays a lesson from start to end as a learner who follows its solutions.
 import { deriveDeadEnds, deriveMistakes } from '../../lesson/derive-mistakes.ts'
+import { patternErrors } from '../../lesson/effect-patterns.ts'
 import { explainsChecks } from '../../lesson/engine/obstacle.ts'
-import { isDiagnosis } from '../../lesson/lesson-kind.ts'
+import { isDiagnosis, isTeaching } from '../../lesson/lesson-kind.ts'
 import { repeatedChoice } from '../../lesson/quiz.ts'
 import type { CheckResult, Lesson, LessonPage } from '../contract/lesson.ts'
 import { causes } from '../playground/problems/causes/table.ts'
@@ -24,6 +25,8 @@ export type LessonReport = {
   readonly warnings: readonly string[]
   /** How each mistake that was derived from a solution has ended. */
   readonly mistakes: readonly (MistakeOutcome & { readonly page: string })[]
+  /** The effects of each solution, each after the name of its page. */
+  readonly effects: readonly string[]
   /** The learner's terminal. */
   readonly transcript: string
 }
@@ -33,6 +36,8 @@ const readingMs = 10_000
 const patienceMs = { plain: 126_000, eventual: maxWaitMs.eventual }
 /** After a wrong solution. */
 const settlingMs = 30_000
+/** By then, RECENTLY_FAILED no longer counts the requests from before a change. */
+const afterChangeMs = 7000
 
 /** Each adds to the one before: the solutions; the lesson's alternatives and wrong solutions; derived typos; derived dead ends. */
 export type TestDepth = 'solutions' | 'authored' | 'derived' | 'dead-ends'
@@ -46,6 +51,7 @@ export async function testLesson(
   const problems: string[] = []
   const warnings: string[] = []
   const derived: (MistakeOutcome & { page: string })[] = []
+  const effects: string[] = []
   const before: boolean[] = []
   const after: (boolean | null)[] = []
   let setupOk = true
@@ -53,6 +59,7 @@ export async function testLesson(
     const name = nameOf(lesson, page)
     const report = (...lines: readonly string[]): number => problems.push(...lines.map((line) => `${name}: ${line}`))
     warnings.push(...unknownCauses(page).map((line) => `${name}: ${line}`))
+    if (lesson.isNative) report(...[page.verify, page.proof].flatMap((script) => patternErrors(script?.text ?? '')))
     const setUpProblems = await learner.enter(index)
     if (page.comparison && learner.state.attempt.entries[index - 1]?.branch === undefined)
       report('the previous page changes nothing, so there is nothing to compare with')
@@ -96,11 +103,12 @@ export async function testLesson(
       }
       if (lesson.domain && page.wrong.length === 0) report('an exam task needs a wrong solution')
     }
+    effects.push(...learner.effects.map((line) => `${name}: ${line}`))
     if (page.moment && !learner.hasSeen(page.moment)) report('the moment has not happened when the solution passes')
     if (page.proof) report(...disproved(page, await learner.prove(page.proof)))
     if (!page.verify || depth === 'solutions') continue
     problems.push(...(await testAlternatives(learner, page)))
-    problems.push(...(await testWrongSolutions(learner, page, after.at(-1) === true)))
+    problems.push(...(await testWrongSolutions(learner, page, after.at(-1) === true, isTeaching(lesson))))
     if (!lesson.repeatsChecks || !explainsChecks(lesson, index) || after.at(-1) !== true) continue
     for (const line of await findFalseAlarms(learner, page, isDiagnosis(lesson, index)))
       warnings.push(`${name}: ${line}`)
@@ -123,6 +131,7 @@ export async function testLesson(
     problems: [...new Set(problems)],
     warnings,
     mistakes: derived,
+    effects,
     transcript: learner.typist.transcript,
   }
 }
@@ -149,15 +158,27 @@ async function testAlternatives(solved: SimulatedLearner, page: LessonPage): Pro
 }
 
 /** Each must fail the check. After the first, Show me must still solve the page. */
-async function testWrongSolutions(solved: SimulatedLearner, page: LessonPage, isSolvable: boolean): Promise<string[]> {
+async function testWrongSolutions(
+  solved: SimulatedLearner,
+  page: LessonPage,
+  isSolvable: boolean,
+  isLive: boolean,
+): Promise<string[]> {
   const problems: string[] = []
   for (const wrong of page.wrong) {
     const learner = await solved.retried()
-    const lines = await learner.type(wrong.text)
-    await learner.wait(settlingMs)
+    const lines = await learner.type(wrong.text, async () => {
+      if (isLive && !(await learner.isSettling())) await learner.check(0)
+    })
     // What the cluster is still working on must not pass later either.
-    const wrongResult = await learner.check(isEventual(page) ? patienceMs.plain : 0)
-    if (wrongResult.isPassed) lines.push('the check accepts this wrong solution')
+    const laterMs = isEventual(page) || (await learner.isSettling()) ? patienceMs.plain : 0
+    if (isLive) await checkThroughout(learner, settlingMs + laterMs)
+    else await learner.wait(settlingMs)
+    const { isPassed, needs } = await learner.check(isLive ? 0 : laterMs)
+    const { attempt } = learner.state
+    if (isPassed) lines.push('the check accepts this wrong solution')
+    else if (!needs && attempt.passed.includes(attempt.page))
+      lines.push('the check accepts this wrong solution for a moment, which passes the step')
     if (isSolvable && page.solution !== undefined && wrong === page.wrong[0]) {
       await learner.dispatch({ type: 'show-me' })
       const result = await learner.check(patienceOf(page))
@@ -166,6 +187,20 @@ async function testWrongSolutions(solved: SimulatedLearner, page: LessonPage, is
     problems.push(...lines.map((line) => `${wrong.name}: ${line}`))
   }
   return problems
+}
+
+/** The page checks every second. This skips the seconds in which a pass would not count, and most of those without a change. */
+async function checkThroughout(learner: SimulatedLearner, spanMs: number): Promise<void> {
+  let [version, dueMs] = ['', 0]
+  for (let waitedMs = 0; waitedMs < spanMs; waitedMs += 1000) {
+    if (waitedMs >= settlingMs && learner.state.results[learner.state.attempt.page]?.mistakes) return
+    await learner.wait(1000)
+    const hasChanged = learner.clusterVersion !== version
+    if ((!hasChanged && waitedMs < dueMs) || (await learner.isSettling())) continue
+    version = learner.clusterVersion
+    dueMs = waitedMs + (hasChanged ? afterChangeMs : settlingMs)
+    await learner.check(0)
+  }
 }
 
 function disproved({ prediction }: LessonPage, result: CheckResult): string[] {

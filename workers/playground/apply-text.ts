@@ -17,7 +17,10 @@ export function applyText(
   const { outcome, settle } = pendingOutcome<readonly DocumentResult[]>()
   simulation.input('apply', { file, dryRun }, () => {
     laptop.disk.install(`${home}/${baseName(file)}`, text)
-    laptop.start('kubectl', applyManifest({ ...request, done: settle }))
+    laptop.start('kubectl', applyManifest({ ...request, done: settle }), {
+      origin: 'user',
+      args: ['apply', '-f', file],
+    })
   })
   return outcome
 }

@@ -15,6 +15,7 @@ import { applyText } from './apply-text.ts'
 import { browse } from './browse.ts'
 import { changeMachine } from './change-machine.ts'
 import { storeDownload } from './downloads/store-download.ts'
+import { EffectLog } from './effects/effect-log.ts'
 import { expireDescribedImages } from './expire-images.ts'
 import { inject } from './inject.ts'
 import type { Outcome } from './outcome.ts'
@@ -32,6 +33,7 @@ const atOnce: Outcome<void> = { result: Promise.resolve() }
 
 export class Laptop {
   readonly outside: OutsideClient
+  readonly effects: EffectLog
   /** Undefined until traffic is first sent. */
   traffic: TrafficGenerator | undefined
   readonly #cluster: Cluster
@@ -45,7 +47,9 @@ export class Laptop {
     names: CompletionSource,
     onOutput: (output: TerminalOutput) => void,
     shells: readonly (readonly [TerminalId, string])[] = [],
+    rootOf?: (record: number) => number,
   ) {
+    this.effects = new EffectLog(cluster.simulation, rootOf)
     cluster.installClients(clients)
     installVagrant(cluster)
     this.#cluster = cluster

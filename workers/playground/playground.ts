@@ -107,6 +107,7 @@ export class Playground implements ClusterApi {
             time.print({ ...output, atMs: time.headMs })
           },
           shells,
+          (record) => this.#running().projector.rootOf(record),
         )
       },
       runTo: (untilMs, isDone) => time.runTo(untilMs, isDone),
@@ -367,6 +368,14 @@ export class Playground implements ClusterApi {
   /** Oldest first. */
   get trafficFlows(): readonly FlowLog[] {
     return this.#run?.laptop.traffic?.flows ?? []
+  }
+
+  /** What the user's inputs did in a span of virtual time, in order. */
+  effects(fromMs: number, untilMs = Number.POSITIVE_INFINITY): string[] {
+    return (
+      this.#run?.laptop.effects.entries.flatMap(({ atMs, line }) => (atMs >= fromMs && atMs <= untilMs ? line : [])) ??
+      []
+    )
   }
 
   get playback(): Pick<Timekeeper, 'pacer'> & Pick<Projector, 'history'> {

@@ -52,6 +52,7 @@ export class Terminal {
         this.#session = session
         for (const act of this.#queued.splice(0)) act(session)
       }, io),
+      { origin: 'user' },
     )
     this.#process.onExit(({ code }) => {
       for (const finish of this.#unfinished) finish(code)

@@ -422,6 +422,8 @@ export type StartOptions = {
   readonly meter?: Meter
   /** Leaves no start or exit record in the trace. A panic is still recorded. */
   readonly quiet?: boolean
+  /** Who asked for a process that begins a session: the user, or the client of the current ssh request. */
+  readonly origin?: 'user' | 'ssh'
   /** The shell's table of open file descriptors. `replace` keeps it. */
   readonly inherited?: unknown
   /** The systemd unit that the process belongs to; default: the parent's, unless it starts a container. */
@@ -471,4 +473,6 @@ export type HostTrace = {
    * report with a `topic` has the source `machine/program/topic`, and is read only by views.
    */
   state(state: Readonly<Record<string, unknown>>, topic?: string): void
+  /** Reports an effect for the checks of lessons. It leaves no record. A pending one counts only if the process ends without another. */
+  effect(verb: 'request' | 'push', details: string, isPending?: true): void
 }

@@ -3,6 +3,7 @@
 //
 // An exchange behaves like a TCP connection. Its messages arrive in order in each direction, and are held while a link
 // is cut. The peer of a process that dies is notified, but a machine that is off sends nothing, so its peers time out.
+
 import { readAddress } from './address.ts'
 import type { Agenda, Task, Timer } from './agenda.ts'
 import type { CallOptions, Protocol, StreamHandlers } from './host.ts'
@@ -11,6 +12,7 @@ import { type Hop, Packet } from './net/packet.ts'
 import { transportOf } from './net/sockets.ts'
 import type { NetworkMachine as Machine, NetworkProcess as Process } from './network-endpoints.ts'
 import { NetworkError } from './network-error.ts'
+import type { ProcessObserver } from './process-observer.ts'
 import { Random } from './random.ts'
 import { ServerSide } from './server-side.ts'
 import type { End, MessagePart, Trace } from './trace.ts'
@@ -53,6 +55,7 @@ type Parcel = Pick<Delivery, 'part' | 'payload' | 'to' | 'message'>
 export class Network {
   readonly agenda: Agenda
   readonly trace: Trace
+  observer: ProcessObserver<Process> | undefined
   readonly random: Random
   /** Where the LAN and its router deliver each address. Undefined: the address has been withdrawn. */
   readonly #machines = new Map<string, Machine | undefined>()
@@ -90,6 +93,7 @@ export class Network {
     handlers: StreamHandlers<P>,
     options: CallOptions,
   ): Exchange {
+    this.observer?.connected(process, this.#nextExchange, protocol, request)
     const exchange = new Exchange(this, this.#nextExchange++, process, protocol, address, request, handlers)
     this.#open.add(exchange)
     process.join(exchange)

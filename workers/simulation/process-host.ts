@@ -521,6 +521,10 @@ class ProcessTrace implements HostTrace {
     return this.#trace.write(entry)
   }
 
+  effect(verb: 'request' | 'push', details: string, isPending?: true): void {
+    this.#process.machine.network.observer?.reported(this.#process, verb, details, isPending)
+  }
+
   list(list: ObjectList): void {
     this.#trace.list(list)
   }

@@ -148,6 +148,7 @@ export class Process implements ChildProcess {
     this.#record('started', '')
     this.machine.resumption?.started(this)
     if (program === idleProgram) return
+    this.machine.network.observer?.started(this)
     const { agenda } = this.machine.network
     agenda.soon(() => {
       if (!this.alive) return
@@ -172,6 +173,7 @@ export class Process implements ChildProcess {
     this.#fs = this.#signalHandlers = this.#stdinHandler = this.title = undefined
     this.#readsRaw = false
     this.machine.resumption?.started(this)
+    this.machine.network.observer?.started(this)
     const code = await program(this.machine.createHost(this))
     return typeof code === 'number' ? code : 0
   }
@@ -249,6 +251,7 @@ export class Process implements ChildProcess {
     if (!this.alive) return
     this.alive = false
     this.#record(change, change === 'exited' ? `exit code ${status.code}` : status.message)
+    this.machine.network.observer?.exited(this, status.code)
     for (const child of this.#children) child.kill()
     for (const listener of this.#listeners) listener.close()
     for (const exchange of [...(this.#exchanges ?? [])]) exchange.processDied(this)

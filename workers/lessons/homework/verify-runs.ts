@@ -12,7 +12,7 @@ import type { Lesson } from '../../contract/lesson.ts'
 import type { RecordedInput } from '../../contract/recording.ts'
 import type { Surroundings } from '../../playground/playback/timekeeper.ts'
 import { Playground } from '../../playground/playground.ts'
-import { pollPage } from '../check-page.ts'
+import { runCheck } from '../check-page.ts'
 import { advance, maxScriptWaitMs, virtualNow } from '../hidden-script.ts'
 import { baselineScript } from '../side-effects.ts'
 import { expectedSetUp, isEditorSave, isSameInput } from './expected-inputs.ts'
@@ -184,11 +184,14 @@ class Verifier {
   /** Resolves when the check has started. It then runs beside the learner's later inputs, as the recorded one did. */
   async #startCheck(page: number, recorded: Script): Promise<true> {
     const playground = this.#playground
-    if (!recorded.text.endsWith(this.#lesson.pages[page]?.verify?.text ?? '')) this.#doubt ??= 'scripts'
+    const verify = this.#lesson.pages[page]?.verify
+    if (!verify) return true
+    if (!recorded.text.endsWith(verify.text)) this.#doubt ??= 'scripts'
     const { length } = playground.inputs
     let isOver = false
     this.#runningChecks++
-    void pollPage(playground, this.#lesson, page, this.#sinceMs[page] ?? 0)
+    // `settle` is not applied: a run of 0.4.0 has no check after the first one that passed.
+    void runCheck(playground, this.#lesson, verify, this.#sinceMs[page] ?? 0, true)
       .then(
         ({ score, isPassed, needs }) => {
           this.#scores[page] = Math.max(this.#scores[page] ?? 0, score)

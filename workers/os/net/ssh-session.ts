@@ -38,7 +38,7 @@ export function serveSession(
       stdout: (text: string) => exchange.push({ type: 'stdout', text }),
       stderr: (text: string) => exchange.push({ type: 'stderr', text }),
     }
-    const shell = host.processes.start('bash', options)
+    const shell = host.processes.start('bash', { ...options, origin: 'ssh' })
     for (const text of earlyInput) shell.stdin(text)
     exchange.onUpload(({ text }) => shell.stdin(text))
     exchange.onClose(() => shell.terminate())

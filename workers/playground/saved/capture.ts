@@ -22,6 +22,7 @@ export async function captureRun(run: Run, giveWay: GiveWay): Promise<Capture> {
     linkFaults,
     shells: laptop.shellScripts(),
     traffic: laptop.traffic?.snapshot() ?? [],
+    ...(recorder.inputs.some(({ type }) => type === 'script') && { effects: [...laptop.effects.entries] }),
   }
   return { atMs: nowMs, inputCount: recorder.inputs.length, replayCost, state }
 }

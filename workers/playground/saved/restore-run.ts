@@ -20,6 +20,7 @@ export async function restoreRun(recording: Recording, from: DecodedCheckpoint, 
   restoreMachines(cluster, state.machines)
   for (const fault of state.linkFaults) inject(cluster, fault)
   const laptop = await driver.createLaptop(cluster, state.shells)
+  for (const effect of state.effects ?? []) laptop.effects.entries.push(effect)
   await driver.runTo(startMs + warmUpMs)
   for (const { fault, totals } of state.traffic ?? []) void laptop.setTraffic(fault, totals)
   await cluster.simulation.agenda.settle()

@@ -4,6 +4,7 @@ import type { MachineState } from '../../cluster/checkpoint/machine-state.ts'
 import type { Fault, TrafficFault } from '../../contract/fault.ts'
 import type { RecordedInput } from '../../contract/recording.ts'
 import type { TrafficTotals } from '../../contract/traffic.ts'
+import type { LoggedEffect } from '../effects/effect-log.ts'
 
 export type SavedFlow = { readonly fault: TrafficFault; readonly totals: TrafficTotals }
 
@@ -19,6 +20,8 @@ export type SavedState = {
   /** For each terminal tab, a script that restores its directory, variables, aliases and functions. */
   readonly shells: readonly (readonly [terminal: number, script: string])[]
   readonly traffic?: readonly SavedFlow[]
+  /** Only in a run with hidden scripts, because only checks read them. */
+  readonly effects?: readonly LoggedEffect[]
 }
 
 /** The link faults that are active after `inputs`: the last one of each machine replaces those before it. */

@@ -12,11 +12,12 @@ import type { DiskEntry } from '../../os/fs/disk-entries.ts'
 import type { KeyValue } from '../../protocols/etcd.ts'
 import type { GiveWay } from '../../simulation/agenda.ts'
 import { hashText } from '../../simulation/random.ts'
+import type { LoggedEffect } from '../effects/effect-log.ts'
 import { packLines, unpackLines } from './packed-lines.ts'
 import { currentRevision, type SavedFlow, type SavedState } from './saved-state.ts'
 
 type Line = readonly [
-  tag: 'revision' | 'value' | 'machine' | 'file' | 'etcd' | 'key' | 'fault' | 'shell' | 'traffic',
+  tag: 'revision' | 'value' | 'machine' | 'file' | 'etcd' | 'key' | 'fault' | 'shell' | 'traffic' | 'effect',
   value: unknown,
 ]
 
@@ -40,6 +41,7 @@ export async function decodeState(text: string, topology: Topology, giveWay: Giv
     traffic: [] as SavedFlow[],
   }
   const values: unknown[] = []
+  const effects: LoggedEffect[] = []
   let [files, etcd, keys]: [DiskEntry[], EtcdDirectory[], KeyValue[]] = [[], [], []]
   const readers: Readonly<Record<Line[0], (value: unknown) => unknown>> = {
     revision: (value) => (state.revision = numberAt({ value }, 'value', 'checkpoint.revision', 0, currentRevision)),
@@ -71,6 +73,13 @@ export async function decodeState(text: string, topology: Topology, giveWay: Giv
       })
     },
     traffic: (value) => state.traffic.push(readFlow(value)),
+    effect: (value) => {
+      const effect = withText<LoggedEffect>(value, 'line')
+      effects.push({
+        line: effect.line,
+        atMs: numberAt(effect, 'atMs', 'checkpoint.effect', 0, Number.MAX_SAFE_INTEGER),
+      })
+    },
     shell: (value) => {
       const shell = withText<{ script: string }>(value, 'script')
       state.shells.push([numberAt(shell, 'terminal', 'checkpoint.shell', 0, 99), shell.script])
@@ -79,10 +88,10 @@ export async function decodeState(text: string, topology: Topology, giveWay: Giv
   for (const [tag, value] of (await unpackLines(packed, giveWay)) as Line[])
     (Object.hasOwn(readers, tag) ? readers[tag] : fail(`checkpoint.${tag}`))(value)
   if (topology.machines.some((machine) => !isRemovable(machine) && !names.has(machine.name))) fail('checkpoint.machine')
-  return state
+  return { ...state, ...(effects.length > 0 && { effects }) }
 }
 
-function* linesOf({ revision, machines, linkFaults, shells, traffic = [] }: SavedState): Generator<Line> {
+function* linesOf({ revision, machines, linkFaults, shells, traffic = [], effects = [] }: SavedState): Generator<Line> {
   yield ['revision', revision]
   // The members of an etcd cluster hold the same values, which are written once.
   const values = new Map<unknown, number>()
@@ -102,6 +111,7 @@ function* linesOf({ revision, machines, linkFaults, shells, traffic = [] }: Save
   yield* linkFaults.map((fault): Line => ['fault', fault])
   yield* shells.map(([terminal, script]): Line => ['shell', { terminal, script }])
   yield* traffic.map((flow): Line => ['traffic', flow])
+  yield* effects.map((effect): Line => ['effect', effect])
 }
 
 function readFlow(value: unknown): SavedFlow {

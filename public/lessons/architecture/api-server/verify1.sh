@@ -1,2 +1,2 @@
 kubectl get pod web
-check 'You create the pod web' 'web 파드를 만듭니다'
+check 'You create the pod web' 'web 파드 만들기'

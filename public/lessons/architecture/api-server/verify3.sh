@@ -1,2 +1,2 @@
 kubectl get pod plain
-check 'You send the pod' '파드를 요청합니다'
+check 'You send the pod' '파드 요청'

@@ -1,2 +1,2 @@
 ssh worker-2 kubectl get nodes
-check 'kubectl works on worker-2' 'worker-2에서 kubectl이 동작합니다'
+check 'kubectl works on worker-2' 'worker-2에서 kubectl 동작'

@@ -1,4 +1,4 @@
 kubectl get pvc orders
-check 'Create the claim orders' 'orders 클레임을 만듭니다'
+check 'Create the claim orders' 'orders 클레임 만들기'
 [ "$(kubectl get pods -l app=shop -o jsonpath='{..claimName} {..containerStatuses[0].ready}')" = 'orders true' ]
-eventually 'The shop runs with its disk' 'shop이 디스크와 함께 실행됩니다'
+eventually 'The shop runs with its disk' 'shop이 디스크와 함께 실행'

@@ -1,4 +1,4 @@
 ran_ok 'exec .*free'
-check 'Ask free' 'free로 확인합니다'
+check 'Ask free' 'free로 확인'
 ran_ok 'memory\.max'
-check 'Read the cgroup' 'cgroup을 읽습니다'
+check 'Read the cgroup' 'cgroup 읽기'

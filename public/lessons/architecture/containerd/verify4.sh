@@ -1,2 +1,2 @@
 ctr tasks ls | grep -q RUNNING
-check 'A container started with ctr is running' 'ctr로 컨테이너를 실행합니다'
+check 'A container started with ctr is running' 'ctr로 컨테이너 실행'

@@ -1,2 +1,2 @@
 [ "$(kubectl get deployment shop -o jsonpath='{.spec.replicas}')" -gt 3 ]
-check 'You have asked for more pods' '파드를 더 요청합니다'
+check 'You have asked for more pods' '파드를 더 요청'

@@ -1,4 +1,4 @@
 grep -q -- --etcd-servers= /etc/kubernetes/manifests/kube-apiserver.yaml
-check 'The flag is corrected' '플래그를 고칩니다'
+check 'The flag is corrected' '플래그 수정'
 kubectl get --raw /readyz --request-timeout=1s
-eventually 'kubectl works again' 'kubectl이 다시 동작합니다'
+eventually 'kubectl works again' 'kubectl 다시 동작'

@@ -1,5 +1,5 @@
 id=$(crictl ps -q --name shop)
 [ "$id" != "$(cat /tmp/shop-id)" ]
-check 'The container is stopped' '컨테이너를 멈춥니다'
+check 'The container is stopped' '컨테이너 중지'
 [ -n "$id" ] && ran_ok 'get +(po|all)'
-check 'Ask kubectl' 'kubectl로 조회합니다'
+check 'Ask kubectl' 'kubectl로 조회'

@@ -1,4 +1,4 @@
 ran_ok 'crictl runp'
-check 'Create the pod' '파드를 만듭니다'
+check 'Create the pod' '파드 만들기'
 ran_ok '^crictl pods' && [ -z "$(crictl pods -q --name debug)" ]
-check 'List it again a few seconds later' '몇 초 뒤에 다시 조회합니다'
+check 'List it again a few seconds later' '몇 초 뒤에 다시 조회'

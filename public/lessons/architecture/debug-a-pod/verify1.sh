@@ -1,4 +1,4 @@
-ran 'logs +(pods?/)?shop\b'
-check 'You ask for the log' '로그를 요청합니다'
-ran_ok 'describe +po|kubectl +(get +)?events'
-check 'You read the events' '이벤트를 읽습니다'
+did '(refused )?logs default/shop'
+check 'You ask for the log' '로그 요청'
+did 'read events (default/)?\*(?!.*\.name=(?!shop\b))'
+check 'You read the events' '이벤트 읽기'

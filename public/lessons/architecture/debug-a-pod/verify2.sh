@@ -1,4 +1,4 @@
-ran_ok 'describe +po|kubectl +(get +)?events'
-check 'You read the events' '이벤트를 읽습니다'
-ran_ok 'logs .*\bdb\b'
-check 'You read the log' '로그를 읽습니다'
+did 'read events (default/)?\*(?!.*\.name=(?!db\b))'
+check 'You read the events' '이벤트 읽기'
+did 'logs default/db'
+check 'You read the log' '로그 읽기'

@@ -1,2 +1,2 @@
-ran_ok '(describe|events).*\breport\b|kubectl +(get +)?events *$|describe +pods? *$'
-check 'You read the events' '이벤트를 읽습니다'
+did 'read events (default/)?\*(?!.*\.name=(?!report\b))'
+check 'You read the events' '이벤트 읽기'

@@ -1,2 +1,2 @@
-ran 'apply .*shop.yaml' && [ "$(kubectl get deployment shop -o jsonpath='{.spec.replicas}')" != 5 ]
-check 'You apply the file' '파일을 적용합니다'
+did 'ok \S+ kubectl (.* )?apply' && [ "$(kubectl get deployment shop -o jsonpath='{.spec.replicas}')" != 5 ]
+check 'You apply the file' '파일 적용'

@@ -1,2 +1,2 @@
 ! kubectl apply view-last-applied deployment/shop | grep -q sale:
-check 'You apply the file' '파일을 적용합니다'
+check 'You apply the file' '파일 적용'

@@ -1,4 +1,4 @@
-ran_failed 'etcdctl [^-]*$'
-check 'You ask without the files' '파일 없이 요청합니다'
-ran_ok 'etcdctl .*--cert'
-check 'You ask with them' '파일을 붙여 요청합니다'
+did 'failed \S+ etcdctl(?!.*--cert)'
+check 'You ask without the files' '파일 없이 요청'
+did 'ok \S+ etcdctl (.* )?(endpoint|member|get)'
+check 'You ask with them' '파일을 붙여 요청'

@@ -1,4 +1,4 @@
-ran_ok 'etcdctl .*del' && ! kubectl get pod web
-check 'You delete the key' '키를 지웁니다'
+did 'ok \S+ etcdctl (.* )?del' && ! kubectl get pod web
+check 'You delete the key' '키 지우기'
 ! ssh worker-1 crictl ps | grep -q web
-eventually 'You see what the worker does' '워커가 어떻게 하는지 확인합니다'
+eventually 'You see what the worker does' '워커가 어떻게 하는지 확인'

@@ -1,2 +1,2 @@
 etcdutl snapshot status /root/backup.db
-check '/root/backup.db can restore etcd' '/root/backup.db로 etcd를 복원할 수 있습니다'
+check '/root/backup.db can restore etcd' 'etcd를 복원할 수 있는 /root/backup.db 저장'

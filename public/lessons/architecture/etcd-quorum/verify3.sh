@@ -1,6 +1,6 @@
 ssh control-plane-3 '! test -f /root/etcd.yaml && ! test -f /etc/kubernetes/manifests/etcd.yaml'
 mistake 'The file has been moved, but it is not `/etc/kubernetes/manifests/etcd.yaml`.' '파일을 옮겼지만 `/etc/kubernetes/manifests/etcd.yaml` 경로에 없습니다.'
 ssh control-plane-3 test -f /etc/kubernetes/manifests/etcd.yaml
-check 'You start the member' '멤버를 시작합니다'
+check 'You start the member' '멤버 시작'
 kubectl get configmap two-of-three --request-timeout=1s
-eventually 'kubectl works again' 'kubectl이 다시 동작합니다'
+eventually 'kubectl works again' 'kubectl 다시 동작'

@@ -1,6 +1,6 @@
 read -r result seconds deleted < ~/.payment
 pod=$(kubectl get pod shop -o jsonpath='{.metadata.deletionTimestamp}' 2>/dev/null || echo gone)
 [ -n "$deleted" ] || { [ "$result" = started ] && [ -n "$pod" ]; }
-check 'The pod is deleted during a payment' '결제 도중에 파드를 삭제합니다'
+check 'The pod is deleted during a payment' '결제 도중에 파드 삭제'
 [ -n "$deleted" ] && [ "$pod" = gone ]
-eventually 'The pod is gone' '파드가 사라집니다'
+eventually 'The pod is gone' '파드 제거'

@@ -5,6 +5,6 @@ mistake 'The pod was deleted while no payment was in flight. Run both commands a
 [ "$result" = completed ] && [ -n "$deleted" ]
 mistake 'Less than 30 seconds of the payment were left when the pod was deleted. Delete it right after ./pay.' '파드를 삭제했을 때 결제가 30초도 남지 않았습니다. ./pay 직후에 삭제하세요.'
 [ -n "$deleted" ] || { [ "$result" = started ] && [ -n "$pod" ]; }
-check 'The pod is deleted during a payment' '결제 도중에 파드를 삭제합니다'
+check 'The pod is deleted during a payment' '결제 도중에 파드 삭제'
 [ -n "$deleted" ] && [ "$pod" = gone ]
-eventually 'The payment ends' '결제의 결과가 나옵니다'
+eventually 'The payment ends' '결제 결과 확인'

@@ -1,5 +1,5 @@
 pod=$(kubectl get pod shop -o jsonpath='{.metadata.deletionTimestamp}' 2>/dev/null || echo gone)
 [ -n "$pod" ]
-check 'The pod is deleted' '파드를 삭제합니다'
+check 'The pod is deleted' '파드 삭제'
 [ "$pod" = gone ]
-eventually 'The deletion ends' '삭제가 끝납니다'
+eventually 'The deletion ends' '삭제 완료'

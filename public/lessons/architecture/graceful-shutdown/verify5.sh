@@ -7,6 +7,6 @@ mistake 'The payment must take 45 seconds. Leave RESPONSE_TIME_MS as it was.' '�
 [ "$result" = completed ] && [ "$signal" = missed ]
 mistake 'The payment completed, but the shop never got SIGTERM. It could only be stopped by SIGKILL.' '결제는 완료됐지만 쇼핑몰이 SIGTERM을 받지 못했습니다. SIGKILL로만 종료될 수 있습니다.'
 [ -n "$deleted" ] || { [ "$result" = started ] && [ -n "$pod" ]; }
-check 'The pod is deleted during a payment' '결제 도중에 파드를 삭제합니다'
+check 'The pod is deleted during a payment' '결제 도중에 파드 삭제'
 [ "$result" = completed ] && [ -n "$deleted" ] && [ "$pod" = gone ]
-eventually 'The payment completes, and the shop exits' '결제가 완료되고 쇼핑몰이 종료합니다'
+eventually 'The payment completes, and the shop exits' '결제가 완료되고 쇼핑몰 종료'

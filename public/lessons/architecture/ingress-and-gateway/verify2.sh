@@ -1,2 +1,2 @@
 kubectl get ingress shop
-check 'Apply the Ingress shop' 'shop 인그레스를 적용합니다'
+check 'Apply the Ingress shop' 'shop 인그레스 적용'

@@ -1,4 +1,4 @@
 kubectl get ingressclass nginx
-check 'Install the controller' '컨트롤러를 설치합니다'
+check 'Install the controller' '컨트롤러 설치'
 [ "$RECENTLY_SUCCEEDED" -gt 0 ] && [ "$RECENTLY_FAILED" = 0 ]
-eventually 'Customers reach the shop' '고객이 쇼핑몰에 접속합니다'
+eventually 'Customers reach the shop' '고객이 쇼핑몰에 접속'

@@ -6,8 +6,8 @@ read -r old new broken <<<"$(kubectl get httproutes -o json | jq -r '
 ((new > 0 && broken == 0 && old != 3 * new))
 mistake 'Weights are proportions, not percentages. For a quarter, shop needs three times the weight of shop-v2.' '가중치는 백분율이 아니라 비율입니다. 4분의 1이 되려면 shop의 가중치가 shop-v2의 세 배여야 합니다.'
 ((new > 0 && broken == 0 && old == 3 * new))
-check 'shop-v2 gets a quarter, and version 3 nothing' 'shop-v2가 4분의 1을 받고 버전 3은 받지 않습니다'
+check 'shop-v2 gets a quarter, and version 3 nothing' 'shop-v2에 4분의 1을 보내고 버전 3은 제외'
 ((new > 0)) && curl -s -m 1 shop.example/cart/items | grep -q 'your cart'
-check '/cart/items reaches the cart' '/cart/items가 cart로 갑니다'
+check '/cart/items reaches the cart' '/cart/items를 cart로 전달'
 [ "$RECENTLY_FAILED" = 0 ] && curl -s -m 1 shop.example | grep -q '^shop'
-eventually 'Requests stop failing' '요청이 더 이상 실패하지 않습니다'
+eventually 'Requests stop failing' '요청 실패 해소'

@@ -1,5 +1,5 @@
 kubectl get deployment newsletter
-check 'Create the Deployment' '디플로이먼트를 만듭니다'
+check 'Create the Deployment' '디플로이먼트 만들기'
 restarts=$(kubectl get pods -l app=newsletter -o jsonpath='{.items[0].status..restartCount}')
 [ "${restarts:-0}" -ge 2 ]
-eventually 'Watch what follows the exit' '종료한 뒤의 일을 지켜봅니다'
+eventually 'Watch what follows the exit' '종료한 뒤의 일 지켜보기'

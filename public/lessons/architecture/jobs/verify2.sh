@@ -1,4 +1,4 @@
 state=$(kubectl get job invoices -o jsonpath='{.status.conditions[*].type}')
-check 'Create the Job' '잡을 만듭니다'
+check 'Create the Job' '잡 만들기'
 [[ $state = *Complete* ]]
-eventually 'The Job completes' '잡이 완료됩니다'
+eventually 'The Job completes' '잡 완료'

@@ -1,4 +1,4 @@
 state=$(kubectl get job refunds -o jsonpath='{.status.conditions[*].type}')
-check 'Create the Job' '잡을 만듭니다'
+check 'Create the Job' '잡 만들기'
 [[ $state = *Failed* ]]
-eventually 'Watch the Job to its end' '잡을 끝까지 지켜봅니다'
+eventually 'Watch the Job to its end' '잡을 끝까지 지켜보기'

@@ -1,4 +1,4 @@
-ran_failed 'ping .*10\.96\.0\.80\b'
-check 'Ping the address' '주소로 ping을 보냅니다'
-ran_ok '(curl|wget) .*10\.96\.0\.80'
-check 'Send it an HTTP request' '주소로 HTTP 요청을 보냅니다'
+did 'failed \S+ ping .*10\.96\.0\.80'
+check 'Ping the address' '주소로 ping 보내기'
+did 'request 10\.96\.0\.80:80 200'
+check 'Send it an HTTP request' '주소로 HTTP 요청 보내기'

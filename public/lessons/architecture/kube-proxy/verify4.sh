@@ -1,4 +1,4 @@
 [ "$(kubectl get daemonset kube-proxy -n kube-system -o jsonpath='{.status.desiredNumberScheduled}')" = 0 ]
-check 'No node matches the DaemonSet' '데몬셋에 맞는 노드가 없게 합니다'
+check 'No node matches the DaemonSet' '데몬셋에 맞는 노드가 없게 하기'
 [ -z "$(kubectl get pods -n kube-system -l k8s-app=kube-proxy -o name)" ]
-eventually 'Every kube-proxy pod is gone' 'kube-proxy 파드가 모두 사라집니다'
+eventually 'Every kube-proxy pod is gone' 'kube-proxy 파드 모두 제거'

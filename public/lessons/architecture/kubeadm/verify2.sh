@@ -1,2 +1,2 @@
 ran 'kubeadm init'
-check 'Run kubeadm init' 'kubeadm init을 실행합니다'
+check 'Run kubeadm init' 'kubeadm init 실행'

@@ -4,6 +4,6 @@ mistake 'Without the taint, the shop runs next to etcd. That is fine in a lab, b
 ssh worker-1 test -e /etc/kubernetes/manifests/etcd.yaml
 mistake 'kubeadm init made worker-1 a second, separate cluster. A worker needs kubeadm join.' 'kubeadm init으로 worker-1이 별개의 클러스터가 되었습니다. 워커에는 kubeadm join을 써야 합니다.'
 kubectl get node worker-1
-check 'worker-1 has joined' 'worker-1을 클러스터에 추가합니다'
+check 'worker-1 has joined' 'worker-1을 클러스터에 추가'
 grep -qx 'worker-1 Running' <<<"$pods"
-eventually 'The shop runs on it' 'shop이 worker-1에서 실행됩니다'
+eventually 'The shop runs on it' 'shop이 worker-1에서 실행'

@@ -1,4 +1,4 @@
 ! ssh worker-1 systemctl is-active kubelet
-check 'The kubelet is stopped' 'kubelet을 중지합니다'
+check 'The kubelet is stopped' 'kubelet 중지'
 [ "$(kubectl get node worker-1 -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}')" = Unknown ] && [ "$FAILED" -gt 40 ]
-eventually 'About a minute passes' '1분쯤 지납니다'
+eventually 'About a minute passes' '1분쯤 기다리기'

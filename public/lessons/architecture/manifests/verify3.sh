@@ -1,2 +1,2 @@
-ran_ok 'get .*(-l|--selector).*(app=shop,env=test|env=test,app=shop)'
-check 'You try the selector' '셀렉터를 써 봅니다'
+did 'read pods \S+ \S+ (app==?shop,env==?test|env==?test,app==?shop)'
+check 'You try the selector' '셀렉터를 써 보기'

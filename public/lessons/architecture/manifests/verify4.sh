@@ -1,6 +1,6 @@
 pod=$(kubectl get pod web -o jsonpath='{.metadata.labels.app} {.metadata.labels.env} {..ready}')
-check 'The cluster accepts the pod' '클러스터가 파드를 받아들입니다'
+check 'The cluster accepts the pod' '클러스터가 파드를 받아들이게 하기'
 [[ $pod = 'web test '* ]]
-check 'The selector finds it' '셀렉터로 찾을 수 있습니다'
+check 'The selector finds it' '셀렉터로 찾을 수 있게 하기'
 [[ $pod = *true ]]
-eventually 'It runs' '파드가 실행됩니다'
+eventually 'It runs' '파드 실행'

@@ -1,6 +1,6 @@
 kubectl get deployment shop -n default
 mistake 'Without `-n dev`, the shop went into the namespace `default`. Remove it with `kubectl delete deployment shop`.' '`-n dev`가 없어 쇼핑몰이 `default` 네임스페이스에 만들어졌습니다. `kubectl delete deployment shop`으로 지우세요.'
 ready=$(kubectl get deployment shop -n dev -o jsonpath='{.status.readyReplicas}')
-check 'You create the shop in dev' 'dev에 쇼핑몰을 만듭니다'
+check 'You create the shop in dev' 'dev에 쇼핑몰 만들기'
 [ "${ready:-0}" -ge 2 ]
-eventually 'You see where it goes' '어디에 놓이는지 확인합니다'
+eventually 'You see where it goes' '어디에 놓이는지 확인'

@@ -1,4 +1,4 @@
-ran_ok 'production.*/break'
-check 'You run the test' '테스트를 실행합니다'
+did 'request shop\.production\S* 200 /break'
+check 'You run the test' '테스트 실행'
 [ "$FAILED" -gt 20 ]
-eventually 'You watch the requests for a moment' '잠시 요청을 지켜봅니다'
+eventually 'You watch the requests for a moment' '잠시 요청 지켜보기'

@@ -1,2 +1,2 @@
-ran_ok 'exec.*blog.*orders'
-check 'Ask for the orders from the blog' '블로그에서 주문을 요청합니다'
+did 'request orders\S* 200 \S+ from blog/\S+'
+check 'Ask for the orders from the blog' '블로그에서 주문 요청'

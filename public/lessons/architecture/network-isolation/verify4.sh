@@ -1,4 +1,4 @@
 kubectl get networkpolicy shop-egress
-check 'Apply the policy shop-egress' 'shop-egress 정책을 적용합니다'
-ran_failed 'exec.*shop.*orders'
-check 'Call orders from the shop' 'shop에서 orders를 호출합니다'
+check 'Apply the policy shop-egress' 'shop-egress 정책 적용'
+did 'request orders\S* failed \S+ from default/shop\S+'
+check 'Call orders from the shop' 'shop에서 orders 호출'

@@ -1,4 +1,4 @@
 ssh worker-1 ls /etc/cni/net.d | grep -q conf && ssh worker-2 ls /etc/cni/net.d | grep -q conf
-check 'Both workers have the file' '두 워커에 파일을 복사합니다'
+check 'Both workers have the file' '두 워커에 파일 복사'
 [ "$(kubectl get deployment shop -o jsonpath='{.status.readyReplicas}')" = 2 ] && [ "$SUCCEEDED" -gt 60 ]
-eventually 'Both pods start, and customers arrive' '두 파드가 시작되고 고객이 들어옵니다'
+eventually 'Both pods start, and customers arrive' '두 파드 시작과 고객 접속'

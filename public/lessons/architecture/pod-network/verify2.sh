@@ -1,4 +1,4 @@
 ssh worker-1 ip route | grep -q '^10.244.2.0/24 via 192.168.1.102'
-check 'worker-1 has the route' 'worker-1에 라우트를 추가합니다'
+check 'worker-1 has the route' 'worker-1에 라우트 추가'
 [ "$SUCCEEDED" -gt 200 ] && [ "$RECENTLY_SUCCEEDED" -gt $((RECENTLY_FAILED * 2)) ]
-eventually 'More customers arrive' '고객이 더 들어옵니다'
+eventually 'More customers arrive' '고객의 요청 더 지켜보기'

@@ -1,4 +1,4 @@
 created=$(kubectl get networkpolicy deny-all -o jsonpath='{.metadata.creationTimestamp}')
-check 'The policy deny-all is applied' 'deny-all 정책을 적용합니다'
+check 'The policy deny-all is applied' 'deny-all 정책 적용'
 [ -n "$created" ] && [ $(($(date +%s) - $(date -d "$created" +%s))) -ge 8 ]
-eventually 'More customers arrive' '고객이 더 들어옵니다'
+eventually 'More customers arrive' '고객의 요청 더 지켜보기'

@@ -4,6 +4,6 @@ mistake 'The rule that blocks Telnet is gone.' '텔넷을 막는 규칙이 사�
 ! grep -q 'udp.*ACCEPT' <<<"$rules" && grep -q 'udp.*DROP' <<<"$rules" && grep -q 'tcp.*80.*ACCEPT' <<<"$rules"
 mistake "The firewall never sees the shop's TCP port: between machines, the packets are wrapped in others." '방화벽에는 shop의 TCP 포트가 보이지 않습니다. 머신 사이에서는 패킷이 다른 패킷에 감싸여 있습니다.'
 ssh worker-1 ping -c 1 -W 1 10.244.2.1
-check 'The cause is fixed' '원인을 해결합니다'
+check 'The cause is fixed' '원인 해결'
 [ "$RECENTLY_FAILED" = 0 ]
-eventually 'No request fails for five seconds' '5초 동안 실패하는 요청이 없습니다'
+eventually 'No request fails for five seconds' '5초 동안 모든 요청 성공'

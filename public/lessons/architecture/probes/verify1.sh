@@ -1,4 +1,4 @@
-ran_ok /break && [ "$FAILED" -gt 0 ]
-check 'One pod is broken' '파드 하나를 고장 냅니다'
+did 'request \S+ 200 /break' && [ "$FAILED" -gt 0 ]
+check 'One pod is broken' '파드 하나를 고장 내기'
 [ "$FAILED" -ge 60 ]
-eventually 'Customers keep shopping for a while' '고객의 요청을 잠시 지켜봅니다'
+eventually 'Customers keep shopping for a while' '고객의 요청을 잠시 지켜보기'

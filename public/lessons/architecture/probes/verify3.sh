@@ -1,4 +1,4 @@
-ran_ok /break && [ "$FAILED" -gt 0 ]
-check 'The pod is broken' '파드를 고장 냅니다'
+did 'request \S+ 200 /break' && [ "$FAILED" -gt 0 ]
+check 'The pod is broken' '파드를 고장 내기'
 [ "$FAILED" -gt 0 ] && [ "$RECENTLY_FAILED" = 0 ]
-eventually 'The shop recovers' '쇼핑몰이 복구됩니다'
+eventually 'The shop recovers' '쇼핑몰 복구'

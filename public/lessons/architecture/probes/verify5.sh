@@ -9,8 +9,8 @@ failures=$(kubectl get events --field-selector "reason=Unhealthy,involvedObject.
 [ -n "$restarted" ] && [ "$failures" -lt "$threshold" ]
 mistake 'The broken pod got requests until it was restarted. Its readiness probe must fail sooner than its liveness probe.' '고장 난 파드가 재시작될 때까지 요청을 받았습니다. 준비성 프로브가 활성 프로브보다 먼저 실패해야 합니다.'
 [ -n "$readiness" ] && [ -n "$liveness" ]
-check 'Both probes ask the program' '두 프로브가 모두 프로그램에 직접 묻게 합니다'
-[ -n "$liveness" ] && ran_ok /break && { [ -n "$restarted" ] || kubectl logs -l app=cart --tail=1 | grep -q unhealthy; }
-check 'One of the new pods is broken' '새 파드 하나를 고장 냅니다'
+check 'Both probes ask the program' '두 프로브가 모두 프로그램에 직접 묻게 하기'
+[ -n "$liveness" ] && did 'request \S+ 200 /break' && { [ -n "$restarted" ] || kubectl logs -l app=cart --tail=1 | grep -q unhealthy; }
+check 'One of the new pods is broken' '새 파드 하나를 고장 내기'
 [ "$ready" = true ] && [ "$RECENTLY_FAILED" = 0 ]
-eventually 'It leaves the Service, restarts and serves again' '파드가 서비스에서 빠졌다가 재시작되어 다시 응답합니다'
+eventually 'It leaves the Service, restarts and serves again' '파드가 서비스에서 빠졌다가 재시작되어 다시 응답'

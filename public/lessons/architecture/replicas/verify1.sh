@@ -1,4 +1,4 @@
 [ -z "$(kubectl get pod shop --ignore-not-found -o name)" ]
-check 'The pod is deleted' '파드를 삭제합니다'
+check 'The pod is deleted' '파드 삭제'
 [ "$FAILED" -ge 100 ]
-eventually 'Ten seconds pass' '10초 동안 지켜봅니다'
+eventually 'Ten seconds pass' '10초 동안 지켜보기'

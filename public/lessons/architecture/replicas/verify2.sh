@@ -1,7 +1,7 @@
 wanted=$(kubectl get replicaset shop -o jsonpath='{.spec.replicas}')
-check 'The ReplicaSet shop exists' 'shop 레플리카셋을 만듭니다'
+check 'The ReplicaSet shop exists' 'shop 레플리카셋 만들기'
 kubectl get events --field-selector reason=Killing -o name | grep -q /shop-
-check 'One of its pods is deleted' '파드 하나를 삭제합니다'
+check 'One of its pods is deleted' '파드 하나 삭제'
 pods=$(kubectl get pods -l app=shop --no-headers)
 [ "$(grep -c Running <<<"$pods") $(wc -l <<<"$pods")" = "$wanted $wanted" ] && [ "$RECENTLY_FAILED" = 0 ]
-eventually 'The cluster settles' '클러스터가 안정됩니다'
+eventually 'The cluster settles' '클러스터 안정화'

@@ -1,4 +1,4 @@
 [ "$(kubectl get deployment shop -o jsonpath='{..image}')" = example/shop:3 ]
-check 'The Deployment asks for version 3' '디플로이먼트에 버전 3을 적용합니다'
+check 'The Deployment asks for version 3' '디플로이먼트에 버전 3 적용'
 [ "$RECENTLY_SUCCEEDED" = 0 ]
-eventually 'The cluster settles' '클러스터가 안정됩니다'
+eventually 'The cluster settles' '클러스터 안정화'

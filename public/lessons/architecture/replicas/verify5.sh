@@ -1,4 +1,4 @@
 [ "$(kubectl get deployment shop -o jsonpath='{..image}')" = example/shop:1 ]
-check 'The Deployment asks for version 1' '디플로이먼트를 버전 1로 되돌립니다'
+check 'The Deployment asks for version 1' '디플로이먼트를 버전 1로 되돌리기'
 [ "$RECENTLY_FAILED" = 0 ]
-eventually 'Requests succeed again' '요청이 다시 성공합니다'
+eventually 'Requests succeed again' '요청 다시 성공'

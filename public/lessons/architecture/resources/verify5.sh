@@ -15,8 +15,8 @@ mistake 'No node has that much room, so the pod is Pending. Request what the sho
 [ "$catalog $replicas" != '200 1' ]
 mistake 'Keep one replica and the whole catalog. Change only the resources.' '레플리카 하나와 카탈로그 크기는 그대로 두고 resources만 바꾸세요.'
 [ "$(amount "$cpuLimit" cpu)" -gt 150 ] && [ "$(amount "$memoryLimit" memory)" -gt 200 ]
-check 'Both limits are above what the shop uses' '두 제한을 사용량보다 높게 잡습니다'
+check 'Both limits are above what the shop uses' '두 제한을 사용량보다 높게 잡기'
 [ "$(amount "${cpu:-$cpuLimit}" cpu)" -ge 150 ] && [ "$(amount "${memory:-$memoryLimit}" memory)" -ge 200 ]
-check 'Both requests cover what it uses' '두 요청량을 사용량 이상으로 잡습니다'
+check 'Both requests cover what it uses' '두 요청량을 사용량 이상으로 잡기'
 [ "$pod" = ' true 0' ] && [ "$RECENTLY_FAILED" = 0 ]
-eventually 'Every request succeeds' '모든 고객이 응답을 받습니다'
+eventually 'Every request succeeds' '모든 고객에게 응답'

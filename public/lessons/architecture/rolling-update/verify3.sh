@@ -1,5 +1,5 @@
 [ -n "$(kubectl get deployment shop -o jsonpath='{..preStop}')" ]
-check 'The template has a preStop hook' '템플릿에 preStop 훅을 적용합니다'
+check 'The template has a preStop hook' '템플릿에 preStop 훅 적용'
 pods=$(kubectl get pods -l app=shop -o jsonpath='{range .items[*]}hook={..preStop}{"\n"}{end}')
 ! grep -qx 'hook=' <<<"$pods" && [ "$RECENTLY_FAILED" = 0 ]
-eventually 'The update finishes' '업데이트가 끝납니다'
+eventually 'The update finishes' '업데이트 완료'

@@ -4,6 +4,6 @@ mistake 'Requests failed: the Service sent them to pods that were still starting
 grep -q ' [1-9][0-9]*$' <<<"$pods"
 mistake 'The liveness probe restarted a container that was still starting, so it can never finish.' '활성 프로브가 아직 시작 중인 컨테이너를 재시작했습니다. 이대로는 시작을 끝낼 수 없습니다.'
 [ "$(kubectl get deployment cart -o jsonpath='{..image} {..livenessProbe.httpGet.path} {..env[0].value}')" = 'example/shop:2 /healthz 40' ]
-check 'cart asks for version 2, with its liveness probe' '활성 프로브를 둔 채 cart에 버전 2를 적용합니다'
+check 'cart asks for version 2, with its liveness probe' '활성 프로브를 둔 채 cart에 버전 2 적용'
 [ "$(grep -c '^example/shop:2 true' <<<"$pods")" = 2 ] && ! grep -q shop:1 <<<"$pods"
-eventually 'Both pods are replaced, and no request fails' '요청 실패 없이 두 파드가 교체됩니다'
+eventually 'Both pods are replaced, and no request fails' '요청 실패 없이 두 파드 교체'

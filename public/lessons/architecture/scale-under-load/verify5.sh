@@ -4,6 +4,6 @@ request=${request:-$limit}
 [ "$type" = Resource ] && [ -z "$scaled" ] && [ -n "$use" ] && [ "$RECENTLY_FAILED" -gt 0 ] && [[ $request != *m || ${request%m} -gt 25 ]]
 mistake 'The request of logs is so large that the overloaded pod looks idle. That container uses almost no CPU.' 'logs의 요청이 너무 커서 과부하 상태인 파드가 한가해 보입니다. 이 컨테이너는 CPU를 거의 쓰지 않습니다.'
 [[ $containers = *logs* ]] && [[ -n $request || $type = ContainerResource ]]
-check 'The autoscaler has what it needs' '오토스케일러에 필요한 정보를 채웁니다'
+check 'The autoscaler has what it needs' '오토스케일러에 필요한 정보 채우기'
 [ -n "$scaled" ] && [ "$RECENTLY_FAILED" = 0 ]
-eventually 'It adds pods, and no request fails' '파드가 늘어나고 실패하는 요청이 없어집니다'
+eventually 'It adds pods, and no request fails' '파드 증가와 요청 실패 해소'

@@ -1,4 +1,4 @@
 verdict=$(kubectl get pod db -o jsonpath='{.status.conditions[?(@.type=="PodScheduled")].status}')
-check 'You apply the pod db' 'db 파드를 적용합니다'
+check 'You apply the pod db' 'db 파드 적용'
 [ -n "$verdict" ]
-eventually 'The scheduler decides' '스케줄러가 판단합니다'
+eventually 'The scheduler decides' '스케줄러 판단'

@@ -11,7 +11,7 @@ allowed=$({ kubectl get pod train -o json && kubectl get nodes -o json; } | jq -
 [ -n "$node" ] && [[ $allowed = *' '* ]]
 mistake 'The scheduler could choose another worker for this pod. Delete the pod, and give it a rule that only worker-1 meets.' '스케줄러가 이 파드에 다른 워커를 고를 수도 있습니다. 파드를 삭제하고, worker-1만 만족하는 조건을 적으세요.'
 [ "$allowed" = worker-1 ]
-check 'Only worker-1 meets the rules of the pod' 'worker-1만 파드의 조건을 만족합니다'
+check 'Only worker-1 meets the rules of the pod' 'worker-1만 파드의 조건 만족'
 [ "$node" = worker-1 ] && kubectl get events --field-selector "reason=Scheduled,involvedObject.uid=$uid" -o name | grep -q . &&
   kubectl get node worker-1 -o jsonpath='{range .spec.taints[*]}{.key}:{.effect} {end}' | grep -qw gpu:NoSchedule
-check 'The scheduler puts it on worker-1, which is still tainted' '스케줄러가 테인트가 그대로인 worker-1에 배치합니다'
+check 'The scheduler puts it on worker-1, which is still tainted' '스케줄러가 테인트가 그대로인 worker-1에 배치'

@@ -1,2 +1,2 @@
-ran_failed 'exec .*\breport .*kubectl +get +(po|pod|pods)\b'
-check 'You ask from inside the pod' '파드 안에서 요청합니다'
+did 'refused read pods \S+ 403 .*from default/report/\S+'
+check 'You ask from inside the pod' '파드 안에서 요청'

@@ -1,2 +1,2 @@
-ran_ok 'exec .*\bplugin .*kubectl'
-check 'You ask from the other pod' '다른 파드에서 요청합니다'
+did 'read pods .* from default/plugin/\S+'
+check 'You ask from the other pod' '다른 파드에서 요청'

@@ -1,6 +1,6 @@
 [ "$(kubectl get service cart -o jsonpath='{..port}')" = 9000 ]
 mistake 'port is what clients call, and must stay 80. The port of the program is targetPort.' 'port는 클라이언트가 호출하는 포트이므로 80이어야 합니다. 프로그램의 포트는 targetPort에 적습니다.'
 kubectl exec client -- curl -s -m 1 cart | grep -q ' cart-'
-check 'cart:80 works inside the cluster' '클러스터 안에서 cart:80에 접속됩니다'
+check 'cart:80 works inside the cluster' '클러스터 안에서 cart:80에 접속'
 curl -s -m 1 worker-1:30090 | grep -q ' cart-'
-check 'Port 30090 of a node works from the laptop' '노트북에서 노드의 30090 포트에 접속됩니다'
+check 'Port 30090 of a node works from the laptop' '노트북에서 노드의 30090 포트에 접속'

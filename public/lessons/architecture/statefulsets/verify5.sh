@@ -8,6 +8,6 @@ mistake 'carts-2 is a new pod, but it mounted its old claim, so the fake cart is
 [ "$cart" = 0 ]
 mistake 'Cart 42 is lost. It was on the claim of carts-1, which had to stay.' '42번 장바구니가 사라졌습니다. 그 데이터가 있던 carts-1의 클레임은 남겨 두어야 했습니다.'
 [ "$replicas" = 3 ]
-check 'The StatefulSet asks for three servers' '스테이트풀셋이 서버 세 대를 요청합니다'
+check 'The StatefulSet asks for three servers' '스테이트풀셋이 서버 세 대 요청'
 [ "$cart $fake" = '1 0' ]
-eventually 'carts-1 has cart 42, and carts-2 is empty' 'carts-1에는 42번 장바구니가 있고 carts-2는 비어 있습니다'
+eventually 'carts-1 has cart 42, and carts-2 is empty' 'carts-1의 42번 장바구니는 남기고 carts-2 비우기'

@@ -1,8 +1,8 @@
 ! ssh control-plane test -e /etc/kubernetes/manifests/kube-apiserver.yaml
-check "The API server's file is moved away" 'API 서버의 파일을 옮깁니다'
+check "The API server's file is moved away" 'API 서버의 파일 옮기기'
 ssh worker-1 grep -rq shop:2 /etc/kubernetes/manifests
-check "The shop's file names version 2" 'shop의 파일을 버전 2로 고칩니다'
+check "The shop's file names version 2" 'shop의 파일을 버전 2로 수정'
 curl -s -m 1 worker-1:8080 | grep -q '^shop 2'
-eventually 'The kubelet reacts' 'kubelet이 반응합니다'
+eventually 'The kubelet reacts' 'kubelet 반응'
 ran_ok 'curl '
-check 'Call the shop' '쇼핑몰을 호출합니다'
+check 'Call the shop' '쇼핑몰 호출'

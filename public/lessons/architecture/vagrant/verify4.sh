@@ -1,4 +1,4 @@
 ssh w1-k8s kubelet --version | grep -q 'v1\.24'
-check 'w1-k8s has the kubelet of 1.24' 'w1-k8s에 1.24의 kubelet을 설치합니다'
+check 'w1-k8s has the kubelet of 1.24' 'w1-k8s에 1.24의 kubelet 설치'
 [ "$(kubectl get node w1-k8s -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}')" = Unknown ]
-eventually 'About a minute passes' '1분쯤 지납니다'
+eventually 'About a minute passes' '1분쯤 기다리기'

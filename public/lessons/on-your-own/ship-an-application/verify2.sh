@@ -1,4 +1,4 @@
 kubectl get nodes | grep -q SchedulingDisabled && [ "$FAILED" -gt 0 ]
-check "You drain the pod's node" '파드가 있는 노드를 드레인합니다'
+check "You drain the pod's node" '파드가 있는 노드 드레인'
 [ "$RECENTLY_FAILED" = 0 ] && [ "$FAILED" -gt 0 ]
-eventually 'The cluster settles' '클러스터가 안정됩니다'
+eventually 'The cluster settles' '클러스터 안정화'

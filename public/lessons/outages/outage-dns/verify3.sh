@@ -1,4 +1,4 @@
 [ -z "$(kubectl get node worker-3 -o jsonpath='{.spec.unschedulable}')" ]
-check 'worker-3 accepts pods' 'worker-3의 차단을 풉니다'
+check 'worker-3 accepts pods' 'worker-3의 차단 해제'
 ran_ok 'get po'
-check 'You have listed the pods' '파드를 조회합니다'
+check 'You have listed the pods' '파드 조회'

@@ -6,7 +6,7 @@ mistake 'This rule counts the DNS pods. Its selector must match the pods of the 
 [[ $rule =~ '"maxSkew":'([2-9]|1[0-9]) ]]
 mistake 'This maxSkew allows two pods on one node and none on the other.' '이 maxSkew 값은 한 노드에 파드 두 개가 몰리는 것을 허용합니다.'
 [[ $rule = *'"shop"'*kubernetes.io/hostname* ]]
-check 'A strict rule keeps the shop pods apart' '엄격한 규칙으로 shop 파드를 떼어 놓습니다'
+check 'A strict rule keeps the shop pods apart' '엄격한 규칙으로 shop 파드를 떼어 놓기'
 pods=$(kubectl get pods -l app=shop -o jsonpath='{range .items[*]}{.spec.nodeName} {..ready}{"\n"}{end}')
 ! grep -qv ' true' <<<"$pods" && [ "$(sort -u <<<"$pods" | wc -l)" -ge 2 ] && [ -z "$(sort <<<"$pods" | uniq -d)" ]
-eventually 'Every pod is ready, each on its own node' '모든 파드가 서로 다른 노드에서 준비됩니다'
+eventually 'Every pod is ready, each on its own node' '모든 파드가 서로 다른 노드에서 준비 완료'

@@ -8,8 +8,8 @@ failures=$({ kubectl get pods -l app=cart -o json && kubectl get events --field-
 [ "$failures" -gt 2 ]
 mistake 'The new liveness probe fails too. It must ask something that a working cart can answer.' '새 활성 프로브도 실패합니다. 정상인 cart가 답할 수 있는 것을 물어야 합니다.'
 [ -n "$probe" ] && [[ $probe != *reviews* ]]
-check 'cart has a liveness probe that can pass today' 'cart에 지금도 통과할 수 있는 활성 프로브가 있습니다'
+check 'cart has a liveness probe that can pass today' '지금도 통과할 수 있는 활성 프로브를 cart에 설정'
 pods=$(kubectl get pods -l app=cart -o jsonpath='{range .items[*]}{..ready} {..restartCount}{"\n"}{end}')
 started=$(kubectl get pods -l app=cart -o jsonpath='{..running.startedAt}' | tr ' ' '\n' | sort | tail -1)
 ! grep -qvx 'true 0' <<<"$pods" && [ "$RECENTLY_FAILED" = 0 ] && [ $(($(date +%s) - $(date -d "$started" +%s))) -ge 30 ]
-eventually 'Its pods run for 30 seconds without a restart' '파드가 재시작 없이 30초 동안 실행됩니다'
+eventually 'Its pods run for 30 seconds without a restart' '파드가 재시작 없이 30초 동안 실행'

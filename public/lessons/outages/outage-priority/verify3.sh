@@ -1,4 +1,4 @@
 [ "$(kubectl get deployment shop -o jsonpath='{..priorityClassName}')" = production ]
-check 'The template names the class' '템플릿에 클래스를 지정합니다'
+check 'The template names the class' '템플릿에 클래스 지정'
 [ "$(kubectl get pods -l app=shop -o jsonpath='{..priority} {..ready}')" = '1000 1000 true true' ] && [ "$RECENTLY_FAILED" = 0 ]
-eventually 'The rollout finishes' '롤아웃이 끝납니다'
+eventually 'The rollout finishes' '롤아웃 완료'

@@ -3,6 +3,6 @@ read -r priority policy cpu <<<"$audit"
 [ "$FAILED" -gt 0 ] || { [ "${priority:-0}" -gt 1000 ] && [ "$policy" != Never ]; }
 mistake 'The audit outranks the shop and may preempt it, so it takes the place of a shop pod.' '감사 잡은 쇼핑몰보다 우선순위가 높고 선점도 할 수 있어서 shop 파드의 자리를 빼앗습니다.'
 [ "${priority:-0}" -gt 100 ] && [ "$cpu" = 3 ]
-check 'The audit has a pod that ranks above the report' '감사 잡의 파드가 보고서보다 우선순위가 높습니다'
+check 'The audit has a pod that ranks above the report' '감사 잡의 파드에 보고서보다 높은 우선순위 지정'
 kubectl get events --field-selector reason=FailedScheduling -o name | grep -q audit && [ "$(kubectl get deployment shop -o jsonpath='{.status.readyReplicas}')" = 2 ]
-eventually 'It waits, and the shop keeps both pods' '감사 잡은 기다리고 shop 파드는 둘 다 남습니다'
+eventually 'It waits, and the shop keeps both pods' '감사 잡은 대기, shop 파드는 둘 다 유지'

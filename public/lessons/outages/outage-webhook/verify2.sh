@@ -1,2 +1,2 @@
 ran_failed '(kubectl|k) +run .*--image[= ]'
-check 'You have asked for a pod' '파드 생성을 요청합니다'
+check 'You have asked for a pod' '파드 생성 요청'

@@ -9,6 +9,6 @@ mistake 'Deleting the configuration works in an emergency, but now no pod passes
   .[0].metadata.labels as $labels | all(.[1].items[]; any(.webhooks[]?;
     .failurePolicy == "Fail" and (.namespaceSelector | selects($labels)) and (.objectSelector | selects({}))
     and any(.rules[]?; any(.operations[]; . == "CREATE" or . == "*") and any(.resources[]; . == "pods" or . == "*"))))' > /dev/null
-check 'The webhooks still guard default' '웹훅이 여전히 default를 검사합니다'
+check 'The webhooks still guard default' '웹훅이 여전히 default 검사'
 [ "$(kubectl get deployment injector -n mesh -o jsonpath='{.status.readyReplicas}')" -ge 1 ] && [ "$RECENTLY_FAILED" = 0 ]
-check 'cart answers, and every webhook is running' 'cart가 응답하고 모든 웹훅이 실행 중입니다'
+check 'cart answers, and every webhook is running' 'cart 응답과 모든 웹훅 실행'

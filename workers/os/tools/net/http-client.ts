@@ -97,10 +97,20 @@ export type Outcome =
 export const alertPrefix = 'remote error: tls: '
 
 /** Notices about the simulated internet go to standard error, even if the client is told to be quiet. */
-export async function transfer(
-  host: Host,
-  { url, method, body, authorities, timeoutMs, ...rest }: Transfer,
-): Promise<Outcome> {
+export async function transfer(host: Host, options: Transfer): Promise<Outcome> {
+  const { url, headers } = options
+  const target = `${headers?.['host']?.replace(/:\d+$/, '') ?? url.host}:${url.port}`
+  // The client may time out or be interrupted.
+  host.trace.effect('request', `${target} failed ${url.path}`, true)
+  const outcome = await send(host, options)
+  host.trace.effect(
+    'request',
+    `${target} ${outcome.type === 'response' ? outcome.response.status : 'failed'} ${url.path}`,
+  )
+  return outcome
+}
+
+async function send(host: Host, { url, method, body, authorities, timeoutMs, ...rest }: Transfer): Promise<Outcome> {
   const notify = (notice: string | undefined): void => {
     if (!notice) return
     host.trace.unsupported(url.href, notice)

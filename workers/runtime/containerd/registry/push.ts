@@ -81,6 +81,7 @@ export async function pushImage(
       manifest,
     ),
   )
+  host.trace.effect('push', `${target.repository}:${target.tag}`)
   return { digest: digestOf(manifest), size: manifest.length, uploaded }
 }
 

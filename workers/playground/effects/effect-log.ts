@@ -1,0 +1,149 @@
+// What the user's inputs did, as lines of text that a lesson's check can match. docs/authoring.md lists their forms.
+//
+// A process is the user's if it descends from a terminal or from Apply, also through ssh or into a container. A record's root
+// cannot decide that: a command that follows a wait inherits the cause of whatever ended the wait.
+import type { Pod } from '../../apis/core/types.ts'
+import { basename } from '../../os/fs/path.ts'
+import type { KubeApiRequest, KubeApiResponse } from '../../protocols/kube-api.ts'
+import type { Process } from '../../simulation/process.ts'
+import type { ProcessObserver } from '../../simulation/process-observer.ts'
+import type { Simulation } from '../../simulation/simulation.ts'
+import type { MessageRecord, TraceRecord } from '../../simulation/trace.ts'
+import { apiEffect } from './api-effect.ts'
+
+export type LoggedEffect = { readonly atMs: number; readonly line: string }
+type Call = { readonly process: Process; apiRequest: KubeApiRequest | undefined }
+
+const maxEffects = 5000
+const maxLineLength = 500
+/** Of one line between two inputs, so that a loop does not displace the others. */
+const maxRepeats = 20
+const maxCalls = 500
+/** A push takes several messages for each layer. */
+const maxHops = 500
+/** SIGINT and SIGPIPE: the reader has seen enough. */
+const successCodes: readonly number[] = [0, 130, 141]
+
+export class EffectLog implements ProcessObserver<Process> {
+  /** Oldest first. */
+  readonly entries: LoggedEffect[] = []
+  readonly #simulation: Simulation
+  readonly #rootOf: (record: number) => number
+  /** The user's processes, each with the commands that it has run. */
+  readonly #commands = new WeakMap<Process, readonly string[]>()
+  /** Their recent connections, by exchange. */
+  readonly #calls = new Map<number, Call>()
+  readonly #pending = new WeakMap<Process, string>()
+  readonly #repeats = new Map<string, number>()
+  /** The inputs that have led to one of their API requests. */
+  readonly #inputs = new Set<number>()
+  /** Pods that the user has created to run one command, as `kubectl run -it` does, and that have not started yet. */
+  readonly #commandPods = new Set<string>()
+
+  constructor(simulation: Simulation, rootOf: (record: number) => number = () => 0) {
+    this.#simulation = simulation
+    this.#rootOf = rootOf
+    simulation.network.observer = this
+    simulation.trace.subscribe((record) => this.#see(record))
+  }
+
+  started(process: Process): void {
+    const earlier = this.#commands.get(process)
+    if (!earlier && !this.#isUsers(process)) return
+    const command = `${placeOf(process)} ${commandOf(process)}`
+    const isSubshell = !earlier && process.parent && commandOf(process.parent) === commandOf(process)
+    const isShell = isSubshell || (!earlier && process.options.origin !== undefined && process.name === 'bash')
+    this.#commands.set(process, isShell ? [] : [...(earlier ?? []), command])
+    if (!isShell) this.#add(`run ${command}`)
+  }
+
+  exited(process: Process, code: number): void {
+    const pending = this.#pending.get(process)
+    if (pending) this.#add(pending)
+    for (const command of this.#commands.get(process) ?? [])
+      this.#add(`${successCodes.includes(code) ? 'ok' : 'failed'} ${command}`)
+  }
+
+  connected(process: Process, exchange: number, protocol: string, request: unknown): void {
+    if (!this.#commands.has(process)) return
+    this.#calls.set(exchange, {
+      process,
+      apiRequest: protocol === 'kube-api' ? (request as KubeApiRequest) : undefined,
+    })
+    const [oldest = 0] = this.#calls.keys()
+    if (this.#calls.size > maxCalls) this.#calls.delete(oldest)
+  }
+
+  reported(process: Process, verb: 'request' | 'push', details: string, isPending?: true): void {
+    // A daemon pushes on behalf of its client.
+    if (!this.#commands.has(process) && !(verb === 'push' && this.#followsCall(isRuntimeCall))) return
+    const line = `${verb} ${details} from ${placeOf(process)}`
+    this.#pending.delete(process)
+    if (isPending) this.#pending.set(process, line)
+    else this.#add(line)
+  }
+
+  #isUsers({ options: { origin, container }, parent, unit }: Process): boolean {
+    if (origin) return origin === 'user' || this.#followsCall(({ protocol }) => protocol === 'ssh')
+    if (parent && this.#commands.has(parent)) return unit === parent.unit || container !== undefined
+    if (!container) return false
+    return this.#commandPods.delete(container.names?.pod ?? '') || this.#followsCall(isRuntimeCall)
+  }
+
+  /** Whether the current cause is the handling of such a call of the user's. What follows an event is a controller's doing. */
+  #followsCall(isWanted: (request: MessageRecord) => boolean): boolean {
+    const { trace, agenda } = this.#simulation
+    let record = this.#calls.size > 0 ? trace.find(agenda.cause) : undefined
+    for (let hops = 0; record && hops < maxHops; hops++, record = trace.find(record.cause)) {
+      if (record.type !== 'message') continue
+      if (record.part === 'event') return false
+      if (record.part !== 'request') continue
+      if (this.#calls.has(record.exchange)) return isWanted(record)
+      if (record.protocol === 'ssh' || record.from.program === 'kubectl') return false
+    }
+    return false
+  }
+
+  #see(record: TraceRecord): void {
+    if (record.type === 'input') this.#repeats.clear()
+    else if (record.type === 'write' && record.verb === 'created' && record.ref.kind === 'Pod') {
+      if ((record.object as Pod).metadata.ownerReferences?.length && this.#inputs.has(this.#rootOf(record.id)))
+        this.#add(`create pods ${record.ref.namespace}/${record.ref.name} by controller`)
+    } else if (record.type === 'message' && record.part === 'response') {
+      const call = this.#calls.get(record.exchange)
+      if (!call?.apiRequest) return
+      const { process, apiRequest } = call
+      // A response has a record for each machine that it passes.
+      call.apiRequest = undefined
+      const { status, body } = record.payload as KubeApiResponse
+      const effect = apiEffect(apiRequest, status, commandOf(process))
+      if (!effect) return
+      this.#add(`${effect} from ${placeOf(process)}`)
+      if (this.#rootOf(record.id) !== 0) this.#inputs.add(this.#rootOf(record.id))
+      const { spec, metadata } = effect.startsWith('create pods ') ? (body as Partial<Pod>) : {}
+      if (spec?.restartPolicy === 'Never' || spec?.containers[0]?.stdin)
+        this.#commandPods.add(`${metadata?.namespace}/${metadata?.name}`)
+    }
+  }
+
+  #add(text: string): void {
+    const line = text.slice(0, maxLineLength).replace(/\s+/g, ' ')
+    const count = this.#repeats.get(line) ?? 0
+    if (count >= maxRepeats) return
+    if (this.#repeats.size >= maxEffects) this.#repeats.clear()
+    this.#repeats.set(line, count + 1)
+    if (this.entries.push({ atMs: this.#simulation.agenda.nowMs, line }) > maxEffects) this.entries.shift()
+  }
+}
+
+function isRuntimeCall({ protocol, payload }: MessageRecord): boolean {
+  return protocol === 'cri' || (protocol === 'kube-api' && (payload as KubeApiRequest).path.includes('/exec?'))
+}
+
+function placeOf({ container, machine }: Process): string {
+  return container?.names ? `${container.names.pod || machine.name}/${container.names.name}` : machine.name
+}
+
+function commandOf({ options: { calledAs, args = [] }, name }: Process): string {
+  return [basename(calledAs ?? name), ...args].join(' ')
+}
