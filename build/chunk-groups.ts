@@ -111,7 +111,7 @@ export const pageGroups = [
   oneFile(
     'captions',
     page,
-    /\/(embed\/(captions|focused-view|open-clip|perform|sleep|try-it)|app\/offer-file|explain\/glossary-text|features\/views\/\w+\/\w+-view)\.tsx?$/,
+    /\/(embed\/(captions|focused-view|open-clip|perform|sleep|try-it)|app\/offer-file|explain\/(glossary-text|step-caption)|features\/views\/\w+\/\w+-view)\.tsx?$/,
   ),
   oneFile('app', /\/src\/(app\/app\.tsx|bridge\/typed-ahead\.ts)$/),
   oneFile('caption', /\/src\/explain\/caption\.tsx$/),
