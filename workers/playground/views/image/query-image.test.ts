@@ -45,6 +45,8 @@ it('follows a tag that is pushed twice, and rewinds', async () => {
     { id: second, tag: '1', differs: false, pods: [{ name: 'new' }] },
   ])
   expect((await modelOf(run, 'localhost:5000/menu')).pushed).toBeUndefined()
+  const restored = await modelOf(await TestRun.restore(await run.api.recording()))
+  expect(restored).toMatchObject({ laptop: { copies: [{ id: second }] }, pushed: [{ id: second }] })
   await run.api.seek(builtMs)
   expect(await modelOf(run)).toEqual(built)
 }, 120_000)
