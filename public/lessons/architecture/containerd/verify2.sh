@@ -1,4 +1,4 @@
 [ "$(kubectl get pods -l app=shop -o jsonpath='{..restartCount}')" -gt 0 ]
 check "The shop's container has restarted" 'shop 컨테이너 재시작'
-ran_ok lsns
+did 'ok \S+ lsns'
 check 'List its namespaces' '네임스페이스 확인'

@@ -1,4 +1,4 @@
-ran_ok 'exec .*free'
+did 'ok default/shop\S+ free'
 check 'Ask free' 'free로 확인'
-ran_ok 'memory\.max'
+did 'ok \S+ .*memory\.max'
 check 'Read the cgroup' 'cgroup 읽기'

@@ -1,5 +1,5 @@
 ctr -n k8s.io images ls -q | grep -q shop:hotfix; found=$?
-[ $found != 0 ] && ran 'systemctl restart|kubectl delete'
+[ $found != 0 ] && did 'ok \S+ systemctl restart|delete pods'
 mistake 'Starting again changes nothing: the kubelet still looks in a place where the image is not.' '다시 시작해도 달라지지 않습니다. kubelet은 여전히 이미지가 없는 곳에서 찾고 있습니다.'
 [ $found = 0 ]
 check 'The kubelet can find the image' 'kubelet이 이미지를 찾을 수 있게 하기'

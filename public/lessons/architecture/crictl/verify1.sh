@@ -1,2 +1,2 @@
-ran_ok 'crictl ps( .*)? (-a|--all)\b'
+did 'ok \S+ crictl (.* )?ps (.* )?(-a|--all|--state\S*)'
 check "List the API server's containers" 'API 서버의 컨테이너 조회'

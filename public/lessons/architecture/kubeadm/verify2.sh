@@ -1,2 +1,2 @@
-ran 'kubeadm init'
+did '(ok|failed) control-plane kubeadm init'
 check 'Run kubeadm init' 'kubeadm init 실행'

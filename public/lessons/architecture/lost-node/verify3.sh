@@ -1,5 +1,5 @@
 ready=$(kubectl get node worker-1 -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}')
-ran_ok 'network-fault stop|iptables -[DF]' || [ "$ready" = True ]
+did 'ok worker-1 (.*network-fault stop|iptables -[DF])' || [ "$ready" = True ]
 check 'worker-1 is reconnected' 'worker-1 다시 연결'
 renewed=$(kubectl get lease -n kube-node-lease worker-1 -o jsonpath='{.spec.renewTime}')
 [ "$ready" = True ] && [ $(($(date +%s) - $(date -d "$renewed" +%s))) -le 12 ] && [ "$(kubectl get pods -l app=shop -o name | wc -l)" = 2 ]

@@ -5,5 +5,5 @@ ssh worker-1 ls /etc/kubernetes/manifests | grep -q .
 check 'The file is on worker-1' '파일을 worker-1에 복사'
 grep -q '^shop-worker-1 .*Running' <<<"$pods"
 eventually 'The pod starts' '파드 시작'
-ran_ok 'get +(po|all)'
+did 'read pods'
 check 'Ask kubectl' 'kubectl로 조회'

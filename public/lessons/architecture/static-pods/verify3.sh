@@ -1,5 +1,5 @@
 uid=$(kubectl get pod shop-worker-1 -o jsonpath='{.metadata.uid}')
 [ "$uid" != "$(cat /tmp/mirror-uid)" ]
 check 'Delete the pod' '파드 삭제'
-[ -n "$uid" ] && ran_ok 'get +(po|all)'
+[ -n "$uid" ] && did 'delete pods' 'read pods'
 check 'List the pods again' '파드 다시 조회'

@@ -4,5 +4,5 @@ ssh worker-1 grep -rq shop:2 /etc/kubernetes/manifests
 check "The shop's file names version 2" 'shop의 파일을 버전 2로 수정'
 curl -s -m 1 worker-1:8080 | grep -q '^shop 2'
 eventually 'The kubelet reacts' 'kubelet 반응'
-ran_ok 'curl '
+did 'request \S+:8080 200'
 check 'Call the shop' '쇼핑몰 호출'

@@ -1,2 +1,2 @@
-ran_ok 'docker (container )?(ps|ls)'
+did 'ok \S+ docker (container )?(ps|ls)'
 check "List Docker's containers" '도커의 컨테이너 조회'
