@@ -1,4 +1,4 @@
 [ -z "$(kubectl get node worker-3 -o jsonpath='{.spec.unschedulable}')" ]
 check 'worker-3 accepts pods' 'worker-3의 차단 해제'
-ran_ok 'get po'
+did 'update nodes worker-3' 'read pods'
 check 'You have listed the pods' '파드 조회'

@@ -1,5 +1,5 @@
 rule=$(kubectl get deployment shop -o jsonpath='{..topologySpreadConstraints[?(@.whenUnsatisfiable=="DoNotSchedule")]}{..podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution}')
-[ -z "$rule" ] && ran 'rollout restart|delete po'
+[ -z "$rule" ] && did 'delete pods|ok \S+ kubectl .*rollout restart'
 mistake 'New pods may land on different nodes today, but no rule keeps them apart next time.' '새 파드가 오늘은 서로 다른 노드에 놓일 수 있지만, 다음에도 그렇게 할 규칙이 없습니다.'
 [[ $rule = *kube-dns* ]]
 mistake 'This rule counts the DNS pods. Its selector must match the pods of the shop.' '이 규칙은 DNS 파드를 셉니다. 셀렉터가 shop 파드와 일치해야 합니다.'

@@ -1,4 +1,4 @@
-ran_ok 'events|describe'
+did 'read events'
 check 'You have read the Events' '이벤트 읽기'
 [ -n "$(kubectl get deployment shop -o jsonpath='{.spec.template.metadata.annotations}')" ]
 check 'A rollout has started' '롤아웃 시작'

@@ -1,4 +1,4 @@
 [ "$(kubectl get priorityclass production -o jsonpath='{.globalDefault}')" = true ]
 check 'production is the default class' 'production을 기본 클래스로 만들기'
-ran_ok 'get po|describe po'
+did '(create|update) priorityclasses' 'read pods'
 check 'You have listed the priorities' '우선순위 조회'
