@@ -1,5 +1,7 @@
 // The preset topologies, for the page, the CLI and the SDK.
+
 import type { MachineImage, MachineRole, Topology, TopologyMachine } from '../workers/contract/topology.ts'
+import { simulatedVersion } from './kubernetes-version.ts'
 
 /**
  * - `single`: one control plane node.
@@ -18,7 +20,6 @@ export type TopologyKind = (typeof topologyKinds)[number]
  */
 type Profile = 'sdk' | 'page'
 
-const newestMinor = '1.36'
 export const mebibyte = 2 ** 20
 
 export function topologyKind(name: string): TopologyKind | undefined {
@@ -46,7 +47,7 @@ export function topologyOf(
     machines: isPage
       ? [laptop, ...controlPlane, ...workers, registry, machine('visitors', 'visitors', '198.51.100.7', 8)]
       : [laptop, ...controlPlane, registry, ...workers],
-    ...(kubernetesVersion && kubernetesVersion !== newestMinor && { kubernetesVersion }),
+    ...(kubernetesVersion && kubernetesVersion !== simulatedVersion && { kubernetesVersion }),
   }
 }
 

@@ -1,5 +1,5 @@
-// Writes the API's TypeScript types and its schema table from scripts/api-facts.json, the facts read off a real API
-// server (fields, refs, required, enums, merge keys; no prose). Run it by hand after adding a kind to `roots`:
+// Writes the API's TypeScript types and its schema table from scripts/api-facts.json, which gen-api-facts.ts
+// derives (fields, refs, required, enums, merge keys; no prose). Run it by hand after adding a kind to `roots`:
 //   node scripts/gen-api-types.mjs && npx biome check --write workers/apis workers/apimachinery
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 
@@ -185,7 +185,8 @@ function goTypeName(type, from) {
 /** What Go does with the field: how it is written when empty, and what its names are where the JSON does not tell. */
 function goMarks({ goName, type, options, embeddedIn }, jsonName, owner) {
   const marks = []
-  const isPointer = type.startsWith('*')
+  // Only absent policies get the defaults, so an empty list must survive decoding, as a pointer's empty value does.
+  const isPointer = type.startsWith('*') || `${owner}.${jsonName}` === 'autoscaling.v2.HPAScalingRules.policies'
   const name = goTypeName(type, owner)
   const isPlainStruct = name in go.structs && !/^(\*|\[\]|map)/.test(type)
   const isTime = /^(metav1\.)?(Micro)?Time$/.test(type)

@@ -1,5 +1,5 @@
 // Writes public/k8s/schema.json, which the editor completes, explains and checks manifests by: the kinds that this cluster
-// serves, and the two descriptions. Types, enums and required fields come from scripts/api-facts.json (read off a real API server),
+// serves, and the two descriptions. Types, enums and required fields come from scripts/api-facts.json,
 // descriptions from workers/apis/descriptions.js. Does nothing when it is up to date.
 
 import { createHash } from 'node:crypto'

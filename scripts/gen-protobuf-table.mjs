@@ -38,7 +38,7 @@ function goTags(path) {
       if (json === undefined || number === undefined) continue
       tags.set(`${struct}.${number}`, {
         name: json.split(',')[0],
-        inline: /,inline/.test(json),
+        inline: json === '' || /,inline/.test(json),
         omit: /,omitempty|,omitzero/.test(json),
         omitZero: /,omitzero/.test(json),
         pointer: type.startsWith('*'),

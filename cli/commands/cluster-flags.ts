@@ -1,5 +1,6 @@
 // The flags that `serve`, `run` and `check` share.
-import { presetMinors } from '../../workers/apimachinery/release-history.ts'
+
+import { presetMinors } from '../../recording/kubernetes-version.ts'
 import { type TopologyKind, topologyKinds } from '../../workers/cluster/topology.ts'
 import { maxNodes } from '../../workers/sdk/arguments.ts'
 import type { FlagDefaults, Flags } from '../flags.ts'

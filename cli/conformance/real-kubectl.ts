@@ -1,11 +1,13 @@
 // The recorded kubectl-server scenarios with a real kubectl, over the bridge: what it prints is compared with what was
 // recorded, and with what our own kubectl prints on the same cluster. Virtual time runs as the wall clock does while
 // kubectl works, and is passed over between the steps.
+
 import { spawn, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { dirname, isAbsolute, join, resolve } from 'node:path'
+import { simulatedMinor } from '../../recording/kubernetes-version.ts'
 import { OutsideClient } from '../../workers/playground/outside-client.ts'
 import { httpBridge } from '../bridge/http-bridge.ts'
 import { ServedWorld } from '../bridge/served-world.ts'
@@ -41,7 +43,7 @@ export async function replayInSandbox(
   const version = spawnSync(kubectl, ['version', '--client'], { encoding: 'utf8' })
   if (version.status !== 0) throw new Error(`cannot run ${path} as kubectl`)
   const minor = Number(/Client Version: v1\.(\d+)/.exec(version.stdout)?.[1] ?? 0)
-  const adapt = minor < 36 ? asOlderClient : (output: string) => output
+  const adapt = minor < simulatedMinor ? asOlderClient : (output: string) => output
   for (const { name, text } of sessions) {
     const session = JSON.parse(text) as RecordedSession
     checkFileNames(name, session)

@@ -1,7 +1,5 @@
 // The Kubernetes releases that can be installed.
-
-/** The minor releases that a preset cluster can start at. */
-export const presetMinors = ['1.36', '1.35', '1.34', '1.33'] as const
+import { simulatedVersion } from '../../recording/kubernetes-version.ts'
 
 /** The newest patch of each minor release that can be installed. */
 const newestPatches: Readonly<Record<number, number>> = {
@@ -44,6 +42,6 @@ export function parseRelease(release: string): Version | undefined {
 
 /** Says that an older release still gets the newest API. */
 export function apiNotice(release: string): string | undefined {
-  if (release.startsWith(`v${presetMinors[0]}.`)) return undefined
-  return `Note: the components report ${release}, but this simulation always serves the API of Kubernetes ${presetMinors[0]}.`
+  if (release.startsWith(`v${simulatedVersion}.`)) return undefined
+  return `Note: the components report ${release}, but this simulation always serves the API of Kubernetes ${simulatedVersion}.`
 }

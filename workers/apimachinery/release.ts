@@ -1,12 +1,11 @@
 // Which release of Kubernetes a program is of. Its binary says so: what apt has installed on a machine, or what an image holds;
-// a machine as it was set up has the first.
-
-const firstRelease = 'v1.36.2'
+// a machine as it was set up has the simulated release.
+import { simulatedRelease } from '../../recording/kubernetes-version.ts'
 
 type Files = { readText(path: string): string | undefined }
 
 export function releaseOf(disk: Files, binary: string): string {
-  return /v\d+\.\d+\.\d+\S*/.exec(disk.readText(binaryPath(disk, binary)) ?? '')?.[0] ?? firstRelease
+  return /v\d+\.\d+\.\d+\S*/.exec(disk.readText(binaryPath(disk, binary)) ?? '')?.[0] ?? simulatedRelease
 }
 
 /** A downloaded binary comes before a package's, as in PATH. */

@@ -1,5 +1,7 @@
 // What a provider's cloud-controller-manager is installed with, as the guide to running one has it. It is on the machines'
 // own network, because without it no node takes the pods that make one for others.
+
+import { simulatedRelease } from '../../recording/kubernetes-version.ts'
 import type { KubeObject } from '../apimachinery/object.ts'
 import type { Resource } from '../apimachinery/resource.ts'
 import { clusterRoleBindings, configMaps, daemonSets, serviceAccounts } from '../apis/resources.ts'
@@ -49,7 +51,7 @@ const spec = {
       containers: [
         {
           name,
-          image: `registry.k8s.io/provider-harbour/${name}:v1.36.2`,
+          image: `registry.k8s.io/provider-harbour/${name}:${simulatedRelease}`,
           command: [
             `/${name}`,
             '--cloud-provider=harbour',

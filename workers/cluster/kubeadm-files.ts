@@ -1,7 +1,7 @@
 // The files that `kubeadm init` and `kubeadm join` leave on the disks of machines before anything runs.
 
+import { simulatedRelease, simulatedVersion } from '../../recording/kubernetes-version.ts'
 import { memoize } from '../apimachinery/memoize.ts'
-import { presetMinors } from '../apimachinery/release-history.ts'
 import { certificateSpecs, ensureCertificate } from '../clients/kubeadm/phases/certs.ts'
 import { defaultConfig, type KubeadmConfig, type PhaseContext } from '../clients/kubeadm/phases/context.ts'
 import { controlPlaneComponents, writeManifest } from '../clients/kubeadm/phases/control-plane.ts'
@@ -13,8 +13,8 @@ import { epochMs } from '../simulation/process-host.ts'
 import { presetPki } from './preset-pki.ts'
 
 /** The version of every Kubernetes component on machines that are not bare. */
-export function presetRelease({ kubernetesVersion = presetMinors[0] }: Topology): string {
-  return `v${kubernetesVersion}.2`
+export function presetRelease({ kubernetesVersion = simulatedVersion }: Topology): string {
+  return kubernetesVersion === simulatedVersion ? simulatedRelease : `v${kubernetesVersion}.2`
 }
 
 const apiServerPort = 6443

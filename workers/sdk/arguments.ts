@@ -1,9 +1,9 @@
 // Checks the SDK's arguments, which may come from untyped JavaScript or from command-line flags.
 
 import { NotARecording } from '../../recording/fields.ts'
+import { presetMinors } from '../../recording/kubernetes-version.ts'
 import { readRecording } from '../../recording/read-recording.ts'
 import type { KubeObject } from '../apimachinery/object.ts'
-import { presetMinors } from '../apimachinery/release-history.ts'
 import { topologyKind, topologyOf } from '../cluster/topology.ts'
 import type { TrafficFault } from '../contract/fault.ts'
 import type { Recording } from '../contract/recording.ts'

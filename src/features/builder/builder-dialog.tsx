@@ -1,5 +1,6 @@
 import { Play, Plus } from 'lucide-react'
 import { useEffect, useId, useRef, useState } from 'react'
+import { presetMinors, simulatedVersion } from '../../../recording/kubernetes-version.ts'
 import { applyChange, hasPresetControlPlane, nextWorker } from '../../../recording/machine-rules.ts'
 import { readMachine } from '../../../recording/read-machine.ts'
 import { type TopologyKind, topologyKind, topologyKinds, topologyOf } from '../../../recording/topologies.ts'
@@ -19,8 +20,6 @@ type Mode = 'current' | 'fresh'
 type Editing = { readonly action: 'add' | 'update'; readonly machine: TopologyMachine }
 type Draft = { readonly kind: TopologyKind; readonly machines: readonly TopologyMachine[] }
 
-const versions = ['1.36', '1.35', '1.34', '1.33'] as const
-
 const presetOf = (kind: TopologyKind): Draft => ({ kind, machines: topologyOf(3, kind, undefined, 'page').machines })
 
 /** Adds, changes and removes machines, of the running cluster or of one that is yet to start. */
@@ -31,7 +30,7 @@ export function BuilderDialog(props: { readonly onClose: () => void; readonly on
   const names = useCluster((cluster) => cluster.machineNames)
   const [mode, setMode] = useState<Mode>('current')
   const [draft, setDraft] = useState(() => presetOf('single'))
-  const [version, setVersion] = useState<string>(versions[0])
+  const [version, setVersion] = useState<string>(simulatedVersion)
   const [editing, setEditing] = useState<Editing>()
   const [status, setStatus] = useState({ message: '', isError: false })
   // The control that had the focus is gone after each change.
@@ -60,7 +59,7 @@ export function BuilderDialog(props: { readonly onClose: () => void; readonly on
     )
   }
   const start = (): void => {
-    const isOlder = version !== versions[0] && hasPresetControlPlane(machines)
+    const isOlder = version !== simulatedVersion && hasPresetControlPlane(machines)
     props.onStart({ machines, ...(isOlder && { kubernetesVersion: version }) })
     props.onClose()
   }
@@ -113,7 +112,7 @@ export function BuilderDialog(props: { readonly onClose: () => void; readonly on
                 <div className="builder-field">
                   <label htmlFor={`${id}-version`}>{text.version}</label>
                   <select id={`${id}-version`} value={version} onChange={(event) => setVersion(event.target.value)}>
-                    {versions.map((one) => (
+                    {presetMinors.map((one) => (
                       <option key={one}>{one}</option>
                     ))}
                   </select>

@@ -1,5 +1,6 @@
 import { Download, FilePlus2, FolderOpen, Pencil, Ship, Trash2 } from 'lucide-react'
 import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react'
+import { presetMinors } from '../../../recording/kubernetes-version.ts'
 import { topologyKinds } from '../../../recording/topologies.ts'
 import { recording } from '../../bridge/commands.ts'
 import { NotARecording } from '../../bridge/read-recording.ts'
@@ -65,7 +66,7 @@ export function SessionsDialog(props: { readonly onClose: () => void; readonly o
               name: topology,
               label: text.topologies[topology],
               onSelect: () => {
-                props.onFresh(topology === 'upgrade' ? '?kubernetes=1.35' : `?topology=${topology}`)
+                props.onFresh(topology === 'upgrade' ? `?kubernetes=${presetMinors[1]}` : `?topology=${topology}`)
                 onClose()
               },
             }))}

@@ -1,3 +1,5 @@
+import { simulatedVersion } from '../../../recording/kubernetes-version.ts'
+
 export const help = {
   title: 'Help',
   tabKeys: 'Shortcuts',
@@ -48,7 +50,7 @@ export const help = {
   messageRefused: 'Rejected or dropped',
   truthIntro:
     'Wheelhouse reimplements the Kubernetes components and runs them on simulated machines, with a simulated network and clock. Every moving shape is a message that one of them sent. The same seed and actions always give the same run.',
-  truthYes: 'Behaves like Kubernetes 1.36',
+  truthYes: `Behaves like Kubernetes ${simulatedVersion}`,
   truthNo: 'Not simulated',
   truthDifferent: 'Simplified',
   yes: [

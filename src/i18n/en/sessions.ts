@@ -1,3 +1,5 @@
+import { presetMinors, simulatedVersion } from '../../../recording/kubernetes-version.ts'
+
 export const sessions = {
   title: 'Sessions',
   close: 'Close',
@@ -19,7 +21,7 @@ export const sessions = {
     external: 'High availability: 2 control plane nodes, external etcd',
     cloud: 'Cloud provider with load balancers',
     bare: 'Bare machines: install Kubernetes with kubeadm',
-    upgrade: 'Kubernetes 1.35 for upgrade practice (the API stays 1.36)',
+    upgrade: `Kubernetes ${presetMinors[1]} for upgrade practice (the API stays ${simulatedVersion})`,
     vagrant: 'Vagrant: CentOS 7 machines for Kubernetes 1.18',
   },
   list: 'Saved runs',

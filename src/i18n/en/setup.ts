@@ -1,3 +1,5 @@
+import { simulatedVersion } from '../../../recording/kubernetes-version.ts'
+
 export const setup = {
   title: 'Install Kubernetes on this machine',
   next: (machine: string, step: string) => `Next on ${machine}: ${step}`,
@@ -7,7 +9,7 @@ export const setup = {
   run: 'Run',
   done: 'Done',
   lesson: 'Open the kubeadm lesson',
-  versions: 'You can install any release from 1.18 to 1.36. The simulated API is always that of 1.36.',
+  versions: `You can install any release from 1.18 to ${simulatedVersion}. The simulated API is always that of ${simulatedVersion}.`,
   steps: {
     kernel: {
       title: 'Turn off swap and enable forwarding',

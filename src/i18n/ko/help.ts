@@ -1,3 +1,4 @@
+import { simulatedVersion } from '../../../recording/kubernetes-version.ts'
 import type { help as en } from '../en/help.ts'
 import type { Translated } from '../messages.ts'
 
@@ -51,7 +52,7 @@ export const help: Translated<typeof en> = {
   messageRefused: '거부 또는 유실',
   truthIntro:
     'Wheelhouse는 쿠버네티스 컴포넌트를 다시 구현해 가상의 머신, 네트워크, 시계 위에서 실행합니다. 움직이는 도형은 모두 컴포넌트가 보낸 메시지입니다. 시드와 작업이 같으면 결과도 항상 같습니다.',
-  truthYes: '쿠버네티스 1.36과 같게 동작하는 기능',
+  truthYes: `쿠버네티스 ${simulatedVersion} 버전과 같게 동작하는 기능`,
   truthNo: '시뮬레이션하지 않는 기능',
   truthDifferent: '단순화한 기능',
   yes: [

@@ -1,3 +1,4 @@
+import { presetMinors, simulatedVersion } from '../../../recording/kubernetes-version.ts'
 import type { sessions as english } from '../en/sessions.ts'
 import type { Translated } from '../messages.ts'
 import { josa } from './josa.ts'
@@ -23,7 +24,7 @@ export const sessions: Translated<typeof english> = {
     external: '고가용성: 컨트롤 플레인 노드 2대, 외부 etcd',
     cloud: '로드 밸런서가 있는 클라우드 환경',
     bare: '빈 머신: kubeadm으로 쿠버네티스 직접 설치',
-    upgrade: '업그레이드 연습용 쿠버네티스 1.35 (API는 1.36)',
+    upgrade: `업그레이드 연습용 쿠버네티스 ${presetMinors[1]} (API는 ${simulatedVersion})`,
     vagrant: '베이그런트: 쿠버네티스 1.18용 CentOS 7 머신',
   },
   list: '저장된 실행 기록',

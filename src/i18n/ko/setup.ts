@@ -1,3 +1,4 @@
+import { simulatedVersion } from '../../../recording/kubernetes-version.ts'
 import type { setup as english } from '../en/setup.ts'
 import type { Translated } from '../messages.ts'
 
@@ -10,7 +11,7 @@ export const setup: Translated<typeof english> = {
   run: '실행',
   done: '완료',
   lesson: 'kubeadm 레슨 열기',
-  versions: '1.18부터 1.36까지 어느 릴리스든 설치할 수 있습니다. 시뮬레이션의 API는 항상 1.36입니다.',
+  versions: `1.18부터 ${simulatedVersion}까지 어느 릴리스든 설치할 수 있습니다. 시뮬레이션의 API는 항상 ${simulatedVersion}입니다.`,
   steps: {
     kernel: {
       title: '스왑 끄고 패킷 포워딩 켜기',

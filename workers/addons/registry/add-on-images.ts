@@ -1,4 +1,6 @@
 // The images of add-ons that a booting cluster does not pull. Their programs are in the program catalog.
+
+import { simulatedVersion } from '../../../recording/kubernetes-version.ts'
 import type { KnownImage } from '../../images/known-image.ts'
 
 export const addOnImages: readonly KnownImage[] = [
@@ -7,7 +9,7 @@ export const addOnImages: readonly KnownImage[] = [
     megabytes: 19.8,
     layers: 4,
     entrypoint: ['/cloud-controller-manager'],
-    versions: ['1.36', '1.36'],
+    versions: ['1.36', simulatedVersion],
   },
   {
     // Unlike the original: no dumb-init stands before the controller.

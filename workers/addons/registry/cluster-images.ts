@@ -1,8 +1,10 @@
 // The images that the cluster itself is made of.
+
+import { simulatedVersion } from '../../../recording/kubernetes-version.ts'
 import type { KnownImage } from '../../images/known-image.ts'
 
 /** Every release runs the same programs, which report the version of their image. */
-const simulated: KnownImage['versions'] = ['1.16', '1.36']
+const simulated: KnownImage['versions'] = ['1.16', simulatedVersion]
 
 export const clusterImages: readonly KnownImage[] = [
   {

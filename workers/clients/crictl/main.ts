@@ -1,5 +1,6 @@
 // crictl: a client of a machine's container runtime. It works without the API server. Like kubernetes-sigs/cri-tools.
 
+import { simulatedVersion } from '../../../recording/kubernetes-version.ts'
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { printYaml } from '../../apimachinery/yaml-printer.ts'
 import { mistypedCommand } from '../../lib/cobra/find-command.ts'
@@ -111,7 +112,8 @@ async function run(host: Host): Promise<number> {
     args: [name, ...words],
   } = parseArguments(host.args, globalFlags, { interspersed: false, singleDash: true })
   const names = Object.keys(commands).join(', ')
-  if (flags.bool('version')) return print(host, `crictl version v${binaryVersion(host, 'crictl') ?? '1.36.0'}\n`)
+  if (flags.bool('version'))
+    return print(host, `crictl version v${binaryVersion(host, 'crictl') ?? `${simulatedVersion}.0`}\n`)
   if (name === undefined || name === 'help' || flags.bool('help'))
     return print(
       host,

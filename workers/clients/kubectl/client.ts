@@ -1,5 +1,7 @@
 // How kubectl's commands reach the API server: REST calls with kubectl's headers, warnings on standard error, and the
 // failures of the network in client-go's words.
+
+import { simulatedRelease } from '../../../recording/kubernetes-version.ts'
 import type { Status } from '../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Resource } from '../../apimachinery/resource.ts'
@@ -32,7 +34,7 @@ export const patchTypes = {
 export const tableAccept =
   'application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json'
 
-const userAgent = 'kubectl/v1.36.2 (linux/amd64) kubernetes/0123456'
+const userAgent = `kubectl/${simulatedRelease} (linux/amd64) kubernetes/0123456`
 
 export class Client {
   readonly config: ClientConfig

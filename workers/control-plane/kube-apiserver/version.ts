@@ -1,13 +1,14 @@
 // The response of /version.
+import { simulatedMinor } from '../../../recording/kubernetes-version.ts'
 
 /** The body of `/version` for a server of the given release. */
 export const versionOf = (gitVersion: string) => ({
   major: '1',
-  minor: '36',
+  minor: String(simulatedMinor),
   emulationMajor: '1',
-  emulationMinor: '36',
+  emulationMinor: String(simulatedMinor),
   minCompatibilityMajor: '1',
-  minCompatibilityMinor: '35',
+  minCompatibilityMinor: String(simulatedMinor - 1),
   gitVersion,
   gitCommit: '0123456789abcdef0123456789abcdef01234567',
   gitTreeState: 'clean',

@@ -1,4 +1,6 @@
 // The release files of containerd, nerdctl, crictl and cri-dockerd.
+
+import { simulatedVersion } from '../../../../recording/kubernetes-version.ts'
 import { binary } from '../../../os/fs/executable.ts'
 import { containerdPackage } from '../../../os/packages/distribution-packages.ts'
 import { criDockerdPackage } from '../../../os/packages/runtime-packages.ts'
@@ -46,7 +48,7 @@ export const runtimeSites: readonly Download[] = [
   },
   {
     url: 'github.com/kubernetes-sigs/cri-tools/releases/download/v{version}/crictl-v{version}-linux-amd64.tar.gz',
-    latest: '1.36.0',
+    latest: `${simulatedVersion}.0`,
     body: ({ version }) => tarball({ crictl: binary('crictl', version) }),
   },
 ]

@@ -29,7 +29,6 @@ export const autoscalingHorizontalPodAutoscalerTypes: TypeTable = {
   'autoscaling.v2.HPAScalingRules': {
     stabilizationWindowSeconds: 'i|p',
     selectPolicy: 's|p|g=v2.ScalingPolicySelect',
-    // An empty list differs from an absent one, which gets defaults.
     policies: '[autoscaling.v2.HPAScalingPolicy|p',
     tolerance: 'q|p',
   },

@@ -1,4 +1,6 @@
 // helm version and env.
+
+import { simulatedVersion } from '../../../../recording/kubernetes-version.ts'
 import { flagTable } from '../../../lib/flags/flag-table.ts'
 import type { Command } from '../command.ts'
 import { unsupported } from '../flags.ts'
@@ -10,7 +12,7 @@ export const versionCommand: Command = {
   short: 'Print the version of Helm that is simulated',
   flags: { ...flagTable('short:bool'), ...unsupported('template') },
   run({ flags, out }) {
-    const fields = Object.entries({ ...helmVersion, KubeClientVersion: 'v1.36' }).map(
+    const fields = Object.entries({ ...helmVersion, KubeClientVersion: `v${simulatedVersion}` }).map(
       ([key, value]) => `${key}:"${value}"`,
     )
     out(flags.bool('short') ? `${helmVersion.Version}\n` : `version.BuildInfo{${fields.join(', ')}}\n`)

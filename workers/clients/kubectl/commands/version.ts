@@ -1,5 +1,6 @@
 // kubectl version: of the client and of the server.
 
+import { simulatedMinor, simulatedRelease } from '../../../../recording/kubernetes-version.ts'
 import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
 import { releaseOf } from '../../../apimachinery/release.ts'
 import { apiNotice } from '../../../apimachinery/release-history.ts'
@@ -10,8 +11,8 @@ import { printJson } from '../printers/json-printer.ts'
 
 const build = {
   major: '1',
-  minor: '36',
-  gitVersion: 'v1.36.2',
+  minor: String(simulatedMinor),
+  gitVersion: simulatedRelease,
   gitCommit: '0123456789abcdef0123456789abcdef01234567',
   gitTreeState: 'clean',
   buildDate: '2026-08-20T00:00:00Z',

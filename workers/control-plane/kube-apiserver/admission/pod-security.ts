@@ -1,5 +1,7 @@
 // Pod Security admission: enforces a namespace's level for pods, and warns about workloads that would violate it. Like
 // pod-security-admission/admission. Unlike Kubernetes: violations are not written to the audit log.
+
+import { simulatedMinor } from '../../../../recording/kubernetes-version.ts'
 import { sameJson } from '../../../apimachinery/deep-equal.ts'
 import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
 import { controllerOf, type KubeObject } from '../../../apimachinery/object.ts'
@@ -16,8 +18,6 @@ type Rule = { readonly level: Level; readonly version: string }
 type Policy = { readonly enforce: Rule; readonly warn: Rule; readonly errors: readonly FieldError[] }
 
 const levels: readonly Level[] = ['privileged', 'baseline', 'restricted']
-/** The simulated Kubernetes minor version. Later policy versions are treated as this one. */
-const latestMinor = 36
 const mostPodsToCheck = 3000
 
 export const plugin: Omit<AdmissionPlugin, 'name'> = {
@@ -143,8 +143,9 @@ function policyOf(labels: Labels, defaults: Labels): Policy {
   return { enforce, warn: { level: enforce.level, version }, errors }
 }
 
+/** Later policy versions are treated as the simulated one. */
 function minorOf({ version }: Rule): number {
-  return version === 'latest' ? latestMinor : Math.min(Number(version.slice('v1.'.length)), latestMinor)
+  return version === 'latest' ? simulatedMinor : Math.min(Number(version.slice('v1.'.length)), simulatedMinor)
 }
 
 /** `restricted:latest`. */

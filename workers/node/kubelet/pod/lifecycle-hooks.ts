@@ -1,4 +1,6 @@
 // Runs postStart and preStop hooks: exec, httpGet or sleep. Like pkg/kubelet/lifecycle/handlers.go.
+
+import { simulatedVersion } from '../../../../recording/kubernetes-version.ts'
 import type { Container, HTTPGetAction, LifecycleHandler, Pod } from '../../../apis/core/types.ts'
 import type { Container as RuntimeContainer } from '../../../protocols/cri.ts'
 import type { Host } from '../../../simulation/host.ts'
@@ -44,7 +46,7 @@ async function request(
 ): Promise<string | undefined> {
   const target = targetOf(container, action, podIp)
   if (typeof target === 'string') return target
-  const { protocol, request } = getRequest(target, action.httpHeaders ?? [], 'kube-lifecycle/1.36')
+  const { protocol, request } = getRequest(target, action.httpHeaders ?? [], `kube-lifecycle/${simulatedVersion}`)
   try {
     await host.network.call<Get>(protocol, target.address, request, { timeoutMs: 30_000 })
     return undefined

@@ -1,4 +1,6 @@
 // A probe by the health service that gRPC servers have, grpc.health.v1.Health. Like pkg/probe/grpc.
+
+import { simulatedVersion } from '../../../../recording/kubernetes-version.ts'
 import type { Probe } from '../../../apis/core/types.ts'
 import type { Http } from '../../../protocols/http.ts'
 import type { Host } from '../../../simulation/host.ts'
@@ -12,7 +14,7 @@ export async function checkHealth(
   timeoutMs: number,
 ): Promise<string | undefined> {
   const address = `${podIp}:${port}`
-  const headers = { 'content-type': 'application/grpc', 'user-agent': 'kube-probe/1.36' }
+  const headers = { 'content-type': 'application/grpc', 'user-agent': `kube-probe/${simulatedVersion}` }
   const request = { method: 'POST', path: '/grpc.health.v1.Health/Check', headers, body: service ?? '' }
   // Whoever does not speak gRPC is tried again until the time is up.
   const unreached = `timeout: failed to connect service "${address}" within ${timeoutMs / 1000}s: context deadline exceeded`

@@ -1,4 +1,6 @@
 // One probe of one container: a request, a connection or a command. Like pkg/probe.
+
+import { simulatedVersion } from '../../../../recording/kubernetes-version.ts'
 import type { Probe } from '../../../apis/core/types.ts'
 import type { Host } from '../../../simulation/host.ts'
 import type { NetworkError } from '../../../simulation/network-error.ts'
@@ -27,7 +29,7 @@ function httpProbe(
 ): () => void {
   const target = targetOf(container, action, podIp)
   if (typeof target === 'string') return () => done(unknown(target))
-  const { protocol, request } = getRequest(target, action.httpHeaders ?? [], 'kube-probe/1.36')
+  const { protocol, request } = getRequest(target, action.httpHeaders ?? [], `kube-probe/${simulatedVersion}`)
   const onResponse = ({ status, body }: Get['response']) => {
     if (status >= 200 && status < 400) return done(success)
     // Status 0 stands for a failed handshake.
@@ -42,7 +44,7 @@ function httpProbe(
   // The protocol is a guess from the port, but webhooks and adapters serve plain HTTPS there too.
   const retryAsHttp = (error: NetworkError) => {
     if (error.code !== 'reset' || protocol === 'http' || container.name === 'kube-apiserver') return failed(error)
-    const plain = getRequest(target, action.httpHeaders ?? [], 'kube-probe/1.36', false)
+    const plain = getRequest(target, action.httpHeaders ?? [], `kube-probe/${simulatedVersion}`, false)
     host.network.ask<Get>(plain.protocol, target.address, plain.request, onResponse, failed, { timeoutMs })
   }
   return () => host.network.ask<Get>(protocol, target.address, request, onResponse, retryAsHttp, { timeoutMs })

@@ -1,0 +1,8 @@
+// The simulated release of Kubernetes. Every layer may import it. CONTRIBUTING.md has the checklist for changing it.
+
+export const simulatedMinor = 36
+export const simulatedVersion = `1.${simulatedMinor}` as const
+export const simulatedRelease = `v${simulatedVersion}.2` as const
+
+/** The minor releases that a preset cluster can start at. */
+export const presetMinors = [simulatedVersion, '1.35', '1.34', '1.33'] as const
