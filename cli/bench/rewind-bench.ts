@@ -4,9 +4,8 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { strToU8, zipSync } from 'fflate'
 import { type Browser, chromium, type Page } from 'playwright'
-import { percentile } from './frame-gaps.ts'
 import { launchOptions, serveBuild, viewport } from './in-browser.ts'
-import type { Measure } from './measure.ts'
+import { type Measure, median } from './measure.ts'
 import { proportionalBytes } from './process-memory.ts'
 
 const firstPort = 4191
@@ -206,11 +205,4 @@ async function usage(browser: Browser): Promise<{ cpuSeconds: number; bytes: num
     bytes: processInfo.reduce((sum, { id }) => sum + proportionalBytes(id), 0),
     atMs: performance.now(),
   }
-}
-
-function median(values: number[]): number {
-  return percentile(
-    values.sort((a, b) => a - b),
-    0.5,
-  )
 }

@@ -4,7 +4,7 @@ import { topologyOf } from '../../workers/cluster/topology.ts'
 import { Playground } from '../../workers/playground/playground.ts'
 import { settle } from '../settle.ts'
 import { address, inBrowser, viewport } from './in-browser.ts'
-import { cpuMsOf, type Measure } from './measure.ts'
+import { cpuMsOf, type Measure, median } from './measure.ts'
 
 const rounds = 9
 
@@ -52,7 +52,6 @@ async function* answerTime(browser: Browser): AsyncGenerator<Measure> {
       }
       times[speed].push(await page.evaluate(run, `pod-${speed}-${round}`))
     }
-  const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[rounds >> 1] ?? 0
   yield { name: 'stories: kubectl run at Auto speed', value: median(times.story), unit: 'ms', goal: null }
   yield { name: 'stories: kubectl run, Auto / 1×', value: median(times.story) / median(times[1]), unit: '×', goal: 2 }
 }

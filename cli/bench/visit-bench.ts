@@ -4,9 +4,8 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type BrowserContext, chromium, type Page } from 'playwright'
-import { percentile } from './frame-gaps.ts'
 import { launchOptions, serveBuild, viewport } from './in-browser.ts'
-import type { Measure } from './measure.ts'
+import { type Measure, median } from './measure.ts'
 
 const firstPort = 4195
 const visitCount = 5
@@ -109,11 +108,4 @@ async function cpuSeconds(context: BrowserContext): Promise<number> {
   const { processInfo } = await session.send('SystemInfo.getProcessInfo')
   await session.detach()
   return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0)
-}
-
-function median(values: number[]): number {
-  return percentile(
-    values.sort((a, b) => a - b),
-    0.5,
-  )
 }

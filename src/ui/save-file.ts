@@ -6,3 +6,7 @@ export function saveFile(content: Blob, name: string): void {
   link.click()
   setTimeout(() => URL.revokeObjectURL(link.href), 10_000)
 }
+
+export function saveText(name: string, text: string, type: string): void {
+  saveFile(new Blob([text], { type }), name)
+}

@@ -1,7 +1,7 @@
 import { recording } from '../../bridge/commands.ts'
 import { currentPageView } from '../../state/storage/page-view.ts'
 import { useSession } from '../../state/storage/session.ts'
-import { downloadFile } from '../../ui/download-file.ts'
+import { saveText } from '../../ui/save-file.ts'
 import { type SessionFile, writeSessionFile } from './session-file.ts'
 
 /** Saves the run in hand as a file. */
@@ -11,5 +11,5 @@ export async function saveRun(name: string = useSession.getState().name): Promis
 
 export function saveSessionFile(session: SessionFile): void {
   const name = session.name.replace(/[^\p{L}\p{N}._-]+/gu, '-').slice(0, 60) || 'run'
-  downloadFile(`${name}.wheelhouse.json`, writeSessionFile(session), 'application/json')
+  saveText(`${name}.wheelhouse.json`, writeSessionFile(session), 'application/json')
 }

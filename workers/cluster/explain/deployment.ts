@@ -1,5 +1,7 @@
 // The arithmetic of a Deployment's rollout: how many pods there may be, how many have to be available, and what the
 // controller does next, or waits for.
+
+import { findCondition } from '../../apimachinery/find-condition.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Deployment, ReplicaSet } from '../../apis/apps/types.ts'
 import type { Pod } from '../../apis/core/types.ts'
@@ -13,7 +15,6 @@ import {
   replicasOf,
 } from '../../control-plane/kube-controller-manager/controllers/deployment/rollout-plan.ts'
 import {
-  conditionOf,
   hasProgressDeadline,
   isComplete,
 } from '../../control-plane/kube-controller-manager/controllers/deployment/status.ts'
@@ -85,7 +86,7 @@ function changeOf({ replicaSet, from, to }: Scaling) {
 /** None when nothing is to progress, or when nobody set one. */
 function deadlineOf(deployment: Deployment): Deadline | undefined {
   const seconds = deployment.spec.progressDeadlineSeconds ?? 0
-  const condition = conditionOf(deployment.status, 'Progressing')
+  const condition = findCondition(deployment.status, 'Progressing')
   if (!condition || !hasProgressDeadline(deployment) || deployment.spec.paused) return undefined
   if (condition.reason === 'NewReplicaSetAvailable') return undefined
   const atMs = parseTime(condition.lastUpdateTime) + seconds * 1000 - epochMs

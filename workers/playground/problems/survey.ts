@@ -1,4 +1,6 @@
 // The indexes of one moment that detectors share, and which pods a finding has explained so far.
+
+import { findCondition } from '../../apimachinery/find-condition.ts'
 import { type KubeObject, keyOf } from '../../apimachinery/object.ts'
 import type { CustomResourceDefinition } from '../../apis/apiextensions/types.ts'
 import type { Container, Pod, Service } from '../../apis/core/types.ts'
@@ -217,7 +219,7 @@ export function selects({ spec }: Service, labels: Readonly<Record<string, strin
 
 export function conditionOf(object: KubeObject, type: string): Condition | undefined {
   const { status } = object as { readonly status?: { readonly conditions?: readonly Condition[] } }
-  return status?.conditions?.find((condition) => condition.type === type)
+  return findCondition(status, type)
 }
 
 export function mayRunPods({ kind = '' }: KubeObject): boolean {

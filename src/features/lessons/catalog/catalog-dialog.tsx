@@ -5,8 +5,8 @@ import { useText } from '../../../i18n/text.ts'
 import { openOverlay } from '../../../state/workspace.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'
-import { downloadFile } from '../../../ui/download-file.ts'
 import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
+import { saveText } from '../../../ui/save-file.ts'
 import { SearchField } from '../../../ui/search-field.tsx'
 import { Tabs } from '../../../ui/tabs.tsx'
 import { ExamTab } from '../exam/exam-tab.tsx'
@@ -107,7 +107,7 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
           <Button
             variant="quiet"
             icon={<Download />}
-            onClick={() => downloadFile('wheelhouse-progress.json', progressFile(), 'application/json')}
+            onClick={() => saveText('wheelhouse-progress.json', progressFile(), 'application/json')}
           >
             {text.catalog.exportProgress}
           </Button>

@@ -22,7 +22,7 @@ import { isEmbedded } from '../../../state/lessons/lesson.ts'
 import { readLocal, writeLocal } from '../../../state/storage/local-json.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Dialog } from '../../../ui/dialog.tsx'
-import { downloadFile } from '../../../ui/download-file.ts'
+import { saveText } from '../../../ui/save-file.ts'
 import { useLocalize } from '../text/localize.ts'
 import { type CollectedWork, collectWork } from './student-work.ts'
 import './homework.css'
@@ -72,7 +72,7 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
     writeLocal(idKey, studentId)
     // Any site may embed a lesson, and a sandboxed frame cannot tell which one does.
     if (isToHost) window.parent.postMessage({ type: handInFormat, fileName, handIn: JSON.parse(content) }, '*')
-    else downloadFile(fileName, content, 'application/json')
+    else saveText(fileName, content, 'application/json')
     setError(undefined)
     setStatus(isToHost ? text.sent : text.saved(fileName))
   }

@@ -7,7 +7,7 @@ import { fileStem } from '../../../../lesson/homework/hand-in.ts'
 import { homeworkText } from '../../../i18n/bundled/homework.ts'
 import { textOf, useText } from '../../../i18n/text.ts'
 import { Button } from '../../../ui/button.tsx'
-import { downloadFile } from '../../../ui/download-file.ts'
+import { saveText } from '../../../ui/save-file.ts'
 import { FileButton } from '../catalog/file-button.tsx'
 import { localize } from '../text/localize.ts'
 import { ClassStatistics } from './class-statistics.tsx'
@@ -100,7 +100,7 @@ function GradeBook({ table }: { readonly table: ClassTable }): ReactNode {
   const [separator, setSeparator] = useState(() => separatorOf(undefined))
   const save = (): void => {
     const csv = gradeBookCsv(table, useResults.getState().verifications, separator)
-    downloadFile(`${fileStem(titleOf(table), 'grades')}.csv`, csv, 'text/csv;charset=utf-8')
+    saveText(`${fileStem(titleOf(table), 'grades')}.csv`, csv, 'text/csv;charset=utf-8')
   }
   return (
     <div className="lesson-row homework-grade-book">
@@ -156,5 +156,5 @@ function titleOf({ assignment, sections: [first] }: ClassTable): string {
 
 function saveCsv(table: ClassTable): void {
   const csv = classCsv(table, useResults.getState().verifications, columnName)
-  downloadFile(`${fileStem(titleOf(table), 'results')}.csv`, csv, 'text/csv;charset=utf-8')
+  saveText(`${fileStem(titleOf(table), 'results')}.csv`, csv, 'text/csv;charset=utf-8')
 }

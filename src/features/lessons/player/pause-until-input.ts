@@ -1,3 +1,4 @@
+import { sleep } from '../../../../download/sleep.ts'
 import { isTeaching } from '../../../../lesson/lesson-kind.ts'
 import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import { keepRun, onInput, pause, play } from '../../../bridge/commands.ts'
@@ -35,6 +36,6 @@ export async function holdPicture(lesson: Lesson, page: number): Promise<void> {
     const player = usePlayer.getState()
     if (player.sessionId !== sessionId || player.attempt?.page !== page || !player.attempt.passed.includes(page)) return
     if (!command || command.result !== undefined || /^ssh \S+$/.test(command.line)) return pauseUntilInput()
-    await new Promise((resolve) => setTimeout(resolve, commandPollMs))
+    await sleep(commandPollMs)
   }
 }

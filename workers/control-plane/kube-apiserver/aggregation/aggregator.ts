@@ -1,8 +1,9 @@
 // The parts of the API that other servers have: requests are passed on to the Services that APIServices name, as long as
 // those are available. Like kube-aggregator/pkg/apiserver.
 
+import { findCondition } from '../../../apimachinery/find-condition.ts'
 import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { APIService, APIServiceCondition } from '../../../apis/apiregistration/types.ts'
+import type { APIService } from '../../../apis/apiregistration/types.ts'
 import { klog } from '../../../component-base/klog.ts'
 import type { KubeApi } from '../../../protocols/kube-api.ts'
 import { ownWrite } from '../bootstrap/own-write.ts'
@@ -63,7 +64,7 @@ export class Aggregator implements AggregatedApis {
       else
         this.#entries.set(name, {
           service,
-          isAvailable: conditionOf(service)?.status === 'True',
+          isAvailable: findCondition(service.status, 'Available')?.status === 'True',
           resources: [],
           checking: false,
           dueMs: 0,
@@ -96,7 +97,7 @@ export class Aggregator implements AggregatedApis {
 
   /** Writes the condition if it says something new. */
   #report({ service }: Entry, { condition }: Checked): void {
-    const old = conditionOf(service)
+    const old = findCondition(service.status, 'Available')
     if (old?.status === condition.status && old.reason === condition.reason && old.message === condition.message) return
     const now = this.#server.host.clock.timestamp()
     const lastTransitionTime = old?.status === condition.status ? old.lastTransitionTime : now
@@ -206,8 +207,4 @@ function unavailable(context: RequestContext, message: string): void {
 
 function versionOf({ service }: Entry): string {
   return service.spec.version ?? ''
-}
-
-function conditionOf({ status }: APIService): APIServiceCondition | undefined {
-  return status?.conditions?.find(({ type }) => type === 'Available')
 }

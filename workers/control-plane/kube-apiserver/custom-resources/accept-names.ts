@@ -1,8 +1,9 @@
 // Whether a definition may have the names that it wants, and what its status says of it.
 // Like apiextensions-apiserver/pkg/controller/status/naming_controller.go.
 import { deepEqual } from '../../../apimachinery/deep-equal.ts'
+import { findCondition } from '../../../apimachinery/find-condition.ts'
 import type { CustomResourceDefinition, CustomResourceDefinitionNames } from '../../../apis/apiextensions/types.ts'
-import { conditionOf, isTrue, withCondition } from './conditions.ts'
+import { isTrue, withCondition } from './conditions.ts'
 
 /** The definition with its names decided; undefined when there is nothing to decide. */
 export function acceptNames(
@@ -18,7 +19,7 @@ export function acceptNames(
     conflict === undefined
       ? { type: 'NamesAccepted', status: 'True', reason: 'NoConflicts', message: 'no conflicts found' }
       : { type: 'NamesAccepted', status: 'False', ...conflict }
-  const old = conditionOf(definition, 'NamesAccepted')
+  const old = findCondition(definition.status, 'NamesAccepted')
   const isSame =
     old?.status === condition.status && old.reason === condition.reason && old.message === condition.message
   if (isSame && deepEqual(names, accepted)) return undefined
@@ -34,7 +35,7 @@ function withEstablished(definition: CustomResourceDefinition, now: string): Cus
     const installing = { reason: 'Installing', message: 'the initial names have been accepted' }
     return withCondition(definition, { ...type, ...installing }, now)
   }
-  if (conditionOf(definition, 'Established') !== undefined) return definition
+  if (findCondition(definition.status, 'Established') !== undefined) return definition
   return withCondition(definition, { ...type, reason: 'NotAccepted', message: 'not all names are accepted' }, now)
 }
 

@@ -11,7 +11,7 @@ import type { Host } from '../../../../simulation/host.ts'
 import { traceRef } from '../../controller-context.ts'
 import { controllerReference, isNamespaceTerminating } from '../../pod-control.ts'
 import { parseTime } from '../../pod-state.ts'
-import { conditionOf, isFinished } from '../job/job-plan.ts'
+import { isFinished, trueCondition } from '../job/job-plan.ts'
 import { dueTime, msToNext, type Timing } from './missed-times.ts'
 import { formatRfc1123, formatRfc3339 } from './time-texts.ts'
 
@@ -34,7 +34,7 @@ export class CronJobSync {
   async removeOldJobs(): Promise<void> {
     const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = this.#cronJob.spec
     const ended = (type: 'Complete' | 'Failed') =>
-      this.#jobs.filter((job) => conditionOf(job, type)?.status === 'True').sort(byStart)
+      this.#jobs.filter((job) => trueCondition(job, type)?.status === 'True').sort(byStart)
     for (const [type, limit] of [
       ['Complete', successfulJobsHistoryLimit],
       ['Failed', failedJobsHistoryLimit],
@@ -92,13 +92,13 @@ export class CronJobSync {
         const text = `Saw a job that the controller did not create or forgot: ${job.metadata.name}`
         this.#warn('UnexpectedJob', text)
       } else if (isActive && isFinished(job)) {
-        const type = conditionOf(job, 'Complete')?.status === 'True' ? 'Complete' : 'Failed'
+        const type = trueCondition(job, 'Complete')?.status === 'True' ? 'Complete' : 'Failed'
         this.#forget(job.metadata.uid)
         this.#recordEvent('SawCompletedJob', `Saw completed job: ${job.metadata.name}, condition: ${type}`)
       }
       const { completionTime } = job.status ?? {}
       const isNewer = parseTime(completionTime) > parseTime(this.status.lastSuccessfulTime)
-      if (completionTime && conditionOf(job, 'Complete')?.status === 'True' && isNewer)
+      if (completionTime && trueCondition(job, 'Complete')?.status === 'True' && isNewer)
         this.status = { ...this.status, lastSuccessfulTime: completionTime }
     }
     return true

@@ -4,6 +4,7 @@
 // A sync takes one step, derived from the observed ReplicaSets alone. Their changes trigger the next sync.
 
 import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
+import { findCondition } from '../../../../apimachinery/find-condition.ts'
 import type { Deployment, DeploymentStatus, ReplicaSet } from '../../../../apis/apps/types.ts'
 import { isPodTerminal } from '../../../../apis/core/pod/conditions.ts'
 import type { Pod } from '../../../../apis/core/types.ts'
@@ -35,7 +36,6 @@ import {
   sumReplicas,
 } from './rollout-plan.ts'
 import {
-  conditionOf,
   countedStatus,
   hasProgressDeadline,
   isComplete,
@@ -148,7 +148,7 @@ export class DeploymentSync {
    */
   async #notePause(): Promise<void> {
     if (!hasProgressDeadline(this.#deployment)) return
-    const current = conditionOf(this.#deployment.status, 'Progressing')
+    const current = findCondition(this.#deployment.status, 'Progressing')
     if (current?.reason === 'ProgressDeadlineExceeded') return
     const wasPaused = current?.reason === 'DeploymentPaused'
     const type = 'Progressing'
@@ -181,7 +181,7 @@ export class DeploymentSync {
       this.#replicaSets = this.#replicaSets.map((each) => (each === newest ? updated : each))
     }
     const found: NewCondition | undefined =
-      hasProgressDeadline(this.#deployment) && !conditionOf(this.#deployment.status, 'Progressing')
+      hasProgressDeadline(this.#deployment) && !findCondition(this.#deployment.status, 'Progressing')
         ? {
             type: 'Progressing',
             status: 'True',

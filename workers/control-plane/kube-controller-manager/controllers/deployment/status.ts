@@ -1,14 +1,9 @@
 // The status and conditions of a Deployment. Like pkg/controller/deployment/progress.go and sync.go calculateStatus.
+
+import { findCondition } from '../../../../apimachinery/find-condition.ts'
 import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet } from '../../../../apis/apps/types.ts'
 import { parseTime } from '../../pod-state.ts'
 import { fenceposts, replicasOf, sumReplicas } from './rollout-plan.ts'
-
-export function conditionOf(
-  status: DeploymentStatus | undefined,
-  type: DeploymentCondition['type'],
-): DeploymentCondition | undefined {
-  return status?.conditions?.find((condition) => condition.type === type)
-}
 
 export type NewCondition = Pick<DeploymentCondition, 'type' | 'status'> & {
   readonly reason: string
@@ -118,7 +113,7 @@ function hasProgressed(before: DeploymentStatus | undefined, after: DeploymentSt
 }
 
 function hasTimedOut(deployment: Deployment, status: DeploymentStatus, nowMs: number): boolean {
-  const condition = conditionOf(status, 'Progressing')
+  const condition = findCondition(status, 'Progressing')
   if (!condition || condition.reason === 'NewReplicaSetAvailable') return false
   if (condition.reason === 'ProgressDeadlineExceeded') return true
   return parseTime(condition.lastUpdateTime) + (deployment.spec.progressDeadlineSeconds ?? 0) * 1000 < nowMs
@@ -134,7 +129,7 @@ export function rolloutStatus(
   const counted = countedStatus(deployment, newest, all, now.timestamp)
   let conditions = counted.conditions ?? []
   if (!hasProgressDeadline(deployment)) conditions = withoutCondition(conditions, 'Progressing')
-  const current = conditionOf(deployment.status, 'Progressing')
+  const current = findCondition(deployment.status, 'Progressing')
   const wasComplete =
     (counted.replicas ?? 0) === (counted.updatedReplicas ?? 0) && current?.reason === 'NewReplicaSetAvailable'
   if (hasProgressDeadline(deployment) && !wasComplete) {
@@ -181,7 +176,7 @@ function withFailure(
 
 /** The delay in ms until the progress deadline should be checked. Undefined if no deadline is pending. */
 export function recheckAfterMs(deployment: Deployment, status: DeploymentStatus, nowMs: number): number | undefined {
-  const current = conditionOf(deployment.status, 'Progressing')
+  const current = findCondition(deployment.status, 'Progressing')
   if (!hasProgressDeadline(deployment) || !current) return undefined
   if (isComplete(deployment, status) || current.reason === 'ProgressDeadlineExceeded') return undefined
   const leftMs = parseTime(current.lastUpdateTime) + (deployment.spec.progressDeadlineSeconds ?? 0) * 1000 - nowMs

@@ -83,12 +83,12 @@ export function isPodFailed(job: Job, { metadata, status }: Pod): boolean {
   return metadata.deletionTimestamp !== undefined && status?.phase !== 'Succeeded'
 }
 
-export function conditionOf(job: Job, type: JobCondition['type']): JobCondition | undefined {
+export function trueCondition(job: Job, type: JobCondition['type']): JobCondition | undefined {
   return job.status?.conditions?.find((condition) => condition.type === type && condition.status === 'True')
 }
 
 export function isFinished(job: Job): boolean {
-  return conditionOf(job, 'Complete') !== undefined || conditionOf(job, 'Failed') !== undefined
+  return trueCondition(job, 'Complete') !== undefined || trueCondition(job, 'Failed') !== undefined
 }
 
 export function jobCondition(

@@ -17,7 +17,6 @@ import { countedTemplate, hasLimitPerIndex } from './job-index-limits.ts'
 import { isIndexed, pendingIndexes, surplusOfIndexes, templateOfIndex } from './job-indexes.ts'
 import {
   backOffLeftMs,
-  conditionOf,
   type FailureRecord,
   failureOf,
   indexBackOffMs,
@@ -28,6 +27,7 @@ import {
   msUntilDeadline,
   successOf,
   trackingFinalizer,
+  trueCondition,
   wantedActive,
 } from './job-plan.ts'
 import { countReleased, hasUncounted, noteEnded } from './job-tracking.ts'
@@ -75,7 +75,7 @@ export class JobSync {
     if (this.#status.startTime === undefined && !this.#job.spec.suspend)
       this.#status = { ...this.#status, startTime: now.timestamp }
     const started: JobFacts = { ...this.#facts, job: { ...this.#job, status: this.#status } }
-    let end = conditionOf(this.#job, 'FailureTarget') ?? conditionOf(this.#job, 'SuccessCriteriaMet')
+    let end = trueCondition(this.#job, 'FailureTarget') ?? trueCondition(this.#job, 'SuccessCriteriaMet')
     end ??= failureOf(started, now) ?? successOf(started, now.timestamp)
     let error: Error | undefined
     if (end) error = await this.#deletePods(this.#facts.active)
@@ -227,7 +227,7 @@ export class JobSync {
       ready: Math.min(this.#facts.ready, this.#active),
       terminating: this.#terminating,
     }
-    if (end && !conditionOf({ ...this.#job, status: this.#status }, end.type)) this.#setCondition(end)
+    if (end && !trueCondition({ ...this.#job, status: this.#status }, end.type)) this.#setCondition(end)
     const tracking = noteEnded(this.#facts, this.#status, end)
     this.#status = tracking.status
     await this.#writeStatus()
