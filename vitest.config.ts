@@ -36,6 +36,14 @@ export default defineConfig({
   resolve: { alias },
   test: {
     sequence: { sequencer: LongestFirst },
+    coverage: {
+      provider: 'v8',
+      // The page and the widget are left out: browser tests reach them, and those are not measured.
+      include: ['{cli,download,lesson,recording,workers}/**/*.ts'],
+      exclude: ['**/*.{d,test,worker}.ts', '**/testing/**', 'cli/bench/**'],
+      reporter: ['text-summary', 'html', 'json-summary'],
+      reportOnFailure: true,
+    },
     projects: [
       {
         extends: true,

@@ -72,6 +72,11 @@ export class Agenda {
     return this.#near.size + this.#far.size
   }
 
+  /** Includes the entries that have fired or were canceled. */
+  get scheduledCount(): number {
+    return this.#order
+  }
+
   /** When the next entry is due, or Infinity. */
   get nextAtMs(): number {
     return this.#nextHeap().top?.atMs ?? Number.POSITIVE_INFINITY
