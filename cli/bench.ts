@@ -3,6 +3,7 @@ import { cpus, totalmem } from 'node:os'
 import { measureApi } from './bench/api-bench.ts'
 import { measureArticle } from './bench/article-bench.ts'
 import { measureCapacity } from './bench/capacity-bench.ts'
+import { measureCli } from './bench/cli-bench.ts'
 import { measureCluster } from './bench/cluster-bench.ts'
 import { type Comparisons, measureCold } from './bench/cold/cold-bench.ts'
 import { measureCrowd } from './bench/crowd-bench.ts'
@@ -14,6 +15,7 @@ import { measureHomework } from './bench/homework-bench.ts'
 import { measureHostileInput } from './bench/hostile-input-bench.ts'
 import { measureLessons } from './bench/lesson-bench.ts'
 import type { Measure } from './bench/measure.ts'
+import { measureNextLesson } from './bench/next-lesson-bench.ts'
 import { measurePage } from './bench/page-bench.ts'
 import { measureProblems } from './bench/problems-bench.ts'
 import { measurePrograms } from './bench/programs-bench.ts'
@@ -40,6 +42,7 @@ const sources: readonly Source[] = [
   measureScheduler,
   measureCluster,
   measureCold,
+  measureCli,
   measureHostileInput,
   measureProblems,
   measureStories,
@@ -47,6 +50,7 @@ const sources: readonly Source[] = [
   measureReopen,
   measureRewind,
   measureLessons,
+  measureNextLesson,
   measureHomework,
   measureRehearsal,
   measureWorker,
@@ -74,14 +78,16 @@ Flags:
   --baseline DIR   Compare with the built checkout of another version in DIR
   --peer           Also run @ngrok/webernetes, which is installed on first use
   --peer-dir DIR   The same, with the copy of the package in DIR
+  --rounds N       Runs of each version in cold, cli-run, first-command, next-lesson and next-task
   --json           Print one JSON line per measurement: name, value, unit, goal`,
-  flags: { only: '', baseline: '', peer: false, 'peer-dir': '', json: false },
+  flags: { only: '', baseline: '', peer: false, 'peer-dir': '', rounds: '', json: false },
   async run(flags, io) {
     const cpu = cpus()[0]?.model ?? 'unknown CPU'
     if (!flags.has('json'))
       io.stdout(`${cpu}, ${cpus().length} cores, ${Math.round(totalmem() / 2 ** 30)} GiB, Node ${process.version}\n`)
     const peer = flags.has('peer') || flags.has('peer-dir') ? flags.text('peer-dir') : undefined
-    const comparisons = { baseline: flags.text('baseline'), peer }
+    const rounds = flags.has('rounds') ? flags.integer('rounds', 1, 100) : undefined
+    const comparisons = { baseline: flags.text('baseline'), peer, rounds }
     let count = 0
     for (const source of sources)
       for await (const measure of source(flags.text('only') || undefined, comparisons)) {

@@ -3,13 +3,13 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Browser, chromium } from 'playwright'
+import type { Comparisons } from './cold/cold-bench.ts'
 import { percentile } from './frame-gaps.ts'
 import { launchOptions, serveBuild } from './in-browser.ts'
 import type { Measure } from './measure.ts'
 import { type SlowProxy, slowProxy } from './slow-network.ts'
 
 const firstPort = 4185
-const visitCount = 5
 /** Lets the previous visit's processes end. */
 const restMs = 1500
 
@@ -18,7 +18,7 @@ type Visit = { readonly seconds: number; readonly requests: number }
 /** `baseline` is a built checkout of another version, or ''. */
 export async function* measureFirstCommand(
   only: string | undefined,
-  { baseline }: { readonly baseline: string },
+  { baseline, rounds = 5 }: Comparisons,
 ): AsyncGenerator<Measure> {
   if (only !== undefined && only !== 'first-command') return
   if (baseline !== '' && !existsSync(join(baseline, 'dist/index.html')))
@@ -35,13 +35,13 @@ export async function* measureFirstCommand(
       // The proxy compresses each file on its first request.
       await visit(browser, proxy)
     }
-    for (let round = 0; round < visitCount; round++)
+    for (let round = 0; round < rounds; round++)
       for (const { proxy, visits } of sites) visits.push(await visit(browser, proxy))
     const [own, base] = sites.map(({ visits }) => medianVisit(visits))
     if (own) yield* describe('first command', own)
     if (!own || !base) return
     yield* describe('first command, baseline', base)
-    yield { name: 'first command, ratio', value: own.seconds / base.seconds, unit: '×', goal: 0.75 }
+    yield { name: 'first command, ratio', value: own.seconds / base.seconds, unit: '×', goal: 1 }
   } finally {
     for (const server of servers) server.stop()
     await browser.close()

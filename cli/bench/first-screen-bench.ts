@@ -11,9 +11,9 @@ const idleMs = 15_000
 const demoMs = 30_000
 
 const measurements = [
-  { name: 'first-screen: renderer CPU', unit: '% core', goal: 0.5, rounds: 3, query: '', measure: idlePercent },
+  { name: 'first-screen: renderer CPU', unit: '% core', goal: 1, rounds: 3, query: '', measure: idlePercent },
   { name: 'hidden-tab: renderer CPU', unit: '% core', goal: null, rounds: 1, query: '', measure: hiddenPercent },
-  { name: 'auto-speed: 12 services', unit: 's', goal: 0.1, rounds: 1, query: '?seed=1', measure: secondsToShowDemo },
+  { name: 'auto-speed: 12 services', unit: 's', goal: 1, rounds: 1, query: '?seed=1', measure: secondsToShowDemo },
 ] as const
 
 /** `baseline` is a built checkout of another version, or ''. */

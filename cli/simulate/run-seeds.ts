@@ -1,5 +1,6 @@
 // Runs many seeds, as many at a time as asked for, and tells the results in the order of the seeds.
 import { type ChildProcess, fork } from 'node:child_process'
+import { execArgv } from 'node:process'
 import { isBundled, packagePath } from '../package-path.ts'
 import { runSeed, type SeedOptions, type SeedResult } from './seed-runner.ts'
 
@@ -14,7 +15,8 @@ export async function* runSeeds(
   }
   const processes: ChildProcess[] = []
   const start = (): ChildProcess => {
-    const process = fork(program)
+    // A larger young generation collects the simulation's short-lived objects less often. It can be set only at startup.
+    const process = fork(program, { execArgv: ['--max-semi-space-size=64', ...execArgv] })
     processes.push(process)
     return process
   }

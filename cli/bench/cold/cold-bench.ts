@@ -10,6 +10,8 @@ export type Comparisons = {
   readonly baseline: string
   /** The directory of the peer's package, '' to install it, or undefined to leave the peer out. */
   readonly peer: string | undefined
+  /** Overrides the number of runs of each version. */
+  readonly rounds: number | undefined
 }
 
 type Size = (typeof sizes)[number]
@@ -20,23 +22,26 @@ const sizes = [
   { workers: 3, pods: 30, rounds: 9, peerRounds: 9, peerGoal: 1 },
   { workers: 100, pods: 1000, rounds: 3, peerRounds: 1, peerGoal: 12 },
 ] as const
-const baselineGoal = 1.15
+const baselineGoal = 1
 const runLimitMs = 30 * 60_000
 
 const nameOf = ({ pods, workers }: Size): string => `cold: ${pods} pods on ${workers} nodes`
 
-export async function* measureCold(only: string | undefined, { baseline, peer }: Comparisons): AsyncGenerator<Measure> {
+export async function* measureCold(
+  only: string | undefined,
+  { baseline, peer, rounds }: Comparisons,
+): AsyncGenerator<Measure> {
   const wanted = sizes.filter((size) => only === undefined || nameOf(size).startsWith(only))
   if (wanted.length === 0) return
   const bundles: Bundles = { own: await bundleWheelhouse('own', '.') }
   if (baseline !== '') bundles.baseline = await bundleWheelhouse('baseline', baseline)
   if (peer !== undefined) bundles.peer = await bundlePeer(peer)
-  for (const size of wanted) yield* measureSize(size, bundles)
+  for (const size of wanted) yield* measureSize(size, bundles, rounds)
 }
 
-function* measureSize(size: Size, bundles: Bundles): Generator<Measure> {
+function* measureSize(size: Size, bundles: Bundles, rounds: number = size.rounds): Generator<Measure> {
   const runs: Record<keyof Bundles, ColdRun[]> = { own: [], baseline: [], peer: [] }
-  for (let round = 0; round < size.rounds; round++)
+  for (let round = 0; round < rounds; round++)
     for (const side of ['own', 'baseline', 'peer'] as const) {
       const file = bundles[side]
       if (file !== undefined && (side !== 'peer' || round < size.peerRounds)) runs[side].push(runOnce(file, size))
