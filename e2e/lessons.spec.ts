@@ -243,6 +243,8 @@ test('canceling a review ends its worker and keeps the commands, and it can be c
   page,
   troubles: _,
 }) => {
+  // Without standby workers, the next worker is the review's.
+  await page.addInitScript(() => Object.defineProperty(navigator, 'deviceMemory', { value: 2 }))
   await page.goto('?lesson=service-without-endpoints&seed=1')
   await isReady(page)
   await exec(page, builtIn('service-without-endpoints', 1))

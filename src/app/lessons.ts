@@ -5,6 +5,7 @@ import type { Recording } from '../../workers/contract/recording.ts'
 import { selectCatalogTab } from '../features/lessons/catalog/catalog-store.ts'
 import { importDropped, lessonOfLink, showProblem } from '../features/lessons/catalog/open-source.ts'
 import { followSession as follow, prepareLesson, startLesson } from '../features/lessons/player/player.ts'
+import { keepNextPrepared, nextUnstartedLesson } from '../features/lessons/player/prepare-next.ts'
 import { setRunHost } from '../features/lessons/player/run-host.ts'
 import { loadAttempt } from '../features/lessons/player/stored-attempt.ts'
 import { loadFiles, loadSiteCatalog, useLibrary } from '../features/lessons/sources/library.ts'
@@ -22,6 +23,7 @@ setRunHost({
   load: loadSession,
   remove: removeSession,
 })
+keepNextPrepared(nextUnstartedLesson)
 
 export function followSession(): Promise<void> {
   return follow()

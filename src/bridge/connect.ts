@@ -26,8 +26,8 @@ export function openWorker(): ClusterLink {
   const worker = page.wheelhouseWorker ?? moduleWorker(clusterWorker)
   page.wheelhouseWorker = undefined
   const remote = wrap<ClusterApi>(worker)
-  const start: ClusterApi['start'] = (recording, onFrame) =>
-    remote.start(recording, proxy(onFrame), proxy(pageDownloader))
+  const start: ClusterApi['start'] = (recording, onFrame, downloader = pageDownloader) =>
+    remote.start(recording, proxy(onFrame), proxy(downloader))
   return {
     api: new Proxy({} as ClusterApi, {
       get: (_, name) => (name === 'start' ? start : remote[name as keyof ClusterApi]),
@@ -45,6 +45,9 @@ let takeStandby: ((recording: Recording) => ClusterLink | undefined) | undefined
 export function offerStandby(take: typeof takeStandby): void {
   takeStandby = take
 }
+
+/** For a recording that a standby has produced, the function that takes that worker. */
+export const preparedWorkers = new WeakMap<Recording, () => ClusterLink | undefined>()
 
 const keepEveryMs = 5000
 /** A larger checkpoint is copied and stored less often, at about this many characters for each `keepEveryMs`. */
@@ -124,7 +127,7 @@ export function connect(
     keepsPicture = false,
   ): Promise<Replayed | undefined> => {
     const { playing, speed } = pace
-    const worker = (keepsPicture && takeStandby?.(recording)) || open()
+    const worker = (keepsPicture ? takeStandby : preparedWorkers.get(recording))?.(recording) ?? open()
     const own = guardLink(worker)
     let liveSinceMs = Number.POSITIVE_INFINITY
     let recovery: Promise<Replayed | undefined> | undefined

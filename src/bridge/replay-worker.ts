@@ -2,6 +2,7 @@
 // Compare, rehearsals and Class results each open one here.
 import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import type { HomeworkApi } from '../../workers/contract/homework.ts'
+import type { LessonApi } from '../../workers/contract/lesson.ts'
 import type { RehearsalApi } from '../../workers/contract/rehearsal.ts'
 import type { ReviewApi } from '../../workers/contract/review.ts'
 import type { StandbyApi } from '../../workers/contract/standby.ts'
@@ -12,11 +13,11 @@ import { guardLink } from './guarded-link.ts'
 
 /** After `terminate`, pending and later calls reject with a WorkerStoppedError; after a crash, with its message. */
 export type ReplayWorker = ClusterLink & {
-  readonly api: ClusterApi & HomeworkApi & RehearsalApi & ReviewApi & StandbyApi
+  readonly api: ClusterApi & HomeworkApi & LessonApi & RehearsalApi & ReviewApi & StandbyApi
 }
 
 /** A replay doubles the memory that the cluster takes. One that the user asked for may take more than a guess may. */
-const maxSize = { speculative: { machines: 20, pods: 300 }, onSmallDevice: { machines: 200, pods: 3000 } }
+export const maxSize = { speculative: { machines: 20, pods: 300 }, onSmallDevice: { machines: 200, pods: 3000 } }
 
 /** Throws if the device is unlikely to have the memory, because running out would end the whole tab. */
 export function openReplayWorker(): ReplayWorker {

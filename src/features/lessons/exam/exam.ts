@@ -17,6 +17,7 @@ import { dispatch } from '../player/driver.ts'
 import { check, firstChangeMs, replay } from '../player/page-actions.ts'
 import { abortSetUp, prepareLesson, randomSeed } from '../player/player.ts'
 import { showStoredResult, usePlayer } from '../player/player-store.ts'
+import { keepNextPrepared } from '../player/prepare-next.ts'
 import { isLive } from '../player/run-control.ts'
 import { runHost } from '../player/run-host.ts'
 import { loadAttempt, removeAttempt, saveAttempt } from '../player/stored-attempt.ts'
@@ -80,6 +81,14 @@ usePlayer.subscribe(({ sessionId, attempt }, before) => {
   })
 })
 claimOpenTask()
+
+keepNextPrepared(async (attempt) => {
+  const { exam } = useExam.getState()
+  if (attempt.exam !== 'running' || exam?.phase !== 'running') return undefined
+  const index = exam.tasks.findIndex(({ sessionId }, at) => at > exam.current && !sessionId)
+  const task = exam.tasks[index]
+  return task && (await prepareLesson(task.key, { seed: exam.seed + index, examTask: index + 1 })).lesson
+})
 
 let tickedAtMs = Date.now()
 // Not in a component: on a phone the terminal takes the place of the exam's panel.

@@ -6,8 +6,10 @@ import { isDiagnosis, isPresentable, isTeaching } from '../../../../lesson/lesso
 import { lessonRecording } from '../../../../lesson/lesson-topology.ts'
 import { mainPane } from '../../../../lesson/main-pane.ts'
 import { readLesson } from '../../../../lesson/read-lesson.ts'
+import type { Lesson } from '../../../../workers/contract/lesson.ts'
 import type { Recording } from '../../../../workers/contract/recording.ts'
 import { play, setSpeed, stopWorker } from '../../../bridge/commands.ts'
+import { preparedLesson } from '../../../bridge/standby/prepared-lesson.ts'
 import { lessonText } from '../../../i18n/bundled/lessons.ts'
 import { textOf } from '../../../i18n/text.ts'
 import { useConnection } from '../../../state/cluster/connection.ts'
@@ -53,6 +55,8 @@ type NewRun = { readonly sessionId: string; readonly name: string; readonly reco
 
 /** The session whose pace has been set. Later changes are the learner's. */
 let pacedSessionId = ''
+/** The session of a new attempt, until it is shown. */
+let begunSessionId = ''
 
 usePlayer.subscribe(publish)
 usePlayer.subscribe(({ lesson }, before) => {
@@ -76,11 +80,13 @@ export function randomSeed(): number {
 export async function prepareLesson(
   key: string,
   { seed, isFresh = false, examTask, isTalk = false }: Options,
-): Promise<{ readonly savedSessionId: string | undefined; begin(): NewRun }> {
+): Promise<{ readonly lesson: Lesson; readonly savedSessionId: string | undefined; begin(): NewRun }> {
   const files = await loadFiles(key)
   const assigned = examTask === undefined ? await assignedSeed(key, seed) : undefined
+  const waiting = preparedLesson()?.lesson
+  const anySeed = waiting?.id === key ? waiting.seed : randomSeed()
   // A class sees the names that its teacher saw in the rehearsal.
-  const ownSeed = seed ?? (isTalk ? 1 : (assigned ?? randomSeed()))
+  const ownSeed = seed ?? (isTalk ? 1 : (assigned ?? anySeed))
   const lesson = readLesson(key, files, parseIncidentKey(key)?.seed ?? ownSeed)
   if (isTalk && !isPresentable(lesson)) throw new Error(textOf(lessonText).player.notPresentable)
   const [homework] = seed !== undefined && seed === assigned ? findAttempts([key], seed) : []
@@ -93,14 +99,27 @@ export async function prepareLesson(
       : // Finished homework opens as it was left.
         earlier.seed === assigned || solvedCount(lesson, earlier) < lesson.pages.length)
   return {
+    lesson,
     savedSessionId: !isFresh && isUnfinished && (seed ?? earlier.seed) === earlier.seed ? earlierId : undefined,
     begin() {
       const sessionId = newSessionId()
-      saveAttempt(sessionId, { ...newAttempt(key, lesson, examTask !== undefined), ...(isTalk && { isTalk }) })
+      const { recording, entries } = startingPoint(lesson)
+      begunSessionId = sessionId
+      saveAttempt(sessionId, { ...newAttempt(key, lesson, examTask !== undefined), entries, ...(isTalk && { isTalk }) })
       const name = examTask === undefined ? localize(lesson.title) : textOf(lessonText).exam.sessionName(examTask)
-      return { sessionId, name, recording: lessonRecording(lesson) }
+      return { sessionId, name, recording }
     },
   }
+}
+
+/** An empty run, or the one in which a standby has already set up the first page. */
+function startingPoint(lesson: Lesson): Pick<Attempt, 'entries'> & Pick<NewRun, 'recording'> {
+  const prepared = preparedLesson()
+  if (!prepared || JSON.stringify(prepared.lesson) !== JSON.stringify(lesson))
+    return { recording: lessonRecording(lesson), entries: [] }
+  const { recording, result } = prepared
+  const from = { inputCount: 0, atMs: 0 }
+  return { recording, entries: [{ from, result: { ...result, inputCount: recording.inputs.length } }] }
 }
 
 /** Continues the attempt in progress, or starts a new one. Rejects if the lesson cannot be read. */
@@ -154,11 +173,13 @@ export async function followSession(): Promise<void> {
     if (isOutdated(lesson, attempt)) return markOutdated()
     const earlierId = attempt.exam || attempt.isTalk ? undefined : useProgress.getState()[attempt.key]?.sessionId
     attachLesson(lesson, files)
-    if (attempt.entries.length === 0) saveProgress(id, lesson, true)
+    const isNew = attempt.entries.length === 0 || id === begunSessionId
+    if (id === begunSessionId) begunSessionId = ''
+    if (isNew) saveProgress(id, lesson, true)
     // The lesson may have lost pages since the attempt began.
     void dispatch({ type: 'open', page: attempt.page })
     // A new attempt replaces the one before, so that the list of sessions has each lesson once.
-    if (earlierId && earlierId !== id && attempt.entries.length === 0) {
+    if (earlierId && earlierId !== id && isNew) {
       const earlier = loadAttempt(earlierId)
       if (earlier && !isOutdated(lesson, earlier)) void removeUnlessHomework(earlierId, earlier).catch(reportFailure)
     }
