@@ -91,7 +91,7 @@ function image(repository: string, port: number): ImageBehavior {
       '/etc/passwd': `${systemUsers}nginx:x:101:101:nginx user:/nonexistent:/bin/false\n`,
       '/etc/group': `${systemGroups}nginx:x:101:\n`,
       '/etc/nginx/mime.types':
-        'types {\n    text/html  html htm;\n    text/css  css;\n    text/plain  txt;\n    application/javascript  js;\n    application/json  json;\n}\n',
+        'types {\n    text/html  html htm;\n    text/css  css;\n    text/plain  txt;\n    application/javascript  js;\n    application/json  json;\n    image/gif  gif;\n    image/jpeg  jpeg jpg;\n    image/png  png;\n    image/svg+xml  svg svgz;\n}\n',
       '/etc/nginx/nginx.conf': mainConfig(port !== 80),
       '/etc/nginx/conf.d/default.conf': defaultSite(port),
     },
