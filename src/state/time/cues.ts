@@ -73,7 +73,7 @@ export function cueAt(cues: readonly Cue[], nowMs: number): Cue | undefined {
 }
 
 /** What the command has printed by `nowMs`, as plain text. An ellipsis stands for the start of a long output. */
-export function outputOf({ output }: Pick<Cue, 'output'>, nowMs = Number.POSITIVE_INFINITY): string {
+export function outputOf({ output }: Cue, nowMs = Number.POSITIVE_INFINITY): string {
   const printed = output.flatMap(({ atMs, text }) => (atMs <= nowMs ? text : [])).join('')
   const text = (printed.split(escapes.clear).at(-1) ?? '').replace(escapes.any, '').trimEnd()
   return text.length > maxOutputLength ? `…${text.slice(-maxOutputLength)}` : text
