@@ -23,6 +23,8 @@ test('the first load is small: no editor, terminal or schema before they are nee
   await page.waitForTimeout(1500)
   const names = [...loaded.keys()]
   expect(names.join('\n')).not.toMatch(/code-editor|terminal-screen|schema\.json|yaml\.worker|fake-cluster/)
+  // A WebAssembly module as base64, or the code that drives the JavaScript engine.
+  expect(names.filter((name) => /AGFzbQE|RuntimeSetMaxStackSize/.test(loaded.get(name) ?? ''))).toEqual([])
 
   const scripts = names.filter((name) => name.endsWith('.js'))
   const size = (wanted: (name: string) => boolean) => {

@@ -88,6 +88,12 @@ async function expectEverythingOffline(page: Page) {
   await expect(pods(page, 'web-7887448d46-gdm7g').first()).toBeAttached({ timeout: 60_000 })
   await page.evaluate(() => window.wheelhouse.setSpeed(10))
   expect(await exec(page, 'kubectl explain pods')).toBe(0)
+  expect(
+    await exec(
+      page,
+      'kubectl run js --image=node:24-alpine --restart=Never -- node -p 6*7 && sleep 20 && kubectl logs js | grep -x 42',
+    ),
+  ).toBe(0)
   await openExample(page, 'Hello, web')
   await editor(page)
   await page.goto('?lesson=first-pod')

@@ -1,15 +1,18 @@
 // The built site in stock Firefox and in WebKitGTK, the closest engine to Safari's that runs on Linux.
-import { firefox, webKit } from './other-browsers/browsers.ts'
+
+import { type Browser, firefox, webKit } from './other-browsers/browsers.ts'
 import {
   applyAndReload,
   browseSite,
   completeLesson,
   driveWidget,
   openPanels,
+  replayRun,
   runFence,
   showViews,
   takeExam,
 } from './other-browsers/journeys.ts'
+import { programRun } from './other-browsers/program-run.ts'
 import { runJourney } from './other-browsers/run-journey.ts'
 import { expect, test } from './visit.ts'
 
@@ -66,3 +69,17 @@ for (const browser of [firefox, webKit])
       )
     })
   })
+
+test.describe('programs from a CDN have the trace that they have in Node.js', () => {
+  test.use({ timezoneId: 'Asia/Seoul' })
+  let saved: string | undefined
+  const expectSameTrace = async (browser: Browser) =>
+    expect(await runJourney(browser, 'post.html', replayRun, (saved ??= programRun()))).toMatchObject({
+      errors: [],
+      passed: ['time zone', 'trace'],
+    })
+
+  for (const browser of [firefox, webKit]) test(browser.name, () => expectSameTrace(browser))
+  test('Chromium', ({ page }) =>
+    expectSameTrace({ name: 'Chromium', userAgent: /Chrome/, open: async (url) => void (await page.goto(url)) }))
+})

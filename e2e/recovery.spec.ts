@@ -1,4 +1,4 @@
-import { apply, clusterIsUp, editor, expect, openExample, pods, test, visit } from './visit.ts'
+import { apply, clusterIsUp, editor, exec, expect, openExample, pods, test, visit } from './visit.ts'
 
 for (const [what, fault] of [
   ['crashes', 'setTimeout(() => { throw new Error("a bug in the cluster") })'],
@@ -39,4 +39,28 @@ test('code that cannot be had when the cluster needs it is asked for again by a 
   await expect(page.getByText('The cluster was restored')).toBeVisible({ timeout: 40_000 })
   await expect(pods(page, 'count-stars-', 'Completed')).toHaveCount(6, { timeout: 40_000 })
   troubles.splice(0)
+})
+
+test('a program that stalls the worker is stopped, and the run is kept', { tag: '@soak' }, async ({ page }) => {
+  await visit(page)
+  // The limits leave no known way to stall, so the worker hangs as it enters a program.
+  await page
+    .workers()
+    .find((worker) => worker.url().includes('cluster'))
+    ?.evaluate(
+      '{ const post = postMessage; self.postMessage = (...args) => { post(...args); while (args[0].program); }; 0 }',
+    )
+  await exec(page, 'kubectl run stalls --image=node:24-alpine -- node -p 1')
+  await expect(page.locator('.no-effect-notice')).toContainText('stalled the simulation', { timeout: 120_000 })
+  expect(await exec(page, 'sleep 2; kubectl logs stalls | grep "was stopped"')).toBe(0)
+})
+
+test('where the policy forbids WebAssembly, the page says so and keeps the run', { tag: '@soak' }, async ({ page }) => {
+  await page.route(/cluster\.worker/, async (route) => {
+    const headers = { 'content-type': 'text/javascript', 'content-security-policy': "script-src 'self'" }
+    await route.fulfill({ response: await route.fetch(), headers })
+  })
+  await visit(page)
+  await exec(page, 'kubectl run js --image=node:24-alpine -- node -p 1')
+  await expect(page.locator('.notice')).toContainText(/need WebAssembly.*kubectl run js/, { timeout: 60_000 })
 })

@@ -8,6 +8,7 @@ import type { SharedRun } from '../src/features/share/run-link.ts'
 import { embedText } from '../src/i18n/bundled/embed.ts'
 import { currentText, loadLanguage } from '../src/i18n/text.ts'
 import { currentCluster, followCluster, resetCluster } from '../src/state/cluster/cluster-store.ts'
+import { lacksWasm, useConnection } from '../src/state/cluster/connection.ts'
 import { overrideAppearance } from '../src/state/preferences.ts'
 import { showPageView } from '../src/state/storage/page-view.ts'
 import { markBooting, usePlayback } from '../src/state/time/playback.ts'
@@ -69,7 +70,7 @@ export async function run(
     // A picture that will never move must not stay.
     releaseFrames()
     close()
-    throw error
+    throw lacksWasm(useConnection.getState()) ? new Error(currentText().recovery.noWasm) : error
   }
   showPageView(view)
   if (options.isViewChosen) openView(homeView)

@@ -8,6 +8,7 @@ import { PlayButton } from '../src/features/timeline/play-button.tsx'
 import { VirtualTime } from '../src/features/timeline/virtual-time.tsx'
 import { embedText } from '../src/i18n/bundled/embed.ts'
 import { currentText, useText } from '../src/i18n/text.ts'
+import { lacksWasm, useConnection } from '../src/state/cluster/connection.ts'
 import { useTheme } from '../src/state/preferences.ts'
 import { usePlayback } from '../src/state/time/playback.ts'
 import { useMedia } from '../src/state/use-media.ts'
@@ -45,6 +46,7 @@ export function Widget({ options }: { readonly options: Options }) {
   }, [theme])
   const text = useText(embedText)
   const { range, hasCaptions, isPoster, isPreparing, problems, actions } = useClip()
+  const isWasmMissing = useConnection(lacksWasm)
   const isStacked = hasTerminalBelow(options.view)
   const view = options.view.filter((name) => !isStacked || name !== 'terminal')
   const isWide = useMedia('(min-width: 700px)')
@@ -62,6 +64,11 @@ export function Widget({ options }: { readonly options: Options }) {
   return (
     <>
       <div className={isPlaying ? 'widget is-playing' : 'widget'} inert={isPoster || isPreparing}>
+        {isWasmMissing && (
+          <div className="widget-problems" role="alert">
+            {currentText().recovery.noWasm}
+          </div>
+        )}
         <LazyBoundary>{problems.length > 0 && <Problems />}</LazyBoundary>
         <div className={classNames('widget-views', isSplit && 'is-split', isStacked && 'is-stacked')}>
           <Views names={tabs} chosen={selected} onChoose={setChosen} />

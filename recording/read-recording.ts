@@ -1,6 +1,12 @@
 // Validates a recording from a file, a link or browser storage. Unknown fields are dropped.
 
-import type { Checkpoint, RecordedChoice, Recording } from '../workers/contract/recording.ts'
+import type {
+  Checkpoint,
+  ProgramHistory,
+  ProgramMark,
+  RecordedChoice,
+  Recording,
+} from '../workers/contract/recording.ts'
 import type { Topology } from '../workers/contract/topology.ts'
 import { fail, numberAt, recordAt, textAt } from './fields.ts'
 import { limits } from './limits.ts'
@@ -9,7 +15,7 @@ import { readMachine } from './read-machine.ts'
 
 export function readRecording(value: unknown): Recording {
   const record = recordAt(value, 'recording')
-  const { version, hash, choices, base, checkpoint } = record
+  const { version, hash, choices, programs, base, checkpoint } = record
   if (version !== 1 && version !== 2) fail('version')
   const seed = numberAt(record, 'seed', 'seed', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)
   if (!Number.isInteger(seed)) fail('seed')
@@ -36,6 +42,7 @@ export function readRecording(value: unknown): Recording {
     untilMs,
     ...(typeof hash === 'string' && /^[0-9a-f]{16}$/.test(hash) ? { hash } : {}),
     ...(choices !== undefined && { choices: readChoices(choices) }),
+    ...(programs !== undefined && { programs: readPrograms(programs) }),
     ...(base !== undefined && { base: readCheckpoint(base, 'base') }),
     ...(checkpoint !== undefined && { checkpoint: readCheckpoint(checkpoint, 'checkpoint') }),
   }
@@ -60,6 +67,26 @@ function readChoices(value: unknown): readonly RecordedChoice[] {
     const [atMs, key, chosen] = Array.isArray(choice) ? (choice as readonly unknown[]) : []
     if (typeof atMs !== 'number' || typeof key !== 'string' || typeof chosen !== 'string') fail(`choices[${index}]`)
     return [atMs, key, chosen]
+  })
+}
+
+function readPrograms(value: unknown): ProgramHistory {
+  const programs = recordAt(value, 'programs')
+  const { legacyInputs, standIns, stopped } = programs
+  return {
+    ...(legacyInputs !== undefined && {
+      legacyInputs: numberAt(programs, 'legacyInputs', 'programs.legacyInputs', 0, limits.inputs),
+    }),
+    ...(standIns !== undefined && { standIns: readMarks(standIns, 'programs.standIns') }),
+    ...(stopped !== undefined && { stopped: readMarks(stopped, 'programs.stopped') }),
+  }
+}
+
+function readMarks(value: unknown, at: string): readonly ProgramMark[] {
+  if (!Array.isArray(value)) fail(at)
+  return (value as readonly unknown[]).map((mark) => {
+    const [program, atMs] = Array.isArray(mark) ? (mark as readonly unknown[]) : []
+    return typeof program === 'string' && typeof atMs === 'number' ? [program, atMs] : fail(at)
   })
 }
 

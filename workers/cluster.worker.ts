@@ -11,10 +11,27 @@ import type { Surroundings } from './playground/playback/timekeeper.ts'
 import { Playground } from './playground/playground.ts'
 import { letMessagesIn, settle } from './settle.worker.ts'
 
+let reportedProgram: string | undefined
+
+/** A stalled worker can send nothing, so the page learns beforehand which program runs, and afterward that none does. */
+function reportProgram(program: string, atMs: number): void {
+  if (program === reportedProgram) return
+  if (reportedProgram === undefined)
+    void letMessagesIn().then(() => {
+      reportedProgram = undefined
+      postMessage({ program: undefined })
+    })
+  reportedProgram = program
+  postMessage({ program: [program, atMs] })
+}
+
 const surroundings: Surroundings = {
   settle,
   nowMs: () => performance.now(),
   pause: (ms) => (ms === 0 ? letMessagesIn() : new Promise((resolve) => setTimeout(resolve, ms))),
+  onCluster: ({ simulation }) => {
+    simulation.programs.onEnter = reportProgram
+  },
   // An error that nobody catches is what the page hears of.
   fail: (error) =>
     setTimeout(() => {

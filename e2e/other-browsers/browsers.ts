@@ -76,7 +76,11 @@ export const webKit: Browser = {
 }
 
 function start(file: string, args: readonly string[], env: Readonly<Record<string, string>>) {
-  return spawn(file, args, { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'], detached: true })
+  return spawn(file, args, {
+    env: { ...process.env, TZ: 'Asia/Seoul', ...env },
+    stdio: ['ignore', 'pipe', 'pipe'],
+    detached: true,
+  })
 }
 
 async function freePort(): Promise<number> {

@@ -198,3 +198,12 @@ export async function browseSite({ all, check, click, equal, sh, until }: Driver
   inFrame('button')?.click()
   await check('form', () => all('.browser pre')[0] && all('.browser input[value$="data.json?name=a+b"]')[0])
 }
+
+export async function replayRun({ all, equal, until }: Driver): Promise<void> {
+  type Widget = HTMLElement & { call(verb: string, run: unknown): Promise<string> }
+  await until('page', () => all('main')[0] && customElements.get('wheelhouse-cluster'))
+  all('main')[0]?.insertAdjacentHTML('beforeend', '<wheelhouse-cluster workers="1"></wheelhouse-cluster>')
+  const saved = await (await fetch('run.json')).json()
+  equal('time zone', new Date().getTimezoneOffset(), -540)
+  equal('trace', await (all('wheelhouse-cluster')[0] as Widget).call('load', saved.recording ?? saved), 'same')
+}

@@ -22,13 +22,15 @@ const post = (
 ): string => `<!doctype html><html lang="en"><title>A post</title><script src="journey.js"></script>
 <script src="${cdn}embed/wheelhouse-cluster.classic.js"></script><main></main>`
 
-export async function runJourney(browser: Browser, path: string, journey: Journey): Promise<Report> {
+/** The journey can fetch `savedRun` as run.json. */
+export async function runJourney(browser: Browser, path: string, journey: Journey, savedRun = ''): Promise<Report> {
   const home = mkdtempSync(join(tmpdir(), 'wheelhouse-browser-'))
   const site = siteServer(copySite(join(home, 'site'), journey), '/')
   const cdn = cdnServer(join(home, 'site'))
   const cdnUrl = `http://127.0.0.1:${(await bind(cdn, 0, '127.0.0.1')).port}/`
   const server = createServer((request, response) => {
     if (request.url === '/post.html') response.writeHead(200, { 'content-type': 'text/html' }).end(post(cdnUrl))
+    else if (request.url === '/run.json') response.end(savedRun)
     else if (request.url !== '/report') site.emit('request', request, response)
     else void json(request).then((report) => response.end(() => server.emit('report', report)))
   })

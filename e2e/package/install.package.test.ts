@@ -40,9 +40,20 @@ it.each([
   ['lib', ['ws', 'yaml', '@bufbuild/protobuf']],
 ])('ships the licenses of what %s bundles', (directory, names) => {
   const licenses = read(`node_modules/wheelhouse/${directory}/THIRD-PARTY-LICENSES.txt`)
-  for (const name of names) expect(licenses).toContain(`=\n${name} `)
+  for (const name of [...names, 'express', '@kubernetes/client-node']) expect(licenses).toContain(`=\n${name} `)
+  expect(licenses).toContain('Fabrice Bellard')
   expect(licenses).toContain('Permission is hereby granted')
   expect(read(`node_modules/wheelhouse/${directory}/NOTICE`)).toContain('The Kubernetes Authors')
+})
+
+it('runs a JavaScript program', async () => {
+  write(
+    'program.js',
+    `import { createCluster } from 'wheelhouse'
+const cluster = await createCluster({ nodes: 1 })
+console.log((await cluster.exec('kubectl run js --image=node:24-alpine --restart=Never -- node -p 6*7 && sleep 20 && kubectl logs js')).stdout)`,
+  )
+  expect(await node(['program.js'], { cwd })).toContain('\n42\n')
 })
 
 describe('the README', () => {

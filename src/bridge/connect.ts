@@ -1,14 +1,16 @@
 // The page's connection to the cluster's Web Worker, and the only comlink on the page. It keeps a copy of the run, so that
 // a worker that hangs or crashes can be replaced, and the run can be saved without one.
+
 import { proxy, wrap } from 'comlink'
+import { programHistoryOf } from '../../recording/program-history.ts'
 import clusterWorker from '../../workers/cluster.worker.ts?worker&url'
 import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import type { Frame } from '../../workers/contract/frame.ts'
 import type { Speed } from '../../workers/contract/playback.ts'
-import type { RecordedInput, Recording, Replayed } from '../../workers/contract/recording.ts'
+import type { ProgramMark, RecordedInput, Recording, Replayed } from '../../workers/contract/recording.ts'
 import { isLargeCluster } from '../state/cluster/cluster-size.ts'
 import { currentCluster } from '../state/cluster/cluster-store.ts'
-import { reportOpeningProgress, type StopReason, setConnection } from '../state/cluster/connection.ts'
+import { isWasmFailure, reportOpeningProgress, type StopReason, setConnection } from '../state/cluster/connection.ts'
 import { pageDownloader } from './downloads.ts'
 import { type GuardedLink, guardLink, WorkerStoppedError } from './guarded-link.ts'
 import { moduleWorker } from './module-worker.ts'
@@ -18,6 +20,8 @@ export type ClusterLink = {
   readonly api: ClusterApi
   terminate(): void
   onCrash(handler: (message?: string) => void): void
+  /** Reports the user's program that the worker is about to run, and undefined when that has returned. */
+  onProgram?(handler: (program: ProgramMark | undefined) => void): void
 }
 
 /** Starts a Web Worker with a cluster in it, or takes over the one that build/early-worker.ts has started. */
@@ -33,6 +37,8 @@ export function openWorker(): ClusterLink {
       get: (_, name) => (name === 'start' ? start : remote[name as keyof ClusterApi]),
     }),
     terminate: () => worker.terminate(),
+    onProgram: (handler) =>
+      worker.addEventListener('message', ({ data }) => 'program' in data && handler(data.program)),
     // The event has no message when the script itself could not be fetched.
     onCrash: (handler) =>
       worker.addEventListener('error', ({ message }) => handler(message ?? 'Failed to fetch the worker script')),
@@ -101,7 +107,12 @@ export function connect(
     const { hash: _, ...run } = kept
     const lastMs = run.inputs.at(-1)?.atMs ?? 0
     const sent = unconfirmed.map((input) => ({ ...input, atMs: Math.max(input.atMs, lastMs, run.untilMs) }))
-    return { ...run, inputs: [...run.inputs, ...sent], untilMs: Math.max(run.untilMs, headMs) }
+    return {
+      ...run,
+      programs: programHistoryOf(run),
+      inputs: [...run.inputs, ...sent],
+      untilMs: Math.max(run.untilMs, headMs),
+    }
   }
   const feedWatchdog = (stage: WorkerStage): void => watchdog.feed(isLargeCluster(currentCluster()) ? 'large' : stage)
   const terminate = (): void => {
@@ -113,10 +124,19 @@ export function connect(
     terminate()
     setConnection({ phase: 'failed', message, ...(why && { why }) })
   }
-  const recover = async (why: 'hung' | 'crashed', message = ''): Promise<Replayed | undefined> => {
+  const recover = async (
+    why: 'hung' | 'crashed',
+    message = '',
+    stalled?: ProgramMark,
+  ): Promise<Replayed | undefined> => {
+    if (stalled) {
+      kept = withStopped(snapshot(), stalled)
+      unconfirmed = []
+    }
     if (isLive) onKept(snapshot())
     // A replay is deterministic: one that hangs will hang again. A crash may be a failed download.
-    if (++restarts > maxRestarts || (why === 'hung' && !isLive)) return stop(why, message)
+    const willRecur = why === 'hung' ? !isLive && !stalled : isWasmFailure(message)
+    if (++restarts > maxRestarts || willRecur) return stop(why, message)
     terminate()
     setConnection({ phase: 'restarting', why })
     return start(snapshot(), 'restored')
@@ -131,11 +151,12 @@ export function connect(
     const own = guardLink(worker)
     let liveSinceMs = Number.POSITIVE_INFINITY
     let recovery: Promise<Replayed | undefined> | undefined
+    let running: ProgramMark | undefined
     let withheld: Frame[] | undefined = keepsPicture ? [] : undefined
     const onFailure = (why: 'hung' | 'crashed', message?: string): void => {
       if (own.isStopped()) return
       if (performance.now() - liveSinceMs > stableAfterMs) restarts = 0
-      recovery = recover(why, message)
+      recovery = recover(why, message, why === 'hung' ? running : undefined)
     }
     const onFrame = (frame: Frame): void => {
       if (own.isStopped()) return
@@ -152,6 +173,10 @@ export function connect(
     unconfirmed = []
     headMs = 0
     worker.onCrash((message) => onFailure('crashed', message))
+    worker.onProgram?.((program) => {
+      running = program
+      if (!own.isStopped()) watchdog.noteProgram(program !== undefined)
+    })
     watchdog = startWatchdog(
       () => own.api.ping(),
       () => onFailure('hung'),
@@ -216,6 +241,15 @@ export function connect(
       clearInterval(keeping)
       terminate()
     },
+  }
+}
+
+function withStopped({ hash: _, ...run }: Recording, program: ProgramMark): Recording {
+  const { stopped = [], ...programs } = programHistoryOf(run)
+  return {
+    ...run,
+    programs: { ...programs, stopped: [...stopped, program] },
+    untilMs: Math.max(run.untilMs, program[1]),
   }
 }
 

@@ -25,7 +25,7 @@ export function openReplayWorker(): ReplayWorker {
   const worker = openWorker()
   const { api, stop } = guardLink(worker)
   worker.onCrash((message) => stop(new Error(message)))
-  return { api: api as ReplayWorker['api'], terminate: () => stop(), onCrash: worker.onCrash }
+  return { ...worker, api: api as ReplayWorker['api'], terminate: () => stop() }
 }
 
 /** Whether a replay that may never be used is worth its memory and a core. */

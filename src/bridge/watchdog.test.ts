@@ -23,3 +23,20 @@ it.each([
   expect(onHang).toHaveBeenCalled()
   watchdog.stop()
 })
+
+it.each([
+  [true, 31_000],
+  [false, 8000],
+])('with a program (running: %s), waits %i ms', async (isRunning, limitMs) => {
+  vi.useFakeTimers()
+  vi.stubGlobal('document', { hidden: false })
+  const onHang = vi.fn<() => void>()
+  const watchdog = (await import('./watchdog.ts')).startWatchdog(() => new Promise(() => undefined), onHang)
+  watchdog.noteProgram(isRunning)
+  watchdog.feed('live')
+  vi.advanceTimersByTime(limitMs - 1000)
+  expect(onHang).not.toHaveBeenCalled()
+  vi.advanceTimersByTime(1000)
+  expect(onHang).toHaveBeenCalled()
+  watchdog.stop()
+})

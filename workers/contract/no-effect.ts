@@ -4,4 +4,6 @@ export type NoEffect = {
   readonly subject: string
   /** Such as `Field podPidsLimit`. */
   readonly feature: string
+  /** Set if `feature` is a user's program that a checkpoint reset, or that was stopped after a stall. */
+  readonly interruption?: 'reset' | 'stopped'
 }

@@ -84,11 +84,23 @@ export type Recording = {
   /** The trace hash at `untilMs`, to detect a replay that diverges. */
   readonly hash?: string
   readonly choices?: readonly RecordedChoice[]
+  /** Absent in runs of releases before the JavaScript engine. */
+  readonly programs?: ProgramHistory
   /** The checkpoint that this run was restored from: its history begins there. */
   readonly base?: Checkpoint
   /** The latest checkpoint. One that is later than `untilMs` or than the last input is ignored, and so is such a `base`. */
   readonly checkpoint?: Checkpoint
 }
+/** Which of the users' programs do not run. */
+export type ProgramHistory = {
+  /** How many inputs come from a release without the engine. Until the next one, `node` and `npm` are stand-ins. */
+  readonly legacyInputs?: number
+  /** The programs that started in that time. */
+  readonly standIns?: readonly ProgramMark[]
+  /** The programs that stalled the worker. */
+  readonly stopped?: readonly ProgramMark[]
+}
+export type ProgramMark = readonly [program: string, atMs: number]
 /** A decision that later inputs may depend on: `[25700, 'name pods/default/web-', 'x7k2p']`. */
 export type RecordedChoice = readonly [atMs: number, key: string, value: string]
 /** The state of every machine at one moment. */

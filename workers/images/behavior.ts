@@ -49,7 +49,7 @@ export type ImageBehavior = {
   readonly files?: ImageFiles
   /** Files that depend on the image's version. */
   versionedFiles?(version: string): ImageFiles
-  /** `image`: any command that it lacks is a stand-in. `scripts`: only the scripts that it is asked to run are. */
+  /** `image`: any command that it lacks is a stand-in. `scripts`: only a script that cannot run is. */
   readonly standIn?: 'image' | 'scripts'
   /** The model covers only these tags, and runs a stand-in for the others. */
   readonly modeledTags?: readonly string[]

@@ -9,6 +9,8 @@ const overdraftStepMs = 200
 
 export class ClusterUsage {
   fileBytes = 0
+  /** Those that have been reported. */
+  readonly interruptions = new Set<string>()
   readonly #heaps = new Map<Host, number>()
   #creditMs: number = limits.burstCpuMs
   #refilledAtMs = 0

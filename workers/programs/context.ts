@@ -3,6 +3,8 @@ import type { Host } from '../simulation/host.ts'
 
 /** Where `node` and `npm` run: in a `node` image, or installed from a distribution's package. */
 export type ProgramContext = {
+  /** Identifies a container's program to the program gate. Any other process has an ID of its own. */
+  readonly id?: string | undefined
   /** Of Node.js, without the `v`. */
   readonly version: string
   /** A step of the image's build was skipped, so a missing file may exist in the real image. */

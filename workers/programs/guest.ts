@@ -1,5 +1,6 @@
 // A user's program as a process. It handles one event at a time. Each takes virtual time according to the fuel that it burns, its
 // messages leave at the time that it has reached, and events that arrive meanwhile wait.
+
 import { ErrnoError } from '../os/fs/errno.ts'
 import type { ContainerScope, Host } from '../simulation/host.ts'
 import { ClusterUsage } from './cluster-usage.ts'
@@ -8,6 +9,7 @@ import { type Instance, runtimeFields } from './engine/instance.ts'
 import type { Engine } from './engine/load-engine.ts'
 import type { Snapshot } from './engine/snapshot.ts'
 import { Turn } from './engine/turn.ts'
+import { reportInterruption, stalledMessage } from './interruptions.ts'
 import { exceedsLimit, fuelPerCpuMs, Halt, limits, mebibytes } from './limits.ts'
 import { CallError, type GuestMessage, type SystemCalls, type SystemEvent, signatures } from './system-calls.ts'
 
@@ -30,6 +32,7 @@ export class Guest {
   hasServed = false
   /** How far into this callback the program last read the clock. Its timers count from there, as libuv's do. */
   observedMs = 0
+  readonly #id: string
   readonly #engine: Engine
   readonly #snapshot: Snapshot
   readonly #space: AddressSpace
@@ -48,6 +51,7 @@ export class Guest {
 
   constructor(
     host: Host,
+    id: string,
     engine: Engine,
     snapshot: Snapshot,
     callsOf: (guest: Guest) => SystemCalls,
@@ -57,6 +61,7 @@ export class Guest {
     this.host = host
     this.cluster = ClusterUsage.of(host)
     this.container = own?.container
+    this.#id = id
     this.#engine = engine
     this.#snapshot = snapshot
     this.#space = new AddressSpace(engine.module, snapshot.image)
@@ -134,6 +139,10 @@ export class Guest {
   }
 
   #run(message: GuestMessage): void {
+    if (!this.host.programGate.enter(this.#id)) {
+      reportInterruption(this.host, this.#id, 'stopped')
+      return this.#abort(stalledMessage)
+    }
     const instance = this.#space.enter()
     const system = {
       call: (request: string) => this.#call(request),

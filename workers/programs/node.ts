@@ -1,4 +1,5 @@
 // The `node` command.
+
 import { absolutePath } from '../os/fs/path.ts'
 import type { Host, Program } from '../simulation/host.ts'
 import { reportNoEffect } from '../simulation/unsupported.ts'
@@ -11,6 +12,7 @@ import type { ProgramContext } from './context.ts'
 import { loadEngine } from './engine/load-engine.ts'
 import { snapshotWith } from './engine/snapshot.ts'
 import { type Ending, Guest } from './guest.ts'
+import { watchForReset } from './interruptions.ts'
 import { parseEnvFile, parseNodeOptions } from './node-options.ts'
 import { installedUnits } from './npm/node-modules.ts'
 import type { Invocation, ProcessFacts, SystemCalls } from './system-calls.ts'
@@ -48,12 +50,17 @@ export function node(context: ProgramContext): Program {
     const missing = envFiles.find((path) => !fs.access(path))
     if (missing) return reject(`${missing}: not found`)
     const env = { ...parseEnvFile(envFiles.map((path) => fs.tryRead(path)).join('\n')), ...host.env }
-    const ending = await run(host, env, { ...invocation, version: context.version, mayLackFiles: context.mayLackFiles })
+    const id = context.id ?? `${host.hostname}@${host.clock.nowMs()}`
+    const ending = await run(host, id, env, {
+      ...invocation,
+      version: context.version,
+      mayLackFiles: context.mayLackFiles,
+    })
     return typeof ending === 'number' ? ending : context.withoutFeature(host, ending.lacks)
   }
 }
 
-async function run(host: Host, env: Host['env'], invocation: Invocation): Promise<Ending> {
+async function run(host: Host, id: string, env: Host['env'], invocation: Invocation): Promise<Ending> {
   // Node.js installs no handlers of its own, so as process 1 it ignores these signals.
   for (const signal of ['TERM', 'INT', 'QUIT']) host.onSignal(signal, undefined)
   const { fs } = host
@@ -62,16 +69,28 @@ async function run(host: Host, env: Host['env'], invocation: Invocation): Promis
     absolutePath(fs.cwd, invocation.script ?? '.'),
     ...(env['NODE_PATH']?.split(':') ?? []),
   ])
+  const stopWatching = watchForReset(host, id)
+  // The first load and a new snapshot each take as long as a callback may.
+  host.programGate.enter(id)
   const engine = await host.load(() => loadEngine(installed.length > 0))
   const preloaded = installed.filter((unit) => preloadable.test(unit) && !env['DEBUG'])
   const ended = host.signal()
   let ending: Ending = 0
-  const guest = new Guest(host, engine, snapshotWith(engine, ['node:http', ...preloaded]), systemCalls, (result) => {
-    ending = result
-    ended.notify()
-  })
+  host.programGate.enter(id)
+  const guest = new Guest(
+    host,
+    id,
+    engine,
+    snapshotWith(engine, ['node:http', ...preloaded]),
+    systemCalls,
+    (result) => {
+      ending = result
+      ended.notify()
+    },
+  )
   guest.send({ type: 'start', facts: factsOf(host, env), invocation })
   await ended.wait()
+  stopWatching()
   return ending
 }
 

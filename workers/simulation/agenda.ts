@@ -50,6 +50,8 @@ export type RunOptions = {
 export class Agenda {
   nowMs = 0
   cause = 0
+  /** Set once a user's program has run: a single entry may then take a second of real time. */
+  hasSlowEntries = false
   /** Most entries are messages that are due almost at once. A separate heap saves sifting them past all the timers. */
   readonly #near = new DueHeap<Entry>()
   readonly #far = new DueHeap<Entry>()
@@ -128,7 +130,12 @@ export class Agenda {
 
   async #handOverLoads(): Promise<void> {
     for (let load = this.#loads.shift(); load !== undefined; load = this.#loads.shift()) {
-      await load()
+      await load().catch((error: unknown) => {
+        // Every later `run` fails too, instead of going on without the program.
+        this.#loads.unshift(load)
+        this.#resumed = true
+        throw error
+      })
       await this.#settle()
     }
   }
@@ -145,7 +152,8 @@ export class Agenda {
           await this.#settle()
           if (this.#loads.length > 0) await this.#handOverLoads()
         }
-        const others = fired > fewEntries && fired < endlessEntries ? this.#giveWay?.() : undefined
+        const others =
+          (fired > fewEntries || this.hasSlowEntries) && fired < endlessEntries ? this.#giveWay?.() : undefined
         if (others) await others
       }
       this.cause = 0

@@ -10,6 +10,7 @@ import type { Choices } from './choices.ts'
 import type { NetworkStack } from './net/network-stack.ts'
 import type { Socket, Sockets } from './net/sockets.ts'
 import type { NetworkError } from './network-error.ts'
+import type { ProgramGate } from './program-gate.ts'
 import type { Random } from './random.ts'
 import type { End, ObjectRef, TraceRecord } from './trace.ts'
 import type { ObjectList } from './traced-objects.ts'
@@ -50,6 +51,7 @@ export type Host = {
   readonly random: Random
   /** For decisions that a user may see and refer to later: a saved run keeps them. */
   readonly choices: Pick<Choices, 'choose' | 'random'>
+  readonly programGate: ProgramGate
   readonly kernel: Kernel
   readonly processes: Processes
   readonly stdio: Stdio

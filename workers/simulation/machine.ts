@@ -13,6 +13,7 @@ import type { Network } from './network.ts'
 import type { Listening } from './network-endpoints.ts'
 import { Process, type Resumption } from './process.ts'
 import { ProcessHost } from './process-host.ts'
+import type { ProgramGate } from './program-gate.ts'
 import type { Trace } from './trace.ts'
 
 /** A machine's size and network identity. */
@@ -49,6 +50,7 @@ export class Machine {
   readonly trace: Trace
   readonly seed: number
   readonly choices: Choices
+  readonly programGate: ProgramGate
   readonly #executables: ReadonlyMap<string, Program>
   init: Init | undefined
   resumption: Resumption | undefined
@@ -73,6 +75,7 @@ export class Machine {
     seed: number,
     executables: ReadonlyMap<string, Program>,
     choices: Choices,
+    programGate: ProgramGate,
   ) {
     this.spec = spec
     this.#facts = { ...spec, bootedAtMs: 0 }
@@ -82,6 +85,7 @@ export class Machine {
     this.trace = trace
     this.seed = seed
     this.choices = choices
+    this.programGate = programGate
     this.#executables = executables
     this.stack = new NetworkStack(this)
     network.addAddress(spec.address, this)

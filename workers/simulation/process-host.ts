@@ -110,6 +110,9 @@ export class ProcessHost implements Host {
     const { machine, name } = this.process
     return (this.made.random ??= machine.choices.programRandom(`${machine.name}/${name}`))
   }
+  get programGate(): Host['programGate'] {
+    return this.process.machine.programGate
+  }
   get choices(): Host['choices'] {
     return this.process.machine.choices
   }

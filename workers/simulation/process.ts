@@ -10,6 +10,7 @@ import type { ChildProcess, ContainerScope, ExitStatus, Host, MachineView, Progr
 import { idleProgram } from './idle-program.ts'
 import type { Network } from './network.ts'
 import type { Connection, NetworkMachine } from './network-endpoints.ts'
+import type { ProgramGate } from './program-gate.ts'
 import { defaultAction, signalNames } from './signals.ts'
 import type { End, Trace } from './trace.ts'
 
@@ -20,6 +21,7 @@ export type ProcessMachine = NetworkMachine &
     readonly network: Network
     readonly trace: Trace
     readonly choices: Choices
+    readonly programGate: ProgramGate
     readonly processes: ReadonlySet<Process>
     /** Removes a process that has ended. */
     reap(process: Process): void

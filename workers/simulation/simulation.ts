@@ -11,6 +11,7 @@ import { Choices } from './choices.ts'
 import type { Program } from './host.ts'
 import { Machine, type MachineSpec } from './machine.ts'
 import { type Link, type LinkFault, Network } from './network.ts'
+import { ProgramGate } from './program-gate.ts'
 import { Trace } from './trace.ts'
 
 export type SimulationOptions = {
@@ -30,6 +31,7 @@ export class Simulation {
   readonly trace: Trace
   readonly network: Network
   readonly choices: Choices
+  readonly programs: ProgramGate
   readonly #machines = new Map<string, Machine>()
   /** Faults on all outgoing and on all incoming traffic, by machine. */
   readonly #outgoing = new Map<string, LinkFault | undefined>()
@@ -43,6 +45,7 @@ export class Simulation {
     this.network = new Network(this.agenda, this.trace, seed)
     // A continued run must not draw the names and UIDs of its earlier part again.
     this.choices = new Choices(this.agenda, seed - startMs)
+    this.programs = new ProgramGate(this.agenda)
   }
 
   /** Adds a machine, switched off, with `executables` as its program catalog. The default image installs all of them. */
@@ -59,6 +62,7 @@ export class Simulation {
       this.seed,
       executables,
       this.choices,
+      this.programs,
     )
     this.#machines.set(spec.name, machine)
     // Apply the existing faults of other machines to their links with the new one.

@@ -8,7 +8,7 @@ import { ReloadButton, SaveButton } from '../../features/sessions/problem-notice
 import { useSizeWarning } from '../../features/sessions/size-guard.ts'
 import { useText } from '../../i18n/text.ts'
 import { nodeCountOf } from '../../state/cluster/cluster-size.ts'
-import { type StopReason, setConnection, useConnection } from '../../state/cluster/connection.ts'
+import { isWasmFailure, type StopReason, setConnection, useConnection } from '../../state/cluster/connection.ts'
 import { isLoadFailure } from '../../state/storage/page-problems.ts'
 import { useWelcome } from '../../state/welcome.ts'
 import { Button } from '../../ui/button.tsx'
@@ -94,7 +94,7 @@ function Stopped({ why, message }: StoppedProps): ReactNode {
   }
   return (
     <div className={`notice recovery ${why === 'canceled' ? 'is-warning' : 'is-danger'}`} role="alert">
-      <p>{isChunkMissing ? text.chunkMissing : `${reason} ${message}`}</p>
+      <p>{isChunkMissing ? text.chunkMissing : isWasmFailure(message) ? text.noWasm : `${reason} ${message}`}</p>
       {last && (
         <p>
           {text.lastInput} <code>{describeInput(last) || last.type}</code>

@@ -1,34 +1,51 @@
 import { Info, X } from 'lucide-react'
 import type { ReactNode } from 'react'
+import type { NoEffect } from '../../../workers/contract/no-effect.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useText } from '../../i18n/text.ts'
 import { dismissNoEffect, useNoEffect } from '../../state/cluster/no-effect.ts'
 import { IconButton } from '../../ui/icon-button.tsx'
 import './no-effect-notice.css'
 
-/** Names the valid settings that components and containers skipped. */
+/** Names the valid settings that components and containers skipped, and the programs that were reset or stopped. */
 export function NoEffectNotice(): ReactNode {
   const app = useText('app')
   const text = useLazyText('noEffect')
   const { settings } = useNoEffect()
   if (!text) return null
-  const subjects = [...new Set(settings.map(({ subject }) => subject))]
+  const label = settings.some(({ interruption }) => interruption) ? text.programsLabel : text.label
   return (
     <div className="app-strip no-effect-notice" role="status">
       <Info aria-hidden="true" />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long list scrolls */}
-      <section tabIndex={0} aria-label={text.label}>
-        <strong>{text.heading}</strong>
-        <ul lang="en">
-          {subjects.map((name) => (
-            <li key={name}>
-              <code>{name}</code>:{' '}
-              {settings.flatMap(({ subject, feature }) => (subject === name ? feature : [])).join(', ')}
-            </li>
-          ))}
-        </ul>
+      <section tabIndex={0} aria-label={label}>
+        {(['stopped', 'reset', undefined] as const).map((kind) => (
+          <Group
+            key={kind ?? ''}
+            heading={text[kind ?? 'heading']}
+            entries={settings.filter(({ interruption }) => interruption === kind)}
+          />
+        ))}
       </section>
       <IconButton size="small" label={app.close} icon={<X />} onClick={() => dismissNoEffect()} />
     </div>
+  )
+}
+
+function Group({ heading, entries }: { readonly heading: string; readonly entries: readonly NoEffect[] }): ReactNode {
+  const subjects = [...new Set(entries.map(({ subject }) => subject))]
+  if (subjects.length === 0) return null
+  return (
+    <>
+      <strong>{heading}</strong>
+      <ul lang="en">
+        {subjects.map((name) => (
+          <li key={name}>
+            <code>{name}</code>:{' '}
+            {entries.flatMap(({ subject, feature }) => (subject === name ? feature : [])).join(', ')}
+          </li>
+        ))}
+      </ul>
+    </>
   )
 }

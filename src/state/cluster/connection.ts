@@ -33,3 +33,12 @@ export function useIsOpening(): boolean {
 export function reportOpeningProgress(progress: number | undefined): void {
   useConnection.setState({ progress })
 }
+
+/** Only an error's message leaves the worker. */
+export function isWasmFailure(message: string): boolean {
+  return message.includes('wasm-unsafe-eval')
+}
+
+export function lacksWasm({ connection }: { readonly connection: Connection }): boolean {
+  return connection.phase === 'failed' && isWasmFailure(connection.message)
+}

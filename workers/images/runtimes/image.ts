@@ -86,7 +86,7 @@ export const runtimeImages: readonly ImageBehavior[] = [
   {
     repositories: ['docker.io/library/node'],
     userland: 'debian',
-    commands: nodeImageCommands,
+    commands: nodeImageCommands(interpreter),
     files: {
       '/etc/passwd': `${systemUsers}node:x:1000:1000::/home/node:/bin/sh\n`,
       '/etc/group': `${systemGroups}node:x:1000:\n`,

@@ -6,12 +6,14 @@ import { isChange } from '../../../lesson/engine/learner-inputs.ts'
 import { unpackRuns } from '../../../lesson/homework/packed-runs.ts'
 import { reaches } from '../../../lesson/homework/verdict.ts'
 import { lessonRecording } from '../../../lesson/lesson-topology.ts'
+import { programHistoryOf } from '../../../recording/program-history.ts'
 import { readRecording } from '../../../recording/read-recording.ts'
 import type { AttemptRun, ReplayDoubt, ReplayFindings, SetUpRange } from '../../contract/homework.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { RecordedInput } from '../../contract/recording.ts'
 import type { Surroundings } from '../../playground/playback/timekeeper.ts'
 import { Playground } from '../../playground/playground.ts'
+import type { ProgramGate } from '../../simulation/program-gate.ts'
 import { runCheck } from '../check-page.ts'
 import { advance, maxScriptWaitMs, virtualNow } from '../hidden-script.ts'
 import { baselineScript } from '../side-effects.ts'
@@ -71,13 +73,19 @@ class Verifier {
   readonly #sinceMs: number[] = []
   /** The learner's inputs that succeeded in the recording, by their index in this replay. */
   readonly #successes: number[] = []
+  #programs: ProgramGate | undefined
   #runningChecks = 0
   #doubt: ReplayDoubt | undefined
 
   constructor(platform: Platform, lesson: Lesson, run: AttemptRun, claims: readonly number[], scores: number[]) {
     // A paused playground fails only inside a call, which then rejects too.
     this.#surroundings = { ...platform, fail: () => undefined }
-    this.#playground = new Playground(this.#surroundings)
+    this.#playground = new Playground({
+      ...this.#surroundings,
+      onCluster: ({ simulation }) => {
+        this.#programs = simulation.programs
+      },
+    })
     this.#lesson = lesson
     this.#run = run
     this.#claims = claims
@@ -93,6 +101,7 @@ class Verifier {
     if (!isSameCluster || setUps.length > this.#lesson.pages.length) return 'scripts'
     // Without a downloader, only the bytes in the recording can arrive.
     await this.#playground.start(fresh, () => undefined)
+    this.#followProgramHistory()
     let next = 0
     for (const [page, range] of setUps.entries()) {
       // Nothing comes before the first set-up.
@@ -106,6 +115,20 @@ class Verifier {
     await advance(this.#playground, maxScriptWaitMs, () => this.#runningChecks === 0 || this.#isDone)
     const hasFailed = this.#successes.some((index) => this.#playground.inputs[index]?.result)
     return this.#doubt ?? (hasFailed || isInexact ? 'diverged' : undefined)
+  }
+
+  /** This replay has other scripts than the recording, so the end of the stand-ins is found by its time. */
+  #followProgramHistory(): void {
+    const { recording } = this.#run
+    const { legacyInputs, stopped } = programHistoryOf(recording)
+    const gate = this.#programs
+    if (!gate) return
+    gate.stopped = new Map(stopped)
+    if (legacyInputs === undefined) return
+    const endMs = recording.inputs[legacyInputs]?.atMs ?? Number.POSITIVE_INFINITY
+    this.#playground.watchTrace(({ atMs }) => {
+      gate.isLegacy = atMs < endMs
+    })
   }
 
   get #isDone(): boolean {

@@ -1,4 +1,5 @@
 // What a report rests on: which workloads ran, and how much is known about their images.
+
 import { parseImageReference } from '../../apimachinery/image-reference.ts'
 import { at } from '../../apimachinery/json-value.ts'
 import { isPodReady } from '../../apis/core/pod/conditions.ts'
@@ -6,6 +7,7 @@ import type { ObjectKey } from '../../contract/problems.ts'
 import type { Coverage } from '../../contract/report.ts'
 import type { StoredImage } from '../../protocols/containerd.ts'
 import { registeredImagePath } from '../../protocols/registry.ts'
+import type { Machine } from '../../simulation/machine.ts'
 import type { Simulation } from '../../simulation/simulation.ts'
 import { type App, containersOf } from '../problems/apps.ts'
 import { keyFor } from '../problems/finding.ts'
@@ -61,9 +63,17 @@ export function imageCoverage(apps: readonly App[], simulation: Simulation): Cov
     if (machine && !stored.has(node)) stored.set(node, storedImages(machine))
     const repository = parseImageReference(image)?.repository
     const pulled = stored.get(node)?.find((one) => one.repository === repository)
-    return pulled && pulled.standIn !== 'image' ? 'modeled' : 'guessed'
+    return pulled && pulled.standIn !== 'image' && !runsStandIn(machine, pulled) ? 'modeled' : 'guessed'
   }
   const images: Record<keyof Coverage['images'], string[]> = { modeled: [], described: [], guessed: [], notRun: [] }
   for (const [image, node] of nodesByImage) images[kindOf(image, node)].push(image)
   return images
+}
+
+/** A language's image has a model, but a stand-in takes the place of a program that cannot run. */
+function runsStandIn(machine: Machine | undefined, { repoTags }: StoredImage): boolean {
+  return [...(machine?.processes ?? [])].some(({ container }) => {
+    const { standIn, image = '' } = (container ?? {}) as { standIn?: object; image?: string }
+    return standIn !== undefined && repoTags.includes(image)
+  })
 }

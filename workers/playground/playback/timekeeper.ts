@@ -277,9 +277,11 @@ export class Timekeeper {
       this.pacer.reset(this.#surroundings.nowMs())
     }
     const endMs = this.#surroundings.nowMs() + sliceMs
+    const { agenda } = this.#cluster.simulation
     let instants = 0
     const isUsedUp = () =>
-      this.downloads?.isDue || (++instants % instantsPerLook === 0 && this.#surroundings.nowMs() > endMs)
+      this.downloads?.isDue ||
+      ((++instants % instantsPerLook === 0 || agenda.hasSlowEntries) && this.#surroundings.nowMs() > endMs)
     return (await this.#cluster.simulation.run(untilMs, () => isDone() || isUsedUp())) || isDone()
   }
 

@@ -241,6 +241,9 @@ export class Projector {
     this.#live.see(record, isShown ? this.#changes : this.#unshown)
     const noEffect = this.#filterNoEffect(record)
     if (noEffect && this.showsNoEffect) this.#noEffect.push(noEffect)
+    // These happen while a run opens.
+    if (record.type === 'decision' && record.decision === 'program-interrupted')
+      this.#noEffect.push(record.detail as NoEffect)
     switch (record.type) {
       case 'message':
         if (record.part === 'request' || record.part === 'refused' || isBallot(record)) this.#addLine(record)

@@ -1,4 +1,5 @@
 // Performs the inputs of a recording again, each at its time.
+import { programHistoryOf } from '../../../recording/program-history.ts'
 import type { Checkpoint, RecordedChoice, RecordedInput, Recording } from '../../contract/recording.ts'
 import type { Run } from './run.ts'
 import type { RunDriver } from './run-driver.ts'
@@ -44,7 +45,10 @@ export class Replay {
     if (!previous.inputs.slice(0, this.#next).every((input, at) => isSameInput(input, inputs[at]))) return false
     const reusable = usedBase ? choices.filter(([atMs]) => atMs > usedBase.atMs) : choices
     const remaining = remainingChoices(reusable, simulation.choices.made)
-    if (!remaining) return false
+    if (!remaining || this.#programsSoFar(recording) !== this.#programsSoFar(previous)) return false
+    const { legacyInputs, stopped } = programHistoryOf(recording)
+    this.run.legacyInputs = legacyInputs
+    simulation.programs.stopped = new Map(stopped)
     simulation.choices.reuse(remaining)
     this.run.keepChoices(choices)
     this.#recording = recording
@@ -72,6 +76,12 @@ export class Replay {
   async finish(): Promise<void> {
     await this.advance(this.#recording.inputs.length, this.#recording.untilMs)
     this.run.cluster.simulation.choices.reuse([])
+  }
+
+  /** The part of a recording's program history that has had an effect by now, for comparison. */
+  #programsSoFar(recording: Recording): string {
+    const { legacyInputs = -1, stopped } = programHistoryOf({ ...recording, untilMs: this.run.nowMs })
+    return JSON.stringify([Math.min(legacyInputs, this.#next), stopped ?? []])
   }
 
   /**

@@ -1,6 +1,7 @@
 import { restoreMachines } from '../../cluster/checkpoint/restore-machines.ts'
 import type { Checkpoint, Recording } from '../../contract/recording.ts'
 import { inject } from '../inject.ts'
+import { loadPrograms } from './program-state.ts'
 import { Run } from './run.ts'
 import type { RunDriver } from './run-driver.ts'
 import type { SavedState } from './saved-state.ts'
@@ -17,6 +18,7 @@ export async function restoreRun(recording: Recording, from: DecodedCheckpoint, 
   const startMs = Math.floor(checkpoint.atMs) + 1
   const cluster = driver.createCluster(startMs)
   cluster.simulation.choices.reuse(recording.choices?.filter(([atMs]) => atMs >= startMs) ?? [])
+  loadPrograms(cluster.simulation.programs, recording, checkpoint)
   restoreMachines(cluster, state.machines)
   for (const fault of state.linkFaults) inject(cluster, fault)
   const laptop = await driver.createLaptop(cluster, state.shells)

@@ -1,4 +1,6 @@
 // A cluster that is up, with the laptop that sends it inputs and everything that is needed to save it.
+
+import { programHistoryOf } from '../../../recording/program-history.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import type { Downloader } from '../../contract/download.ts'
 import type { Fault } from '../../contract/fault.ts'
@@ -10,6 +12,7 @@ import type { OutsideHandlers } from '../outside-client.ts'
 import { watchSetup } from '../projection/watch-setup.ts'
 import { type Input, Recorder } from '../recorder.ts'
 import { NeededChoices } from './needed-choices.ts'
+import { loadPrograms, savePrograms } from './program-state.ts'
 import { PromptResults } from './prompt-results.ts'
 import { activeLinkFaults } from './saved-state.ts'
 
@@ -20,6 +23,8 @@ export class Run {
   readonly cluster: Cluster
   readonly laptop: Laptop
   recorder: Recorder
+  /** How many inputs come from a release without the JavaScript engine. */
+  legacyInputs: number | undefined
   #base: Checkpoint | undefined
   #baseFaults: readonly Fault[]
   #needed: NeededChoices
@@ -47,6 +52,9 @@ export class Run {
     this.#earlierChoices = base ? choices.filter(([atMs]) => atMs <= base.atMs) : []
     this.#bootRecords = cluster.simulation.trace.count
     this.#promptResults = new PromptResults(cluster.simulation.trace)
+    this.legacyInputs = programHistoryOf(saved).legacyInputs
+    // A restored cluster has needed this since its warm-up.
+    if (!base) loadPrograms(cluster.simulation.programs, saved)
     watchSetup(cluster)
   }
 
@@ -76,6 +84,8 @@ export class Run {
       onEnd: (error) => handlers?.onEnd(error),
     })
     const recordResult = this.recorder.add({ ...input, atMs: this.nowMs })
+    if (this.recorder.inputs.length > (this.legacyInputs ?? Number.POSITIVE_INFINITY))
+      this.cluster.simulation.programs.isLegacy = false
     void outcome.result.then(recordResult)
     if (input.type === 'stdin') this.#promptResults.expect(input.text, recordResult)
     return outcome
@@ -100,6 +110,7 @@ export class Run {
       untilMs,
       ...(untilMs === this.nowMs && { hash: simulation.trace.hash }),
       choices: this.#needed.select(choices, inputs),
+      programs: savePrograms(simulation.programs, this.legacyInputs),
       ...(this.#base && { base: this.#base }),
     }
   }
@@ -142,6 +153,7 @@ export class Run {
   truncate(checkpoint: Checkpoint): void {
     this.#baseFaults = this.linkFaults
     this.#base = { ...checkpoint, inputCount: 0 }
+    this.legacyInputs = this.cluster.simulation.programs.isLegacy ? 0 : undefined
     this.recorder = new Recorder(this.cluster.machines, [])
     this.#needed = new NeededChoices([])
   }

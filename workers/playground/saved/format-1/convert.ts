@@ -50,6 +50,7 @@ export async function convert(
     untilMs: end.atMs,
     hash: end.hash,
     choices: new NeededChoices([]).select(end.choices, inputs),
+    ...(recording.programs && { programs: recording.programs }),
     ...(checkpoint && { checkpoint }),
   }
 }

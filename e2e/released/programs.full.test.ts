@@ -1,0 +1,67 @@
+// Users' programs in saved runs: those of a release without the engine, after a checkpoint, and after a stall.
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import type { Recording } from '../../workers/contract/recording.ts'
+import { TestRun } from '../../workers/playground/saved/testing/test-run.ts'
+
+/** Its Deployment `old` and its pod `single` would crash if their programs ran. */
+const old: Recording = JSON.parse(readFileSync('e2e/released/7d506bd/saved/node-stand-ins.recording.json', 'utf8'))
+const compute = 'kubectl exec single -- node -p 6*7'
+
+async function expectStandInsAfterRestart(run: TestRun): Promise<void> {
+  await run.sh('kubectl delete pod -l app=old; kubectl exec single -- sh -c "kill 1"; sleep 45')
+  expect(await run.sh('kubectl get pods')).toMatch(/old-\S+ +1\/1 +Running +0 .*\nsingle +1\/1 +Running +[12] /)
+  expect(await run.sh('kubectl logs deployment/old')).toContain('npm is not simulated. A stand-in runs')
+  expect(await run.sh(compute)).toBe('42')
+}
+
+it.each([
+  ['open', /same|equivalent/],
+  ['restore', /restored/],
+] as const)('keeps the stand-ins of 0.4.0 and runs new programs: %s', async (method, replayed) => {
+  const run = await TestRun[method](old)
+  expect(run.replayed).toMatch(replayed)
+  await expectStandInsAfterRestart(run)
+  const saved = await run.api.recording()
+  expect((await TestRun.open(saved)).replayed).toBe('same')
+  const restored = await TestRun.restore(saved)
+  await expectStandInsAfterRestart(restored)
+  expect(await restored.sh('kubectl rollout restart deployment/old; sleep 20; kubectl logs -l app=old')).toContain(
+    'npm error',
+  )
+})
+
+it('runs new programs after Undo into the part that 0.4.0 recorded', async () => {
+  const saved = await (await TestRun.open(old)).api.recording()
+  const run = await TestRun.open({ ...saved, inputs: saved.inputs.slice(0, 1), untilMs: saved.inputs[1]?.atMs })
+  expect(await run.sh(compute)).toBe('42')
+  expect((await TestRun.open(await run.api.recording())).replayed).toBe('same')
+})
+
+it('restarts programs after a checkpoint, and leaves a stalled one stopped until its next rollout', async () => {
+  const starts = { npm: 'npm init -y && npm start', exec: 'npm i cors && exec node server.js' }
+  const server = 'let n = 0; require("http").createServer((_, response) => response.end(String(++n))).listen(80)'
+  const visit = (name: string) => `kubectl exec deployment/${name} -- wget -qO- localhost`
+  const run = await TestRun.start(1)
+  for (const [name, start] of Object.entries(starts)) {
+    const script = `mkdir /app && cd /app && echo "$0" > server.js && ${start}`
+    await run.sh(`kubectl create deployment ${name} --image=node:24-alpine -- sh -c '${script}' '${server}'; sleep 30`)
+    expect(await run.sh(`${visit(name)}; ${visit(name)}`)).toBe('12')
+  }
+  const saved = await run.api.recording()
+
+  const restored = await TestRun.restore(saved)
+  for (const name of Object.keys(starts)) {
+    expect(await restored.sh(visit(name))).toBe('1')
+    expect(await restored.sh(`kubectl logs deployment/${name}`)).toContain('its variables were reset')
+  }
+  expect(await restored.sh('kubectl get pods -o jsonpath={..restartCount}')).toBe('0 0')
+
+  const hash = await run.sh('kubectl get pods -l app=exec -o jsonpath={..labels.pod-template-hash}')
+  const stalled = await TestRun.open({ ...saved, programs: { stopped: [[`default/${hash}/node`, saved.untilMs]] } })
+  expect(await stalled.sh(`${visit('exec')}; sleep 20; kubectl logs deployment/exec`)).toContain('stalled the simulation')
+  expect(await stalled.sh(visit('npm'))).toBe('3')
+  await stalled.sh('kubectl rollout restart deployment/exec; sleep 20')
+  expect(await stalled.sh(visit('exec'))).toBe('1')
+  expect((await TestRun.open(await stalled.api.recording())).replayed).toBe('same')
+})
