@@ -5,6 +5,8 @@ import { type ProgramSpec, programManifest } from './program-manifest.ts'
 import { importedPackages, listeningPort, refersTo, type SourceFile } from './scan-source.ts'
 
 export type DeployPlan = {
+  /** Of the Deployment and its other objects. */
+  readonly name: string
   /** The script reads these from the home directory. */
   readonly files: readonly SourceFile[]
   /** One command list, which stops at the first failure. */
@@ -32,6 +34,15 @@ export function planDeploy(file: SourceFile, siblings: readonly SourceFile[] = [
     : planMount(main, [...new Set([main, ...rest, ...all.filter(isPackageJson)])])
 }
 
+/**
+ * The script, and a wait for the rollout and for kube-proxy, which syncs at most once a second. At Auto speed the cluster
+ * runs ahead of its story only while a command waits. A lesson has its check for that, and may expect the rollout to stall.
+ */
+export function scriptWithWait({ name, script }: DeployPlan): string {
+  // The lines after the first are the here-document.
+  return script.replace('\n', ` && kubectl rollout status deployment/${name} --timeout=20s && sleep 1\n`)
+}
+
 function planMount(main: SourceFile, files: readonly SourceFile[]): DeployPlan {
   const name = objectName(main.name)
   const packages = packagesOf(files)
@@ -43,7 +54,7 @@ function planMount(main: SourceFile, files: readonly SourceFile[]): DeployPlan {
     `kubectl create configmap ${name} ${sources} --dry-run=client -o yaml | kubectl apply -f -`,
     applyCommand({ ...needsOf(files), name, image: 'node:24-alpine', source: { command, checksum: checksum(files) } }),
   ]
-  return { files, checksum: checksum(files), script: commands.join(' && ') }
+  return { name, files, checksum: checksum(files), script: commands.join(' && ') }
 }
 
 function planBuild(dockerfile: SourceFile, all: readonly SourceFile[]): DeployPlan {
@@ -65,7 +76,7 @@ function planBuild(dockerfile: SourceFile, all: readonly SourceFile[]): DeployPl
     `podman save -o ${context}.tar ${image} && minikube image load ${context}.tar`,
     applyCommand({ ...needs, name, image, port: needs.port ?? (exposed || undefined) }),
   ]
-  return { files, image, script: commands.join(' && ') }
+  return { name, files, image, script: commands.join(' && ') }
 }
 
 function applyCommand(spec: ProgramSpec): string {

@@ -1,4 +1,4 @@
-import { planDeploy } from '../../../../lesson/deploy/plan-deploy.ts'
+import { planDeploy, scriptWithWait } from '../../../../lesson/deploy/plan-deploy.ts'
 import { exec, play, putFile } from '../../../bridge/commands.ts'
 import { runInTerminal } from '../../../state/input/command-request.ts'
 import { useOpenFiles } from '../../../state/input/open-files.ts'
@@ -8,14 +8,14 @@ import type { ManifestFile } from '../saved-files.ts'
 /** Saves the program's files on the laptop, and runs the commands that deploy them. */
 export async function deployFile(file: ManifestFile): Promise<void> {
   manifestFiles.keep(file.id)
-  const { files, script } = planDeploy(file, manifestFiles.store.getState().files)
+  const plan = planDeploy(file, manifestFiles.store.getState().files)
   const { base64Of } = await import('../open-files.ts')
   try {
-    for (const { name, text } of files) await putFile(name, base64Of(new TextEncoder().encode(text)))
+    for (const { name, text } of plan.files) await putFile(name, base64Of(new TextEncoder().encode(text)))
     await play()
     // A widget may have no terminal.
-    if (useOpenFiles.getState().hasWorkspace) runInTerminal(script)
-    else await exec(script)
+    if (useOpenFiles.getState().hasWorkspace) runInTerminal(scriptWithWait(plan))
+    else await exec(scriptWithWait(plan))
   } catch {
     // A rejected file and a stopped worker have notices of their own.
   }
