@@ -4,6 +4,8 @@
 type ModuleInfo = {
   readonly importers: readonly string[]
   readonly dynamicImporters: readonly string[]
+  readonly importedIds: readonly string[]
+  readonly code: string | null
   readonly isEntry: boolean
 }
 type ModuleGraph = { getModuleInfo(id: string): ModuleInfo | null }
@@ -93,13 +95,26 @@ function familyOf(id: string, graph: ModuleGraph): string | null {
   return name !== undefined && families.size === 1 ? name.replaceAll('/', '-') : null
 }
 
+const worker = /\/cluster\.worker\.ts$/
+const smallModuleLength = 2000
+
+/** One file for the small modules that several others share, and that need only the first load. Most would get a file each. */
+function sharedLeaves(id: string, graph: ModuleGraph): string | null {
+  const { importers = [], dynamicImporters = [], importedIds = [], code } = graph.getModuleInfo(id) ?? {}
+  const directories = new Set(importers.map((importer) => importer.replace(/[^/]*$/, '')))
+  const isSmall = /\/workers\/.*\.ts$/.test(id) && (code?.length ?? 0) < smallModuleLength
+  const isLeaf = (): boolean => importedIds.every((imported) => isLoadedWith(worker, imported, graph))
+  return isSmall && directories.size > 1 && dynamicImporters.length === 0 && isLeaf() ? 'leaves' : null
+}
+
 export const workerGroups = [
-  oneFile('first', /\/cluster\.worker\.ts$/),
+  oneFile('first', worker),
   oneFile('laptop', laptop),
   oneFile('workload', workload),
   // kubectl loads the types of all lazy kinds together.
   { name: 'lazy-types', test: /types-table\.ts$/ },
   { name: familyOf, debugName: 'families', includeDependenciesRecursively: false },
+  { name: sharedLeaves, debugName: 'leaves', includeDependenciesRecursively: false },
 ]
 
 const page = /\/src\/main\.tsx$/
