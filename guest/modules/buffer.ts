@@ -5,13 +5,22 @@ import { toBytes, toText } from '../core/natives.ts'
 const Bytes = library.Buffer as unknown as typeof Buffer
 const { from, byteLength, isEncoding } = Bytes
 const { toString: encode, fill } = Bytes.prototype as Buffer
-const isUtf8 = (encoding: unknown): boolean => !encoding || encoding === 'utf8' || encoding === 'utf-8'
+const nativeEncodings: Readonly<Record<string, string>> = {
+  utf8: 'utf8',
+  'utf-8': 'utf8',
+  latin1: 'latin1',
+  binary: 'latin1',
+  hex: 'hex',
+  base64: 'base64',
+  base64url: 'base64',
+}
+const nativeEncoding = (name: unknown): string | undefined => nativeEncodings[`${name || 'utf8'}`.toLowerCase()]
 
 Object.assign(Bytes, {
   from(value: unknown, ...rest: unknown[]): Buffer {
-    if (typeof value === 'string' && isUtf8(rest[0]))
-      return Object.setPrototypeOf(new Uint8Array(toBytes(value.toWellFormed())), Bytes.prototype)
-    return Reflect.apply(from, Bytes, rest[0] === 'base64url' ? [value, 'base64'] : [value, ...rest])
+    const native = nativeEncoding(rest[0])
+    if (typeof value !== 'string' || !native) return Reflect.apply(from, Bytes, [value, ...rest])
+    return Object.setPrototypeOf(new Uint8Array(toBytes(value.toWellFormed(), native)), Bytes.prototype)
   },
   byteLength: (value: string, encoding?: BufferEncoding): number =>
     typeof value === 'string' ? Bytes.from(value, encoding).length : byteLength(value),
@@ -20,9 +29,10 @@ Object.assign(Bytes, {
 
 Object.assign(Bytes.prototype, {
   toString(this: Buffer, encoding?: BufferEncoding, start?: number, end?: number): string {
-    if (isUtf8(encoding)) return toText(start || end !== undefined ? this.subarray(start, end) : this).toWellFormed()
-    if (encoding !== 'base64url') return encode.call(this, encoding, start, end)
-    return encode.call(this, 'base64', start, end).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+    const native = nativeEncoding(encoding)
+    if (!native) return encode.call(this, encoding, start, end)
+    const text = toText(start || end !== undefined ? this.subarray(start, end) : this, native).toWellFormed()
+    return encoding === 'base64url' ? text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '') : text
   },
   fill(this: Buffer, value: unknown, ...rest: unknown[]): Buffer {
     const byte = typeof value === 'string' && /^[ -~]$/.test(value) && rest.length === 0 ? value.charCodeAt(0) : value

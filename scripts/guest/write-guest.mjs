@@ -21,6 +21,7 @@ const realPackages = {
   'http-errors': [1, 2],
   'kubernetes-client-2': [1, 2],
   morgan: [1],
+  pug: [2, 3],
   uuid: [7, 14],
 }
 

@@ -36,7 +36,7 @@ export function bytesToBase64(bytes: Uint8Array): string {
 const maxArguments = 8192
 
 /** One character per byte. */
-export function binaryString(bytes: Uint8Array | readonly number[]): string {
+export function binaryString(bytes: Uint8Array | Uint16Array | readonly number[]): string {
   if (bytes.length <= maxArguments) return String.fromCharCode.apply(null, bytes as number[])
   let text = ''
   for (let at = 0; at < bytes.length; at += maxArguments) text += binaryString(bytes.slice(at, at + maxArguments))

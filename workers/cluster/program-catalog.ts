@@ -77,7 +77,10 @@ const programs: Readonly<Record<string, Program>> = {
   ...networkPrograms,
   ...runtimePrograms,
   ...Object.fromEntries(
-    nodeCommands.map((name) => [name, lazy(async () => (await import('../programs/main.ts')).nodeCommand(name))]),
+    [...nodeCommands, 'tini'].map((name) => [
+      name,
+      lazy(async () => (await import('../programs/main.ts')).nodeCommand(name)),
+    ]),
   ),
   kubelet: daemon('kubelet', kubelet, ({ disk }) => `Kubernetes ${releaseOf(disk, 'kubelet')}`),
   [`${oldEtcdDirectory}/etcd`]: etcdOf(oldEtcd),

@@ -145,7 +145,7 @@ export class Guest {
     }
     const instance = this.#space.enter()
     const system = {
-      call: (request: string) => this.#call(request),
+      call: this.#call.bind(this),
       now: () => this.now(),
       poll: () => this.#chargeMemory(instance),
     }
@@ -163,8 +163,9 @@ export class Guest {
     this.#turn = undefined
   }
 
-  #call(request: string): string {
-    const [name, ...args] = JSON.parse(request) as [keyof SystemCalls, ...unknown[]]
+  #call(request: string, attachment?: () => string): string {
+    const [name, ...given] = JSON.parse(request) as [keyof SystemCalls, ...unknown[]]
+    const args = given.map((one) => (one === true ? attachment?.() : one))
     const signature = args.map((one) => (typeof one === 'string' ? 's' : Number.isFinite(one) ? 'n' : '?')).join('')
     try {
       if (signatures[name] !== signature) throw new ErrnoError('EINVAL')

@@ -40,13 +40,16 @@ describe('in a pod', () => {
     expect(await curl('count')).toBe('1')
   })
 
-  it('process 1 ignores SIGTERM unless it has a handler or is npm', async () => {
+  it('process 1 ignores SIGTERM unless it has a handler or is npm or tini', async () => {
     expect(await secondsToDelete('count')).toBeGreaterThanOrEqual(30)
     await start('polite', node(`const server = ${server('')}; process.on('SIGTERM', () => server.close())`))
     expect(await secondsToDelete('polite')).toBeLessThan(5)
     await start('npm', ['sh', '-c', 'echo "$0" > server.js; echo {} > package.json; exec npm start', server('')])
     expect(await status('npm', 'restartCount')).toBe('0')
     expect(await secondsToDelete('npm')).toBeLessThan(5)
+    await start('tini', ['sh', '-c', 'apk add tini && exec /sbin/tini -- node -e "$0"', server('response.end("up")')])
+    expect(await curl('tini')).toBe('up')
+    expect(await secondsToDelete('tini')).toBeLessThan(5)
   })
 
   it('an endless loop fails the liveness probe', async () => {

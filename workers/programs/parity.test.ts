@@ -9,7 +9,7 @@ import { installNode, writeFile } from './testing/shell.ts'
 
 const testdata = join(import.meta.dirname, 'testdata')
 const files = readdirSync(testdata, { recursive: true, encoding: 'utf8' }).filter((file) => file.includes('.'))
-const packages = 'axios body-parser cookie-parser cors dotenv ejs http-errors morgan uuid'
+const packages = 'axios body-parser cookie-parser cors dotenv ejs http-errors morgan pug uuid'
 let run: TestRun
 
 beforeAll(async () => {

@@ -16,7 +16,7 @@ function obstacle({ pod, detail, why }: Values): string {
     init: `${pod} waits for its init container ${detail}.`,
     probe: `${pod} runs, but is not Ready until its probe passes.`,
     starting: `${pod} is not Ready yet.`,
-    refused: 'The API server refuses the others, and the controller keeps trying.',
+    refused: 'The API server refuses any more, and the controller keeps trying.',
     claim: `${pod} stays Pending until a claim ${detail} is bound to a volume.`,
     'storage-class': `${pod} stays Pending: its claim has no volume, and there is no StorageClass ${detail}.`,
     predecessor: `Its controller waits until ${pod} is gone.`,

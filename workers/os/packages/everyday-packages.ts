@@ -79,6 +79,15 @@ const npm: Package = {
   files: binaries('/usr/bin', ['npm', 'npx']),
 }
 
+function initProcess(name: string, version: string, directory: string): Package {
+  return {
+    name,
+    version,
+    description: 'init process for containers',
+    files: { [`${directory}/${name}`]: { text: binary('tini'), mode: 0o755 } },
+  }
+}
+
 const nfsClient: Package = {
   name: 'nfs-common',
   version: '2.8.3-1',
@@ -139,6 +148,8 @@ export function everydayPackages(format: PackageFormat): Package[] {
     bashCompletion,
     colordiff,
     npm,
+    initProcess('tini', '0.19.0-3', format === 'apk' ? '/usr/sbin' : '/usr/bin'),
+    initProcess('dumb-init', '1.2.5-3', '/usr/bin'),
     // On CentOS, one package has the client and the server.
     ...(format === 'deb'
       ? [nfsClient, nfsServer, ...webServerPackages]

@@ -25,6 +25,7 @@ type FunctionName =
   | 'RuntimeEnableModuleLoader'
   | 'RuntimeSetMaxStackSize'
   | 'SetProp'
+  | 'bjson_encode'
   | 'free'
   | 'initialize'
   | 'malloc'
@@ -130,8 +131,8 @@ export class Instance {
     return address
   }
 
-  readText(address: number, length = this.#bytes.indexOf(0, address) - address): string {
-    return textOf(this.#bytes.subarray(address, address + length))
+  readText(address: number): string {
+    return textOf(this.#bytes.subarray(address, this.#bytes.indexOf(0, address)))
   }
 
   #grow(bytes: number): 1 {

@@ -15,7 +15,10 @@ export function textOf(bytes: Uint8Array): string {
 }
 
 export function bytesOfBase64(base64: string): Uint8Array {
-  const binary = platform.atob(base64)
+  return bytesOfLatin1(platform.atob(base64))
+}
+
+export function bytesOfLatin1(binary: string): Uint8Array {
   const bytes = new Uint8Array(binary.length)
   for (let at = 0; at < binary.length; at++) bytes[at] = binary.charCodeAt(at)
   return bytes

@@ -1,17 +1,18 @@
 // One entry into the engine: a callback with its microtasks. It implements the natives of guest/core/natives.ts, and counts fuel.
 import { exceedsLimit, fuelPerCpuMs, Halt, limits, mebibytes } from '../limits.ts'
 import type { GuestMessage } from '../system-calls.ts'
+import { decode, encode } from './encodings.ts'
 import { type Hooks, type Instance, runtimeFields } from './instance.ts'
 import type { Engine } from './load-engine.ts'
-import { v8Message, v8Stack } from './v8-errors.ts'
+import { calleeAt, v8Message, v8Stack } from './v8-errors.ts'
 import { Values } from './values.ts'
 
 /** Addresses in a program's memory. `entry` is the function of guest/core/main.ts. */
 export type Roots = { readonly runtime: number; readonly context: number; readonly entry: number }
 
 export type System = {
-  /** Takes and returns JSON. */
-  call(request: string): string
+  /** Takes and returns JSON. An argument `true` stands for the attachment. */
+  call(request: string, attachment?: () => string): string
   now(): number
   /** Called regularly during a long callback. */
   poll(): void
@@ -85,17 +86,27 @@ export class Turn implements Hooks {
     const { api } = this.#instance
     const argument = (index: number): number => api.ArgvGetJSValueConstPointer(argv, index)
     const text = (index: number): string => this.#transfer(values.text(argument(index)))
+    const exactText = (index: number): string => this.#transfer(values.exactText(argument(index)))
     this.burn(hostCallFuel)
     switch (natives[id - 1]) {
       case 'call':
-        return values.string(this.#transfer(this.#system.call(text(0))))
+        return values.string(this.#transfer(this.#system.call(text(0), () => exactText(1))))
       case 'toBytes':
-        return values.buffer(String(JSON.parse(text(0))))
+        return values.buffer(decode(exactText(0), text(1)))
       case 'toText':
         this.#checkSize(api.GetArrayBufferLength(this.#roots.context, argument(0)))
-        return values.string(this.#transfer(JSON.stringify(values.bufferText(argument(0)))))
+        return values.string(
+          this.#transfer(
+            JSON.stringify(
+              encode(
+                values.readBuffer(argument(0), (bytes) => bytes.slice()),
+                text(1),
+              ),
+            ),
+          ),
+        )
       case 'evaluate':
-        return values.evaluate(String(JSON.parse(text(0))), text(1), Number(text(2) === 'module'))
+        return values.evaluate(exactText(0), text(1), Number(text(2) === 'module'))
       case 'compileUnit':
         return this.#compileUnit(text(0))
       default: {
@@ -130,9 +141,12 @@ export class Turn implements Hooks {
     this.burn(10 * hostCallFuel)
     values.borrow(error, (object) => {
       const [name, original] = [values.property(object, 'name'), this.#transfer(values.property(object, 'message'))]
-      const message = v8Message(name, original)
+      const frames = values.property(object, 'stack')
+      const read = (file: string): string =>
+        JSON.parse(this.#transfer(this.#system.call(JSON.stringify(['readFile', file])))).value ?? ''
+      const message = v8Message(name, original, () => calleeAt(frames, read))
       if (message !== original) values.setProperty(object, 'message', message)
-      values.setProperty(object, 'stack', v8Stack(name, message, values.property(object, 'stack')))
+      values.setProperty(object, 'stack', v8Stack(name, message, frames))
     })
   }
 

@@ -10,7 +10,17 @@ const wordings: readonly (readonly [RegExp, string])[] = [
 
 const maxFrames = 10
 
-export function v8Message(name: string, message: string): string {
+/** The expression before the parenthesis that the top frame points to. A module's wrapper shifts the columns of line 1. */
+export function calleeAt(frames: string, read: (file: string) => string): string | undefined {
+  const [, file, line, column] = /^.*\((\/.+):(\d+):(\d+)\)/.exec(frames) ?? []
+  if (!file || line === '1') return undefined
+  const before = read(file).split('\n')[Number(line) - 1]?.slice(0, Number(column)).slice(-200)
+  return /([\w$][\w$.]*)\($/.exec(before ?? '')?.[1]
+}
+
+export function v8Message(name: string, message: string, callee: () => string | undefined): string {
+  if (name === 'TypeError' && message === 'not a function') return `${callee() ?? 'The value'} is not a function`
+  if (name === 'SyntaxError' && message === "expecting ','") return 'missing , or a closing bracket'
   if (!/^(Type|Reference|Range)Error$/.test(name)) return message
   const wording = wordings.find(([pattern]) => pattern.test(message))
   return wording ? message.replace(...wording) : message

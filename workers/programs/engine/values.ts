@@ -1,4 +1,5 @@
 // JavaScript values in the engine's heap. Each is the address of a JSValue, and its creator frees it.
+import { binaryString } from '../../apimachinery/base64.ts'
 import type { Instance } from './instance.ts'
 import { bytesOf } from './text-bytes.ts'
 
@@ -35,16 +36,28 @@ export class Values {
     return text
   }
 
-  buffer(text: string): number {
-    const bytes = bytesOf(text)
+  buffer(bytes: Uint8Array): number {
     return this.#instance.api.NewArrayBuffer(this.#context, this.#instance.allocate(bytes), bytes.length)
   }
 
-  bufferText(value: number): string {
+  readBuffer<T>(value: number, read: (bytes: Uint8Array) => T): T {
     const { api } = this.#instance
     const copy = api.GetArrayBuffer(this.#context, value)
-    const text = this.#instance.readText(copy, api.GetArrayBufferLength(this.#context, value))
+    const result = read(
+      new Uint8Array(this.#instance.view.buffer, copy, api.GetArrayBufferLength(this.#context, value)),
+    )
     api.free(copy)
+    return result
+  }
+
+  /** Any string, from QuickJS's serialization: three bytes, the length with a flag for two-byte characters, and the characters. */
+  exactText(value: number): string {
+    const serialized = this.unwrap(this.#instance.api.bjson_encode(this.#context, value))
+    const text = this.readBuffer(serialized, (bytes) => {
+      const characters = bytes.slice(bytes.findIndex((byte, at) => at >= 3 && byte < 128) + 1)
+      return binaryString((bytes[3] ?? 0) & 1 ? new Uint16Array(characters.buffer) : characters)
+    })
+    this.free(serialized)
     return text
   }
 

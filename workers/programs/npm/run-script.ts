@@ -2,6 +2,7 @@
 import type { Invocation } from '../../os/admin/command.ts'
 import type { ExitStatus } from '../../simulation/host.ts'
 import type { ProgramContext } from '../context.ts'
+import { runChild } from '../run-child.ts'
 import { ancestors, incompleteMarker } from './node-modules.ts'
 import { npmError, type Project } from './project.ts'
 
@@ -33,13 +34,12 @@ export async function runScripts(
   return 0
 }
 
-async function runShell(
+function runShell(
   { host, fs }: Invocation,
   { directory, manifest }: Project,
   name: string,
   line: string,
 ): Promise<ExitStatus> {
-  const { stdout, stderr, isTerminal, isOutputTerminal } = host.stdio
   const env = {
     ...host.env,
     PATH: [...ancestors(directory).map((path) => `${path}/node_modules/.bin`), host.env['PATH']].join(':'),
@@ -47,23 +47,5 @@ async function runShell(
     npm_package_name: `${manifest.name ?? ''}`,
     npm_package_version: `${manifest.version ?? ''}`,
   }
-  const onReadStdin = (): void => host.stdio.onStdin((text) => child.stdin(text))
-  const child = host.processes.exec(['/bin/sh', '-c', line], {
-    env,
-    fs: fs.chdir(directory || '/'),
-    stdout,
-    stderr,
-    isTerminal,
-    isOutputTerminal,
-    onReadStdin,
-  })
-  for (const signal of ['TERM', 'INT']) host.onSignal(signal, () => child.signal(signal))
-  const ended = host.signal()
-  let status: ExitStatus = { code: 0, message: '' }
-  child.onExit((result) => {
-    status = result
-    ended.notify()
-  })
-  await ended.wait()
-  return status
+  return runChild(host, ['/bin/sh', '-c', line], { env, fs: fs.chdir(directory || '/') }, ['TERM', 'INT'])
 }

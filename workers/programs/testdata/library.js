@@ -13,7 +13,7 @@ console.log(address.href, address.searchParams.getAll('x'), url.parse('/p?a=1&a=
 console.log(structuredClone({ a: [new Date(5)] }), new TextDecoder().decode(new TextEncoder().encode('배')), util.isDeepStrictEqual([{}], [{}]), util.inspect('a'))
 console.log(new Date(2026, 6, 1).toISOString(), new Date(0).getHours(), new Date(0).toLocaleString(), new Date(8e10).toLocaleTimeString(), (1234567.8912).toLocaleString(), `${new Date(0)}`)
 console.log(new Date(8e10).toLocaleDateString(), require('net').isIP('::ffff:1.2.3.4'), require('os').EOL.length)
-for (const fail of [() => missing, () => assert.ok(0, 'differ'), function recurse() { recurse() }, () => { undefined.x = 1 }])
+for (const fail of [() => missing, () => path.jion('a'), () => assert.ok(0, 'differ'), function recurse() { recurse() }, () => { undefined.x = 1 }])
   try { fail() } catch (error) { console.log(error.name, error.message, error.code) }
 console.log(new TypeError('first').stack.split('\n')[0], /library\.js:18:/.test(new Error().stack))
 const upper = new Transform({ transform: (chunk, _, done) => done(null, `${chunk}`.toUpperCase()) })

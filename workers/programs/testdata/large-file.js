@@ -1,0 +1,11 @@
+const fs = require('fs')
+const picture = Buffer.concat(Array(4096).fill(Buffer.from(Array.from({ length: 256 }, (_, at) => at))))
+const sum = (data) => require('crypto').createHash('md5').update(data).digest('hex')
+console.log(Buffer.from('Y-_\n=x', 'base64url').subarray(0, 2), Buffer.from('0aBzz', 'hex'))
+fs.writeFileSync('picture', picture)
+const server = require('http').createServer((_, response) => response.end(fs.readFileSync('picture', 'binary'), 'binary'))
+server.listen(0, '127.0.0.1', async () => {
+  const response = await fetch(`http://127.0.0.1:${server.address().port}`)
+  console.log(response.headers.get('content-length'), sum(Buffer.from(await response.arrayBuffer()).toString('base64')))
+  server.close().closeAllConnections()
+})
