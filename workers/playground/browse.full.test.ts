@@ -73,6 +73,11 @@ it.each([
   ['GET', 'ftp://worker-1/', { cause: 'address' }],
 ])('answers %s %s', async (method, address, result) => expect(await browse(method, address)).toMatchObject(result))
 
+it('counts a visit as an effect that a lesson can check', async () => {
+  await browse('GET', '/seen')
+  expect(playground.effects(0)).toContainEqual(expect.stringMatching(/^request \S+ 200 \/seen from laptop$/))
+})
+
 it('replays the requests to the same trace', async () => {
   await browse('GET', '/')
   const { checkpoint: _, ...recording } = await playground.recording()

@@ -14,10 +14,14 @@ export function browse(
   let result: BrowserResult = { type: 'failure', url: request.path, method: request.method, cause: 'power' }
   const start = (): void => {
     if (!laptop?.on) return settle(result)
-    const process = laptop.start('browser', async (host) => {
-      const { browserFetch } = await host.load(() => import('../os/tools/net/browser.ts'))
-      result = await browserFetch(host, request)
-    })
+    const process = laptop.start(
+      'browser',
+      async (host) => {
+        const { browserFetch } = await host.load(() => import('../os/tools/net/browser.ts'))
+        result = await browserFetch(host, request)
+      },
+      { origin: 'user' },
+    )
     process.onExit(() => settle(result))
   }
   if (purpose === 'page') simulation.input('browse', request.path, start)
