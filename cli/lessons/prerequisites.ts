@@ -1,6 +1,7 @@
 // Finds what a course needs before it has introduced it. kubectl commands, kinds and manifest fields are derived from
 // the lessons, so a new one fails until a lesson declares it. Any other term is followed once a lesson declares it.
 import { parseAllDocuments } from 'yaml'
+import { isProgram } from '../../lesson/file-language.ts'
 import { kinds } from '../../workers/apis/kinds.ts'
 import { commands } from '../../workers/clients/kubectl/commands.ts'
 import type { Lesson, LessonPage } from '../../workers/contract/lesson.ts'
@@ -64,11 +65,12 @@ function termsNeededBy(page: LessonPage, declared: readonly string[]): Set<strin
   // Show me uses `kubectl wait` where a learner watches the picture.
   const solution = (page.solution ?? '').replace(/^kubectl wait .*$/gm, '')
   const patches = [...solution.matchAll(/ (?:-p|--patch)[ =]'(\{[^']*)'/g)].map(([, patch = '']) => patch)
-  const given = new Set(leavesOf(page.file?.text ?? '').map((leaf) => JSON.stringify(leaf)))
-  const changed = [page.file?.solution ?? '', ...patches]
+  const manifest = page.file && !isProgram(page.file.name) ? page.file : undefined
+  const given = new Set(leavesOf(manifest?.text ?? '').map((leaf) => JSON.stringify(leaf)))
+  const changed = [manifest?.solution ?? '', ...patches]
     .flatMap(leavesOf)
     .filter((leaf) => !given.has(JSON.stringify(leaf)))
-  const words = `${prose}\n${solution}\n${page.file?.solution ?? ''}`.match(/\b[A-Z]\w+/g) ?? []
+  const words = `${prose}\n${solution}\n${manifest?.solution ?? ''}`.match(/\b[A-Z]\w+/g) ?? []
   return new Set([
     ...commandTerms(`${prose}\n${solution}`),
     ...words.flatMap((word) => [word, word.replace(/s$/, '')].filter((name) => kindNames.has(name))),

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { shellQuote } from '../../lesson/shell-quote.ts'
 import { isVisibleStep } from '../../src/state/narration/visible-steps.ts'
 import { explainCauses } from '../../workers/playground/explain/causes/causes.ts'
 import { falseClaims } from './claims.ts'
@@ -28,6 +29,21 @@ async function explains(line: string, ...phrases: string[]): Promise<void> {
   expect(steps.flatMap((step) => falseClaims(step, run.projector, step.atMs))).toEqual([])
 }
 
+function expectActor(pod: string, command: string, polls: boolean): void {
+  const step = run.narrator.book.stories
+    .flatMap(({ steps }) => steps)
+    .find(({ key, values }) => values['actor'] === `pod/${pod}` && /^(direct-bind|create|webhook)$/.test(key))
+  const [uid] =
+    [...run.projector.live].find(([, { object }]) => object.kind === 'Pod' && object.metadata.name === pod) ?? []
+  expect([step?.spotlight[0], step?.message?.from]).toEqual([`object:${uid}`, `pod:${uid}`])
+  const causes = explainCauses(step?.record ?? 0, run.projector, []).steps.filter((each) =>
+    isVisibleStep(each, 'beginner'),
+  )
+  expect(causes[0]?.fact.values['line']).toContain(command)
+  expect(causes.map(({ fact }) => fact.values['who'])).toContain(`pod ${pod}`)
+  expect(causes.some(({ isPolled }) => isPolled)).toBe(polls)
+}
+
 describe('everyday actions', () => {
   beforeAll(boot, 120_000)
   it.each(actionsIn('actions.txt'))('explains %s', explains)
@@ -41,20 +57,31 @@ describe('clients and programs', () => {
     ['placer', 'kubectl run placed', true],
     ['operator', 'kind: Site, metadata', false],
     ['hook', 'kubectl create configmap bad', false],
-  ])('draws pod %s as the actor, and Why? leads through it to the command', (pod, command, polls) => {
-    const step = run.narrator.book.stories
-      .flatMap(({ steps }) => steps)
-      .find(({ key, values }) => values['actor'] === `pod/${pod}` && /^(direct-bind|create|webhook)$/.test(key))
-    const [uid] =
-      [...run.projector.live].find(([, { object }]) => object.kind === 'Pod' && object.metadata.name === pod) ?? []
-    expect([step?.spotlight[0], step?.message?.from]).toEqual([`object:${uid}`, `pod:${uid}`])
-    const causes = explainCauses(step?.record ?? 0, run.projector, []).steps.filter((each) =>
-      isVisibleStep(each, 'beginner'),
-    )
-    expect(causes[0]?.fact.values['line']).toContain(command)
-    expect(causes.map(({ fact }) => fact.values['who'])).toContain(`pod ${pod}`)
-    expect(causes.some(({ isPolled }) => isPolled)).toBe(polls)
-  })
+  ])('draws pod %s as the actor, and Why? leads through it to the command', expectActor)
+})
+
+it('names the example controller and scheduler as actors, and Why? leads through them', {
+  timeout: 120_000,
+}, async () => {
+  await boot()
+  const example = (name: string): string => shellQuote(readFileSync(`examples/programs/${name}`, 'utf8'))
+  const start = (name: string): string =>
+    `kubectl run ${name} --image=node:24-alpine --overrides='{"spec":{"nodeName":"worker-1"}}' -- sh -c 'printf %s "$0" > main.mjs; npm i @kubernetes/client-node; exec node main.mjs' ${example(`${name}.mjs`)}`
+  const setUp = [
+    'ssh control-plane sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml /root',
+    'kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=default:default',
+    `echo ${example('website-crd.yaml')} | kubectl apply -f -`,
+    start('controller'),
+    start('scheduler'),
+  ]
+  await run.act({ type: 'exec', line: setUp.join('; ') }, 40_000)
+  await explains(
+    "echo '{apiVersion: example.com/v1, kind: Website, metadata: {name: blog}, spec: {}}' | kubectl apply -f -",
+    'The program in pod controller creates Deployment blog',
+    'The program in pod scheduler acts as the scheduler',
+    'Deployment blog has 1 of 1 pods Ready',
+  )
+  for (const pod of ['controller', 'scheduler']) expectActor(pod, 'kind: Website, metadata', false)
 })
 
 it('does not credit kubectl with what the API server writes by itself', async () => {

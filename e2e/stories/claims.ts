@@ -15,8 +15,14 @@ function claimsOf(v: WalkthroughStep['values'], state: ViewState): Partial<Recor
   const all = (kind: unknown) => [...state.objects.values()].filter(({ object }) => object.kind === kind)
   const get = (kind: unknown, name: unknown) => all(kind).find(({ object }) => object.metadata.name === name)?.object
   const [subject, pod, node] = [get(v['kind'], v['name']), get('Pod', v['name']), get('Node', v['node'] ?? v['name'])]
+  // A workload that a custom resource owns is not the root of its pods.
+  const isOwned = (object: KubeObject | undefined): boolean =>
+    (object?.metadata.ownerReferences ?? []).some(
+      ({ uid }) => uid === subject?.metadata.uid || isOwned(state.objects.get(uid)?.object),
+    )
   const ready = all('Pod').filter(
-    ({ root, object }) => root === subject?.metadata.uid && has(object, 'Ready') && !isLeaving(object),
+    ({ root, object }) =>
+      (root === subject?.metadata.uid || isOwned(object)) && has(object, 'Ready') && !isLeaving(object),
   ).length
   const endpoints = all('EndpointSlice')
     .filter(({ object }) => object.metadata.labels?.['kubernetes.io/service-name'] === v['service'])

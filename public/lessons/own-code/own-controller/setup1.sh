@@ -1,0 +1,8 @@
+cat > ~/blog.yaml <<'EOF'
+apiVersion: example.com/v1
+kind: Website
+metadata:
+  name: blog
+spec:
+  replicas: 2
+EOF

@@ -1,0 +1,1 @@
+kubectl create clusterrolebinding scheduler --clusterrole=system:kube-scheduler --serviceaccount=default:scheduler

@@ -1,0 +1,1 @@
+serving server > /tmp/old-pods

@@ -1,0 +1,1 @@
+kubectl -n policy create configmap webhook --from-file ~/webhook.js --dry-run=client -o yaml | kubectl apply -f - && sed "s/CHECKSUM/$(sha256sum ~/webhook.js | cut -c1-8)/" ~/deployment.yaml | kubectl apply -f -
