@@ -23,7 +23,7 @@ console.log(await cluster.save())`
 
 /** A run that Node.js saved. The output is in a file, which a replay compares with the checkpoint's. */
 export function programRun(): string {
-  const loader = process.features.typescript ? [] : ['--import', 'tsx']
+  const loader = Reflect.get(process.features, 'typescript') ? [] : ['--import', 'tsx']
   return execFileSync(process.execPath, [...loader, '--input-type=module', '-e', script, program, line], {
     encoding: 'utf8',
   })

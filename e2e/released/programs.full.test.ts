@@ -59,7 +59,7 @@ it('restarts programs after a checkpoint, and leaves a stalled one stopped until
 
   const hash = await run.sh('kubectl get pods -l app=exec -o jsonpath={..labels.pod-template-hash}')
   const stalled = await TestRun.open({ ...saved, programs: { stopped: [[`default/${hash}/node`, saved.untilMs]] } })
-  expect(await stalled.sh(`${visit('exec')}; sleep 20; kubectl logs deployment/exec`)).toContain('stalled the simulation')
+  expect(await stalled.sh(`${visit('exec')}; sleep 20; kubectl logs deployment/exec`)).toContain('stalled the cluster')
   expect(await stalled.sh(visit('npm'))).toBe('3')
   await stalled.sh('kubectl rollout restart deployment/exec; sleep 20')
   expect(await stalled.sh(visit('exec'))).toBe('1')

@@ -6,8 +6,7 @@ import { ClusterUsage } from './cluster-usage.ts'
 /** A restored container's output is dropped for its first three seconds. */
 const resetNoticeDelayMs = 3100
 
-export const stalledMessage =
-  'This program stalled the simulation and was stopped. Fix it, then deploy or run it again.'
+export const stalledMessage = 'This program stalled the cluster and was stopped. Fix it, then deploy or run it again.'
 
 /** Records it for the page's notice, once for all replicas and restarts. */
 export function reportInterruption(host: Host, id: string, interruption: 'reset' | 'stopped'): void {
