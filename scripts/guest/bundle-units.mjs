@@ -30,6 +30,8 @@ const links = (sources) => ({
     onResolve({ filter: /^unit:/ }, ({ path }) => ({ path: path.slice(5), namespace: 'unit' }))
     onLoad({ filter: /./, namespace: 'unit' }, ({ path }) => ({ contents: sources[path], resolveDir: root }))
     onResolve({ filter: shims }, ({ path }) => ({ path: `shim:${path}`, external: true }))
+    // It patches the internals of fs, against a shortage of descriptors that cannot happen here.
+    onResolve({ filter: /^graceful-fs$/ }, () => ({ path: 'node:fs', external: true }))
     onResolve({ filter: omitted }, ({ path }) => ({ path: `omitted:${path}`, external: true }))
     // As in Node.js, `buffer/` is the package and `buffer` is the built-in module.
     onResolve({ filter: /^(node:)?\w+(\/\w*)?$/ }, ({ path }) => {

@@ -10,7 +10,8 @@ import { kubernetesClient } from './kubernetes-client.mjs'
 /** By directory in node_modules: the major versions that a program may ask for and get this one. */
 const realPackages = {
   axios: [0, 1],
-  'body-parser': [1, 2],
+  'body-parser': [2],
+  'body-parser-1': [1],
   'cookie-parser': [1],
   cors: [2],
   debug: [2, 4],
@@ -18,10 +19,16 @@ const realPackages = {
   ejs: [2, 7],
   express: [5],
   'express-4': [4],
+  'express-handlebars': [6, 9],
+  'express-handlebars-5': [3, 5],
+  helmet: [4, 9],
   'http-errors': [1, 2],
+  koa: [2, 3],
   'kubernetes-client-2': [1, 2],
+  'method-override': [2, 3],
   morgan: [1],
   pug: [2, 3],
+  'serve-favicon': [2],
   uuid: [7, 14],
 }
 
@@ -42,6 +49,7 @@ const standardLibrary = {
   ...unitsIn('shims', 'shim:'),
   'node:assert': reexport('assert/'),
   'node:assert/strict': `${reexport('assert')}.strict`,
+  'node:util/types': `${reexport('util')}.types`,
   'node:events': reexport('events/'),
   'node:path': reexport('path-browserify'),
   'node:string_decoder': reexport('string_decoder/'),

@@ -324,6 +324,7 @@ export type ContainerScope = {
   /** PID 1 ignores signals that it has no handler for, unless its language runtime installs default ones, as Go's does. */
   readonly initHandlesSignals?: boolean
   readonly isBuildStep?: boolean
+  readonly imageLabels?: Readonly<Record<string, string>>
   readonly appArmorLabel?: string
   readonly isolation?: Isolation
   readonly memoryBytes?: number

@@ -1,7 +1,7 @@
 // The commands of the `node` image.
 
 import { findInPath } from '../../os/fs/executable.ts'
-import { buildStepLabel, hasStandInLayer } from '../../protocols/registry.ts'
+import { buildStepLabel } from '../../protocols/registry.ts'
 import type { Host } from '../../simulation/host.ts'
 import { nodeCommands } from '../../well-known/node-commands.ts'
 import type { Behavior } from '../behavior.ts'
@@ -21,7 +21,6 @@ const program =
     return nodeCommand(name, {
       id: isBuild || context.isExec(host) ? undefined : programId(context),
       version: imageVersion(context, '24.11.0'),
-      mayLackFiles: hasStandInLayer(context.imageLabels),
       withoutFeature,
     })(host)
   }

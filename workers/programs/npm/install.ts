@@ -6,8 +6,8 @@ import { npmError, type Project } from './project.ts'
 
 type Ranges = Readonly<Record<string, string>>
 
-/** No program requires these, or depends on what they install. npx stands in for nodemon. */
-const notRequired = /^(nodemon|npm|yarn|@types\/.*)$/
+/** No program requires these, or depends on what they install. npx stands in for cross-env and nodemon. */
+const notRequired = /^(cross-env|nodemon|npm|yarn|@types\/.*)$/
 const commandNames: Ranges = {
   typescript: 'tsc',
   pm2: 'pm2 pm2-runtime',

@@ -9,7 +9,13 @@ import { installNode, writeFile } from './testing/shell.ts'
 
 const testdata = join(import.meta.dirname, 'testdata')
 const files = readdirSync(testdata, { recursive: true, encoding: 'utf8' }).filter((file) => file.includes('.'))
-const packages = 'axios body-parser cookie-parser cors dotenv ejs http-errors morgan pug uuid'
+const packages =
+  'axios helmet koa method-override serve-favicon cookie-parser cors dotenv ejs http-errors morgan pug uuid'
+/** By the version of Express: the directories of the packages that are bundled in two versions. */
+const versioned: Record<number, string> = {
+  4: 'express-4 body-parser-1 express-handlebars-5',
+  5: 'express body-parser express-handlebars',
+}
 let run: TestRun
 
 beforeAll(async () => {
@@ -23,8 +29,8 @@ function underRealNode(file: string, express: number): string {
   onTestFinished(() => rmSync(cwd, { recursive: true }))
   cpSync(testdata, cwd, { recursive: true })
   mkdirSync(join(cwd, 'node_modules'))
-  for (const name of [...packages.split(' '), express === 4 ? 'express-4' : 'express'])
-    symlinkSync(resolve('node_modules', name), join(cwd, 'node_modules', name.replace('-4', '')), 'junction')
+  for (const name of `${packages} ${versioned[express]}`.split(' '))
+    symlinkSync(resolve('node_modules', name), join(cwd, 'node_modules', name.replace(/-\d/, '')), 'junction')
   const { stdout, status } = spawnSync(process.execPath, [file], {
     cwd,
     encoding: 'utf8',
@@ -38,7 +44,7 @@ it.each([
   ...files.filter((file) => !/^lib\W/.test(file)).map((file) => [file, 5] as const),
   ['express.js', 4] as const,
 ])('%s prints what Node.js prints (Express %i)', async (file, express) => {
-  await run.sh(`npm install express@${express} ${packages}`)
+  await run.sh(`npm install ${versioned[express]?.replace(/-(\d)/g, '@$1')} ${packages}`)
   const output = await run.sh(`timeout 30 node ${file} 2>errors; echo status $?`)
   expect(output, await run.sh('cat errors')).toBe(underRealNode(file, express))
 })
