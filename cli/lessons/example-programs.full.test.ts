@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { CoreV1Api, KubeConfig, KubernetesObjectApi, loadYaml } from '@kubernetes/client-node'
+import { CoreV1Api, KubeConfig, type KubernetesObject, KubernetesObjectApi, loadYaml } from '@kubernetes/client-node'
 import { expect, it, onTestFinished } from 'vitest'
 import { startServer, temporaryDirectory } from '../testing/invoke.ts'
 
@@ -43,7 +43,7 @@ it('the controller and the scheduler run a Website against wheelhouse serve', { 
     kind: 'ClusterRoleBinding',
     metadata: { name: 'system:kube-scheduler' },
   })
-  await objects.create(loadYaml(example('website-crd.yaml')))
+  await objects.create(loadYaml<KubernetesObject>(example('website-crd.yaml')))
   const metadata = { namespace: 'default', name: 'blog' }
   const website = { apiVersion: 'example.com/v1', kind: 'Website', metadata, spec: { replicas: 2 } }
   await expect.poll(() => objects.create(website), patience).toMatchObject(website)
