@@ -5,7 +5,7 @@ import type { Playground } from '../playground/playground.ts'
 import { conditionMarker as marker } from '../well-known/condition-marker.ts'
 import { checkPrelude } from './check-prelude.ts'
 import { advance, runHidden, virtualNow } from './hidden-script.ts'
-import { existingSubjects, goalValues, observeCommands } from './observe-page.ts'
+import { deletedTargets, existingSubjects, goalValues, observeCommands } from './observe-page.ts'
 import { plainText } from './plain-text.ts'
 import { isSettling, unsettled } from './settling.ts'
 import { sideEffectsPrelude, withSideEffects } from './side-effects.ts'
@@ -82,7 +82,12 @@ async function checkOnce(
   const valuesByGoal = goalValues(playground, page)
   // The script takes time, in which a rollout can begin or end.
   const wasSettling = await isSettling(playground, page, sinceMs)
-  const result = await runCheck(playground, lesson, verify, sinceMs, keepsPace)
+  const checked = await runCheck(playground, lesson, verify, sinceMs, keepsPace)
+  const deleted = deletedTargets(playground, page, sinceMs)
+  const result =
+    deleted.length === 0
+      ? checked
+      : { ...checked, isPassed: false, score: 0, conditions: [...deleted, ...checked.conditions] }
   if (result.isPassed) return wasSettling || (await isSettling(playground, page, sinceMs)) ? unsettled(result) : result
   const conditions = result.conditions.map((condition) => {
     const values = valuesByGoal.get(condition.text.en)

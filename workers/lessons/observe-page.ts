@@ -28,10 +28,37 @@ export async function observeCommands(playground: Playground, sinceMs: number): 
 }
 
 /** As `Kind/name`. An object with an owner is left out, because its controller replaces it. */
-export function existingSubjects({ liveObjects }: Playground, page: LessonPage | undefined): string[] {
-  return liveObjects.flatMap(({ kind = '', metadata: { name, ownerReferences } }) =>
-    page && !ownerReferences?.length && needsObject(page, kind, name) ? `${kind}/${name}` : [],
-  )
+export function existingSubjects(playground: Playground, page: LessonPage | undefined): string[] {
+  const targets = trafficServices(playground, page)
+  return playground.liveObjects.flatMap(({ kind = '', metadata: { name, namespace, ownerReferences } }) => {
+    const isTarget = kind === 'Service' && targets.includes(`${namespace}/${name}`)
+    return isTarget || (page && !ownerReferences?.length && needsObject(page, kind, name)) ? `${kind}/${name}` : []
+  })
+}
+
+/** As `namespace/name`. The traffic continues on later pages, which cannot be solved without its Service. */
+function trafficServices({ trafficFlows }: Playground, page: LessonPage | undefined): string[] {
+  if (!page?.settles || /\bdelete +(svc|service|ns|namespace|all|-f)/.test(page.solution ?? '')) return []
+  return trafficFlows.flatMap(({ fault }) => /^service\/(.+)/.exec(fault.target)?.[1] ?? [])
+}
+
+/** An open goal for each Service of the traffic that the learner has deleted on this page. */
+export function deletedTargets(playground: Playground, page: LessonPage | undefined, sinceMs: number): Condition[] {
+  const exists = (target: string): boolean =>
+    playground.liveObjects.some(
+      ({ kind, metadata }) => kind === 'Service' && `${metadata.namespace}/${metadata.name}` === target,
+    )
+  return [...new Set(trafficServices(playground, page))]
+    .filter(
+      (target) =>
+        !exists(target) && playground.effects(sinceMs).some((line) => line.startsWith(`delete services ${target} `)),
+    )
+    .map((target) => target.replace(/.*\//, ''))
+    .map((name) => ({
+      text: { en: `The Service ${name} still exists`, ko: `${name} 서비스 유지` },
+      isMet: false,
+      weight: 0,
+    }))
 }
 
 /** The expected and the current value of each goal, by its English text. */

@@ -162,8 +162,8 @@ export const containerCauses = {
       ko: `${containerName(container).ko}의 프로그램이 끝나고 매번 재시작됩니다.`,
     }),
     advice: () => ({
-      en: 'It needs a command that keeps running. Work that ends belongs in a Job.',
-      ko: '계속 실행되는 명령이 필요합니다. 끝나는 작업은 잡으로 실행하세요.',
+      en: 'Unless you ended it yourself, it needs a command that keeps running. Work that ends belongs in a Job.',
+      ko: '직접 종료한 것이 아니라면 계속 실행되는 명령이 필요합니다. 끝나는 작업은 잡으로 실행하세요.',
     }),
   }),
   'out-of-memory': defineCause<{ container: ContainerName; limit: string | undefined }>({
