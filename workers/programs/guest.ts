@@ -16,7 +16,7 @@ import { CallError, type GuestMessage, type SystemCalls, type SystemEvent, signa
 /** An exit code, or what the program needs and cannot have. */
 export type Ending = number | { readonly lacks: string }
 
-const eventCpuMs = 0.1
+const eventCpuMs = 0.4
 /** A callback that reads the clock this often is waiting for it, so each further read takes a millisecond. */
 const busyWaitReads = 2000
 /** QuickJS counts objects and not bytes, so cycles that hold large buffers would be collected too late. */
