@@ -45,6 +45,10 @@ function licenseEntry(directory: string): string {
     .filter((file) => licenseFile.test(file))
     .sort()
     .map(read)
+  if (texts.length === 0) {
+    const readmes = readdirSync(directory).filter((file) => /^readme/i.test(file))
+    texts.push(...readmes.flatMap((file) => /^#+ Licen[cs]e\s[\s\S]*/im.exec(read(file))?.[0] ?? []))
+  }
   if (license === undefined && texts.length === 0) throw new Error(`${name} is bundled but states no license`)
   const head = [
     `${name} ${version}`,
