@@ -254,6 +254,11 @@ describe('the architecture', () => {
     expect(breaches).toEqual([])
   })
 
+  it('uses an alias such as #workers/ instead of climbing three directories', () => {
+    const climbs = /(from |import[ (])'(\.\.\/){3}[^'?]+\.tsx?'/
+    expect(sources.filter(({ code }) => climbs.test(code)).map(({ path }) => path)).toEqual([])
+  })
+
   it('has no import cycles', () => {
     expect(findCycle()).toEqual([])
   })

@@ -317,7 +317,7 @@ for (const name of [...wanted.keys()].sort()) {
 for (const [file, parts] of files) {
   const depth = file.split('/').length - 2
   const heads = [...(imports.get(file) ?? [])].map(([to, names]) => {
-    const rel = `${'../'.repeat(depth)}${to.replace('workers/', '')}`
+    const rel = depth >= 3 ? `#${to}` : `${'../'.repeat(depth)}${to.replace('workers/', '')}`
     return `import type { ${[...names].sort().join(', ')} } from '${rel}'`
   })
   mkdirSync(new URL(`../${file.replace(/\/[^/]+$/, '')}/`, import.meta.url), { recursive: true })
@@ -359,7 +359,7 @@ for (const [folder, names] of lazy) {
   writeFileSync(
     new URL(`../workers/apis/${folder}/types-table.ts`, import.meta.url),
     `// Written by scripts/gen-api-types.mjs from the facts of Kubernetes ${version}; the notation is explained in openapi.ts.
-import type { TypeTable } from '../../../apimachinery/schema.ts'
+import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const ${camel(folder)}Types: TypeTable = {
 ${rowsOf(names).join('\n')}

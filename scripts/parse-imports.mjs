@@ -9,7 +9,7 @@ const patterns = {
 }
 
 export function parseImports(path, text) {
-  const resolve = (to) => (to.startsWith('.') ? posix.join(posix.dirname(path), to) : to)
+  const resolve = (to) => (to.startsWith('.') ? posix.join(posix.dirname(path), to) : to.replace(/^#/, ''))
   return Object.entries(patterns).flatMap(([kind, pattern]) =>
     [...text.matchAll(pattern)].map(([, to]) => ({ to: resolve(to), kind })),
   )

@@ -1,7 +1,7 @@
 // One cold run of this simulator. It is also bundled against older checkouts, so it uses only what 0.1.0 has.
-import { clients } from '../../../workers/cluster/clients.ts'
-import { Cluster } from '../../../workers/cluster/cluster.ts'
-import { topologyOf } from '../../../workers/cluster/topology.ts'
+import { clients } from '#workers/cluster/clients.ts'
+import { Cluster } from '#workers/cluster/cluster.ts'
+import { topologyOf } from '#workers/cluster/topology.ts'
 import { settle } from '../../settle.ts'
 import { deployment, isReady, reportRun } from './run.ts'
 

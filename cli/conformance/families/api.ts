@@ -1,6 +1,6 @@
 // Recorded HTTP exchanges with the API server: each request is sent as it was, and its answer compared.
 import { parse } from 'yaml'
-import type { KubeApiRequest } from '../../../workers/protocols/kube-api.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
 import { decodeProtobuf } from '../../bridge/protobuf.ts'
 import { ApiClient, type Received } from '../api-client.ts'
 import { creationsBefore, type Exchange, earlierWrites, unexplainedEvents } from '../inferred-writes.ts'

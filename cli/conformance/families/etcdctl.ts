@@ -2,14 +2,14 @@
 // after the other. Sessions of one version ran against one etcd: those that came before are run first. A session that
 // names the port 12379 had three members on that machine.
 
-import { etcdctlOf, etcdutlOf } from '../../../workers/clients/etcdctl/main.ts'
-import { clients } from '../../../workers/cluster/clients.ts'
-import { addStandaloneMachine } from '../../../workers/cluster/standalone-machine.ts'
-import { etcdOf } from '../../../workers/control-plane/etcd/main.ts'
-import { type ShellSession, shell } from '../../../workers/os/shell/main.ts'
-import { installService } from '../../../workers/os/systemd/install-service.ts'
-import type { Program } from '../../../workers/simulation/host.ts'
-import { Simulation } from '../../../workers/simulation/simulation.ts'
+import { etcdctlOf, etcdutlOf } from '#workers/clients/etcdctl/main.ts'
+import { clients } from '#workers/cluster/clients.ts'
+import { addStandaloneMachine } from '#workers/cluster/standalone-machine.ts'
+import { etcdOf } from '#workers/control-plane/etcd/main.ts'
+import { type ShellSession, shell } from '#workers/os/shell/main.ts'
+import { installService } from '#workers/os/systemd/install-service.ts'
+import type { Program } from '#workers/simulation/host.ts'
+import { Simulation } from '#workers/simulation/simulation.ts'
 import { settle } from '../../settle.ts'
 import { EtcdMembers } from '../etcd-members.ts'
 import { IdTranslator, normaliseEtcdText } from '../normalise-etcd.ts'

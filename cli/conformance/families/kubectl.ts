@@ -1,11 +1,11 @@
 // Recorded kubectl sessions: the lines of a file run in the shell of the laptop, one after the other, with the gaps
 // between them as virtual time.
 
-import { clients } from '../../../workers/cluster/clients.ts'
-import { rootCertificate } from '../../../workers/cluster/root-certificate.ts'
-import { type ShellSession, shell } from '../../../workers/os/shell/main.ts'
-import type { Machine } from '../../../workers/simulation/machine.ts'
-import type { Simulation } from '../../../workers/simulation/simulation.ts'
+import { clients } from '#workers/cluster/clients.ts'
+import { rootCertificate } from '#workers/cluster/root-certificate.ts'
+import { type ShellSession, shell } from '#workers/os/shell/main.ts'
+import type { Machine } from '#workers/simulation/machine.ts'
+import type { Simulation } from '#workers/simulation/simulation.ts'
 import { normaliseJson } from '../normalise-json.ts'
 import { type Fixed, normaliseText } from '../normalise-text.ts'
 import { RecordedCluster, recordedKubeconfig } from '../recorded-cluster.ts'

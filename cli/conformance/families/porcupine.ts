@@ -6,7 +6,7 @@ import {
   checkLinearizability,
   type Operation,
   type SequentialModel,
-} from '../../../workers/cluster/checkers/linearizability.ts'
+} from '#workers/cluster/checkers/linearizability.ts'
 import { type FileResult, Tally } from '../result.ts'
 
 /** `folder` is a copy of Porcupine's repository: its test names the verdicts on the histories of etcd. */

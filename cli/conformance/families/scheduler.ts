@@ -1,14 +1,14 @@
 // Recorded decisions of a real kube-scheduler for generated clusters: the same scores of every plugin for every node,
 // one of the best nodes, the same words when none fits, the same victims.
-import type { Node, Pod } from '../../../workers/apis/core/types.ts'
-import type { PodDisruptionBudget } from '../../../workers/apis/policy/types.ts'
-import { explained } from '../../../workers/control-plane/kube-scheduler/failed-scheduling.ts'
-import { NodeCache } from '../../../workers/control-plane/kube-scheduler/node-cache.ts'
-import { Nominator } from '../../../workers/control-plane/kube-scheduler/nominator.ts'
-import { plugins } from '../../../workers/control-plane/kube-scheduler/plugins/registry.ts'
-import { podInfo } from '../../../workers/control-plane/kube-scheduler/pod-info.ts'
-import { type Outcome, schedulePod } from '../../../workers/control-plane/kube-scheduler/schedule-one.ts'
-import { Random } from '../../../workers/simulation/random.ts'
+import type { Node, Pod } from '#workers/apis/core/types.ts'
+import type { PodDisruptionBudget } from '#workers/apis/policy/types.ts'
+import { explained } from '#workers/control-plane/kube-scheduler/failed-scheduling.ts'
+import { NodeCache } from '#workers/control-plane/kube-scheduler/node-cache.ts'
+import { Nominator } from '#workers/control-plane/kube-scheduler/nominator.ts'
+import { plugins } from '#workers/control-plane/kube-scheduler/plugins/registry.ts'
+import { podInfo } from '#workers/control-plane/kube-scheduler/pod-info.ts'
+import { type Outcome, schedulePod } from '#workers/control-plane/kube-scheduler/schedule-one.ts'
+import { Random } from '#workers/simulation/random.ts'
 import { sortedJson } from '../normalise-json.ts'
 import { type FileResult, Tally } from '../result.ts'
 

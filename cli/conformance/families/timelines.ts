@@ -1,7 +1,7 @@
 // Recorded timelines: what a watch of everything saw while something happened. The actions are done again at their times,
 // and of every object the same changes have to come in the same order.
-import { clients } from '../../../workers/cluster/clients.ts'
-import type { TraceRecord } from '../../../workers/simulation/trace.ts'
+import { clients } from '#workers/cluster/clients.ts'
+import type { TraceRecord } from '#workers/simulation/trace.ts'
 import { normaliseJson } from '../normalise-json.ts'
 import { type Fixed, normaliseText } from '../normalise-text.ts'
 import { RecordedCluster, recordedKubeconfig } from '../recorded-cluster.ts'

@@ -1,6 +1,6 @@
 // Recorded traffic of kubectl: the requests behind each session, sent again when they were sent. What the API server
 // answers is compared; of a watch, how it ended.
-import type { KubeApiRequest } from '../../../workers/protocols/kube-api.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
 import { decodeProtobuf, decodeProtobufWatch } from '../../bridge/protobuf.ts'
 import { ApiClient, type Exchange } from '../api-client.ts'
 import type { Fixed } from '../normalise-text.ts'

@@ -1,8 +1,8 @@
 // A small lesson with a set-up, predictions, a file, a comparison, a mistake and a quiz. Its scripts run only in the simulation.
 import { strToU8 } from 'fflate'
-import type { LessonFiles } from '../../../lesson/lesson-files.ts'
-import { readLesson } from '../../../lesson/read-lesson.ts'
-import type { Lesson } from '../../../workers/contract/lesson.ts'
+import type { LessonFiles } from '#lesson/lesson-files.ts'
+import { readLesson } from '#lesson/read-lesson.ts'
+import type { Lesson } from '#workers/contract/lesson.ts'
 
 const predict = { question: 'What happens?', choices: ['Nothing', 'It is stored', 'It fails'], answer: 1 }
 const manifest = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: menu}\ndata: {dish: 'soup'}\n"

@@ -1,8 +1,8 @@
 // A lesson on a cluster of tokens, for testing the engine without the simulation.
 // `make N` gives step N its token if the step before has one, `break N` blocks it for good, and `drop N` removes it.
-import type { CheckResult, Lesson, LessonPage } from '../../../workers/contract/lesson.ts'
-import type { Problem } from '../../../workers/contract/problems.ts'
-import type { RecordedInput } from '../../../workers/contract/recording.ts'
+import type { CheckResult, Lesson, LessonPage } from '#workers/contract/lesson.ts'
+import type { Problem } from '#workers/contract/problems.ts'
+import type { RecordedInput } from '#workers/contract/recording.ts'
 import { readLesson } from '../../read-lesson.ts'
 import { type Mark, newAttempt } from '../attempt.ts'
 import { drive } from '../drive.ts'

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect } from 'react'
-import type { WalkthroughStep } from '../../../workers/contract/walkthrough.ts'
+import type { WalkthroughStep } from '#workers/contract/walkthrough.ts'
 import { followWalkthrough } from '../../bridge/walkthrough.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useText } from '../../i18n/text.ts'

@@ -1,6 +1,6 @@
 import { Info, X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { NoEffect } from '../../../workers/contract/no-effect.ts'
+import type { NoEffect } from '#workers/contract/no-effect.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useText } from '../../i18n/text.ts'
 import { dismissNoEffect, useNoEffect } from '../../state/cluster/no-effect.ts'

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import type { Topology } from '../../../workers/contract/topology.ts'
+import type { Topology } from '#workers/contract/topology.ts'
 import { ImportDialog } from '../../features/builder/import-dialog.tsx'
 import { applyActiveFile } from '../../features/manifest-editor/apply-results.ts'
 import { manifestFiles } from '../../features/manifest-editor/manifest-files.ts'

@@ -1,6 +1,6 @@
 // A new run, as the address's parameters describe it.
-import { topologyKind, topologyOf } from '../../../recording/topologies.ts'
-import type { Recording } from '../../../workers/contract/recording.ts'
+import { topologyKind, topologyOf } from '#recording/topologies.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 
 export function defaultRecording(search: string): Recording {
   const query = new URLSearchParams(search)

@@ -1,7 +1,7 @@
 // Which run a visitor finds: what the address holds, what was open in this tab before it was loaded again, or a fresh
 // cluster, which runs a shop unless the address describes one. What it takes to read the first two is loaded on demand.
 
-import type { Recording } from '../../../workers/contract/recording.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 import { snapshot } from '../../bridge/commands.ts'
 import { keepSession, lastWrites } from '../../features/sessions/keep-session.ts'
 import { attemptKey } from '../../state/lessons/lesson.ts'

@@ -1,6 +1,6 @@
 // Runs that were there before this page was: in the browser's storage, or in the link that brought the reader here.
-import { historyGapOf } from '../../../recording/history-gap.ts'
-import type { Recording, Replayed } from '../../../workers/contract/recording.ts'
+import { historyGapOf } from '#recording/history-gap.ts'
+import type { Recording, Replayed } from '#workers/contract/recording.ts'
 import { NotARecording, readRecording } from '../../bridge/read-recording.ts'
 import { isExamTask, newCopyOf, takeSession } from '../../features/sessions/keep-session.ts'
 import { openRun, preserveOriginal, settleOn } from '../../features/sessions/open-run.ts'

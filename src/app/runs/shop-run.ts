@@ -1,4 +1,4 @@
-import type { Recording } from '../../../workers/contract/recording.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 import { fetchExample } from '../../features/manifest-editor/examples.ts'
 import { manifestFiles } from '../../features/manifest-editor/manifest-files.ts'
 import { shopFile, shopTimes, showInvitation } from '../../state/welcome.ts'

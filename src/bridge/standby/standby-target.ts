@@ -1,5 +1,5 @@
 // Chooses the moment at which a standby waits: just before the one that the user is most likely to return to.
-import type { Recording } from '../../../workers/contract/recording.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 import { lastUndoable } from '../fork.ts'
 
 export type Situation = {

@@ -1,7 +1,7 @@
 // A worker that replays the current run in the background. Its frames are held back until it replaces the live worker.
-import type { ClusterApi } from '../../../workers/contract/cluster-api.ts'
-import type { Frame } from '../../../workers/contract/frame.ts'
-import type { Recording } from '../../../workers/contract/recording.ts'
+import type { ClusterApi } from '#workers/contract/cluster-api.ts'
+import type { Frame } from '#workers/contract/frame.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 import type { ClusterLink } from '../connect.ts'
 import type { ReplayWorker } from '../replay-worker.ts'
 

@@ -1,7 +1,7 @@
 // A made-up cluster for working on the picture alone and for component tests: plausible frames, no Kubernetes in it.
-import type { ClusterApi } from '../../../workers/contract/cluster-api.ts'
-import type { Frame } from '../../../workers/contract/frame.ts'
-import type { Recording } from '../../../workers/contract/recording.ts'
+import type { ClusterApi } from '#workers/contract/cluster-api.ts'
+import type { Frame } from '#workers/contract/frame.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 import type {
   ComponentView,
   MachineView,
@@ -11,7 +11,7 @@ import type {
   PodLook,
   PodView,
   TraceLine,
-} from '../../../workers/contract/views.ts'
+} from '#workers/contract/views.ts'
 import { emptyFrame } from '../../state/testing/empty-frame.ts'
 import type { ClusterLink } from '../connect.ts'
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { Sentence } from '../../../workers/contract/problems.ts'
+import type { Sentence } from '#workers/contract/problems.ts'
 import { useLanguage } from '../../i18n/text.ts'
 
 /** A sentence with its names and values set as code. */

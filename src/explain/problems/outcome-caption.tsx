@@ -1,7 +1,7 @@
 // The caption after an apply: what was stored, and then whether it works.
 
 import { type ReactNode, useCallback } from 'react'
-import type { ViewResult } from '../../../workers/contract/view-models/view-result.ts'
+import type { ViewResult } from '#workers/contract/view-models/view-result.ts'
 import { queryView } from '../../bridge/commands.ts'
 import { useFrameQuery } from '../../bridge/use-frame-query.ts'
 import { problemText } from '../../i18n/bundled/problems.ts'

@@ -2,7 +2,7 @@
 
 import { ChevronRight, Play } from 'lucide-react'
 import { type ReactNode, useId, useState } from 'react'
-import type { Problem } from '../../../workers/contract/problems.ts'
+import type { Problem } from '#workers/contract/problems.ts'
 import { problemText } from '../../i18n/bundled/problems.ts'
 import { useText } from '../../i18n/text.ts'
 import { runInTerminal } from '../../state/input/command-request.ts'

@@ -1,5 +1,5 @@
 // Sentences of the worker, which come in both languages with names between backticks.
-import type { Sentence } from '../../../workers/contract/problems.ts'
+import type { Sentence } from '#workers/contract/problems.ts'
 import { useLanguage } from '../../i18n/text.ts'
 
 /** For places that show plain text. */

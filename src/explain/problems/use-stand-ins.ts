@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { Problem } from '../../../workers/contract/problems.ts'
+import type { Problem } from '#workers/contract/problems.ts'
 import { exec, play } from '../../bridge/commands.ts'
 import { usePlayback } from '../../state/time/playback.ts'
 

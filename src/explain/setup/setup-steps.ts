@@ -1,5 +1,5 @@
 // The steps of the installation guide for one bare machine, each with a command that performs it on Debian.
-import type { MachineView } from '../../../workers/contract/views.ts'
+import type { MachineView } from '#workers/contract/views.ts'
 import type { setup } from '../../i18n/en/setup.ts'
 import type { ReadonlyMirror } from '../../state/cluster/cluster-store.ts'
 

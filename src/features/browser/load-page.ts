@@ -1,5 +1,5 @@
 // Fetches a page and what it refers to. Each fetch is a recorded input.
-import type { BrowserPurpose, BrowserResult } from '../../../workers/contract/browser.ts'
+import type { BrowserPurpose, BrowserResult } from '#workers/contract/browser.ts'
 import { browse } from '../../bridge/commands.ts'
 import type { LoadResource, Resource } from './inline-css.ts'
 import { type PreparedHtml, prepareHtml, resolveUrl } from './prepare-html.ts'

@@ -1,6 +1,6 @@
 // A machine as the text of a form's fields.
-import { mebibyte } from '../../../recording/topologies.ts'
-import type { MachineImage, TopologyMachine } from '../../../workers/contract/topology.ts'
+import { mebibyte } from '#recording/topologies.ts'
+import type { MachineImage, TopologyMachine } from '#workers/contract/topology.ts'
 
 export type MachineDraft = Readonly<
   Record<'name' | 'address' | 'cpus' | 'memory' | 'zone' | 'labels' | 'taints', string> & {

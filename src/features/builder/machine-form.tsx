@@ -1,11 +1,6 @@
 import { type FormEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
-import {
-  findProblem,
-  hasPresetControlPlane,
-  isPresetNode,
-  type MachineProblem,
-} from '../../../recording/machine-rules.ts'
-import type { MachineChange, TopologyMachine } from '../../../workers/contract/topology.ts'
+import { findProblem, hasPresetControlPlane, isPresetNode, type MachineProblem } from '#recording/machine-rules.ts'
+import type { MachineChange, TopologyMachine } from '#workers/contract/topology.ts'
 import type { LazyMessages } from '../../i18n/lazy-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { draftOf, type MachineDraft, machineOf } from './machine-draft.ts'

@@ -1,5 +1,5 @@
-import { nextWorker } from '../../../recording/machine-rules.ts'
-import type { TopologyMachine } from '../../../workers/contract/topology.ts'
+import { nextWorker } from '#recording/machine-rules.ts'
+import type { TopologyMachine } from '#workers/contract/topology.ts'
 
 /** Finding each free name takes a pass over the machines. `?workers=` starts larger clusters. */
 export const maxWorkers = 500

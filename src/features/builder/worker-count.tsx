@@ -1,5 +1,5 @@
 import { type ReactNode, useId, useState } from 'react'
-import type { TopologyMachine } from '../../../workers/contract/topology.ts'
+import type { TopologyMachine } from '#workers/contract/topology.ts'
 import type { LazyMessages } from '../../i18n/lazy-text.ts'
 import { maxWorkers, withWorkerCount } from './with-worker-count.ts'
 

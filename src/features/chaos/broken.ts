@@ -1,5 +1,5 @@
 // What is broken at present, and what would repair it.
-import type { ComponentView, MachineView, ObjectView } from '../../../workers/contract/views.ts'
+import type { ComponentView, MachineView, ObjectView } from '#workers/contract/views.ts'
 import { cordon, type FaultChoice, partition, power, slowLink, unit } from '../../bridge/faults.ts'
 
 /** Programs that systemd runs on a node's machine: they can be stopped and started. */

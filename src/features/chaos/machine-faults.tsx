@@ -1,6 +1,6 @@
 import { ChevronRight } from 'lucide-react'
 import { useId, useState } from 'react'
-import type { MachineView } from '../../../workers/contract/views.ts'
+import type { MachineView } from '#workers/contract/views.ts'
 import {
   cordon,
   type FaultChoice,

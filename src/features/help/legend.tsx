@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { MessageShape, PodLook } from '../../../workers/contract/views.ts'
+import type { MessageShape, PodLook } from '#workers/contract/views.ts'
 import { helpText } from '../../i18n/bundled/help.ts'
 import { useText } from '../../i18n/text.ts'
 

@@ -1,4 +1,4 @@
-import type { Inspection } from '../../../workers/contract/inspection.ts'
+import type { Inspection } from '#workers/contract/inspection.ts'
 import { Explanation } from '../../explain/explanation.tsx'
 import { inspectorText } from '../../i18n/bundled/inspector.ts'
 import { useText } from '../../i18n/text.ts'

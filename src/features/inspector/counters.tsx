@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { ComponentView } from '../../../workers/contract/views.ts'
+import type { ComponentView } from '#workers/contract/views.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
 import { Facts, Section } from './sections.tsx'
 

@@ -1,4 +1,4 @@
-import type { Target } from '../../../workers/contract/target.ts'
+import type { Target } from '#workers/contract/target.ts'
 import { faultChoices, requestFault } from '../../bridge/faults.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster/cluster-store.ts'

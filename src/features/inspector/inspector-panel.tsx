@@ -1,5 +1,5 @@
-import type { Inspection } from '../../../workers/contract/inspection.ts'
-import type { Target } from '../../../workers/contract/target.ts'
+import type { Inspection } from '#workers/contract/inspection.ts'
+import type { Target } from '#workers/contract/target.ts'
 import { useInspection } from '../../bridge/use-inspection.ts'
 import { inspectorText } from '../../i18n/bundled/inspector.ts'
 import { useText } from '../../i18n/text.ts'

@@ -1,4 +1,4 @@
-import type { ApiExchange, Inspection } from '../../../workers/contract/inspection.ts'
+import type { ApiExchange, Inspection } from '#workers/contract/inspection.ts'
 import { inspectorText } from '../../i18n/bundled/inspector.ts'
 import { type LazyMessages, useLazyText } from '../../i18n/lazy-text.ts'
 import { useText } from '../../i18n/text.ts'

@@ -1,5 +1,5 @@
-import type { Inspection } from '../../../workers/contract/inspection.ts'
-import type { ObjectView } from '../../../workers/contract/views.ts'
+import type { Inspection } from '#workers/contract/inspection.ts'
+import type { ObjectView } from '#workers/contract/views.ts'
 import { trafficTarget } from '../../bridge/faults.ts'
 import { Explanation } from '../../explain/explanation.tsx'
 import { inspectorText } from '../../i18n/bundled/inspector.ts'

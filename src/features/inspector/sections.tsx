@@ -2,7 +2,7 @@
 
 import { Check, CircleHelp, Copy } from 'lucide-react'
 import { Fragment, type ReactNode, useState } from 'react'
-import type { TraceLine } from '../../../workers/contract/views.ts'
+import type { TraceLine } from '#workers/contract/views.ts'
 import { inspectorText } from '../../i18n/bundled/inspector.ts'
 import { useText } from '../../i18n/text.ts'
 import { timeText } from '../../state/time/time-text.ts'

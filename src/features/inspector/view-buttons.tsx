@@ -1,6 +1,6 @@
 import { Maximize2 } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { Target } from '../../../workers/contract/target.ts'
+import type { Target } from '#workers/contract/target.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster/cluster-store.ts'
 import { openView } from '../../state/views/shown-view.ts'

@@ -1,8 +1,8 @@
 // What came of applying each file: for the marks in the text, the strip below it and the announcement.
 
 import { create } from 'zustand'
-import { isProgram } from '../../../lesson/file-language.ts'
-import type { DocumentResult } from '../../../workers/contract/documents.ts'
+import { isProgram } from '#lesson/file-language.ts'
+import type { DocumentResult } from '#workers/contract/documents.ts'
 import { apply, onInput } from '../../bridge/commands.ts'
 import { revealSteps } from '../../bridge/walkthrough.ts'
 import { clearApplyOutcome, reportApplyOutcome } from '../../state/input/apply-outcome.ts'

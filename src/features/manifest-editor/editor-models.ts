@@ -1,6 +1,6 @@
 // One Monaco model a file, kept as long as the file is open, so that undo survives looking at something else.
 
-import { fileLanguage } from '../../../lesson/file-language.ts'
+import { fileLanguage } from '#lesson/file-language.ts'
 import { manifestFiles } from './manifest-files.ts'
 import { monaco } from './monaco.ts'
 import type { ManifestFile } from './saved-files.ts'

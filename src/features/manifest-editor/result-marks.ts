@@ -1,6 +1,6 @@
 // The marks that an Apply leaves in the text: at each document what came of it, and at each refused field the reason.
 
-import type { DocumentResult } from '../../../workers/contract/documents.ts'
+import type { DocumentResult } from '#workers/contract/documents.ts'
 import { editorText } from '../../i18n/bundled/editor.ts'
 import { textOf } from '../../i18n/text.ts'
 import type { Applied } from './apply-results.ts'

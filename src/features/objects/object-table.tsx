@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
-import type { ObjectView } from '../../../workers/contract/views.ts'
+import type { ObjectView } from '#workers/contract/views.ts'
 import { columnsOf } from '../../bridge/commands.ts'
 import { objectsText } from '../../i18n/bundled/objects.ts'
 import { useText } from '../../i18n/text.ts'

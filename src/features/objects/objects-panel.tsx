@@ -1,5 +1,5 @@
 import { useDeferredValue, useMemo, useState } from 'react'
-import type { ObjectView } from '../../../workers/contract/views.ts'
+import type { ObjectView } from '#workers/contract/views.ts'
 import { kindEntry } from '../../explain/subject.ts'
 import { objectsText } from '../../i18n/bundled/objects.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { ObjectView } from '../../../workers/contract/views.ts'
+import type { ObjectView } from '#workers/contract/views.ts'
 import { currentCluster } from '../../state/cluster/cluster-store.ts'
 
 const refreshMs = 200

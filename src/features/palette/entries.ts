@@ -1,7 +1,7 @@
 // What the palette offers for what was typed: actions, things to go to, faults, and the terminal for all the rest.
 
-import type { Target } from '../../../workers/contract/target.ts'
-import type { ObjectView } from '../../../workers/contract/views.ts'
+import type { Target } from '#workers/contract/target.ts'
+import type { ObjectView } from '#workers/contract/views.ts'
 import { type FaultChoice, faultChoices, requestFault } from '../../bridge/faults.ts'
 import { paletteText } from '../../i18n/bundled/palette.ts'
 import { type Messages, textOf } from '../../i18n/text.ts'

@@ -1,6 +1,6 @@
 import { Download } from 'lucide-react'
 import { type ReactNode, useRef, useState } from 'react'
-import { parseTime } from '../../../embed/script-syntax.ts'
+import { parseTime } from '#embed/script-syntax.ts'
 import { snapshot } from '../../bridge/commands.ts'
 import { keptTerminalOutput } from '../../bridge/terminal-output.ts'
 import { pictureText } from '../../i18n/bundled/picture.ts'

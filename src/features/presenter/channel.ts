@@ -1,7 +1,7 @@
 // What the page and the presenter's window say to each other, over a channel that only these two know the name of.
 
-import { type TalkCommand, talkCommands } from '../../../lesson/talk/protocol.ts'
-import type { Speed } from '../../../workers/contract/playback.ts'
+import { type TalkCommand, talkCommands } from '#lesson/talk/protocol.ts'
+import type { Speed } from '#workers/contract/playback.ts'
 import type { TalkOutline } from '../../state/lessons/talk.ts'
 
 /** From the presenter to the page. */

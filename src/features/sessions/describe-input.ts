@@ -1,4 +1,4 @@
-import type { RecordedInput } from '../../../workers/contract/recording.ts'
+import type { RecordedInput } from '#workers/contract/recording.ts'
 
 const maxLength = 200
 

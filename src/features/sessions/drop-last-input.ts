@@ -1,5 +1,5 @@
 // The way out of a run whose last input hangs or crashes the worker.
-import type { RecordedInput, Recording } from '../../../workers/contract/recording.ts'
+import type { RecordedInput, Recording } from '#workers/contract/recording.ts'
 import { snapshot, startOver } from '../../bridge/commands.ts'
 import { leaveBranch } from '../../state/time/branches.ts'
 import { describeInput } from './describe-input.ts'

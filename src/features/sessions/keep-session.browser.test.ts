@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { topologyOf } from '../../../workers/cluster/topology.ts'
-import type { Recording } from '../../../workers/contract/recording.ts'
+import { topologyOf } from '#workers/cluster/topology.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 import { attemptKey } from '../../state/lessons/lesson.ts'
 import { writeLocal } from '../../state/storage/local-json.ts'
 import { newSessionId } from '../../state/storage/session.ts'

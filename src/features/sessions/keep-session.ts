@@ -1,5 +1,5 @@
 // Autosave: stores the current run after every input and every few seconds. A run without inputs or a name is not stored.
-import type { Recording } from '../../../workers/contract/recording.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 import { attemptKey } from '../../state/lessons/lesson.ts'
 import { copyDraft } from '../../state/lessons/lesson-drafts.ts'
 import { readLocal, writeLocal } from '../../state/storage/local-json.ts'

@@ -1,5 +1,5 @@
 // A session as a file, to keep it elsewhere or to pass it on.
-import type { Recording } from '../../../workers/contract/recording.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 import type { PageView } from '../../state/storage/page-view.ts'
 
 export const sessionFormat = 'wheelhouse-session'

@@ -1,6 +1,6 @@
 import { FolderClock, TriangleAlert, X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { someOf } from '../../../download/skipped-files.ts'
+import { someOf } from '#download/skipped-files.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useCluster } from '../../state/cluster/cluster-store.ts'
 import { type RunNotice, setRunNotice, useRunNotice } from '../../state/storage/session.ts'

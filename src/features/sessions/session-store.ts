@@ -1,6 +1,6 @@
 // Sessions in IndexedDB: heads for the list, and the runs themselves apart from them. What is read back is checked like
 // anything from outside: an older version may have written it.
-import type { Recording } from '../../../workers/contract/recording.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 import { readDraft, updateStoredDraft } from '../../state/lessons/lesson-drafts.ts'
 import type { PageView } from '../../state/storage/page-view.ts'
 import { readPageView } from '../../state/storage/read-page-view.ts'

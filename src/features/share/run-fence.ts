@@ -1,8 +1,8 @@
 // A run as the manifests and commands of a Markdown fence, which readers can also use where no script runs.
-import type { Block, Fence } from '../../../embed/fence.ts'
-import { commandEnd } from '../../../lesson/shell-lines.ts'
-import { topologyKinds, topologyOf } from '../../../recording/topologies.ts'
-import type { RecordedInput, Recording } from '../../../workers/contract/recording.ts'
+import type { Block, Fence } from '#embed/fence.ts'
+import { commandEnd } from '#lesson/shell-lines.ts'
+import { topologyKinds, topologyOf } from '#recording/topologies.ts'
+import type { RecordedInput, Recording } from '#workers/contract/recording.ts'
 import { ownInputs } from '../../state/welcome.ts'
 
 /** Undefined if a script would not do the same, as with a fault, typed input or the generated name of a pod. */

@@ -1,9 +1,9 @@
 // A run as a link: everything that is needed to have it again, packed into what stands behind the `#`, so that it never
 // leaves the browser on its way to a server. `#w1:` says how it is packed; another letter or number will be another way.
 
-import { topologyOf } from '../../../recording/topologies.ts'
-import type { RecordedChoice, Recording } from '../../../workers/contract/recording.ts'
-import type { Topology } from '../../../workers/contract/topology.ts'
+import { topologyOf } from '#recording/topologies.ts'
+import type { RecordedChoice, Recording } from '#workers/contract/recording.ts'
+import type { Topology } from '#workers/contract/topology.ts'
 import { NotARecording, readRecording } from '../../bridge/read-recording.ts'
 import type { PageView } from '../../state/storage/page-view.ts'
 import { readPageView } from '../../state/storage/read-page-view.ts'

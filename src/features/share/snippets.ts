@@ -1,5 +1,5 @@
 // What to paste where, to have a cluster in one's own page.
-import { type Fence, writeFence } from '../../../embed/fence.ts'
+import { type Fence, writeFence } from '#embed/fence.ts'
 
 export type Embedding = {
   /** The widget's page, with a slash at its end. */

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react'
-import type { ScenarioKind } from '../../../workers/contract/walkthrough.ts'
+import type { ScenarioKind } from '#workers/contract/walkthrough.ts'
 import { chaos } from '../../bridge/commands.ts'
 import { resumeCluster } from '../../bridge/walkthrough.ts'
 import { CommandText } from '../../explain/command-text.tsx'

@@ -1,6 +1,6 @@
 // The line that a person is typing, edited as bash does it: movement, killing and yanking, history, reverse search.
 // A pure step from one state to the next; running, completing and drawing are the session's.
-import { lastArgument } from '../../../recording/history-expansion.ts'
+import { lastArgument } from '#recording/history-expansion.ts'
 import type { Key, KeyName } from './keys.ts'
 
 export type LineState = {

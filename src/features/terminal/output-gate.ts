@@ -1,5 +1,5 @@
 // A figure's script has run to its end before it is played. The gate keeps its output from the terminal until the picture gets there.
-import type { TerminalOutput } from '../../../workers/contract/terminal.ts'
+import type { TerminalOutput } from '#workers/contract/terminal.ts'
 
 type Terminals = {
   readonly print: (output: TerminalOutput) => void

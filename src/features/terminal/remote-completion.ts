@@ -1,8 +1,8 @@
 // Tab completion behind ssh. The laptop's shell does not know the other machine, so this reads the host and the directory
 // from the prompt and looks at that machine's disk.
 
-import type { FileView } from '../../../workers/contract/machine-details.ts'
-import type { Completion, TerminalId } from '../../../workers/contract/terminal.ts'
+import type { FileView } from '#workers/contract/machine-details.ts'
+import type { Completion, TerminalId } from '#workers/contract/terminal.ts'
 import { complete, machineDetails } from '../../bridge/commands.ts'
 
 const commandDirectories = ['/usr/local/bin', '/usr/bin', '/usr/sbin']

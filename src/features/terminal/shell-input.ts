@@ -1,6 +1,6 @@
 // Whether what was typed is a whole command or goes on in the next line, as bash decides it: a backslash at the end, an
 // open quote, a here-document without its last word.
-import { hasOpenHereDocument, hereDocumentDelimiter } from '../../../lesson/shell-lines.ts'
+import { hasOpenHereDocument, hereDocumentDelimiter } from '#lesson/shell-lines.ts'
 
 /** Whether the shell would show `> ` and wait for more. */
 export function goesOn(text: string): boolean {

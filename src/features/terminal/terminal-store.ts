@@ -1,6 +1,6 @@
 // The terminal's tabs, as the panel shows them.
 import { create } from 'zustand'
-import type { TerminalId } from '../../../workers/contract/terminal.ts'
+import type { TerminalId } from '#workers/contract/terminal.ts'
 import type { EditedFile } from './edited-file.ts'
 
 export type TerminalTab = {

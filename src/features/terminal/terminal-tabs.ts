@@ -1,5 +1,5 @@
 // Opens and closes tabs, and routes the shells' output to them. Tabs keep their screens while the panel is hidden.
-import type { TerminalId, TerminalOutput } from '../../../workers/contract/terminal.ts'
+import type { TerminalId, TerminalOutput } from '#workers/contract/terminal.ts'
 import { closeTerminal } from '../../bridge/commands.ts'
 import { keptTerminalOutput, onTerminalOutput } from '../../bridge/terminal-output.ts'
 import { currentText } from '../../i18n/text.ts'

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import type { RunOutcome } from '../../../workers/contract/timeline.ts'
+import type { RunOutcome } from '#workers/contract/timeline.ts'
 import { outcome } from '../../bridge/commands.ts'
 import { type LazyMessages, useLazyText } from '../../i18n/lazy-text.ts'
 import { useBranches } from '../../state/time/branches.ts'

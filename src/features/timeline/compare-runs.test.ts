@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { RunOutcome } from '../../../workers/contract/timeline.ts'
+import type { RunOutcome } from '#workers/contract/timeline.ts'
 import { compareRuns } from './compare-runs.ts'
 
 const outcome = (objects: readonly [string, unknown][], events: readonly [string, number][] = []): RunOutcome => ({

@@ -1,6 +1,6 @@
 // In what two runs differ: objects that only one of them has, fields that are not the same, Events that came more often
 // in one. Pods of one owner are told apart by nothing but chance in their names: they are compared as a group.
-import type { RunOutcome } from '../../../workers/contract/timeline.ts'
+import type { RunOutcome } from '#workers/contract/timeline.ts'
 
 export type FieldChange = { readonly path: string; readonly here: string; readonly there: string }
 export type Comparison = {

@@ -1,5 +1,5 @@
 // The track of the timeline on a canvas: how busy the cluster was, and the landmarks, each lane with its own shape.
-import type { Landmark, TimelineView } from '../../../workers/contract/timeline.ts'
+import type { Landmark, TimelineView } from '#workers/contract/timeline.ts'
 import { sizeOf } from '../../ui/size-of.ts'
 
 export type TrackPalette = {

@@ -1,4 +1,4 @@
-import type { Landmark } from '../../../workers/contract/timeline.ts'
+import type { Landmark } from '#workers/contract/timeline.ts'
 import type { LazyMessages } from '../../i18n/lazy-text.ts'
 
 /** What a landmark says, in the reader's language. */

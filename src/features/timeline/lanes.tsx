@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useRef } from 'react'
-import type { Landmark, TimelineView } from '../../../workers/contract/timeline.ts'
+import type { Landmark, TimelineView } from '#workers/contract/timeline.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useCluster } from '../../state/cluster/cluster-store.ts'
 import { timeText } from '../../state/time/time-text.ts'

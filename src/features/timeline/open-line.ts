@@ -1,4 +1,4 @@
-import type { TraceLine } from '../../../workers/contract/views.ts'
+import type { TraceLine } from '#workers/contract/views.ts'
 import { currentCluster } from '../../state/cluster/cluster-store.ts'
 import { inspectTarget } from '../../state/views/selection.ts'
 

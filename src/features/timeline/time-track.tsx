@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react'
-import type { TimelineView } from '../../../workers/contract/timeline.ts'
+import type { TimelineView } from '#workers/contract/timeline.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
 import { currentCluster, useCluster } from '../../state/cluster/cluster-store.ts'
 import { useColouring } from '../../state/preferences.ts'

@@ -1,6 +1,6 @@
 import { CircleHelp } from 'lucide-react'
 import { useDeferredValue, useEffect, useMemo, useState } from 'react'
-import type { TraceLine } from '../../../workers/contract/views.ts'
+import type { TraceLine } from '#workers/contract/views.ts'
 import { traceText } from '../../i18n/bundled/trace.ts'
 import { useText } from '../../i18n/text.ts'
 import { isBackgroundLine } from '../../state/cluster/background-traffic.ts'

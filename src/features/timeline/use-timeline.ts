@@ -1,6 +1,6 @@
 // The timeline's data, asked for again a few times a second while time passes.
 import { useEffect, useState } from 'react'
-import type { TimelineView } from '../../../workers/contract/timeline.ts'
+import type { TimelineView } from '#workers/contract/timeline.ts'
 import { timeline } from '../../bridge/commands.ts'
 import { currentCluster } from '../../state/cluster/cluster-store.ts'
 import { useConnection } from '../../state/cluster/connection.ts'

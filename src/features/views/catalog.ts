@@ -1,5 +1,5 @@
 // The focused views. Each lives in one directory and loads when it is first shown.
-import type { ViewType } from '../../../workers/contract/view-models/view-result.ts'
+import type { ViewType } from '#workers/contract/view-models/view-result.ts'
 import type { ViewDefinition } from './kit/view-definition.ts'
 
 export type FocusedType = Exclude<ViewType, 'diagram'>

@@ -2,8 +2,8 @@
 
 import { ChevronLeft, Pin } from 'lucide-react'
 import { lazy, type ReactNode, Suspense, use, useEffect, useLayoutEffect, useRef } from 'react'
-import { parseViewName, viewSyntax } from '../../../lesson/view-name.ts'
-import type { ViewName } from '../../../workers/contract/view-models/view-result.ts'
+import { parseViewName, viewSyntax } from '#lesson/view-name.ts'
+import type { ViewName } from '#workers/contract/view-models/view-result.ts'
 import { kitText } from '../../i18n/bundled/views/kit.ts'
 import { useText } from '../../i18n/text.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'

@@ -1,5 +1,5 @@
 import { useCallback } from 'react'
-import type { ViewName, ViewResult } from '../../../workers/contract/view-models/view-result.ts'
+import type { ViewName, ViewResult } from '#workers/contract/view-models/view-result.ts'
 import { queryView } from '../../bridge/commands.ts'
 import { useFrameQuery } from '../../bridge/use-frame-query.ts'
 import { onFrame, onRefresh } from '../../state/cluster/cluster-store.ts'

@@ -1,5 +1,5 @@
-import type { Problem } from '../../../workers/contract/problems.ts'
-import type { ViewResult } from '../../../workers/contract/view-models/view-result.ts'
+import type { Problem } from '#workers/contract/problems.ts'
+import type { ViewResult } from '#workers/contract/view-models/view-result.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
 
 /** Undefined where finding the fault is the task. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { ViewResult } from '../../../workers/contract/view-models/view-result.ts'
+import type { ViewResult } from '#workers/contract/view-models/view-result.ts'
 import { kitText } from '../../i18n/bundled/views/kit.ts'
 import { useText } from '../../i18n/text.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'

@@ -1,5 +1,5 @@
 import { FileCode2, ScanSearch, TimerReset, VolumeX } from 'lucide-react'
-import type { CauseStep, Why } from '../../../workers/contract/causes.ts'
+import type { CauseStep, Why } from '#workers/contract/causes.ts'
 import type { LazyMessages } from '../../i18n/lazy-text.ts'
 import { sentenceOf, visibleSteps } from '../../state/narration/visible-steps.ts'
 import type { Depth } from '../../state/preferences.ts'

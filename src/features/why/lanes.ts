@@ -1,4 +1,4 @@
-import type { Why } from '../../../workers/contract/causes.ts'
+import type { Why } from '#workers/contract/causes.ts'
 
 const mostLanes = 24
 

@@ -1,6 +1,6 @@
 // The step that is looked at, in the list, on the clock and on the diagram alike.
-import type { CauseStep } from '../../../workers/contract/causes.ts'
-import type { Target } from '../../../workers/contract/target.ts'
+import type { CauseStep } from '#workers/contract/causes.ts'
+import type { Target } from '#workers/contract/target.ts'
 import { select, targetKey } from '../../state/views/selection.ts'
 import { requestView } from '../../state/views/view-request.ts'
 

@@ -1,6 +1,6 @@
 // Which function of Kubernetes does what a fact tells: for those who read the code beside the picture. Names of packages
 // and functions as in v1.36; they are not translated.
-import type { Fact, FactKey } from '../../../workers/contract/causes.ts'
+import type { Fact, FactKey } from '#workers/contract/causes.ts'
 
 type Values = Fact['values']
 

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { Why } from '../../../workers/contract/causes.ts'
+import type { Why } from '#workers/contract/causes.ts'
 import { why } from '../../bridge/commands.ts'
 
 type WhyResult = { readonly record: number; readonly why: Why | undefined }

@@ -1,6 +1,6 @@
 import { Maximize, Minus, Plus } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { CauseSpan } from '../../../workers/contract/causes.ts'
+import type { CauseSpan } from '#workers/contract/causes.ts'
 import type { LazyMessages } from '../../i18n/lazy-text.ts'
 import { useSelection } from '../../state/views/selection.ts'
 import { classNames } from '../../ui/class-names.ts'

@@ -1,6 +1,6 @@
 import { CircleHelp, X } from 'lucide-react'
 import { useState } from 'react'
-import type { CauseStep, Why } from '../../../workers/contract/causes.ts'
+import type { CauseStep, Why } from '#workers/contract/causes.ts'
 import { type LazyMessages, useLazyText } from '../../i18n/lazy-text.ts'
 import { useCluster } from '../../state/cluster/cluster-store.ts'
 import { sentenceOf } from '../../state/narration/visible-steps.ts'

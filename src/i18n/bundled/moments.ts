@@ -1,4 +1,4 @@
-import type { MomentType } from '../../../workers/contract/moment.ts'
+import type { MomentType } from '#workers/contract/moment.ts'
 import { josa } from '../ko/josa.ts'
 import { kindName } from '../ko/kind-name.ts'
 import type { BundledTexts } from '../messages.ts'

@@ -1,4 +1,4 @@
-import type { ActKey } from '../../../workers/contract/walkthrough.ts'
+import type { ActKey } from '#workers/contract/walkthrough.ts'
 import { pick, type Step, step, type Values } from '../step.ts'
 import { actor, andMore, controller, count, object } from './step-phrases.ts'
 

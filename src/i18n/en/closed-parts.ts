@@ -1,5 +1,5 @@
 // Captions for a picture in which some parts are closed. The control plane or the node acts in their place.
-import type { Part } from '../../../workers/contract/lesson.ts'
+import type { Part } from '#workers/contract/lesson.ts'
 import type { Values } from '../step.ts'
 import { object } from './step-phrases.ts'
 

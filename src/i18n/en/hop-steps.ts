@@ -1,5 +1,5 @@
 // What a kernel does with the first packet of a traced request.
-import type { HopStepKey } from '../../../workers/contract/walkthrough.ts'
+import type { HopStepKey } from '#workers/contract/walkthrough.ts'
 import { type Step, step } from '../step.ts'
 
 const waits = 'The client gets no response.'

@@ -1,4 +1,4 @@
-import type { Obstacle, ResultKey } from '../../../workers/contract/walkthrough.ts'
+import type { Obstacle, ResultKey } from '#workers/contract/walkthrough.ts'
 import { pick, type Step, step, type Values } from '../step.ts'
 import { actor, count, object } from './step-phrases.ts'
 

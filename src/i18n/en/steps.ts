@@ -1,5 +1,5 @@
-import type { Part, Topic } from '../../../workers/contract/lesson.ts'
-import type { WalkthroughStepKey } from '../../../workers/contract/walkthrough.ts'
+import type { Part, Topic } from '#workers/contract/lesson.ts'
+import type { WalkthroughStepKey } from '#workers/contract/walkthrough.ts'
 import { pick, type Step, step, type Values } from '../step.ts'
 import { actSteps } from './act-steps.ts'
 import { renamePart, withoutParts } from './closed-parts.ts'

@@ -1,4 +1,4 @@
-import type { ActKey } from '../../../workers/contract/walkthrough.ts'
+import type { ActKey } from '#workers/contract/walkthrough.ts'
 import { pick, type Step, step, type Values } from '../step.ts'
 import { josa } from './josa.ts'
 import { kindName } from './kind-name.ts'

@@ -1,4 +1,4 @@
-import type { Part } from '../../../workers/contract/lesson.ts'
+import type { Part } from '#workers/contract/lesson.ts'
 import type { withoutParts as english } from '../en/closed-parts.ts'
 import { josa } from './josa.ts'
 import { object } from './step-phrases.ts'

@@ -1,4 +1,4 @@
-import { presetMinors, simulatedVersion } from '../../../recording/kubernetes-version.ts'
+import { presetMinors, simulatedVersion } from '#recording/kubernetes-version.ts'
 import type { sessions as english } from '../en/sessions.ts'
 import type { Translated } from '../messages.ts'
 import { josa } from './josa.ts'

@@ -1,4 +1,4 @@
-import type { MessageView, TraceLine } from '../../../workers/contract/views.ts'
+import type { MessageView, TraceLine } from '#workers/contract/views.ts'
 
 const heartbeat = /\/leases\/|^\w+ Lease |^MsgHeartbeat|^BOOKMARK/
 const userObjectChange =

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { ObjectView } from '../../../workers/contract/views.ts'
+import type { ObjectView } from '#workers/contract/views.ts'
 import { excessOf, maxPodsWith } from './cluster-size.ts'
 import { createMirror, type Mirror } from './mirror.ts'
 

@@ -1,5 +1,5 @@
 // The largest cluster that a tab supports, and how a cluster compares with it.
-import type { Topology } from '../../../workers/contract/topology.ts'
+import type { Topology } from '#workers/contract/topology.ts'
 import type { ReadonlyMirror } from './cluster-store.ts'
 import { isSystemNamespace } from './namespaces.ts'
 

@@ -2,8 +2,8 @@
 // layout, so they update only a few times a second.
 
 import { create } from 'zustand'
-import type { Frame } from '../../../workers/contract/frame.ts'
-import type { ComponentView, MachineView, ObjectView, SandboxView } from '../../../workers/contract/views.ts'
+import type { Frame } from '#workers/contract/frame.ts'
+import type { ComponentView, MachineView, ObjectView, SandboxView } from '#workers/contract/views.ts'
 import { followPlayback, resetPlayback } from '../time/playback.ts'
 import { onShownTime } from '../time/shown-time.ts'
 import { usePictureMode } from '../views/picture-mode.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Frame } from '../../../workers/contract/frame.ts'
-import type { MachineView, MessageView, ObjectView, PodView, SandboxView } from '../../../workers/contract/views.ts'
+import type { Frame } from '#workers/contract/frame.ts'
+import type { MachineView, MessageView, ObjectView, PodView, SandboxView } from '#workers/contract/views.ts'
 import { emptyFrame } from '../testing/empty-frame.ts'
 import { foldFrame } from './follow-cluster.ts'
 import { createMirror } from './mirror.ts'

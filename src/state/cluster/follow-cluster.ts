@@ -1,6 +1,6 @@
 // Applies frames to the mirror. A frame holds the changes since the previous one.
-import type { Frame } from '../../../workers/contract/frame.ts'
-import type { MachineView, SandboxView } from '../../../workers/contract/views.ts'
+import type { Frame } from '#workers/contract/frame.ts'
+import type { MachineView, SandboxView } from '#workers/contract/views.ts'
 import { longestGapMs } from '../time/virtual-clock.ts'
 import type { Flight, Mirror } from './mirror.ts'
 import { isSystemNamespace } from './namespaces.ts'

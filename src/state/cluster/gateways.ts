@@ -1,5 +1,5 @@
 // Follows references between Gateways, HTTPRoutes and Services.
-import type { ObjectView } from '../../../workers/contract/views.ts'
+import type { ObjectView } from '#workers/contract/views.ts'
 
 type Named = Pick<ObjectView, 'name' | 'namespace'> & Partial<ObjectView>
 

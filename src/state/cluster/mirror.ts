@@ -7,7 +7,7 @@ import type {
   ObjectView,
   SandboxView,
   TraceLine,
-} from '../../../workers/contract/views.ts'
+} from '#workers/contract/views.ts'
 import type { Route } from './route.ts'
 
 export type Mirror = {

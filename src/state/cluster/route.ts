@@ -1,4 +1,4 @@
-import type { MessageView } from '../../../workers/contract/views.ts'
+import type { MessageView } from '#workers/contract/views.ts'
 
 /** Precomputed keys for grouping messages. Thousands of messages are grouped for each animation frame. */
 export type Route = {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { TerminalEvent } from '../../../workers/contract/terminal.ts'
+import type { TerminalEvent } from '#workers/contract/terminal.ts'
 import { fittedRows, type LoggedCommand, logOutput, logPart, logRows } from './command-log.ts'
 
 function logOf(...parts: readonly (string | TerminalEvent)[]): readonly LoggedCommand[] {

@@ -1,5 +1,5 @@
 // Commands and their output as plain text, for a stage on which the terminal is hidden.
-import type { TerminalOutput } from '../../../workers/contract/terminal.ts'
+import type { TerminalOutput } from '#workers/contract/terminal.ts'
 
 export type LoggedCommand = {
   readonly terminal: number

@@ -1,7 +1,7 @@
 // The command that opens a shell on something in the diagram. It is typed in full, so that the user learns it.
 
-import type { Target } from '../../../workers/contract/target.ts'
-import type { MachineRole } from '../../../workers/contract/topology.ts'
+import type { Target } from '#workers/contract/target.ts'
+import type { MachineRole } from '#workers/contract/topology.ts'
 import { currentCluster } from '../cluster/cluster-store.ts'
 
 /** The other roles represent services and users outside the cluster. */

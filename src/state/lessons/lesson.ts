@@ -1,7 +1,7 @@
 // What the rest of the page needs to know about the lesson in progress. The player is in src/features/lessons.
 import { create } from 'zustand'
-import type { Captions, Pane, Topic } from '../../../workers/contract/lesson.ts'
-import type { Moment } from '../../../workers/contract/moment.ts'
+import type { Captions, Pane, Topic } from '#workers/contract/lesson.ts'
+import type { Moment } from '#workers/contract/moment.ts'
 
 export type LessonFrame = {
   readonly mode: 'none' | 'lesson' | 'exam'

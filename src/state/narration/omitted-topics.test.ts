@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Captions } from '../../../workers/contract/lesson.ts'
-import type { WalkthroughStepKey } from '../../../workers/contract/walkthrough.ts'
+import type { Captions } from '#workers/contract/lesson.ts'
+import type { WalkthroughStepKey } from '#workers/contract/walkthrough.ts'
 import { steps as en } from '../../i18n/en/steps.ts'
 import { steps as ko } from '../../i18n/ko/steps.ts'
 import { isMerged, stepSentence, stepTitle } from './omitted-topics.ts'

@@ -1,8 +1,8 @@
 // Keeps the topics and parts that a lesson has not taught yet out of the narration.
-import { allParts, isDrawn, type Parts } from '../../../lesson/parts.ts'
-import type { Fact } from '../../../workers/contract/causes.ts'
-import type { Captions, Part } from '../../../workers/contract/lesson.ts'
-import type { WalkthroughStepKey } from '../../../workers/contract/walkthrough.ts'
+import { allParts, isDrawn, type Parts } from '#lesson/parts.ts'
+import type { Fact } from '#workers/contract/causes.ts'
+import type { Captions, Part } from '#workers/contract/lesson.ts'
+import type { WalkthroughStepKey } from '#workers/contract/walkthrough.ts'
 import type { SimplerSentences } from '../../i18n/en/steps.ts'
 import type { LazyMessages } from '../../i18n/lazy-text.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { CauseStep, FactKey } from '../../../workers/contract/causes.ts'
+import type { CauseStep, FactKey } from '#workers/contract/causes.ts'
 import { facts as english } from '../../i18n/en/facts.ts'
 import { facts as korean } from '../../i18n/ko/facts.ts'
 import { sentenceOf, visibleSteps } from './visible-steps.ts'

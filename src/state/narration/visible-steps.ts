@@ -1,5 +1,5 @@
 // Pure functions that select the steps of a causal chain to show at each explanation depth.
-import type { CauseStep, FactKey } from '../../../workers/contract/causes.ts'
+import type { CauseStep, FactKey } from '#workers/contract/causes.ts'
 import type { LazyMessages } from '../../i18n/lazy-text.ts'
 import type { Depth } from '../preferences.ts'
 

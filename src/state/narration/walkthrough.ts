@@ -1,6 +1,6 @@
 // The step lists, as the worker last reported them.
 import { create } from 'zustand'
-import type { WalkthroughView } from '../../../workers/contract/walkthrough.ts'
+import type { WalkthroughView } from '#workers/contract/walkthrough.ts'
 
 type Walkthrough = {
   readonly view: WalkthroughView

@@ -1,6 +1,6 @@
 // The view state that a session or a link stores: camera, panels, open file and selection. Each feature owns its part and
 // registers it here.
-import type { Target } from '../../../workers/contract/target.ts'
+import type { Target } from '#workers/contract/target.ts'
 import { select, targetKey, useSelection } from '../views/selection.ts'
 import { homeView, openView, useShownView } from '../views/shown-view.ts'
 import { changeWorkspace, type Grouping, useWorkspace } from '../workspace.ts'

@@ -1,7 +1,7 @@
 // This tab's session: a named run, saved in browser storage if that is available.
 import { create } from 'zustand'
-import type { HistoryGap } from '../../../recording/history-gap.ts'
-import type { Replayed } from '../../../workers/contract/recording.ts'
+import type { HistoryGap } from '#recording/history-gap.ts'
+import type { Replayed } from '#workers/contract/recording.ts'
 import { readLocal, writeLocal } from './local-json.ts'
 
 export type SessionHead = {

@@ -1,4 +1,4 @@
-import type { Frame } from '../../../workers/contract/frame.ts'
+import type { Frame } from '#workers/contract/frame.ts'
 
 /** A frame with no changes. */
 export function emptyFrame(): Frame {

@@ -1,8 +1,8 @@
 // Acting in the past starts a new branch of the run. The other branches are kept, to return to them or compare them.
 import { create } from 'zustand'
-import type { Recording } from '../../../workers/contract/recording.ts'
-import type { RehearsalRun } from '../../../workers/contract/rehearsal.ts'
-import type { RunOutcome } from '../../../workers/contract/timeline.ts'
+import type { Recording } from '#workers/contract/recording.ts'
+import type { RehearsalRun } from '#workers/contract/rehearsal.ts'
+import type { RunOutcome } from '#workers/contract/timeline.ts'
 
 export type Branch = {
   /** `A`, `B`…, in order of appearance. */

@@ -1,7 +1,7 @@
 // A run as the script of a figure or a clip: each action with its output and its author's caption. What is shown of it is a
 // function of virtual time, so it is the same whether a moment is played or scrubbed to.
-import type { RecordedInput } from '../../../workers/contract/recording.ts'
-import type { TerminalOutput } from '../../../workers/contract/terminal.ts'
+import type { RecordedInput } from '#workers/contract/recording.ts'
+import type { TerminalOutput } from '#workers/contract/terminal.ts'
 
 /** One action. It is current until the next one. */
 export type Cue = {

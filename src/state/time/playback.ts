@@ -1,7 +1,7 @@
 // The playback state, and the virtual time that the page shows.
 import { create } from 'zustand'
-import type { Frame } from '../../../workers/contract/frame.ts'
-import type { Speed } from '../../../workers/contract/playback.ts'
+import type { Frame } from '#workers/contract/frame.ts'
+import type { Speed } from '#workers/contract/playback.ts'
 import { followClock, startClock, type VirtualClock, virtualNow } from './virtual-clock.ts'
 
 export type Playback = {

@@ -1,6 +1,6 @@
 // The unit of stepping: a walkthrough step, a message, a decision, or a change of the selected target.
 import { create } from 'zustand'
-import type { StepGoal } from '../../../workers/contract/playback.ts'
+import type { StepGoal } from '#workers/contract/playback.ts'
 import { useSelection } from '../views/selection.ts'
 
 export const stepKinds = ['walkthrough', 'message', 'decision', 'change'] as const

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Frame } from '../../../workers/contract/frame.ts'
-import type { MessageView } from '../../../workers/contract/views.ts'
+import type { Frame } from '#workers/contract/frame.ts'
+import type { MessageView } from '#workers/contract/views.ts'
 import { followClock, startClock, virtualNow } from './virtual-clock.ts'
 
 const frame = (number: number, nowMs: number, rate: number, messages: readonly Partial<MessageView>[] = []) =>

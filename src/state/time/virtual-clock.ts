@@ -1,5 +1,5 @@
 // Virtual time between frames, as a pure function of the last frames and the wall clock.
-import type { Frame } from '../../../workers/contract/frame.ts'
+import type { Frame } from '#workers/contract/frame.ts'
 
 /** The displayed time is interpolated between two virtual times over a real duration, and then holds until the next frame. */
 export type VirtualClock = {

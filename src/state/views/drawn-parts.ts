@@ -1,6 +1,6 @@
 // The parts that a lesson or a figure has opened. The diagram and the captions both follow them.
 import { create } from 'zustand'
-import type { Parts } from '../../../lesson/parts.ts'
+import type { Parts } from '#lesson/parts.ts'
 
 export const usePartChoice = create<{ readonly listed: Parts; readonly showsEverything: boolean }>(() => ({
   listed: undefined,

@@ -1,4 +1,4 @@
-import type { PodLook } from '../../../workers/contract/views.ts'
+import type { PodLook } from '#workers/contract/views.ts'
 
 /** An icon for each pod state, so that color is not the only indicator. Each is an SVG path in a 16×16 box. */
 export const podSigns: Readonly<Record<PodLook | 'orphan', string>> = {

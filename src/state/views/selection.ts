@@ -1,6 +1,6 @@
 // The page's single selection, and the diagram's search and highlight state.
 import { create } from 'zustand'
-import type { Target } from '../../../workers/contract/target.ts'
+import type { Target } from '#workers/contract/target.ts'
 import { showPanel, useWorkspace } from '../workspace.ts'
 
 export type Selection = {

@@ -1,6 +1,6 @@
 // The views that show an object, a machine or a component. The first is the one that a double-click opens.
-import type { Target } from '../../../workers/contract/target.ts'
-import type { ObjectView } from '../../../workers/contract/views.ts'
+import type { Target } from '#workers/contract/target.ts'
+import type { ObjectView } from '#workers/contract/views.ts'
 import { currentCluster } from '../cluster/cluster-store.ts'
 import { routesOf } from '../cluster/gateways.ts'
 import { openView } from './shown-view.ts'

@@ -1,6 +1,6 @@
 // The images that the cluster itself is made of.
 
-import { simulatedVersion } from '../../../recording/kubernetes-version.ts'
+import { simulatedVersion } from '#recording/kubernetes-version.ts'
 import type { KnownImage } from '../../images/known-image.ts'
 
 /** Every release runs the same programs, which report the version of their image. */

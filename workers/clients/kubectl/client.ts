@@ -1,7 +1,7 @@
 // How kubectl's commands reach the API server: REST calls with kubectl's headers, warnings on standard error, and the
 // failures of the network in client-go's words.
 
-import { simulatedRelease } from '../../../recording/kubernetes-version.ts'
+import { simulatedRelease } from '#recording/kubernetes-version.ts'
 import type { Status } from '../../apimachinery/meta-types.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Resource } from '../../apimachinery/resource.ts'

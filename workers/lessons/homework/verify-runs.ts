@@ -2,12 +2,12 @@
 // copy of the lesson, without the file's checkpoints or choices. A hidden script runs only if it equals the teacher's, and the teacher's
 // check runs in the place of each recorded one. Any other hidden input ends the replay, so nothing after it is verified.
 
-import { isChange } from '../../../lesson/engine/learner-inputs.ts'
-import { unpackRuns } from '../../../lesson/homework/packed-runs.ts'
-import { reaches } from '../../../lesson/homework/verdict.ts'
-import { lessonRecording } from '../../../lesson/lesson-topology.ts'
-import { programHistoryOf } from '../../../recording/program-history.ts'
-import { readRecording } from '../../../recording/read-recording.ts'
+import { isChange } from '#lesson/engine/learner-inputs.ts'
+import { unpackRuns } from '#lesson/homework/packed-runs.ts'
+import { reaches } from '#lesson/homework/verdict.ts'
+import { lessonRecording } from '#lesson/lesson-topology.ts'
+import { programHistoryOf } from '#recording/program-history.ts'
+import { readRecording } from '#recording/read-recording.ts'
 import type { AttemptRun, ReplayDoubt, ReplayFindings, SetUpRange } from '../../contract/homework.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { RecordedInput } from '../../contract/recording.ts'

@@ -6,8 +6,8 @@ import {
   maxMemoryMiB,
   nextWorker,
   reservedLabel,
-} from '../../../recording/machine-rules.ts'
-import { mebibyte } from '../../../recording/topologies.ts'
+} from '#recording/machine-rules.ts'
+import { mebibyte } from '#recording/topologies.ts'
 import { canonicalJson } from '../../apimachinery/json-value.ts'
 import { milliValue } from '../../apimachinery/quantity.ts'
 import type { NodeNeeds } from '../../contract/problems.ts'

@@ -1,5 +1,5 @@
 // Performs the inputs of a recording again, each at its time.
-import { programHistoryOf } from '../../../recording/program-history.ts'
+import { programHistoryOf } from '#recording/program-history.ts'
 import type { Checkpoint, RecordedChoice, RecordedInput, Recording } from '../../contract/recording.ts'
 import type { Run } from './run.ts'
 import type { RunDriver } from './run-driver.ts'

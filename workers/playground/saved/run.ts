@@ -1,6 +1,6 @@
 // A cluster that is up, with the laptop that sends it inputs and everything that is needed to save it.
 
-import { programHistoryOf } from '../../../recording/program-history.ts'
+import { programHistoryOf } from '#recording/program-history.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import type { Downloader } from '../../contract/download.ts'
 import type { Fault } from '../../contract/fault.ts'

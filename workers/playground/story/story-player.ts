@@ -1,5 +1,5 @@
 // What the page sees of the stories, and the user's moves between their steps.
-import { mayChange } from '../../../lesson/command-effect.ts'
+import { mayChange } from '#lesson/command-effect.ts'
 import type { Recording } from '../../contract/recording.ts'
 import type { ScenarioKind, WalkthroughMove, WalkthroughView } from '../../contract/walkthrough.ts'
 import type { Trace, TraceRecord } from '../../simulation/trace.ts'

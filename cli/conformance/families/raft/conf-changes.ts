@@ -1,5 +1,5 @@
 // Changes of the group in short: `v1` makes 1 a voter, `l2` makes 2 a learner, `r3` removes 3, `u4` updates 4.
-import type { ConfChangeSingle, ConfChangeType } from '../../../../workers/control-plane/etcd/raft/conf-change.ts'
+import type { ConfChangeSingle, ConfChangeType } from '#workers/control-plane/etcd/raft/conf-change.ts'
 
 const types: Readonly<Record<string, ConfChangeType>> = {
   v: 'ConfChangeAddNode',

@@ -1,13 +1,8 @@
 // The transcripts about changes of a group: `simple`, `enter-joint` and `leave-joint`, one after the other.
-import {
-  changeSimply,
-  enterJoint,
-  leaveJoint,
-  type Membership,
-} from '../../../../workers/control-plane/etcd/raft/group-change.ts'
-import { describeGroup } from '../../../../workers/control-plane/etcd/raft/tracker/group.ts'
-import type { Progress } from '../../../../workers/control-plane/etcd/raft/tracker/progress.ts'
-import { ProgressTracker } from '../../../../workers/control-plane/etcd/raft/tracker/tracker.ts'
+import { changeSimply, enterJoint, leaveJoint, type Membership } from '#workers/control-plane/etcd/raft/group-change.ts'
+import { describeGroup } from '#workers/control-plane/etcd/raft/tracker/group.ts'
+import type { Progress } from '#workers/control-plane/etcd/raft/tracker/progress.ts'
+import { ProgressTracker } from '#workers/control-plane/etcd/raft/tracker/tracker.ts'
 import { isFault, readConfChanges } from './conf-changes.ts'
 import type { Directive } from './data-driven.ts'
 

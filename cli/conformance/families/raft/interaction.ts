@@ -1,16 +1,11 @@
 // The transcripts of whole groups: members, the messages between them, and commands that let one or all go on. Like
 // rafttest/interaction_env_handler.go.
-import type { ConfChange, ConfChangeV2 } from '../../../../workers/control-plane/etcd/raft/conf-change.ts'
-import type { RaftConfig } from '../../../../workers/control-plane/etcd/raft/config.ts'
-import { describeEntry, describeMessage } from '../../../../workers/control-plane/etcd/raft/describe.ts'
-import { MemoryStorage } from '../../../../workers/control-plane/etcd/raft/memory-storage.ts'
-import {
-  isStorageThread,
-  type Message,
-  makeMessage,
-  type Snapshot,
-} from '../../../../workers/control-plane/etcd/raft/message.ts'
-import { isVoter } from '../../../../workers/control-plane/etcd/raft/quorum/joint.ts'
+import type { ConfChange, ConfChangeV2 } from '#workers/control-plane/etcd/raft/conf-change.ts'
+import type { RaftConfig } from '#workers/control-plane/etcd/raft/config.ts'
+import { describeEntry, describeMessage } from '#workers/control-plane/etcd/raft/describe.ts'
+import { MemoryStorage } from '#workers/control-plane/etcd/raft/memory-storage.ts'
+import { isStorageThread, type Message, makeMessage, type Snapshot } from '#workers/control-plane/etcd/raft/message.ts'
+import { isVoter } from '#workers/control-plane/etcd/raft/quorum/joint.ts'
 import { isFault, readConfChanges } from './conf-changes.ts'
 import type { Argument, Directive } from './data-driven.ts'
 import { describeProgress } from './group-changes.ts'

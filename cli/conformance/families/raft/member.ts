@@ -1,16 +1,16 @@
 // A member of the group in a transcript: a RawNode with its storage and its two storage threads. Its state machine puts all
 // that is applied one after the other.
-import type { RaftConfig } from '../../../../workers/control-plane/etcd/raft/config.ts'
-import { describeMessage, describeReady } from '../../../../workers/control-plane/etcd/raft/describe.ts'
-import type { MemoryStorage } from '../../../../workers/control-plane/etcd/raft/memory-storage.ts'
+import type { RaftConfig } from '#workers/control-plane/etcd/raft/config.ts'
+import { describeMessage, describeReady } from '#workers/control-plane/etcd/raft/describe.ts'
+import type { MemoryStorage } from '#workers/control-plane/etcd/raft/memory-storage.ts'
 import {
   type Entry,
   type HardState,
   isStorageThread,
   type Message,
   type Snapshot,
-} from '../../../../workers/control-plane/etcd/raft/message.ts'
-import { RawNode } from '../../../../workers/control-plane/etcd/raft/raw-node.ts'
+} from '#workers/control-plane/etcd/raft/message.ts'
+import { RawNode } from '#workers/control-plane/etcd/raft/raw-node.ts'
 import type { Output } from './output.ts'
 
 export class Member {

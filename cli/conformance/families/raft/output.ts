@@ -1,5 +1,5 @@
 // What a command of a transcript prints: its own lines among those that members log.
-import type { Logger } from '../../../../workers/control-plane/etcd/raft/logger.ts'
+import type { Logger } from '#workers/control-plane/etcd/raft/logger.ts'
 
 const levels = ['DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'NONE']
 

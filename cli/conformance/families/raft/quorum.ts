@@ -5,7 +5,7 @@ import {
   jointCommittedIndex,
   jointMembers,
   jointVoteResult,
-} from '../../../../workers/control-plane/etcd/raft/quorum/joint.ts'
+} from '#workers/control-plane/etcd/raft/quorum/joint.ts'
 import type { Directive } from './data-driven.ts'
 
 export function runQuorum({ command, args }: Directive): string {

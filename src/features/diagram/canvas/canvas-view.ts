@@ -1,6 +1,6 @@
 // A canvas over the whole diagram, drawn in the diagram's coordinates.
 
-import { sizeOf } from '../../../ui/size-of.ts'
+import { sizeOf } from '#src/ui/size-of.ts'
 import type { Rect } from '../layout/geometry.ts'
 import type { Viewport } from '../viewport/viewport.ts'
 

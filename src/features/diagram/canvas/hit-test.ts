@@ -1,7 +1,8 @@
 // Finds what a click hit on the canvases, which take no pointer events themselves.
-import type { Target } from '../../../../workers/contract/target.ts'
-import { currentCluster } from '../../../state/cluster/cluster-store.ts'
-import { usePlayback } from '../../../state/time/playback.ts'
+
+import { currentCluster } from '#src/state/cluster/cluster-store.ts'
+import { usePlayback } from '#src/state/time/playback.ts'
+import type { Target } from '#workers/contract/target.ts'
 import { contains, type Point } from '../layout/geometry.ts'
 import type { Layout } from '../layout/model.ts'
 import { podListOf } from '../layout/pods/groups.ts'

@@ -1,5 +1,5 @@
 // The colors of the canvases, read from the tokens of the theme in force.
-import type { MessageShape } from '../../../../workers/contract/views.ts'
+import type { MessageShape } from '#workers/contract/views.ts'
 import { messageShapes } from './messages/shapes.ts'
 
 export type Palette = {

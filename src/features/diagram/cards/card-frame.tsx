@@ -1,5 +1,5 @@
 import { createContext, type ReactNode, use, useMemo } from 'react'
-import { classNames } from '../../../ui/class-names.ts'
+import { classNames } from '#src/ui/class-names.ts'
 import type { CardBox, Layout } from '../layout/model.ts'
 import { type Detail, detailAt, isLarge, minTextPx, useTextDemand, zoomStep } from '../viewport/detail.ts'
 import { useViewport } from '../viewport/viewport.ts'

@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo } from 'react'
-import { isDrawn } from '../../../../lesson/parts.ts'
+import { isDrawn } from '#lesson/parts.ts'
 import type { CardBox, Layout, PlacedMachine } from '../layout/model.ts'
 import { hasWorkloads } from '../layout/objects/workload-rows.ts'
 import type { Card } from '../viewport/surface.ts'

@@ -1,8 +1,8 @@
 import type { MouseEvent } from 'react'
-import type { Target } from '../../../../workers/contract/target.ts'
-import { useSpotlight } from '../../../state/narration/spotlight.ts'
-import { inspectTarget, targetKey, useSelection } from '../../../state/views/selection.ts'
-import { openViewOf } from '../../../state/views/views-of.ts'
+import { useSpotlight } from '#src/state/narration/spotlight.ts'
+import { inspectTarget, targetKey, useSelection } from '#src/state/views/selection.ts'
+import { openViewOf } from '#src/state/views/views-of.ts'
+import type { Target } from '#workers/contract/target.ts'
 
 type SelectableProps = {
   readonly id: string

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import { shownMs } from '../../../state/time/playback.ts'
-import { onShownTime } from '../../../state/time/shown-time.ts'
+import { shownMs } from '#src/state/time/playback.ts'
+import { onShownTime } from '#src/state/time/shown-time.ts'
 
 /**
  * What `read` makes of the virtual time that is shown: for what counts down or fills up. Drawn again only when that is

@@ -1,9 +1,9 @@
 import { Search, X } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { useText } from '../../../i18n/text.ts'
-import { useCluster } from '../../../state/cluster/cluster-store.ts'
-import { search, useSelection } from '../../../state/views/selection.ts'
-import { IconButton } from '../../../ui/icon-button.tsx'
+import { useText } from '#src/i18n/text.ts'
+import { useCluster } from '#src/state/cluster/cluster-store.ts'
+import { search, useSelection } from '#src/state/views/selection.ts'
+import { IconButton } from '#src/ui/icon-button.tsx'
 import { matches } from '../layout/pods/search.ts'
 
 export function DiagramSearch({ onClose }: { readonly onClose: () => void }): ReactNode {

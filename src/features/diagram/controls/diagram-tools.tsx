@@ -1,9 +1,9 @@
 import { SlidersHorizontal } from 'lucide-react'
 import { lazy, type ReactNode, useEffect, useState } from 'react'
-import { useText } from '../../../i18n/text.ts'
-import { useViewRequest } from '../../../state/views/view-request.ts'
-import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
-import { Menu } from '../../../ui/menu.tsx'
+import { useText } from '#src/i18n/text.ts'
+import { useViewRequest } from '#src/state/views/view-request.ts'
+import { LazyBoundary } from '#src/ui/lazy-boundary.tsx'
+import { Menu } from '#src/ui/menu.tsx'
 import type { Camera } from '../viewport/use-camera.ts'
 
 const DisplayMenu = lazy(async () => ({ default: (await import('./display-menu.tsx')).DisplayMenu }))

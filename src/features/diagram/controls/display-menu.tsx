@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import { useText } from '../../../i18n/text.ts'
-import { requestView, type ViewRequest } from '../../../state/views/view-request.ts'
-import { changeWorkspace, groupings, useWorkspace } from '../../../state/workspace.ts'
-import { type MenuEntry, MenuPopup, type MenuPopupProps } from '../../../ui/popups.tsx'
+import { useText } from '#src/i18n/text.ts'
+import { requestView, type ViewRequest } from '#src/state/views/view-request.ts'
+import { changeWorkspace, groupings, useWorkspace } from '#src/state/workspace.ts'
+import { type MenuEntry, MenuPopup, type MenuPopupProps } from '#src/ui/popups.tsx'
 
 export function DisplayMenu(props: MenuPopupProps): ReactNode {
   return <MenuPopup {...props} items={useDisplayItems()} />

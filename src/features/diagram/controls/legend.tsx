@@ -1,8 +1,8 @@
 import { X } from 'lucide-react'
-import type { MessageShape, PodLook } from '../../../../workers/contract/views.ts'
-import { useText } from '../../../i18n/text.ts'
-import { classNames } from '../../../ui/class-names.ts'
-import { IconButton } from '../../../ui/icon-button.tsx'
+import { useText } from '#src/i18n/text.ts'
+import { classNames } from '#src/ui/class-names.ts'
+import { IconButton } from '#src/ui/icon-button.tsx'
+import type { MessageShape, PodLook } from '#workers/contract/views.ts'
 import { messageShapes, shapeSvg } from '../canvas/messages/shapes.ts'
 import { PodGlyph } from '../cards/pods/pod-glyph.tsx'
 

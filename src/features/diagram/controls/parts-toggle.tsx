@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { useText } from '../../../i18n/text.ts'
-import { showEverything, usePartChoice } from '../../../state/views/drawn-parts.ts'
+import { useText } from '#src/i18n/text.ts'
+import { showEverything, usePartChoice } from '#src/state/views/drawn-parts.ts'
 
 /** Opens the parts that a lesson or a figure has left closed. */
 export function PartsToggle(): ReactNode {

@@ -1,7 +1,7 @@
 // Lays out the cluster for the size of its pane. Text has a fixed minimum size, so a small pane gets less spacing and
 // detail instead of a smaller zoom.
 
-import { isDrawn, type Parts } from '../../../../lesson/parts.ts'
+import { isDrawn, type Parts } from '#lesson/parts.ts'
 import { bottom, clamp, move, type Rect, rect, type Size } from './geometry.ts'
 import { closeWorker } from './machines/closed-parts.ts'
 import { controlPlaneTier, type Tier } from './machines/control-plane-tier.ts'

@@ -1,9 +1,9 @@
 // The result of layout. Workers have scale 1. In a large cluster all other cards are scaled up, so that the control plane
 // keeps its size on screen while the viewport zooms out to fit the workers.
-import type { Parts } from '../../../../lesson/parts.ts'
-import type { MachineRole } from '../../../../workers/contract/topology.ts'
-import type { ObjectView } from '../../../../workers/contract/views.ts'
-import type { Grouping } from '../../../state/workspace.ts'
+import type { Parts } from '#lesson/parts.ts'
+import type { Grouping } from '#src/state/workspace.ts'
+import type { MachineRole } from '#workers/contract/topology.ts'
+import type { ObjectView } from '#workers/contract/views.ts'
 import type { Rect, Size } from './geometry.ts'
 
 /** `architecture` leaves out API objects, external clients and counters. */

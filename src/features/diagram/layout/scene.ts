@@ -1,7 +1,7 @@
 // Where each machine, component and object is drawn. Cards, canvases and keyboard navigation share these boxes.
-import { isDrawn } from '../../../../lesson/parts.ts'
-import type { ServiceView } from '../../../../workers/contract/views.ts'
-import { backendsOf } from '../../../state/cluster/gateways.ts'
+import { isDrawn } from '#lesson/parts.ts'
+import { backendsOf } from '#src/state/cluster/gateways.ts'
+import type { ServiceView } from '#workers/contract/views.ts'
 import { move, type Rect } from './geometry.ts'
 import { componentEnd } from './machines/closed-parts.ts'
 import type { End, Layout, SceneSource } from './model.ts'

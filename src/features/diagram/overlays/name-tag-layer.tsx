@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { useSpotlight } from '../../../state/narration/spotlight.ts'
+import { useSpotlight } from '#src/state/narration/spotlight.ts'
 import { useRows } from '../cards/objects/use-rows.ts'
 import { bottom, boxStyle, center, clamp } from '../layout/geometry.ts'
 import type { Layout } from '../layout/model.ts'

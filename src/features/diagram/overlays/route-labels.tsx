@@ -1,6 +1,6 @@
-import { useCluster } from '../../../state/cluster/cluster-store.ts'
-import { routesOf } from '../../../state/cluster/gateways.ts'
-import { useSelection } from '../../../state/views/selection.ts'
+import { useCluster } from '#src/state/cluster/cluster-store.ts'
+import { routesOf } from '#src/state/cluster/gateways.ts'
+import { useSelection } from '#src/state/views/selection.ts'
 
 const maxLabels = 3
 

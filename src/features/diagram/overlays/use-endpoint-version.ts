@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
-import { currentCluster, onFrame } from '../../../state/cluster/cluster-store.ts'
+import { currentCluster, onFrame } from '#src/state/cluster/cluster-store.ts'
 
 /** A counter that increases when the Services or the positions of their pods change. */
 export function useEndpointVersion(services: string): { readonly uids: readonly string[]; readonly version: number } {

@@ -1,6 +1,6 @@
 import { type PointerEvent, useCallback, useEffect, useRef } from 'react'
-import { useCluster } from '../../../state/cluster/cluster-store.ts'
-import { point, useSelection } from '../../../state/views/selection.ts'
+import { useCluster } from '#src/state/cluster/cluster-store.ts'
+import { point, useSelection } from '#src/state/views/selection.ts'
 import { servicesOf } from '../layout/scene.ts'
 
 /** A pointer that only passes over a pod sets nothing off. */

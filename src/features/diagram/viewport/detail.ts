@@ -1,6 +1,6 @@
 // Semantic zoom: text never shrinks below a minimum size on screen. It grows against the zoom until it no longer fits,
 // and is then left out.
-import { useLesson } from '../../../state/lessons/lesson.ts'
+import { useLesson } from '#src/state/lessons/lesson.ts'
 import type { Layout } from '../layout/model.ts'
 
 /** `names` drops subtitles, `icons` keeps only machine names, and `overview` also moves the workers' pods to a canvas. */

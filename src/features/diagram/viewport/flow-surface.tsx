@@ -11,8 +11,8 @@ import {
   useReactFlow,
   ViewportPortal,
 } from 'reactflow'
-import { useText } from '../../../i18n/text.ts'
-import { inspectTarget, useSelection } from '../../../state/views/selection.ts'
+import { useText } from '#src/i18n/text.ts'
+import { inspectTarget, useSelection } from '#src/state/views/selection.ts'
 import { isLarge } from './detail.ts'
 import { type Card, type SurfaceProps, zoomRange } from './surface.ts'
 import { moveViewport, useViewport, type Viewport } from './viewport.ts'

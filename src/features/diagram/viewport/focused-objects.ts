@@ -1,5 +1,5 @@
-import { useSpotlight } from '../../../state/narration/spotlight.ts'
-import { useSelection } from '../../../state/views/selection.ts'
+import { useSpotlight } from '#src/state/narration/spotlight.ts'
+import { useSelection } from '#src/state/views/selection.ts'
 
 /** The uids of the spotlit objects, then that of the selected one. The diagram makes room for them in this order. */
 export function focusedObjects(): readonly string[] {

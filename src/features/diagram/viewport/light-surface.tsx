@@ -1,5 +1,5 @@
 import { type PointerEvent, useEffect, useImperativeHandle, useRef } from 'react'
-import { isMotionReduced } from '../../../state/preferences.ts'
+import { isMotionReduced } from '#src/state/preferences.ts'
 import type { Point } from '../layout/geometry.ts'
 import type { Layout } from '../layout/model.ts'
 import { type SurfaceProps, zoomRange } from './surface.ts'

@@ -1,7 +1,7 @@
 // Of a large cluster only the workers in view are cards. What is in view changes in steps, so that a small move changes
 // nothing. Pure, but for the hooks.
 import { type RefObject, useEffect, useMemo, useState } from 'react'
-import { sizeOf } from '../../../ui/size-of.ts'
+import { sizeOf } from '#src/ui/size-of.ts'
 import { overlaps, rect } from '../layout/geometry.ts'
 import type { Layout, PlacedMachine } from '../layout/model.ts'
 import { isLarge, isOverview } from './detail.ts'

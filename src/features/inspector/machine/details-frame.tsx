@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import type { MachineDetails } from '../../../../workers/contract/machine-details.ts'
-import { machineText } from '../../../i18n/bundled/machine.ts'
-import { useText } from '../../../i18n/text.ts'
-import { usePlayback } from '../../../state/time/playback.ts'
+import { machineText } from '#src/i18n/bundled/machine.ts'
+import { useText } from '#src/i18n/text.ts'
+import { usePlayback } from '#src/state/time/playback.ts'
+import type { MachineDetails } from '#workers/contract/machine-details.ts'
 import './machine.css'
 
 /** What the three views share: errors, and the note that they have no history. */

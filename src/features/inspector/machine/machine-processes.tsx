@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { machineText } from '../../../i18n/bundled/machine.ts'
-import { useText } from '../../../i18n/text.ts'
+import { machineText } from '#src/i18n/bundled/machine.ts'
+import { useText } from '#src/i18n/text.ts'
 import { DetailsFrame, DetailsTable } from './details-frame.tsx'
 import { useMachineDetails } from './use-machine-details.ts'
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { MachineDetails, MachineQuery } from '../../../../workers/contract/machine-details.ts'
-import { machineDetails } from '../../../bridge/commands.ts'
+import { machineDetails } from '#src/bridge/commands.ts'
+import type { MachineDetails, MachineQuery } from '#workers/contract/machine-details.ts'
 
 const refreshMs = 700
 

@@ -1,11 +1,11 @@
 import { Pencil, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { fillCheck } from '../../../../lesson/object-checks.ts'
-import type { ObjectCheck } from '../../../../workers/contract/authoring.ts'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { useText } from '../../../i18n/text.ts'
-import { IconButton } from '../../../ui/icon-button.tsx'
-import { Toggle } from '../../../ui/toggle.tsx'
+import { fillCheck } from '#lesson/object-checks.ts'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { useText } from '#src/i18n/text.ts'
+import { IconButton } from '#src/ui/icon-button.tsx'
+import { Toggle } from '#src/ui/toggle.tsx'
+import type { ObjectCheck } from '#workers/contract/authoring.ts'
 import { useLocalize } from '../text/localize.ts'
 
 type Props = {

@@ -1,18 +1,18 @@
 // The lesson that is being made from the run. Each run has its own, so the teacher can go on with the run or try the lesson.
 
 import { create } from 'zustand'
-import { runActions } from '../../../../lesson/run-actions.ts'
-import { addCards } from '../../../../lesson/talk/add-cards.ts'
-import type { DraftAction, LessonDraft, StepDraft } from '../../../../lesson/write-lesson.ts'
-import { keepRun, snapshot } from '../../../bridge/commands.ts'
-import { keptTerminalOutput } from '../../../bridge/terminal-output.ts'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { textOf } from '../../../i18n/text.ts'
-import { readDraft, updateStoredDraft, watchDrafts } from '../../../state/lessons/lesson-drafts.ts'
-import { forgetStoredNotes, storedNotes } from '../../../state/lessons/stored-notes.ts'
-import { useUnsavedKeys } from '../../../state/storage/local-json.ts'
-import { nameSession, useSession } from '../../../state/storage/session.ts'
-import { ownInputs } from '../../../state/welcome.ts'
+import { runActions } from '#lesson/run-actions.ts'
+import { addCards } from '#lesson/talk/add-cards.ts'
+import type { DraftAction, LessonDraft, StepDraft } from '#lesson/write-lesson.ts'
+import { keepRun, snapshot } from '#src/bridge/commands.ts'
+import { keptTerminalOutput } from '#src/bridge/terminal-output.ts'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { textOf } from '#src/i18n/text.ts'
+import { readDraft, updateStoredDraft, watchDrafts } from '#src/state/lessons/lesson-drafts.ts'
+import { forgetStoredNotes, storedNotes } from '#src/state/lessons/stored-notes.ts'
+import { useUnsavedKeys } from '#src/state/storage/local-json.ts'
+import { nameSession, useSession } from '#src/state/storage/session.ts'
+import { ownInputs } from '#src/state/welcome.ts'
 
 export const useDraft = create<{ readonly draft: LessonDraft | undefined }>(() => ({ draft: undefined }))
 

@@ -1,10 +1,10 @@
 import { Plus, Trash2, X } from 'lucide-react'
 import { type ReactNode, useId } from 'react'
-import type { PredictionDraft } from '../../../../lesson/write-lesson.ts'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { useText } from '../../../i18n/text.ts'
-import { Button } from '../../../ui/button.tsx'
-import { IconButton } from '../../../ui/icon-button.tsx'
+import type { PredictionDraft } from '#lesson/write-lesson.ts'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { useText } from '#src/i18n/text.ts'
+import { Button } from '#src/ui/button.tsx'
+import { IconButton } from '#src/ui/icon-button.tsx'
 
 type Props = {
   readonly prediction: PredictionDraft | undefined

@@ -1,7 +1,7 @@
-import { maxObjects, userObjects } from '../../../../lesson/user-objects.ts'
-import { snapshot } from '../../../bridge/commands.ts'
-import { currentCluster } from '../../../state/cluster/cluster-store.ts'
-import { controlPlaneViews, viewsOf } from '../../../state/views/views-of.ts'
+import { maxObjects, userObjects } from '#lesson/user-objects.ts'
+import { snapshot } from '#src/bridge/commands.ts'
+import { currentCluster } from '#src/state/cluster/cluster-store.ts'
+import { controlPlaneViews, viewsOf } from '#src/state/views/views-of.ts'
 
 /** What the run offers for every step. */
 export type RunChoices = {

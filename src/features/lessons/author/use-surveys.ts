@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
-import { stepSpan } from '../../../../lesson/step-timing.ts'
-import type { LessonDraft } from '../../../../lesson/write-lesson.ts'
-import type { StepSpan, StepSurvey } from '../../../../workers/contract/authoring.ts'
-import { surveyStep } from '../../../bridge/commands.ts'
+import { stepSpan } from '#lesson/step-timing.ts'
+import type { LessonDraft } from '#lesson/write-lesson.ts'
+import { surveyStep } from '#src/bridge/commands.ts'
+import type { StepSpan, StepSurvey } from '#workers/contract/authoring.ts'
 
 type Surveys = {
   /** One for each step. Undefined while they are read, and empty if that has failed. */

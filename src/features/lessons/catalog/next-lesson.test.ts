@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { lessonAfter } from '../../../../lesson/catalog.ts'
+import { lessonAfter } from '#lesson/catalog.ts'
 import { nextLesson } from './next-lesson.ts'
 
 const text = { title: { en: '' }, description: { en: '' } }

@@ -1,4 +1,4 @@
-import { type CatalogSection, type LessonCard, mainPath } from '../../../../lesson/catalog.ts'
+import { type CatalogSection, type LessonCard, mainPath } from '#lesson/catalog.ts'
 import type { Progress } from './progress.ts'
 
 /**

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { passingPercent } from '../../../../lesson/exam.ts'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { useLanguage, useText } from '../../../i18n/text.ts'
+import { passingPercent } from '#lesson/exam.ts'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { useLanguage, useText } from '#src/i18n/text.ts'
 import { useExamHistory } from './exam-history.ts'
 import { formatLabel } from './format-label.ts'
 

@@ -1,8 +1,8 @@
 import { ExternalLink } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { Lesson } from '../../../../workers/contract/lesson.ts'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { useText } from '../../../i18n/text.ts'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { useText } from '#src/i18n/text.ts'
+import type { Lesson } from '#workers/contract/lesson.ts'
 import { CodeAction } from '../text/code-action.tsx'
 import './exam.css'
 

@@ -1,5 +1,5 @@
 // The real time spent on each task of the running exam. It is stored apart from the exam, so that a tick overwrites nothing else.
-import { readLocal, updateLocal, writeLocal } from '../../../state/storage/local-json.ts'
+import { readLocal, updateLocal, writeLocal } from '#src/state/storage/local-json.ts'
 
 const key = 'wheelhouse.exam-times'
 

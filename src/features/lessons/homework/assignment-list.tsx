@@ -2,21 +2,15 @@
 
 import { Check, Send, Trash2 } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
-import type { ExamLink } from '../../../../lesson/exam-draws/exam-link.ts'
-import {
-  type Assignment,
-  examOfItem,
-  isAddress,
-  isPackedItem,
-  seedOfItem,
-} from '../../../../lesson/homework/assignment.ts'
-import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
-import { homeworkText } from '../../../i18n/bundled/homework.ts'
-import { incidentText } from '../../../i18n/bundled/incidents.ts'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { useText } from '../../../i18n/text.ts'
-import { Button } from '../../../ui/button.tsx'
-import { IconButton } from '../../../ui/icon-button.tsx'
+import type { ExamLink } from '#lesson/exam-draws/exam-link.ts'
+import { type Assignment, examOfItem, isAddress, isPackedItem, seedOfItem } from '#lesson/homework/assignment.ts'
+import { parseIncidentKey } from '#lesson/incidents/incident-key.ts'
+import { homeworkText } from '#src/i18n/bundled/homework.ts'
+import { incidentText } from '#src/i18n/bundled/incidents.ts'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { useText } from '#src/i18n/text.ts'
+import { Button } from '#src/ui/button.tsx'
+import { IconButton } from '#src/ui/icon-button.tsx'
 import { selectCatalogTab, useCatalog } from '../catalog/catalog-store.ts'
 import { importCourse, showProblem } from '../catalog/open-source.ts'
 import { useProgress } from '../catalog/progress.ts'

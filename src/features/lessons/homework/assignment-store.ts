@@ -6,8 +6,8 @@ import {
   isPackedItem,
   readAssignment,
   seedOfItem,
-} from '../../../../lesson/homework/assignment.ts'
-import { readLocal, updateLocal, watchLocal } from '../../../state/storage/local-json.ts'
+} from '#lesson/homework/assignment.ts'
+import { readLocal, updateLocal, watchLocal } from '#src/state/storage/local-json.ts'
 import { isImported } from '../sources/library.ts'
 import { keysOfSource, sourceOf } from './lesson-source.ts'
 

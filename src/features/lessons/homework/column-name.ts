@@ -1,7 +1,7 @@
-import type { Column } from '../../../../lesson/homework/class-table.ts'
-import { homeworkText } from '../../../i18n/bundled/homework.ts'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { textOf } from '../../../i18n/text.ts'
+import type { Column } from '#lesson/homework/class-table.ts'
+import { homeworkText } from '#src/i18n/bundled/homework.ts'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { textOf } from '#src/i18n/text.ts'
 import { localize } from '../text/localize.ts'
 
 /** The page's title. The player numbers pages in the same way. */

@@ -21,13 +21,13 @@ import {
   hasExam,
   isPredictionRight,
   type Row,
-} from '../../../../lesson/homework/class-table.ts'
-import { statusOf, summarize } from '../../../../lesson/homework/row-summary.ts'
-import type { Verdict } from '../../../../lesson/homework/verdict.ts'
-import { type HomeworkText, homeworkText } from '../../../i18n/bundled/homework.ts'
-import { useLanguage, useText } from '../../../i18n/text.ts'
-import { Badge } from '../../../ui/badge.tsx'
-import { IconButton } from '../../../ui/icon-button.tsx'
+} from '#lesson/homework/class-table.ts'
+import { statusOf, summarize } from '#lesson/homework/row-summary.ts'
+import type { Verdict } from '#lesson/homework/verdict.ts'
+import { type HomeworkText, homeworkText } from '#src/i18n/bundled/homework.ts'
+import { useLanguage, useText } from '#src/i18n/text.ts'
+import { Badge } from '#src/ui/badge.tsx'
+import { IconButton } from '#src/ui/icon-button.tsx'
 import { useLocalize } from '../text/localize.ts'
 import { columnName, stepName } from './column-name.ts'
 import { removeSubmission, useResults } from './results-store.ts'

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { homeworkLimits } from '../../../../lesson/homework/limits.ts'
-import type { Lesson } from '../../../../workers/contract/lesson.ts'
+import { homeworkLimits } from '#lesson/homework/limits.ts'
+import type { Lesson } from '#workers/contract/lesson.ts'
 import { type Job, runQueue, type VerifyWorker } from './verify-queue.ts'
 
 const lesson = { revision: 1, pages: [{ verify: {} }] } as unknown as Lesson

@@ -6,12 +6,12 @@ import {
   difficulties,
   incidentKey,
   parseIncidentKey,
-} from '../../../../lesson/incidents/incident-key.ts'
-import { incidentText } from '../../../i18n/bundled/incidents.ts'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { useText } from '../../../i18n/text.ts'
-import { Button } from '../../../ui/button.tsx'
-import { Segmented } from '../../../ui/segmented.tsx'
+} from '#lesson/incidents/incident-key.ts'
+import { incidentText } from '#src/i18n/bundled/incidents.ts'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { useText } from '#src/i18n/text.ts'
+import { Button } from '#src/ui/button.tsx'
+import { Segmented } from '#src/ui/segmented.tsx'
 import { showProblem } from '../catalog/open-source.ts'
 import { useProgress } from '../catalog/progress.ts'
 import { randomSeed, startLesson } from '../player/player.ts'

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { useText } from '../../../i18n/text.ts'
-import { Button } from '../../../ui/button.tsx'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { useText } from '#src/i18n/text.ts'
+import { Button } from '#src/ui/button.tsx'
 import { showProblem } from '../catalog/open-source.ts'
 import { keepAsSession, startLesson } from './player.ts'
 

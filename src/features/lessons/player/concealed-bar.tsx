@@ -1,9 +1,9 @@
 import { Eye } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { useText } from '../../../i18n/text.ts'
-import { useLesson } from '../../../state/lessons/lesson.ts'
-import { Button } from '../../../ui/button.tsx'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { useText } from '#src/i18n/text.ts'
+import { useLesson } from '#src/state/lessons/lesson.ts'
+import { Button } from '#src/ui/button.tsx'
 import { reveal } from './page-actions.ts'
 import '../lessons.css'
 

@@ -1,9 +1,9 @@
 import { Circle, CircleCheck, CircleX, LoaderCircle } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { ConditionState } from '../../../../lesson/engine/condition-states.ts'
-import type { CheckResult } from '../../../../workers/contract/lesson.ts'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { useText } from '../../../i18n/text.ts'
+import type { ConditionState } from '#lesson/engine/condition-states.ts'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { useText } from '#src/i18n/text.ts'
+import type { CheckResult } from '#workers/contract/lesson.ts'
 import { useLocalize } from '../text/localize.ts'
 
 const icons = { met: CircleCheck, open: Circle, waiting: LoaderCircle, unmet: CircleX }

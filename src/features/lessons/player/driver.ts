@@ -1,20 +1,20 @@
 // Performs the lesson engine's effects on the page. The rules are in lesson/engine.
-import type { Attempt } from '../../../../lesson/engine/attempt.ts'
-import { drive } from '../../../../lesson/engine/drive.ts'
+import type { Attempt } from '#lesson/engine/attempt.ts'
+import { drive } from '#lesson/engine/drive.ts'
 import {
   activityOf,
   type DriverEvent,
   type Effect,
   type LessonEvent,
   type LessonState,
-} from '../../../../lesson/engine/protocol.ts'
-import type { Lesson } from '../../../../workers/contract/lesson.ts'
-import { keepRun, lessonApi, outcome, play, setSpeed, snapshot } from '../../../bridge/commands.ts'
-import { currentCluster } from '../../../state/cluster/cluster-store.ts'
-import { typeInTerminal, typeOnLessonMachine } from '../../../state/input/command-request.ts'
-import { logInTo, useLesson } from '../../../state/lessons/lesson.ts'
-import { leaveBranch, useBranches } from '../../../state/time/branches.ts'
-import { compareBranch } from '../../../state/views/shown-view.ts'
+} from '#lesson/engine/protocol.ts'
+import { keepRun, lessonApi, outcome, play, setSpeed, snapshot } from '#src/bridge/commands.ts'
+import { currentCluster } from '#src/state/cluster/cluster-store.ts'
+import { typeInTerminal, typeOnLessonMachine } from '#src/state/input/command-request.ts'
+import { logInTo, useLesson } from '#src/state/lessons/lesson.ts'
+import { leaveBranch, useBranches } from '#src/state/time/branches.ts'
+import { compareBranch } from '#src/state/views/shown-view.ts'
+import type { Lesson } from '#workers/contract/lesson.ts'
 import { holdPicture, pauseUntilInput } from './pause-until-input.ts'
 import { commitEngineState, usePlayer } from './player-store.ts'
 import { isLive, reportFailure, returnToPresent, rewind } from './run-control.ts'

@@ -1,12 +1,12 @@
 import { Pencil } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { useText } from '../../../i18n/text.ts'
-import { useLesson } from '../../../state/lessons/lesson.ts'
-import { useLessonFile } from '../../../state/lessons/lesson-file.ts'
-import { useIsPhone } from '../../../state/use-is-phone.ts'
-import { showPanel } from '../../../state/workspace.ts'
-import { Button } from '../../../ui/button.tsx'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { useText } from '#src/i18n/text.ts'
+import { useLesson } from '#src/state/lessons/lesson.ts'
+import { useLessonFile } from '#src/state/lessons/lesson-file.ts'
+import { useIsPhone } from '#src/state/use-is-phone.ts'
+import { showPanel } from '#src/state/workspace.ts'
+import { Button } from '#src/ui/button.tsx'
 
 /** On a phone, where the editor is in another tab: the marked lines of the step's manifest, and a button that opens it. */
 export function FileExcerpt(): ReactNode {

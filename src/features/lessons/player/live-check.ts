@@ -1,12 +1,12 @@
 // Repeats a page's check while the learner works. Each run is a recorded input, so an idle page runs few.
-import { isChange } from '../../../../lesson/engine/learner-inputs.ts'
-import { wantsRepeatedCheck } from '../../../../lesson/engine/next.ts'
-import type { LessonEvent } from '../../../../lesson/engine/protocol.ts'
-import type { Lesson } from '../../../../workers/contract/lesson.ts'
-import { keepRun, lessonApi, onInput } from '../../../bridge/commands.ts'
-import { onNewTerminalOutput } from '../../../bridge/terminal-output.ts'
-import { currentCluster, onFrame, type ReadonlyMirror } from '../../../state/cluster/cluster-store.ts'
-import { usePlayback } from '../../../state/time/playback.ts'
+import { isChange } from '#lesson/engine/learner-inputs.ts'
+import { wantsRepeatedCheck } from '#lesson/engine/next.ts'
+import type { LessonEvent } from '#lesson/engine/protocol.ts'
+import { keepRun, lessonApi, onInput } from '#src/bridge/commands.ts'
+import { onNewTerminalOutput } from '#src/bridge/terminal-output.ts'
+import { currentCluster, onFrame, type ReadonlyMirror } from '#src/state/cluster/cluster-store.ts'
+import { usePlayback } from '#src/state/time/playback.ts'
+import type { Lesson } from '#workers/contract/lesson.ts'
 import { markSettling, markStalled, noteLearnerInput, usePlayer } from './player-store.ts'
 
 /** In real time. */

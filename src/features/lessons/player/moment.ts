@@ -1,9 +1,9 @@
 // The event that a step is about: when it happened, slow motion around it, and its replay. `page` is an index into the lesson's pages.
 import { create } from 'zustand'
-import { branchPoint } from '../../../../lesson/engine/learner-inputs.ts'
-import { lessonApi, moveWalkthrough, onActing, pause, play, seek, snapshot } from '../../../bridge/commands.ts'
-import { currentCluster, onFrame } from '../../../state/cluster/cluster-store.ts'
-import { usePlayback } from '../../../state/time/playback.ts'
+import { branchPoint } from '#lesson/engine/learner-inputs.ts'
+import { lessonApi, moveWalkthrough, onActing, pause, play, seek, snapshot } from '#src/bridge/commands.ts'
+import { currentCluster, onFrame } from '#src/state/cluster/cluster-store.ts'
+import { usePlayback } from '#src/state/time/playback.ts'
 import { usePlayer } from './player-store.ts'
 
 /** In virtual time. A replay without a named moment has the whole step to show. */

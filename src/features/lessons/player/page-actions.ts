@@ -1,10 +1,10 @@
 // What the learner can do on a page.
-import { isChange } from '../../../../lesson/engine/learner-inputs.ts'
-import type { LessonEvent } from '../../../../lesson/engine/protocol.ts'
-import type { CheckResult } from '../../../../workers/contract/lesson.ts'
-import { play, seek, setSpeed, snapshot } from '../../../bridge/commands.ts'
-import { useLessonFile } from '../../../state/lessons/lesson-file.ts'
-import { changeWorkspace } from '../../../state/workspace.ts'
+import { isChange } from '#lesson/engine/learner-inputs.ts'
+import type { LessonEvent } from '#lesson/engine/protocol.ts'
+import { play, seek, setSpeed, snapshot } from '#src/bridge/commands.ts'
+import { useLessonFile } from '#src/state/lessons/lesson-file.ts'
+import { changeWorkspace } from '#src/state/workspace.ts'
+import type { CheckResult } from '#workers/contract/lesson.ts'
 import { dispatch, whenSetUp } from './driver.ts'
 import { dismissPlayerError, usePlayer } from './player-store.ts'
 

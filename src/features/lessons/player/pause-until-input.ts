@@ -1,8 +1,8 @@
-import { sleep } from '../../../../download/sleep.ts'
-import { isTeaching } from '../../../../lesson/lesson-kind.ts'
-import type { Lesson } from '../../../../workers/contract/lesson.ts'
-import { keepRun, onInput, pause, play } from '../../../bridge/commands.ts'
-import { usePlayback } from '../../../state/time/playback.ts'
+import { sleep } from '#download/sleep.ts'
+import { isTeaching } from '#lesson/lesson-kind.ts'
+import { keepRun, onInput, pause, play } from '#src/bridge/commands.ts'
+import { usePlayback } from '#src/state/time/playback.ts'
+import type { Lesson } from '#workers/contract/lesson.ts'
 import { usePlayer } from './player-store.ts'
 
 const commandPollMs = 700

@@ -1,8 +1,8 @@
 import { create } from 'zustand'
-import type { Attempt } from '../../../../lesson/engine/attempt.ts'
-import { type Activity, idleState, type LessonState } from '../../../../lesson/engine/protocol.ts'
-import type { LessonFiles } from '../../../../lesson/lesson-files.ts'
-import type { Lesson } from '../../../../workers/contract/lesson.ts'
+import type { Attempt } from '#lesson/engine/attempt.ts'
+import { type Activity, idleState, type LessonState } from '#lesson/engine/protocol.ts'
+import type { LessonFiles } from '#lesson/lesson-files.ts'
+import type { Lesson } from '#workers/contract/lesson.ts'
 
 /** The engine's state, which only `dispatch` changes, and what the page adds to it. */
 export type Player = Omit<LessonState, 'attempt'> & {

@@ -1,8 +1,8 @@
 import { CircleCheck, Lightbulb } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { Quiz } from '../../../../workers/contract/lesson.ts'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { useText } from '../../../i18n/text.ts'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { useText } from '#src/i18n/text.ts'
+import type { Quiz } from '#workers/contract/lesson.ts'
 import { Markdown } from '../text/markdown.tsx'
 import { dispatch } from './driver.ts'
 

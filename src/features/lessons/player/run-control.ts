@@ -1,11 +1,11 @@
 // The player's operations on the page's cluster.
-import type { Mark } from '../../../../lesson/engine/attempt.ts'
-import type { Recording } from '../../../../workers/contract/recording.ts'
-import { play, seek, snapshot, startOver } from '../../../bridge/commands.ts'
-import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
-import { currentCluster } from '../../../state/cluster/cluster-store.ts'
-import { useConnection } from '../../../state/cluster/connection.ts'
-import { usePlayback } from '../../../state/time/playback.ts'
+import type { Mark } from '#lesson/engine/attempt.ts'
+import { play, seek, snapshot, startOver } from '#src/bridge/commands.ts'
+import { WorkerStoppedError } from '#src/bridge/guarded-link.ts'
+import { currentCluster } from '#src/state/cluster/cluster-store.ts'
+import { useConnection } from '#src/state/cluster/connection.ts'
+import { usePlayback } from '#src/state/time/playback.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 import { showPlayerError } from './player-store.ts'
 
 export function isLive(): boolean {

@@ -1,6 +1,7 @@
 // What the player needs from other features. src/app/lessons.ts provides it.
-import type { Recording } from '../../../../workers/contract/recording.ts'
-import type { SavedBranches } from '../../../state/time/branches.ts'
+
+import type { SavedBranches } from '#src/state/time/branches.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 
 type RunHost = {
   /** Stores the current run and starts another as a new session. */

@@ -1,8 +1,8 @@
 import { History, SkipForward } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { useText } from '../../../i18n/text.ts'
-import { Button } from '../../../ui/button.tsx'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { useText } from '#src/i18n/text.ts'
+import { Button } from '#src/ui/button.tsx'
 import { firstChangeOf, replayMoment, useReplay } from './moment.ts'
 
 /** Replays what a solved step was about. One button does both, so that it keeps the keyboard focus. */

@@ -1,11 +1,11 @@
 // Arranges the page for a step: its view, its comparison, its file and its check. The lesson's panel may be hidden meanwhile.
 
-import { hasActed } from '../../../../lesson/engine/learner-inputs.ts'
-import type { Effect, LessonEvent } from '../../../../lesson/engine/protocol.ts'
-import type { Lesson } from '../../../../workers/contract/lesson.ts'
-import { snapshot } from '../../../bridge/commands.ts'
-import { compareBranch, homeView, openView, pinAsTopView } from '../../../state/views/shown-view.ts'
-import { showPanel } from '../../../state/workspace.ts'
+import { hasActed } from '#lesson/engine/learner-inputs.ts'
+import type { Effect, LessonEvent } from '#lesson/engine/protocol.ts'
+import { snapshot } from '#src/bridge/commands.ts'
+import { compareBranch, homeView, openView, pinAsTopView } from '#src/state/views/shown-view.ts'
+import { showPanel } from '#src/state/workspace.ts'
+import type { Lesson } from '#workers/contract/lesson.ts'
 import { localize } from '../text/localize.ts'
 import { startLiveCheck } from './live-check.ts'
 import { pacePage, useReplay } from './moment.ts'

@@ -1,11 +1,11 @@
 // Keeps the editor's text and the file on the lesson's machine the same.
-import { applyCommand, markedLines } from '../../../../lesson/editor-file.ts'
-import type { Lesson, LessonFile } from '../../../../workers/contract/lesson.ts'
-import { lessonApi, machineDetails } from '../../../bridge/commands.ts'
-import { typeOnLessonMachine } from '../../../state/input/command-request.ts'
-import { hideStepFile, showStepFile } from '../../../state/lessons/lesson.ts'
-import { connectLessonFile, loadLessonFile, useLessonFile } from '../../../state/lessons/lesson-file.ts'
-import { changeWorkspace, showPanel, useWorkspace } from '../../../state/workspace.ts'
+import { applyCommand, markedLines } from '#lesson/editor-file.ts'
+import { lessonApi, machineDetails } from '#src/bridge/commands.ts'
+import { typeOnLessonMachine } from '#src/state/input/command-request.ts'
+import { hideStepFile, showStepFile } from '#src/state/lessons/lesson.ts'
+import { connectLessonFile, loadLessonFile, useLessonFile } from '#src/state/lessons/lesson-file.ts'
+import { changeWorkspace, showPanel, useWorkspace } from '#src/state/workspace.ts'
+import type { Lesson, LessonFile } from '#workers/contract/lesson.ts'
 import { reportFailure, returnToPresent } from './run-control.ts'
 
 let open: { readonly file: LessonFile; savedText: string } | undefined

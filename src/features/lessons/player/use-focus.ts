@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
-import { type ReadonlyMirror, useCluster } from '../../../state/cluster/cluster-store.ts'
-import { setSpotlight } from '../../../state/narration/spotlight.ts'
+import { type ReadonlyMirror, useCluster } from '#src/state/cluster/cluster-store.ts'
+import { setSpotlight } from '#src/state/narration/spotlight.ts'
 
 /** Outlines what a page is about on the diagram, including objects that appear later. */
 export function useFocus(focus: readonly string[]): void {

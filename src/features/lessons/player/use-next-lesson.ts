@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { type LessonCard, lessonAfter } from '../../../../lesson/catalog.ts'
+import { type LessonCard, lessonAfter } from '#lesson/catalog.ts'
 import { loadSiteCatalog, useLibrary } from '../sources/library.ts'
 
 export function useNextLesson(key: string): LessonCard | undefined {

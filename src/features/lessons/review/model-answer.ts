@@ -1,8 +1,9 @@
 // Plays a page's solution on a branch of its own, so that the learner's attempt stays as it is.
-import type { LessonPage } from '../../../../workers/contract/lesson.ts'
-import { keepRun, outcome, setSpeed } from '../../../bridge/commands.ts'
-import { returnTo } from '../../../bridge/fork.ts'
-import { dismissNotice, dropBranch, leaveBranch, useBranches } from '../../../state/time/branches.ts'
+
+import { keepRun, outcome, setSpeed } from '#src/bridge/commands.ts'
+import { returnTo } from '#src/bridge/fork.ts'
+import { dismissNotice, dropBranch, leaveBranch, useBranches } from '#src/state/time/branches.ts'
+import type { LessonPage } from '#workers/contract/lesson.ts'
 import { dispatch, whenSetUp } from '../player/driver.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { isLive } from '../player/run-control.ts'

@@ -1,10 +1,10 @@
 // Computes the review of the open page. Entries appear as they are found, and are kept until the attempt changes.
 import { create } from 'zustand'
-import { commandEntries, conditionEntries, quietPeriods } from '../../../../lesson/review-entries.ts'
-import type { CheckSample, ReviewEntry, ReviewedAttempt } from '../../../../workers/contract/review.ts'
-import { recording } from '../../../bridge/commands.ts'
-import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
-import { useBranches } from '../../../state/time/branches.ts'
+import { commandEntries, conditionEntries, quietPeriods } from '#lesson/review-entries.ts'
+import { recording } from '#src/bridge/commands.ts'
+import { openReplayWorker, type ReplayWorker } from '#src/bridge/replay-worker.ts'
+import { useBranches } from '#src/state/time/branches.ts'
+import type { CheckSample, ReviewEntry, ReviewedAttempt } from '#workers/contract/review.ts'
 import { usePlayer } from '../player/player-store.ts'
 
 type Review = {

@@ -1,6 +1,6 @@
 import { createStore, keys } from 'idb-keyval'
 import { afterEach, expect, it, vi } from 'vitest'
-import { usePageProblems } from '../../../state/storage/page-problems.ts'
+import { usePageProblems } from '#src/state/storage/page-problems.ts'
 import { addImport, loadFiles, removeImport, useLibrary } from './library.ts'
 import { treeOf } from './tree.ts'
 

@@ -2,7 +2,7 @@
 
 import { createStore, delMany, get, setMany, type UseStore } from 'idb-keyval'
 import { create } from 'zustand'
-import { courseLimits } from '../../../../lesson/archive.ts'
+import { courseLimits } from '#lesson/archive.ts'
 import {
   archivePath,
   type CatalogSection,
@@ -10,16 +10,16 @@ import {
   type LessonCard,
   listedSections,
   readCard,
-} from '../../../../lesson/catalog.ts'
-import { findSections } from '../../../../lesson/course.ts'
-import { forEachLimited, urlOf } from '../../../../lesson/file-list.ts'
-import { parseIncidentKey } from '../../../../lesson/incidents/incident-key.ts'
-import { baseName, checkSize, LessonError, type LessonFiles, parseJson } from '../../../../lesson/lesson-files.ts'
-import { unzipFiles } from '../../../../lesson/unzip.ts'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { currentText, textOf } from '../../../i18n/text.ts'
-import { readLocal, updateLocal, watchLocal } from '../../../state/storage/local-json.ts'
-import { showWarning } from '../../../state/storage/page-problems.ts'
+} from '#lesson/catalog.ts'
+import { findSections } from '#lesson/course.ts'
+import { forEachLimited, urlOf } from '#lesson/file-list.ts'
+import { parseIncidentKey } from '#lesson/incidents/incident-key.ts'
+import { baseName, checkSize, LessonError, type LessonFiles, parseJson } from '#lesson/lesson-files.ts'
+import { unzipFiles } from '#lesson/unzip.ts'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { currentText, textOf } from '#src/i18n/text.ts'
+import { readLocal, updateLocal, watchLocal } from '#src/state/storage/local-json.ts'
+import { showWarning } from '#src/state/storage/page-problems.ts'
 import { download, UnreachableError } from './download.ts'
 import { downloadFile } from './github-tree.ts'
 import type { Tree } from './tree.ts'
@@ -75,7 +75,7 @@ export async function loadSiteCatalog(): Promise<void> {
 
 export async function loadFiles(key: string): Promise<LessonFiles> {
   const incident = parseIncidentKey(key)
-  if (incident) return (await import('../../../../lesson/incidents/incident-files.ts')).incidentFiles(incident)
+  if (incident) return (await import('#lesson/incidents/incident-files.ts')).incidentFiles(incident)
   let lesson = loaded.get(key) ?? (await (isImported(key) ? readImported(key) : readFromSite(key)))
   if (lesson.missing.length > 0) {
     lesson = { ...lesson, files: await withMissingFiles(lesson), missing: [] }

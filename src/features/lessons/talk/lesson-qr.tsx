@@ -1,10 +1,10 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import { talkText } from '../../../i18n/bundled/talk.ts'
-import { useText } from '../../../i18n/text.ts'
-import { isLocalAddress } from '../../../state/local-address.ts'
-import { Button } from '../../../ui/button.tsx'
-import { maxQrLength } from '../../../ui/qr-code.tsx'
-import { QrScreen } from '../../../ui/qr-screen.tsx'
+import { talkText } from '#src/i18n/bundled/talk.ts'
+import { useText } from '#src/i18n/text.ts'
+import { isLocalAddress } from '#src/state/local-address.ts'
+import { Button } from '#src/ui/button.tsx'
+import { maxQrLength } from '#src/ui/qr-code.tsx'
+import { QrScreen } from '#src/ui/qr-screen.tsx'
 
 type Props = {
   /** Undefined if the lesson is too large for a link. */

@@ -1,7 +1,8 @@
 // What the presenter window shows of the talk.
-import type { Lesson, Localized } from '../../../../workers/contract/lesson.ts'
-import { talkText } from '../../../i18n/bundled/talk.ts'
-import type { TalkOutline, TalkSection } from '../../../state/lessons/talk.ts'
+
+import { talkText } from '#src/i18n/bundled/talk.ts'
+import type { TalkOutline, TalkSection } from '#src/state/lessons/talk.ts'
+import type { Lesson, Localized } from '#workers/contract/lesson.ts'
 import type { Player } from '../player/player-store.ts'
 import type { Talk } from './talk-store.ts'
 

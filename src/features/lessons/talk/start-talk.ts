@@ -1,8 +1,8 @@
 // A talk is an attempt of its own, in a session that is removed afterward. The teacher's progress is never touched.
-import { readDraft } from '../../../state/lessons/lesson-drafts.ts'
-import { usePreferences } from '../../../state/preferences.ts'
-import { useSession } from '../../../state/storage/session.ts'
-import { openOverlay } from '../../../state/workspace.ts'
+import { readDraft } from '#src/state/lessons/lesson-drafts.ts'
+import { usePreferences } from '#src/state/preferences.ts'
+import { useSession } from '#src/state/storage/session.ts'
+import { openOverlay } from '#src/state/workspace.ts'
 import { abortSetUp, startLesson } from '../player/player.ts'
 import { runHost } from '../player/run-host.ts'
 import { removeAttempt } from '../player/stored-attempt.ts'

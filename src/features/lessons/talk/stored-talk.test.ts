@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { attemptKey } from '../../../state/lessons/lesson.ts'
-import { writeLocal } from '../../../state/storage/local-json.ts'
+import { attemptKey } from '#src/state/lessons/lesson.ts'
+import { writeLocal } from '#src/state/storage/local-json.ts'
 import { loadTalk, newTalk, registerTalk, saveTalk } from './stored-talk.ts'
 
 beforeEach(() => {

@@ -1,8 +1,8 @@
 // A talk's position is a field of its session's stored attempt, and so is copied and removed with that.
-import type { Position, TalkRun } from '../../../../lesson/talk/protocol.ts'
-import type { LoggedCommand } from '../../../state/input/command-log.ts'
-import { attemptKey } from '../../../state/lessons/lesson.ts'
-import { readLocal, updateLocal, writeLocal } from '../../../state/storage/local-json.ts'
+import type { Position, TalkRun } from '#lesson/talk/protocol.ts'
+import type { LoggedCommand } from '#src/state/input/command-log.ts'
+import { attemptKey } from '#src/state/lessons/lesson.ts'
+import { readLocal, updateLocal, writeLocal } from '#src/state/storage/local-json.ts'
 
 export type StoredTalk = Position & {
   /** The session from which the talk was started. */

@@ -9,22 +9,16 @@ import {
   SquareTerminal,
 } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import type { Lesson } from '../../../../workers/contract/lesson.ts'
-import { TalkSteps } from '../../../explain/talk-steps.tsx'
-import { talkText } from '../../../i18n/bundled/talk.ts'
-import { useText } from '../../../i18n/text.ts'
-import { holdTerminalKeys, takeHeldKeys } from '../../../state/input/held-keys.ts'
-import {
-  letterOf,
-  listenToTalkKeys,
-  publishRemote,
-  useTalkRemote,
-  withdrawRemote,
-} from '../../../state/lessons/talk.ts'
-import { showRejection } from '../../../state/storage/page-problems.ts'
-import { Button } from '../../../ui/button.tsx'
-import { classNames } from '../../../ui/class-names.ts'
-import { IconButton } from '../../../ui/icon-button.tsx'
+import { TalkSteps } from '#src/explain/talk-steps.tsx'
+import { talkText } from '#src/i18n/bundled/talk.ts'
+import { useText } from '#src/i18n/text.ts'
+import { holdTerminalKeys, takeHeldKeys } from '#src/state/input/held-keys.ts'
+import { letterOf, listenToTalkKeys, publishRemote, useTalkRemote, withdrawRemote } from '#src/state/lessons/talk.ts'
+import { showRejection } from '#src/state/storage/page-problems.ts'
+import { Button } from '#src/ui/button.tsx'
+import { classNames } from '#src/ui/class-names.ts'
+import { IconButton } from '#src/ui/icon-button.tsx'
+import type { Lesson } from '#workers/contract/lesson.ts'
 import { showProblem } from '../catalog/open-source.ts'
 import { ChangedNotice } from '../player/changed-notice.tsx'
 import { usePlayer } from '../player/player-store.ts'

@@ -1,9 +1,9 @@
 import { create } from 'zustand'
-import { initialState } from '../../../../lesson/talk/next.ts'
-import type { TalkState } from '../../../../lesson/talk/protocol.ts'
-import type { Slide } from '../../../../lesson/talk/slides.ts'
-import type { TerminalOutput } from '../../../../workers/contract/terminal.ts'
-import { logOutput } from '../../../state/input/command-log.ts'
+import { initialState } from '#lesson/talk/next.ts'
+import type { TalkState } from '#lesson/talk/protocol.ts'
+import type { Slide } from '#lesson/talk/slides.ts'
+import { logOutput } from '#src/state/input/command-log.ts'
+import type { TerminalOutput } from '#workers/contract/terminal.ts'
 import { newTalk, type StoredTalk } from './stored-talk.ts'
 
 /** The conductor's state, and what the page adds to it. */

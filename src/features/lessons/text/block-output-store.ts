@@ -1,11 +1,11 @@
 // The output of the open step's tapped commands. It outlives the text, which a phone unmounts while another tab is open.
 import { create } from 'zustand'
-import { onNewTerminalOutput } from '../../../bridge/terminal-output.ts'
-import { currentCluster, onFrame } from '../../../state/cluster/cluster-store.ts'
-import { useLesson } from '../../../state/lessons/lesson.ts'
-import { usePlayback } from '../../../state/time/playback.ts'
-import { isPhone } from '../../../state/use-is-phone.ts'
-import { useWorkspace } from '../../../state/workspace.ts'
+import { onNewTerminalOutput } from '#src/bridge/terminal-output.ts'
+import { currentCluster, onFrame } from '#src/state/cluster/cluster-store.ts'
+import { useLesson } from '#src/state/lessons/lesson.ts'
+import { usePlayback } from '#src/state/time/playback.ts'
+import { isPhone } from '#src/state/use-is-phone.ts'
+import { useWorkspace } from '#src/state/workspace.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { type BlockRun, followBlockRuns, newBlockRun } from './block-runs.ts'
 

@@ -1,11 +1,11 @@
 import { SquareTerminal } from 'lucide-react'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
-import { lessonText } from '../../../i18n/bundled/lessons.ts'
-import { useText } from '../../../i18n/text.ts'
-import { outputOf } from '../../../state/time/cues.ts'
-import { usePlayback } from '../../../state/time/playback.ts'
-import { showPanel } from '../../../state/workspace.ts'
-import { Button } from '../../../ui/button.tsx'
+import { lessonText } from '#src/i18n/bundled/lessons.ts'
+import { useText } from '#src/i18n/text.ts'
+import { outputOf } from '#src/state/time/cues.ts'
+import { usePlayback } from '#src/state/time/playback.ts'
+import { showPanel } from '#src/state/workspace.ts'
+import { Button } from '#src/ui/button.tsx'
 import { useBlockRuns } from './block-output-store.ts'
 
 /** A table keeps its columns and scrolls sideways, unless it has messages to read. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { TerminalEvent, TerminalOutput } from '../../../../workers/contract/terminal.ts'
+import type { TerminalEvent, TerminalOutput } from '#workers/contract/terminal.ts'
 import { followBlockRuns, newBlockRun } from './block-runs.ts'
 
 const print = (text: string): TerminalOutput => ({ stream: 'stdout', text, atMs: 10 })

@@ -1,7 +1,7 @@
 // Attributes terminal output to the code blocks that were tapped. A block owns a terminal from one of its commands to the next prompt.
-import { hasCommand } from '../../../../lesson/engine/step-commands.ts'
-import { noCommand } from '../../../../lesson/shell-lines.ts'
-import type { TerminalId, TerminalOutput } from '../../../../workers/contract/terminal.ts'
+import { hasCommand } from '#lesson/engine/step-commands.ts'
+import { noCommand } from '#lesson/shell-lines.ts'
+import type { TerminalId, TerminalOutput } from '#workers/contract/terminal.ts'
 
 export type BlockRun = {
   readonly id: string

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
-import type { Localized } from '../../../../workers/contract/lesson.ts'
-import { useLanguage, useRespelling } from '../../../i18n/text.ts'
-import { usePreferences } from '../../../state/preferences.ts'
+import { useLanguage, useRespelling } from '#src/i18n/text.ts'
+import { usePreferences } from '#src/state/preferences.ts'
+import type { Localized } from '#workers/contract/lesson.ts'
 
 export function localize({ en: english, ko: korean }: Localized): string {
   return (usePreferences.getState().language === 'ko' && korean) || english

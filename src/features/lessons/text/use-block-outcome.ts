@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react'
-import { type BlockOutcome, blockOutcome } from '../../../../lesson/engine/step-commands.ts'
-import { lessonApi } from '../../../bridge/commands.ts'
-import { currentCluster, onFrame } from '../../../state/cluster/cluster-store.ts'
-import { usePlayback } from '../../../state/time/playback.ts'
+import { type BlockOutcome, blockOutcome } from '#lesson/engine/step-commands.ts'
+import { lessonApi } from '#src/bridge/commands.ts'
+import { currentCluster, onFrame } from '#src/state/cluster/cluster-store.ts'
+import { usePlayback } from '#src/state/time/playback.ts'
 import { usePlayer } from '../player/player-store.ts'
 
 const throttleMs = 300

@@ -1,7 +1,7 @@
-import { planDeploy, scriptWithWait } from '../../../../lesson/deploy/plan-deploy.ts'
-import { exec, play, putFile } from '../../../bridge/commands.ts'
-import { runInTerminal } from '../../../state/input/command-request.ts'
-import { useOpenFiles } from '../../../state/input/open-files.ts'
+import { planDeploy, scriptWithWait } from '#lesson/deploy/plan-deploy.ts'
+import { exec, play, putFile } from '#src/bridge/commands.ts'
+import { runInTerminal } from '#src/state/input/command-request.ts'
+import { useOpenFiles } from '#src/state/input/open-files.ts'
 import { manifestFiles } from '../manifest-files.ts'
 import type { ManifestFile } from '../saved-files.ts'
 

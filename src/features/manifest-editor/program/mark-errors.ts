@@ -1,4 +1,4 @@
-import { useProgramErrors } from '../../../state/input/open-files.ts'
+import { useProgramErrors } from '#src/state/input/open-files.ts'
 import { monaco } from '../monaco.ts'
 
 /** Marks the line at which the deployed program has failed, and scrolls to it. Returns the function that stops. */

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef } from 'react'
-import { terminalText } from '../../../i18n/bundled/terminal.ts'
-import { useText } from '../../../i18n/text.ts'
-import { Button } from '../../../ui/button.tsx'
+import { terminalText } from '#src/i18n/bundled/terminal.ts'
+import { useText } from '#src/i18n/text.ts'
+import { Button } from '#src/ui/button.tsx'
 import type { Question } from './editor-buffer.ts'
 
 /** A prompt of nano: a line of text, or a choice made with one letter. */

@@ -1,10 +1,10 @@
 // apiserver. The request travels along one path with a sign at each stage, and the path ends where it was rejected.
 
 import type { CSSProperties, ReactNode } from 'react'
-import type { RequestStage } from '../../../../workers/contract/view-models/apiserver.ts'
-import { apiServerText } from '../../../i18n/bundled/views/apiserver.ts'
-import { useText } from '../../../i18n/text.ts'
-import { classNames } from '../../../ui/class-names.ts'
+import { apiServerText } from '#src/i18n/bundled/views/apiserver.ts'
+import { useText } from '#src/i18n/text.ts'
+import { classNames } from '#src/ui/class-names.ts'
+import type { RequestStage } from '#workers/contract/view-models/apiserver.ts'
 import { Card } from '../kit/card.tsx'
 import type { Link } from '../kit/route.ts'
 import { useStage } from '../kit/stage.tsx'

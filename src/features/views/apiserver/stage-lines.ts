@@ -1,5 +1,5 @@
-import type { ApiRequest, RequestStage } from '../../../../workers/contract/view-models/apiserver.ts'
-import type { apiServerText } from '../../../i18n/bundled/views/apiserver.ts'
+import type { apiServerText } from '#src/i18n/bundled/views/apiserver.ts'
+import type { ApiRequest, RequestStage } from '#workers/contract/view-models/apiserver.ts'
 
 type Text = typeof apiServerText.ko
 

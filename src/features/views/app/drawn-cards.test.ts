@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { ObjectKey, Problem } from '../../../../workers/contract/problems.ts'
-import type { AppArrow, AppCard } from '../../../../workers/contract/view-models/app.ts'
+import type { ObjectKey, Problem } from '#workers/contract/problems.ts'
+import type { AppArrow, AppCard } from '#workers/contract/view-models/app.ts'
 import { drawnCards, foldCard, standingArrows } from './drawn-cards.ts'
 
 const key = (text: string): ObjectKey => ({

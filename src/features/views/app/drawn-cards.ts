@@ -1,7 +1,7 @@
 // Joins the model with the problems: which card and which row carries each number. Nothing is diagnosed here.
-import type { ObjectKey, Problem } from '../../../../workers/contract/problems.ts'
-import type { AppArrow, AppCard, AppModel, AppRow } from '../../../../workers/contract/view-models/app.ts'
-import type { ObjectName } from '../../../../workers/contract/view-models/object-name.ts'
+import type { ObjectKey, Problem } from '#workers/contract/problems.ts'
+import type { AppArrow, AppCard, AppModel, AppRow } from '#workers/contract/view-models/app.ts'
+import type { ObjectName } from '#workers/contract/view-models/object-name.ts'
 
 export type DrawnRow = AppRow & { readonly problems: readonly number[] }
 

@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react'
-import type { AppArrow } from '../../../../workers/contract/view-models/app.ts'
-import { classNames } from '../../../ui/class-names.ts'
+import { classNames } from '#src/ui/class-names.ts'
+import type { AppArrow } from '#workers/contract/view-models/app.ts'
 import { hueClass } from '../kit/card.tsx'
 import { type Box, type Curve, pathOf } from '../kit/route.ts'
 import { curvesThrough, edgeKey, type GraphEdge, type Placement } from './layered-layout.ts'

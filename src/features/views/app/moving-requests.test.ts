@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { AppArrow } from '../../../../workers/contract/view-models/app.ts'
+import type { AppArrow } from '#workers/contract/view-models/app.ts'
 import { observedArrows } from './moving-requests.ts'
 
 it('adds one arrow for the calls that follow none, directly or through a Service', () => {

@@ -2,7 +2,7 @@
 // is closed next.
 
 import { useEffect, useMemo } from 'react'
-import { useLesson } from '../../../state/lessons/lesson.ts'
+import { useLesson } from '#src/state/lessons/lesson.ts'
 import { useStage } from '../kit/stage.tsx'
 import type { Size } from '../kit/use-size.ts'
 import { useViewScale } from '../kit/view-scale.ts'

@@ -1,9 +1,9 @@
 import { ArrowLeft, ArrowRight, X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { MergedField, MergeFate } from '../../../../workers/contract/merge.ts'
-import { applyText } from '../../../i18n/bundled/views/apply.ts'
-import { useText } from '../../../i18n/text.ts'
-import { classNames } from '../../../ui/class-names.ts'
+import { applyText } from '#src/i18n/bundled/views/apply.ts'
+import { useText } from '#src/i18n/text.ts'
+import { classNames } from '#src/ui/class-names.ts'
+import type { MergedField, MergeFate } from '#workers/contract/merge.ts'
 
 export type Column = 'applied' | 'wanted' | 'result' | 'live'
 

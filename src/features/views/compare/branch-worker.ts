@@ -1,12 +1,12 @@
 // The worker that holds the compared branch. It outlives views and layouts, and ends with the comparison.
 import { create } from 'zustand'
-import type { ClusterApi } from '../../../../workers/contract/cluster-api.ts'
-import type { Recording } from '../../../../workers/contract/recording.ts'
-import { WorkerStoppedError } from '../../../bridge/guarded-link.ts'
-import { openReplayWorker, type ReplayWorker } from '../../../bridge/replay-worker.ts'
-import { useLesson } from '../../../state/lessons/lesson.ts'
-import { delayPicture } from '../../../state/views/picture-mode.ts'
-import { useShownView } from '../../../state/views/shown-view.ts'
+import { WorkerStoppedError } from '#src/bridge/guarded-link.ts'
+import { openReplayWorker, type ReplayWorker } from '#src/bridge/replay-worker.ts'
+import { useLesson } from '#src/state/lessons/lesson.ts'
+import { delayPicture } from '#src/state/views/picture-mode.ts'
+import { useShownView } from '#src/state/views/shown-view.ts'
+import type { ClusterApi } from '#workers/contract/cluster-api.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 
 type BranchWorker = {
   /** Set once the branch has been replayed. */

@@ -1,11 +1,11 @@
 import { Columns2, X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { compareText } from '../../../i18n/bundled/views/compare.ts'
-import { useText } from '../../../i18n/text.ts'
-import { useBranches } from '../../../state/time/branches.ts'
-import { compareBranch, useShownView } from '../../../state/views/shown-view.ts'
-import { Button } from '../../../ui/button.tsx'
-import { Menu } from '../../../ui/menu.tsx'
+import { compareText } from '#src/i18n/bundled/views/compare.ts'
+import { useText } from '#src/i18n/text.ts'
+import { useBranches } from '#src/state/time/branches.ts'
+import { compareBranch, useShownView } from '#src/state/views/shown-view.ts'
+import { Button } from '#src/ui/button.tsx'
+import { Menu } from '#src/ui/menu.tsx'
 import { retryLastAction } from './retry-last-action.ts'
 
 /** Starts or ends a comparison. It appears once there is an action to redo or a branch to compare with. */

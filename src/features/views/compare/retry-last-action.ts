@@ -1,8 +1,8 @@
-import { pause, play, queryView } from '../../../bridge/commands.ts'
-import { continueFromHere } from '../../../bridge/fork.ts'
-import { onFrame } from '../../../state/cluster/cluster-store.ts'
-import { useBranches } from '../../../state/time/branches.ts'
-import { compareBranch } from '../../../state/views/shown-view.ts'
+import { pause, play, queryView } from '#src/bridge/commands.ts'
+import { continueFromHere } from '#src/bridge/fork.ts'
+import { onFrame } from '#src/state/cluster/cluster-store.ts'
+import { useBranches } from '#src/state/time/branches.ts'
+import { compareBranch } from '#src/state/views/shown-view.ts'
 
 /**
  * Branches just before the user's last change, and shows the old branch beside the new one. Time waits for the next input, so

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
-import type { ViewName, ViewResult } from '../../../../workers/contract/view-models/view-result.ts'
-import type { Branch } from '../../../state/time/branches.ts'
-import { delayPicture } from '../../../state/views/picture-mode.ts'
+import type { Branch } from '#src/state/time/branches.ts'
+import { delayPicture } from '#src/state/views/picture-mode.ts'
+import type { ViewName, ViewResult } from '#workers/contract/view-models/view-result.ts'
 import { failBranch, openBranch, useBranchWorker } from './branch-worker.ts'
 
 /** A view of another branch at `atMs`: in its history, or running on past its end. Undefined while it is replayed. */

@@ -1,5 +1,5 @@
-import type { Bound, DeploymentRollout } from '../../../../workers/contract/object-details.ts'
-import { timeText } from '../../../state/time/time-text.ts'
+import { timeText } from '#src/state/time/time-text.ts'
+import type { Bound, DeploymentRollout } from '#workers/contract/object-details.ts'
 import type { DetailsText } from './details-text.ts'
 import { NextStep } from './next-step.tsx'
 import { lengthText, useSecondsUntil } from './time-left.ts'

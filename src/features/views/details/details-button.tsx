@@ -1,10 +1,10 @@
 import { ListTree } from 'lucide-react'
 import { lazy, type ReactNode, useRef, useState } from 'react'
-import type { ObjectName } from '../../../../workers/contract/view-models/object-name.ts'
-import { kitText } from '../../../i18n/bundled/views/kit.ts'
-import { useText } from '../../../i18n/text.ts'
-import { IconButton } from '../../../ui/icon-button.tsx'
-import { LazyBoundary } from '../../../ui/lazy-boundary.tsx'
+import { kitText } from '#src/i18n/bundled/views/kit.ts'
+import { useText } from '#src/i18n/text.ts'
+import { IconButton } from '#src/ui/icon-button.tsx'
+import { LazyBoundary } from '#src/ui/lazy-boundary.tsx'
+import type { ObjectName } from '#workers/contract/view-models/object-name.ts'
 
 const DetailsPanel = lazy(async () => ({ default: (await import('./details-panel.tsx')).DetailsPanel }))
 

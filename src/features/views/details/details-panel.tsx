@@ -1,8 +1,8 @@
 // A rollout's arithmetic and next action, a Service's rules, and what becomes of the pods of a lost node.
 import { type ReactNode, useCallback } from 'react'
-import { queryDetails } from '../../../bridge/commands.ts'
-import { useFrameQuery } from '../../../bridge/use-frame-query.ts'
-import { useLazyText } from '../../../i18n/lazy-text.ts'
+import { queryDetails } from '#src/bridge/commands.ts'
+import { useFrameQuery } from '#src/bridge/use-frame-query.ts'
+import { useLazyText } from '#src/i18n/lazy-text.ts'
 import { DeploymentPage } from './deployment-page.tsx'
 import { NodePage } from './node-page.tsx'
 import { PodwisePage } from './podwise-page.tsx'

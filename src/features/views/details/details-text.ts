@@ -1,3 +1,3 @@
-import type { LazyMessages } from '../../../i18n/lazy-text.ts'
+import type { LazyMessages } from '#src/i18n/lazy-text.ts'
 
 export type DetailsText = LazyMessages['details']

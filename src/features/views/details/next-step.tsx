@@ -1,5 +1,5 @@
 import { StepForward } from 'lucide-react'
-import type { RolloutStep, WaitedFor } from '../../../../workers/contract/object-details.ts'
+import type { RolloutStep, WaitedFor } from '#workers/contract/object-details.ts'
 import type { DetailsText } from './details-text.ts'
 import { PodLine } from './pod-line.tsx'
 import { Section } from './section.tsx'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { inspectTarget } from '../../../state/views/selection.ts'
+import { inspectTarget } from '#src/state/views/selection.ts'
 
 /** A pod by its name, and what there is to say of it. */
 export function PodLine(props: { readonly uid: string; readonly name: string; readonly children: ReactNode }) {

@@ -1,4 +1,4 @@
-import type { PodwiseRollout } from '../../../../workers/contract/object-details.ts'
+import type { PodwiseRollout } from '#workers/contract/object-details.ts'
 import type { DetailsText } from './details-text.ts'
 import { NextStep } from './next-step.tsx'
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import type { ServiceDetails } from '../../../../workers/contract/object-details.ts'
-import { inspectTarget } from '../../../state/views/selection.ts'
+import { inspectTarget } from '#src/state/views/selection.ts'
+import type { ServiceDetails } from '#workers/contract/object-details.ts'
 import type { DetailsText } from './details-text.ts'
 import { RuleLines } from './rule-lines.tsx'
 import { Section } from './section.tsx'

@@ -1,5 +1,5 @@
-import { useCluster } from '../../../state/cluster/cluster-store.ts'
-import { timeText } from '../../../state/time/time-text.ts'
+import { useCluster } from '#src/state/cluster/cluster-store.ts'
+import { timeText } from '#src/state/time/time-text.ts'
 import type { DetailsText } from './details-text.ts'
 
 /** Whole seconds until a moment, counted down as time passes; 0 when it has come. */

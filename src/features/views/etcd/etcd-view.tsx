@@ -1,10 +1,10 @@
 // etcd. From left to right: who leads, what each member's log holds, and the keys that the committed entries add up to.
 
 import type { CSSProperties, ReactNode } from 'react'
-import type { EtcdModel } from '../../../../workers/contract/view-models/etcd.ts'
-import { etcdText } from '../../../i18n/bundled/views/etcd.ts'
-import { useText } from '../../../i18n/text.ts'
-import { classNames } from '../../../ui/class-names.ts'
+import { etcdText } from '#src/i18n/bundled/views/etcd.ts'
+import { useText } from '#src/i18n/text.ts'
+import { classNames } from '#src/ui/class-names.ts'
+import type { EtcdModel } from '#workers/contract/view-models/etcd.ts'
 import { useStage } from '../kit/stage.tsx'
 import { Status } from '../kit/status.tsx'
 import type { Size } from '../kit/use-size.ts'

@@ -2,10 +2,10 @@
 
 import { Crown } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { EtcdModel, RaftMember, RaftMessageView } from '../../../../workers/contract/view-models/etcd.ts'
-import { etcdText } from '../../../i18n/bundled/views/etcd.ts'
-import { useText } from '../../../i18n/text.ts'
-import { classNames } from '../../../ui/class-names.ts'
+import { etcdText } from '#src/i18n/bundled/views/etcd.ts'
+import { useText } from '#src/i18n/text.ts'
+import { classNames } from '#src/ui/class-names.ts'
+import type { EtcdModel, RaftMember, RaftMessageView } from '#workers/contract/view-models/etcd.ts'
 import type { Link, Point } from '../kit/route.ts'
 import { type Message, type Wire, Wires } from '../kit/wires.tsx'
 

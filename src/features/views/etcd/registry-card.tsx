@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import type { Registry } from '../../../../workers/contract/view-models/etcd.ts'
-import { etcdText } from '../../../i18n/bundled/views/etcd.ts'
-import { kitText } from '../../../i18n/bundled/views/kit.ts'
-import { useText } from '../../../i18n/text.ts'
+import { etcdText } from '#src/i18n/bundled/views/etcd.ts'
+import { kitText } from '#src/i18n/bundled/views/kit.ts'
+import { useText } from '#src/i18n/text.ts'
+import type { Registry } from '#workers/contract/view-models/etcd.ts'
 import { Card } from '../kit/card.tsx'
 
 type RegistryCardProps = {

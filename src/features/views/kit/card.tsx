@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import type { Target } from '../../../../workers/contract/target.ts'
-import { classNames } from '../../../ui/class-names.ts'
+import { classNames } from '#src/ui/class-names.ts'
+import type { Target } from '#workers/contract/target.ts'
 import { useTarget } from './use-target.ts'
 
 type CardProps = {

@@ -1,6 +1,6 @@
 // Direct actions. Each is a command line, so that the learner sees the kubectl behind it and the run records it.
 import { createContext, type ReactNode, useContext } from 'react'
-import { Button } from '../../../ui/button.tsx'
+import { Button } from '#src/ui/button.tsx'
 
 /** Undefined where nothing can be changed, as in the other branch of a comparison. */
 export const CommandContext = createContext<((line: string) => void) | undefined>(undefined)

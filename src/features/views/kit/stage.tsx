@@ -1,7 +1,7 @@
 // The area in which a view draws. Views lay themselves out with CSS. Every element with `data-anchor` is measured after each
 // render: wires attach to it, and it slides from its previous place instead of jumping.
 import { createContext, type ReactNode, useContext, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { isMotionReduced } from '../../../state/preferences.ts'
+import { isMotionReduced } from '#src/state/preferences.ts'
 import type { Box } from './route.ts'
 import { type Size, useSize } from './use-size.ts'
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { podSigns } from '../../../state/views/pod-signs.ts'
-import { Glyph } from '../../../ui/glyph.tsx'
+import { podSigns } from '#src/state/views/pod-signs.ts'
+import { Glyph } from '#src/ui/glyph.tsx'
 
 /** Green, amber and red mean these three and nothing else. */
 export type Tone = 'good' | 'waiting' | 'bad' | 'neutral'

@@ -1,9 +1,9 @@
 import type { KeyboardEvent } from 'react'
-import type { Target } from '../../../../workers/contract/target.ts'
-import { currentCluster } from '../../../state/cluster/cluster-store.ts'
-import { useSpotlight } from '../../../state/narration/spotlight.ts'
-import { inspectTarget, targetKey, useSelection } from '../../../state/views/selection.ts'
-import { openViewOf } from '../../../state/views/views-of.ts'
+import { currentCluster } from '#src/state/cluster/cluster-store.ts'
+import { useSpotlight } from '#src/state/narration/spotlight.ts'
+import { inspectTarget, targetKey, useSelection } from '#src/state/views/selection.ts'
+import { openViewOf } from '#src/state/views/views-of.ts'
+import type { Target } from '#workers/contract/target.ts'
 
 type TargetProps = {
   readonly 'data-target': string

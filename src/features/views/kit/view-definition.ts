@@ -1,8 +1,8 @@
 import type { ComponentType } from 'react'
-import type { Problem } from '../../../../workers/contract/problems.ts'
-import type { Report } from '../../../../workers/contract/report.ts'
-import type { TrafficModel } from '../../../../workers/contract/traffic.ts'
-import type { ViewModels, ViewResult, ViewType } from '../../../../workers/contract/view-models/view-result.ts'
+import type { Problem } from '#workers/contract/problems.ts'
+import type { Report } from '#workers/contract/report.ts'
+import type { TrafficModel } from '#workers/contract/traffic.ts'
+import type { ViewModels, ViewResult, ViewType } from '#workers/contract/view-models/view-result.ts'
 
 /**
  * All that a view may draw from. It reads no cluster store, because Compare shows the same component for another branch.

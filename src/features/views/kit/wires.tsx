@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { isMotionReduced } from '../../../state/preferences.ts'
-import { shownMs, usePlayback } from '../../../state/time/playback.ts'
-import { usePictureMode } from '../../../state/views/picture-mode.ts'
+import { isMotionReduced } from '#src/state/preferences.ts'
+import { shownMs, usePlayback } from '#src/state/time/playback.ts'
+import { usePictureMode } from '#src/state/views/picture-mode.ts'
 import { type Box, type Curve, curveOf, type Link, pathOf, pointAlong } from './route.ts'
 import { useStage } from './stage.tsx'
 

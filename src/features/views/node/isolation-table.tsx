@@ -1,10 +1,10 @@
 import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { ContainerProcess, NamespaceType, NodePod } from '../../../../workers/contract/view-models/node.ts'
-import { type NodeText, nodeText } from '../../../i18n/bundled/views/node.ts'
-import { useText } from '../../../i18n/text.ts'
-import { cpuText, memoryText } from '../../../state/views/quantity-text.ts'
-import { IconButton } from '../../../ui/icon-button.tsx'
+import { type NodeText, nodeText } from '#src/i18n/bundled/views/node.ts'
+import { useText } from '#src/i18n/text.ts'
+import { cpuText, memoryText } from '#src/state/views/quantity-text.ts'
+import { IconButton } from '#src/ui/icon-button.tsx'
+import type { ContainerProcess, NamespaceType, NodePod } from '#workers/contract/view-models/node.ts'
 
 const types: readonly NamespaceType[] = ['net', 'uts', 'ipc', 'pid', 'mnt']
 

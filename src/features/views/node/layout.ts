@@ -1,5 +1,5 @@
 // Decides which parts of the node view fit. The sizes follow node.css.
-import type { NodeModel } from '../../../../workers/contract/view-models/node.ts'
+import type { NodeModel } from '#workers/contract/view-models/node.ts'
 import type { Size } from '../kit/use-size.ts'
 
 export type NodeLayout = {

@@ -2,11 +2,11 @@
 // runc, and each pod's processes hang below a shim.
 
 import { type CSSProperties, type ReactNode, useState } from 'react'
-import type { NodeModel, NodePod } from '../../../../workers/contract/view-models/node.ts'
-import { nodeText } from '../../../i18n/bundled/views/node.ts'
-import { useText } from '../../../i18n/text.ts'
-import { useSpotlight } from '../../../state/narration/spotlight.ts'
-import { classNames } from '../../../ui/class-names.ts'
+import { nodeText } from '#src/i18n/bundled/views/node.ts'
+import { useText } from '#src/i18n/text.ts'
+import { useSpotlight } from '#src/state/narration/spotlight.ts'
+import { classNames } from '#src/ui/class-names.ts'
+import type { NodeModel, NodePod } from '#workers/contract/view-models/node.ts'
 import { Card } from '../kit/card.tsx'
 import type { Link } from '../kit/route.ts'
 import { useStage } from '../kit/stage.tsx'

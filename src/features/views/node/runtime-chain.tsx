@@ -1,10 +1,10 @@
 // The programs that a container start passes through, from the kubelet to runc.
 
 import type { ReactNode } from 'react'
-import type { NodeModel } from '../../../../workers/contract/view-models/node.ts'
-import { nodeText } from '../../../i18n/bundled/views/node.ts'
-import { useText } from '../../../i18n/text.ts'
-import { classNames } from '../../../ui/class-names.ts'
+import { nodeText } from '#src/i18n/bundled/views/node.ts'
+import { useText } from '#src/i18n/text.ts'
+import { classNames } from '#src/ui/class-names.ts'
+import type { NodeModel } from '#workers/contract/view-models/node.ts'
 import { Card } from '../kit/card.tsx'
 import { Status, type Tone } from '../kit/status.tsx'
 

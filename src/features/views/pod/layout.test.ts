@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ContainerModel, PodModel } from '../../../../workers/contract/view-models/pod.ts'
+import type { ContainerModel, PodModel } from '#workers/contract/view-models/pod.ts'
 import { layOutPod } from './layout.ts'
 
 const unset = { request: 0, limit: 0 }

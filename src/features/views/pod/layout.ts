@@ -1,5 +1,5 @@
 // Decides which parts of the pod view fit. The heights follow pod.css.
-import type { ContainerModel, PodModel } from '../../../../workers/contract/view-models/pod.ts'
+import type { ContainerModel, PodModel } from '#workers/contract/view-models/pod.ts'
 import type { Size } from '../kit/use-size.ts'
 
 export type PodLayout = {

@@ -1,8 +1,8 @@
 import { Trash2, Zap } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { podText } from '../../../i18n/bundled/views/pod.ts'
-import { useText } from '../../../i18n/text.ts'
-import { Menu } from '../../../ui/menu.tsx'
+import { podText } from '#src/i18n/bundled/views/pod.ts'
+import { useText } from '#src/i18n/text.ts'
+import { Menu } from '#src/ui/menu.tsx'
 import { CommandButton, kubectl, useRunCommand } from '../kit/command.tsx'
 import type { ViewProps } from '../kit/view-definition.ts'
 

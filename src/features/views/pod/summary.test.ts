@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { ContainerModel, PodModel } from '../../../../workers/contract/view-models/pod.ts'
-import { podText } from '../../../i18n/bundled/views/pod.ts'
+import { podText } from '#src/i18n/bundled/views/pod.ts'
+import type { ContainerModel, PodModel } from '#workers/contract/view-models/pod.ts'
 import { exitTone, podSummary } from './summary.ts'
 
 it.each([

@@ -1,11 +1,7 @@
 // Puts the state of a pod and of its containers into words.
-import type {
-  ContainerExit,
-  ContainerModel,
-  PodModel,
-  ProbeModel,
-} from '../../../../workers/contract/view-models/pod.ts'
-import type { PodText } from '../../../i18n/bundled/views/pod.ts'
+
+import type { PodText } from '#src/i18n/bundled/views/pod.ts'
+import type { ContainerExit, ContainerModel, PodModel, ProbeModel } from '#workers/contract/view-models/pod.ts'
 import type { Tone } from '../kit/status.tsx'
 
 type Statement = { readonly tone: Tone; readonly words: string }

@@ -1,11 +1,12 @@
 // Plays part of a rehearsal at a fixed speed, because Auto speed would hold each step of a walkthrough.
-import type { Speed } from '../../../../workers/contract/playback.ts'
-import type { RehearsalRun } from '../../../../workers/contract/rehearsal.ts'
-import { pause, play, seek, setSpeed } from '../../../bridge/commands.ts'
-import { onFrame } from '../../../state/cluster/cluster-store.ts'
-import { useConnection } from '../../../state/cluster/connection.ts'
-import { usePlayback } from '../../../state/time/playback.ts'
-import { openView } from '../../../state/views/shown-view.ts'
+
+import { pause, play, seek, setSpeed } from '#src/bridge/commands.ts'
+import { onFrame } from '#src/state/cluster/cluster-store.ts'
+import { useConnection } from '#src/state/cluster/connection.ts'
+import { usePlayback } from '#src/state/time/playback.ts'
+import { openView } from '#src/state/views/shown-view.ts'
+import type { Speed } from '#workers/contract/playback.ts'
+import type { RehearsalRun } from '#workers/contract/rehearsal.ts'
 
 /** The user's own settings, while a rehearsal is watched. */
 let own: { readonly speed: Speed; readonly playing: boolean } | undefined

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import type { RehearsalRun } from '../../../../workers/contract/rehearsal.ts'
-import { MarkedSentence } from '../../../explain/problems/marked-sentence.tsx'
-import { rehearsalText } from '../../../i18n/bundled/views/rehearsal.ts'
-import { useText } from '../../../i18n/text.ts'
-import { describeImages } from '../../../state/input/describe-images.ts'
-import { Button } from '../../../ui/button.tsx'
-import { classNames } from '../../../ui/class-names.ts'
+import { MarkedSentence } from '#src/explain/problems/marked-sentence.tsx'
+import { rehearsalText } from '#src/i18n/bundled/views/rehearsal.ts'
+import { useText } from '#src/i18n/text.ts'
+import { describeImages } from '#src/state/input/describe-images.ts'
+import { Button } from '#src/ui/button.tsx'
+import { classNames } from '#src/ui/class-names.ts'
+import type { RehearsalRun } from '#workers/contract/rehearsal.ts'
 import { Status } from '../kit/status.tsx'
 import {
   cancelRehearsal,

@@ -1,9 +1,9 @@
 import { ChevronRight, Wrench } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import type { SchedulingFix } from '../../../../workers/contract/scheduling.ts'
-import { schedulerText } from '../../../i18n/bundled/views/scheduler.ts'
-import { useText } from '../../../i18n/text.ts'
-import { Button } from '../../../ui/button.tsx'
+import { schedulerText } from '#src/i18n/bundled/views/scheduler.ts'
+import { useText } from '#src/i18n/text.ts'
+import { Button } from '#src/ui/button.tsx'
+import type { SchedulingFix } from '#workers/contract/scheduling.ts'
 import { CommandButton, useRunCommand } from '../kit/command.tsx'
 import { listNames, resourceName, shortKey } from './format.ts'
 

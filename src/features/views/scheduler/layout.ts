@@ -1,4 +1,4 @@
-import type { SchedulerModel, SchedulerNode } from '../../../../workers/contract/view-models/scheduler.ts'
+import type { SchedulerModel, SchedulerNode } from '#workers/contract/view-models/scheduler.ts'
 import type { PodSize } from '../kit/pod-tile.tsx'
 import type { Size } from '../kit/use-size.ts'
 

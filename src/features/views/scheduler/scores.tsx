@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import type { SchedulerNode } from '../../../../workers/contract/view-models/scheduler.ts'
-import { schedulerText } from '../../../i18n/bundled/views/scheduler.ts'
-import { useText } from '../../../i18n/text.ts'
+import { schedulerText } from '#src/i18n/bundled/views/scheduler.ts'
+import { useText } from '#src/i18n/text.ts'
+import type { SchedulerNode } from '#workers/contract/view-models/scheduler.ts'
 import { hueClass } from '../kit/card.tsx'
 
 export type ScoreScale = {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import type { Label } from '../../../../workers/contract/view-models/service.ts'
-import { classNames } from '../../../ui/class-names.ts'
+import { classNames } from '#src/ui/class-names.ts'
+import type { Label } from '#workers/contract/view-models/service.ts'
 
 type LabelChipProps = {
   readonly label: Label

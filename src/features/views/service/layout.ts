@@ -1,4 +1,4 @@
-import type { EntryRoute, ServiceEntry, ServiceModel } from '../../../../workers/contract/view-models/service.ts'
+import type { EntryRoute, ServiceEntry, ServiceModel } from '#workers/contract/view-models/service.ts'
 import type { Size } from '../kit/use-size.ts'
 
 /** One way for a client to reach the Service. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { TrafficRequest } from '../../../../workers/contract/traffic.ts'
-import type { ServiceModel } from '../../../../workers/contract/view-models/service.ts'
+import type { TrafficRequest } from '#workers/contract/traffic.ts'
+import type { ServiceModel } from '#workers/contract/view-models/service.ts'
 import { layOutService } from './layout.ts'
 import { pathsOf } from './paths.ts'
 

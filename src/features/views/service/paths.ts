@@ -1,6 +1,6 @@
 // The wires of the picture, and the part of them that each request travels.
-import type { TrafficRequest } from '../../../../workers/contract/traffic.ts'
-import type { ServiceModel } from '../../../../workers/contract/view-models/service.ts'
+import type { TrafficRequest } from '#workers/contract/traffic.ts'
+import type { ServiceModel } from '#workers/contract/view-models/service.ts'
 import type { Link } from '../kit/route.ts'
 import type { Wire } from '../kit/wires.tsx'
 import { isPlain, type ServiceLayout, type Source, shownRoutes } from './layout.ts'

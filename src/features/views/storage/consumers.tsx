@@ -1,10 +1,10 @@
 import { Folder } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { StorageModel } from '../../../../workers/contract/view-models/storage.ts'
-import { kitText } from '../../../i18n/bundled/views/kit.ts'
-import { storageText } from '../../../i18n/bundled/views/storage.ts'
-import { useText } from '../../../i18n/text.ts'
-import { useSpotlight } from '../../../state/narration/spotlight.ts'
+import { kitText } from '#src/i18n/bundled/views/kit.ts'
+import { storageText } from '#src/i18n/bundled/views/storage.ts'
+import { useText } from '#src/i18n/text.ts'
+import { useSpotlight } from '#src/state/narration/spotlight.ts'
+import type { StorageModel } from '#workers/contract/view-models/storage.ts'
 import { PodTile } from '../kit/pod-tile.tsx'
 
 type ConsumersProps = { readonly model: StorageModel; readonly atMs: number; readonly maxPods: number }

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import type { TrafficModel } from '../../../../workers/contract/traffic.ts'
-import { defaultRequestsPerSecond } from '../../../bridge/faults.ts'
-import { trafficText } from '../../../i18n/bundled/views/traffic.ts'
-import { useText } from '../../../i18n/text.ts'
-import { targetLabel } from '../../../state/views/target-label.ts'
-import { Button } from '../../../ui/button.tsx'
-import { Dialog } from '../../../ui/dialog.tsx'
+import { defaultRequestsPerSecond } from '#src/bridge/faults.ts'
+import { trafficText } from '#src/i18n/bundled/views/traffic.ts'
+import { useText } from '#src/i18n/text.ts'
+import { targetLabel } from '#src/state/views/target-label.ts'
+import { Button } from '#src/ui/button.tsx'
+import { Dialog } from '#src/ui/dialog.tsx'
+import type { TrafficModel } from '#workers/contract/traffic.ts'
 import { setTraffic } from './requests.ts'
 
 type RequestDialogProps = { readonly traffic: TrafficModel; readonly onClose: () => void }

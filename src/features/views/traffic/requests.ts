@@ -1,7 +1,8 @@
 // What views derive from the latest requests.
-import type { TrafficSettings } from '../../../../workers/contract/fault.ts'
-import type { FailureCause, TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
-import { chaos } from '../../../bridge/commands.ts'
+
+import { chaos } from '#src/bridge/commands.ts'
+import type { TrafficSettings } from '#workers/contract/fault.ts'
+import type { FailureCause, TrafficModel, TrafficRequest } from '#workers/contract/traffic.ts'
 import type { Link } from '../kit/route.ts'
 import type { Message } from '../kit/wires.tsx'
 

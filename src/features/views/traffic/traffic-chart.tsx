@@ -1,8 +1,8 @@
 import { type MouseEvent, type ReactNode, useId, useRef } from 'react'
-import type { TrafficModel, TrafficRequest } from '../../../../workers/contract/traffic.ts'
-import { trafficText } from '../../../i18n/bundled/views/traffic.ts'
-import { useText } from '../../../i18n/text.ts'
-import { useLesson } from '../../../state/lessons/lesson.ts'
+import { trafficText } from '#src/i18n/bundled/views/traffic.ts'
+import { useText } from '#src/i18n/text.ts'
+import { useLesson } from '#src/state/lessons/lesson.ts'
+import type { TrafficModel, TrafficRequest } from '#workers/contract/traffic.ts'
 import { useSize } from '../kit/use-size.ts'
 import { actionLabel } from './action-label.ts'
 

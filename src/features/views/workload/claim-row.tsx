@@ -1,8 +1,8 @@
 import { HardDrive } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { ObjectName } from '../../../../workers/contract/view-models/object-name.ts'
-import { kitText } from '../../../i18n/bundled/views/kit.ts'
-import { useText } from '../../../i18n/text.ts'
+import { kitText } from '#src/i18n/bundled/views/kit.ts'
+import { useText } from '#src/i18n/text.ts'
+import type { ObjectName } from '#workers/contract/view-models/object-name.ts'
 import { useTarget } from '../kit/use-target.ts'
 
 const maxClaims = 4

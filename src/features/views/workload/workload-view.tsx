@@ -2,11 +2,11 @@
 // the Service, and reach only the pods that are its endpoints.
 
 import type { ReactNode } from 'react'
-import type { TrafficRequest } from '../../../../workers/contract/traffic.ts'
-import { trafficText } from '../../../i18n/bundled/views/traffic.ts'
-import { workloadText } from '../../../i18n/bundled/views/workload.ts'
-import { useText } from '../../../i18n/text.ts'
-import { classNames } from '../../../ui/class-names.ts'
+import { trafficText } from '#src/i18n/bundled/views/traffic.ts'
+import { workloadText } from '#src/i18n/bundled/views/workload.ts'
+import { useText } from '#src/i18n/text.ts'
+import { classNames } from '#src/ui/class-names.ts'
+import type { TrafficRequest } from '#workers/contract/traffic.ts'
 import { Card } from '../kit/card.tsx'
 import type { Link } from '../kit/route.ts'
 import { useStage } from '../kit/stage.tsx'

@@ -1,4 +1,4 @@
-import type { RequestStage, StageResult } from '../../../../workers/contract/view-models/apiserver.ts'
+import type { RequestStage, StageResult } from '#workers/contract/view-models/apiserver.ts'
 import { josa } from '../../ko/josa.ts'
 import type { BundledTexts } from '../../messages.ts'
 

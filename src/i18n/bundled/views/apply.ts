@@ -1,4 +1,4 @@
-import type { MergeFate } from '../../../../workers/contract/merge.ts'
+import type { MergeFate } from '#workers/contract/merge.ts'
 import { josa } from '../../ko/josa.ts'
 import type { BundledTexts } from '../../messages.ts'
 

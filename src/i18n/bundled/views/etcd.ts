@@ -1,4 +1,4 @@
-import type { RaftRole } from '../../../../workers/contract/view-models/etcd.ts'
+import type { RaftRole } from '#workers/contract/view-models/etcd.ts'
 import { josa } from '../../ko/josa.ts'
 import type { BundledTexts } from '../../messages.ts'
 

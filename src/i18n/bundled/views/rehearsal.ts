@@ -1,4 +1,4 @@
-import type { RehearsalScenario } from '../../../../workers/contract/rehearsal.ts'
+import type { RehearsalScenario } from '#workers/contract/rehearsal.ts'
 import type { BundledTexts } from '../../messages.ts'
 
 const en = {

@@ -1,4 +1,4 @@
-import type { Disk, StorageState, VolumeMismatch } from '../../../../workers/contract/view-models/storage.ts'
+import type { Disk, StorageState, VolumeMismatch } from '#workers/contract/view-models/storage.ts'
 import { josa } from '../../ko/josa.ts'
 import type { BundledTexts } from '../../messages.ts'
 

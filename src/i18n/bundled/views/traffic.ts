@@ -1,4 +1,4 @@
-import type { FailureCause } from '../../../../workers/contract/traffic.ts'
+import type { FailureCause } from '#workers/contract/traffic.ts'
 import { josa } from '../../ko/josa.ts'
 import type { BundledTexts } from '../../messages.ts'
 

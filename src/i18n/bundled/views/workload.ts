@@ -1,4 +1,4 @@
-import type { WorkloadState } from '../../../../workers/contract/view-models/workload.ts'
+import type { WorkloadState } from '#workers/contract/view-models/workload.ts'
 import { josa } from '../../ko/josa.ts'
 import { kindName } from '../../ko/kind-name.ts'
 import type { BundledTexts } from '../../messages.ts'

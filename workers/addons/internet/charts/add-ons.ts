@@ -1,5 +1,5 @@
 // Charts of the add-ons that the simulation runs.
-import { gatewayControllerRules } from '../../../protocols/gateway.ts'
+import { gatewayControllerRules } from '#workers/protocols/gateway.ts'
 import {
   type ChartSource,
   fullName,

@@ -1,5 +1,5 @@
 // Charts of operators. Only cert-manager's controller acts on its resources; the other images run as stand-ins.
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
 import { argoCrds } from '../crds/argo-cd.ts'
 import { certManagerCrds, certManagerRules } from '../crds/cert-manager.ts'
 import { type ChartSource, fullName, namespace, nameValues, rbac, service, when, workload } from './parts.ts'

@@ -1,6 +1,6 @@
 // The chart repositories: their indexes and archives.
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
-import { equivalentAnnotation } from '../../../protocols/helm.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
+import { equivalentAnnotation } from '#workers/protocols/helm.ts'
 import { tarball } from '../archive.ts'
 import { gatewayFabric, ingressNginx, metricsServer } from './add-ons.ts'
 import { apache, nginx, podinfo, redis } from './applications.ts'

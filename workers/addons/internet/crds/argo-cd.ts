@@ -1,4 +1,4 @@
-import type { JsonObject } from '../../../apimachinery/json-value.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
 import { type Definition, definitionOf, keepsUnknown, open, struct, text } from './schema.ts'
 
 const argoKinds: readonly Omit<Definition, 'versions' | 'status'>[] = [

@@ -1,5 +1,5 @@
 // The kinds of cert-manager, and the permissions of its controller.
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
 import {
   choice,
   conditionPath,

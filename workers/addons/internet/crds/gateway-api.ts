@@ -1,5 +1,5 @@
 // The standard channel of the Gateway API: its fields, defaults and most common validation rules.
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
 import {
   choice,
   conditionPath,

@@ -1,5 +1,5 @@
 // Builders for compact CustomResourceDefinitions.
-import type { JsonObject } from '../../../apimachinery/json-value.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
 
 export type Schema = JsonObject
 

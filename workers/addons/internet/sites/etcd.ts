@@ -1,5 +1,5 @@
 // The release archives of etcd.
-import { binary } from '../../../os/fs/executable.ts'
+import { binary } from '#workers/os/fs/executable.ts'
 import { tarball } from '../archive.ts'
 import type { Download } from '../download.ts'
 import { markerText } from '../marker.ts'

@@ -1,5 +1,5 @@
 // The repository of NGINX Gateway Fabric: the Gateway API CRDs that it recommends, and its manifests.
-import { gatewayControllerRules } from '../../../protocols/gateway.ts'
+import { gatewayControllerRules } from '#workers/protocols/gateway.ts'
 import { definitionOf, open } from '../crds/schema.ts'
 import type { Download } from '../download.ts'
 import { githubRepository } from '../github.ts'

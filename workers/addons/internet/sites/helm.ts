@@ -1,6 +1,6 @@
 // Helm's chart repositories, and the downloads that install Helm.
-import { binary } from '../../../os/fs/executable.ts'
-import { hubSearchUrl, ociMirror } from '../../../protocols/helm.ts'
+import { binary } from '#workers/os/fs/executable.ts'
+import { hubSearchUrl, ociMirror } from '#workers/protocols/helm.ts'
 import { tarball } from '../archive.ts'
 import { chartRepositories, type RepositoryName } from '../charts/locations.ts'
 import type { Download } from '../download.ts'

@@ -1,7 +1,7 @@
 // The binaries at dl.k8s.io, and the unit files for an installation without a package manager.
-import { parseRelease, releasesOf, simulatedMinors } from '../../../apimachinery/release-history.ts'
-import { binary } from '../../../os/fs/executable.ts'
-import { kubernetesPackages } from '../../../os/packages/kubernetes-packages.ts'
+import { parseRelease, releasesOf, simulatedMinors } from '#workers/apimachinery/release-history.ts'
+import { binary } from '#workers/os/fs/executable.ts'
+import { kubernetesPackages } from '#workers/os/packages/kubernetes-packages.ts'
 import type { Download } from '../download.ts'
 
 const [newestRelease = ''] = simulatedMinors.flatMap(releasesOf)

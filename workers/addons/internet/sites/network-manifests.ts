@@ -1,6 +1,6 @@
 // Compact equivalents of the manifests of flannel, Calico and MetalLB.
-import { calicoCrds, calicoWorkloads, operatorCrds } from '../../../well-known/manifests/calico.ts'
-import { crdManifest, namespaceManifest, serviceAccountManifest } from '../../../well-known/manifests/fragments.ts'
+import { calicoCrds, calicoWorkloads, operatorCrds } from '#workers/well-known/manifests/calico.ts'
+import { crdManifest, namespaceManifest, serviceAccountManifest } from '#workers/well-known/manifests/fragments.ts'
 
 const fieldEnv = (name: string, path: string) => `            - name: ${name}
               valueFrom:

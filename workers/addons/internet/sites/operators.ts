@@ -1,6 +1,6 @@
 // The release manifests of the Gateway API, its controller and cert-manager.
 
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
 import type { Download } from '../download.ts'
 import { githubRepository } from '../github.ts'
 import { grant, manifest, object, rules } from '../manifests.ts'

@@ -1,7 +1,7 @@
 // The indexes, package files and signing keys of the repositories in os/packages, and Docker's setup files.
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import { archiveOf, fileNameOf } from '../../../os/packages/package-file.ts'
-import { packagesAt } from '../../../os/packages/repositories.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { archiveOf, fileNameOf } from '#workers/os/packages/package-file.ts'
+import { packagesAt } from '#workers/os/packages/repositories.ts'
 import type { Download } from '../download.ts'
 import { markerText } from '../marker.ts'
 

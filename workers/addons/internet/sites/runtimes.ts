@@ -1,9 +1,9 @@
 // The release files of containerd, nerdctl, crictl and cri-dockerd.
 
-import { simulatedVersion } from '../../../../recording/kubernetes-version.ts'
-import { binary } from '../../../os/fs/executable.ts'
-import { containerdPackage } from '../../../os/packages/distribution-packages.ts'
-import { criDockerdPackage } from '../../../os/packages/runtime-packages.ts'
+import { simulatedVersion } from '#recording/kubernetes-version.ts'
+import { binary } from '#workers/os/fs/executable.ts'
+import { containerdPackage } from '#workers/os/packages/distribution-packages.ts'
+import { criDockerdPackage } from '#workers/os/packages/runtime-packages.ts'
 import { tarball } from '../archive.ts'
 import type { Download } from '../download.ts'
 

@@ -1,5 +1,5 @@
-import { type FieldError, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { fillIn, withFields } from '../../../apimachinery/share.ts'
+import { type FieldError, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { fillIn, withFields } from '#workers/apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { configurationStrategy } from '../configuration-strategy.ts'

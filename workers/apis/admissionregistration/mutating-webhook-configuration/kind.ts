@@ -1,4 +1,4 @@
-import { fillIn, mapShared, withFields } from '../../../apimachinery/share.ts'
+import { fillIn, mapShared, withFields } from '#workers/apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { configurationStrategy } from '../configuration-strategy.ts'

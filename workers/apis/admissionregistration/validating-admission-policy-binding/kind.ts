@@ -1,4 +1,4 @@
-import { duplicate, type FieldError, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
+import { duplicate, type FieldError, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { policyBindingImplementation } from '../policy-binding.ts'
 import type { ValidatingAdmissionPolicyBinding } from '../types.ts'

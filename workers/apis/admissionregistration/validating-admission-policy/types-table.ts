@@ -1,5 +1,5 @@
 // Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2; the notation is explained in openapi.ts.
-import type { TypeTable } from '../../../apimachinery/schema.ts'
+import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const admissionregistrationValidatingAdmissionPolicyTypes: TypeTable = {
   'admissionregistration.v1.AuditAnnotation': { key: 's|R|w', valueExpression: 's|R|w' },

@@ -1,6 +1,6 @@
 // Like ValidateValidatingAdmissionPolicy in pkg/apis/admissionregistration/validation.
-import { duplicate, type FieldError, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
+import { duplicate, type FieldError, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain, qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { Scope } from '../expression.ts'
 import { validateExpression, validatePolicyScope } from '../policy-validation.ts'

@@ -1,4 +1,4 @@
-import { mapShared, withFields } from '../../../apimachinery/share.ts'
+import { mapShared, withFields } from '#workers/apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { configurationStrategy } from '../configuration-strategy.ts'

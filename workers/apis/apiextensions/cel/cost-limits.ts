@@ -1,6 +1,6 @@
 // Limits on the estimated cost of a CRD's validation rules, for each rule and in total. Like
 // apiextensions-apiserver/pkg/apis/apiextensions/validation TotalCost and getCostErrorMessage.
-import { type FieldError, forbidden } from '../../../apimachinery/field-error.ts'
+import { type FieldError, forbidden } from '#workers/apimachinery/field-error.ts'
 import type { Schema } from '../schema/json.ts'
 import { mostCost } from './cost.ts'
 import { type Extent, extentOf, mostOften } from './extent.ts'

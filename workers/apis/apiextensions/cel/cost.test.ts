@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest'
-import { formatFieldError } from '../../../apimachinery/field-error.ts'
+import { formatFieldError } from '#workers/apimachinery/field-error.ts'
 import { newCelEnvironment } from '../../cel/environment.ts'
 import type { Schema } from '../schema/json.ts'
 import { validateSchema } from '../schema/schema-validation.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { formatFieldError } from '../../../apimachinery/field-error.ts'
+import { formatFieldError } from '#workers/apimachinery/field-error.ts'
 import type { JSONSchemaProps } from '../types.ts'
 import { compileRules } from './rules.ts'
 

@@ -1,8 +1,8 @@
 // x-kubernetes-validations: the CEL rules that a custom resource or its update must satisfy. Like
 // apiextensions-apiserver/pkg/apiserver/schema/cel.
 import { type ASTNode, type Environment, Optional, type ParseResult } from '@marcbachmann/cel-js'
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, forbidden, invalid, required } from '../../../apimachinery/field-error.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, forbidden, invalid, required } from '#workers/apimachinery/field-error.ts'
 import { compileExpression } from '../../cel/compile-expression.ts'
 import { newCelEnvironment } from '../../cel/environment.ts'
 import { childrenOf } from '../../cel/syntax-tree.ts'

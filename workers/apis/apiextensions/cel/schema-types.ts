@@ -1,7 +1,7 @@
 // Converts schemas to CEL types, and JSON to CEL values. Rules can access only the fields that the schema specifies. Like
 // apiserver/pkg/cel/common SchemaDeclType and UnstructuredToVal.
 import type { Environment } from '@marcbachmann/cel-js'
-import { base64Bytes } from '../../../apimachinery/base64.ts'
+import { base64Bytes } from '#workers/apimachinery/base64.ts'
 import { newCelEnvironment } from '../../cel/environment.ts'
 import { celEqual } from '../../cel/equality.ts'
 import { isJsonObject, preservesUnknown, type Schema } from '../schema/json.ts'

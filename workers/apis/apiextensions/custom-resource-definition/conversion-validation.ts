@@ -5,8 +5,8 @@ import {
   notSupported,
   repeats,
   required,
-} from '../../../apimachinery/field-error.ts'
-import { nameIsDns1035Label } from '../../../apimachinery/name-validation.ts'
+} from '#workers/apimachinery/field-error.ts'
+import { nameIsDns1035Label } from '#workers/apimachinery/name-validation.ts'
 import { validateWebhookService, validateWebhookUrl } from '../../webhook-client-validation.ts'
 import type { CustomResourceConversion, WebhookClientConfig } from '../types.ts'
 

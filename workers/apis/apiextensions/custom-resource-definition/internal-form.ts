@@ -1,6 +1,6 @@
 // The API server's internal form of a CRD, which validation errors show. Fields that are equal in all versions move to the top
 // level. Like apiextensions-apiserver/pkg/apis/apiextensions/v1/conversion.go.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
 import type {
   CustomResourceColumnDefinition,
   CustomResourceDefinitionVersion,

@@ -1,4 +1,4 @@
-import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
+import { deepEqualSpecs } from '#workers/apimachinery/deep-equal.ts'
 import { nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { validateAnyObjectMetaUpdate } from '../../object-meta-validation.ts'

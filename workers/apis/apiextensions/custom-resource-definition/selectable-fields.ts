@@ -1,4 +1,4 @@
-import { duplicate, type FieldError, invalid, required, tooMany } from '../../../apimachinery/field-error.ts'
+import { duplicate, type FieldError, invalid, required, tooMany } from '#workers/apimachinery/field-error.ts'
 import { findField } from '../schema/field-path.ts'
 import type { JSONSchemaProps, SelectableField } from '../types.ts'
 

@@ -1,12 +1,12 @@
 // Like apiextensions-apiserver/pkg/apis/apiextensions/validation. Upstream moves fields that are equal in all versions into the
 // spec, so errors have paths such as `spec.validation.openAPIV3Schema`.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
 import {
   dns1123SubdomainErrors,
   nameIsDns1035Label,
   nameIsDnsSubdomain,
-} from '../../../apimachinery/name-validation.ts'
+} from '#workers/apimachinery/name-validation.ts'
 import { validateAnyObjectMeta, validateAnyObjectMetaUpdate, validateImmutable } from '../../object-meta-validation.ts'
 import { validateSchema } from '../schema/schema-validation.ts'
 import type {

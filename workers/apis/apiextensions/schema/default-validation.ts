@@ -1,7 +1,7 @@
 // Validates a schema's defaults against the schema itself. Like
 // apiextensions-apiserver/pkg/apiserver/schema/defaulting/validation.go.
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, invalid } from '#workers/apimachinery/field-error.ts'
 import { compileRules } from '../cel/rules.ts'
 import { coerceMetadata, validateEmbedded } from './embedded-objects.ts'
 import { isEmbedded, metaKeys, type Schema } from './json.ts'

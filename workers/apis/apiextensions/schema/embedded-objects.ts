@@ -1,8 +1,8 @@
 // Coerces and validates the metadata of API objects that are embedded in a custom resource. Like
 // apiextensions-apiserver/pkg/apiserver/schema/objectmeta.
-import { type FieldError, invalid, required } from '../../../apimachinery/field-error.ts'
-import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
-import { nameIsDns1035Label } from '../../../apimachinery/name-validation.ts'
+import { type FieldError, invalid, required } from '#workers/apimachinery/field-error.ts'
+import type { ObjectMeta } from '#workers/apimachinery/meta-types.ts'
+import { nameIsDns1035Label } from '#workers/apimachinery/name-validation.ts'
 import { decode } from '../../decode.ts'
 import { validateAnyObjectMeta } from '../../object-meta-validation.ts'
 import { isEmbedded, isJsonObject, type Json, mapItems, mapValues, propertyOf, type Schema } from './json.ts'

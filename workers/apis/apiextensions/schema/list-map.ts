@@ -1,7 +1,7 @@
 // Lists whose items are identified by their keys (`x-kubernetes-list-type: map`) or by their values (`set`). Like
 // apiextensions-apiserver/pkg/apiserver/schema/listtype.
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import { duplicate, type FieldError, invalid } from '../../../apimachinery/field-error.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import { duplicate, type FieldError, invalid } from '#workers/apimachinery/field-error.ts'
 import { isJsonObject, type Json, type Schema } from './json.ts'
 
 /** Rejects duplicate keys in map lists, and duplicate items in sets. */

@@ -1,6 +1,6 @@
 // Validates the OpenAPI schema of a CRD. Like apiextensions-apiserver/pkg/apis/apiextensions/validation
 // ValidateCustomResourceDefinitionOpenAPISchema.
-import { type FieldError, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
+import { type FieldError, forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
 import { CostLimits, mostChildren } from '../cel/cost-limits.ts'
 import { compileRules } from '../cel/rules.ts'
 import type { ValidationRule } from '../types.ts'

@@ -1,8 +1,8 @@
 // Whether a schema is structural: every field is specified once outside of value validation, so that a server can prune
 // and default by it. Like apiextensions-apiserver/pkg/apiserver/schema/validation.go and complete.go.
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, forbidden, formatFieldError, invalid, required } from '../../../apimachinery/field-error.ts'
-import { goRegExpError } from '../../../lib/go-regexp.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, forbidden, formatFieldError, invalid, required } from '#workers/apimachinery/field-error.ts'
+import { goRegExpError } from '#workers/lib/go-regexp.ts'
 import type { Schema } from './json.ts'
 
 type Level = 'root' | 'item' | 'field'

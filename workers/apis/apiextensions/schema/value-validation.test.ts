@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { formatFieldError } from '../../../apimachinery/field-error.ts'
+import { formatFieldError } from '#workers/apimachinery/field-error.ts'
 import type { Schema } from './json.ts'
 import { validateValue } from './value-validation.ts'
 

@@ -1,9 +1,9 @@
 // Validates a value against an OpenAPI schema, with upstream's messages. An update may keep an invalid value unchanged
 // (ratcheting). Like kube-openapi/pkg/validation/validate and apiextensions-apiserver/pkg/apiserver/validation.
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { invalid, notSupported, required, tooLong, tooMany } from '../../../apimachinery/field-error.ts'
-import { goRegExp } from '../../../lib/go-regexp.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { invalid, notSupported, required, tooLong, tooMany } from '#workers/apimachinery/field-error.ts'
+import { goRegExp } from '#workers/lib/go-regexp.ts'
 import { isKnownFormat, matchesFormat } from '../../string-formats.ts'
 import { isJsonObject, type Schema } from './json.ts'
 import { oldItemOf } from './list-map.ts'

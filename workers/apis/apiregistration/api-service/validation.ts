@@ -1,11 +1,11 @@
 // Like kube-aggregator/pkg/apis/apiregistration/validation.
-import { type FieldError, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
+import { type FieldError, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
 import {
   dns1123SubdomainErrors,
   nameIsDns1035Label,
   nameIsPathSegment,
   portNumberErrors,
-} from '../../../apimachinery/name-validation.ts'
+} from '#workers/apimachinery/name-validation.ts'
 import { validateAnyObjectMeta, validateAnyObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { APIService } from '../types.ts'
 

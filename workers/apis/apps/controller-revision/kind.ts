@@ -1,7 +1,7 @@
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { invalid, required } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
-import { controllerOf, parseApiVersion } from '../../../apimachinery/object.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { invalid, required } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
+import { controllerOf, parseApiVersion } from '#workers/apimachinery/object.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineKind } from '../../define-kind.ts'
 import {

@@ -1,6 +1,6 @@
 // Like pkg/apis/apps/validation ValidateDaemonSet.
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
 import { isZero, validateAtMost100Percent, validateIntOrPercent } from '../../int-or-percent.ts'
 import { internalObject } from '../../internal-json.ts'
 import {

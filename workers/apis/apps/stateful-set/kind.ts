@@ -1,5 +1,5 @@
-import { formatSelector, fromLabelSelector } from '../../../apimachinery/label-selector.ts'
-import { fillIn, mapShared, withFields } from '../../../apimachinery/share.ts'
+import { formatSelector, fromLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import { fillIn, mapShared, withFields } from '#workers/apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defaultClaim } from '../../core/persistent-volume-claim/kind.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'

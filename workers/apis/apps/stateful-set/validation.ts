@@ -1,7 +1,7 @@
 // Like pkg/apis/apps/validation ValidateStatefulSet.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { dns1123LabelErrors, nameIsDnsLabel } from '../../../apimachinery/name-validation.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { dns1123LabelErrors, nameIsDnsLabel } from '#workers/apimachinery/name-validation.ts'
 import { validateClaimSpec } from '../../core/persistent-volume-claim/validation.ts'
 import { validateTemplateMetadata } from '../../core/pod/validation.ts'
 import type { PodTemplateSpec } from '../../core/types.ts'

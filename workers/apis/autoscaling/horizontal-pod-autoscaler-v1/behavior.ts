@@ -1,5 +1,5 @@
 // The scaling behavior, which earlier API versions store in an annotation with Go's internal field names.
-import { isObject } from '../../../apimachinery/json-value.ts'
+import { isObject } from '#workers/apimachinery/json-value.ts'
 import type { HorizontalPodAutoscalerBehavior, HPAScalingRules } from '../v2-types.ts'
 
 export function behaviorText({ scaleUp, scaleDown }: HorizontalPodAutoscalerBehavior): string {

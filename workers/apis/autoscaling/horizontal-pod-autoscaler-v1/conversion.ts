@@ -1,5 +1,5 @@
 // Converts between autoscaling/v1, which supports only CPU, and autoscaling/v2. Like pkg/apis/autoscaling/v1/conversion.go.
-import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
+import type { ObjectMeta } from '#workers/apimachinery/meta-types.ts'
 import { defaultAutoscaler } from '../horizontal-pod-autoscaler/defaults.ts'
 import type { HorizontalPodAutoscaler } from '../types.ts'
 import type {

@@ -1,5 +1,5 @@
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { fillIn, withFields } from '../../../apimachinery/share.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { fillIn, withFields } from '#workers/apimachinery/share.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { servedVersion } from '../../served-version.ts'
 import { implementation as stored } from '../horizontal-pod-autoscaler/kind.ts'

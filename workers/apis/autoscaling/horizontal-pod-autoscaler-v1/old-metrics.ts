@@ -1,5 +1,5 @@
 // The metric format before autoscaling/v2, in which a metric's identifier and target are sibling fields.
-import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
+import type { LabelSelector } from '#workers/apimachinery/meta-types.ts'
 import type { CrossVersionObjectReference, MetricSpec, MetricStatus, MetricTarget } from '../v2-types.ts'
 
 type OldFields = {

@@ -1,5 +1,5 @@
 // Defaults for HorizontalPodAutoscalers. Like pkg/apis/autoscaling/v2/defaults.go.
-import { fillIn, withFields } from '../../../apimachinery/share.ts'
+import { fillIn, withFields } from '#workers/apimachinery/share.ts'
 import type { HorizontalPodAutoscaler, HPAScalingRules, MetricSpec } from '../v2-types.ts'
 
 export const defaultUtilization = 80

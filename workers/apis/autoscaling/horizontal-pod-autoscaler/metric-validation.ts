@@ -1,6 +1,6 @@
 // Validates an autoscaler's metrics. Like validateMetricSpec in pkg/apis/autoscaling/validation.
-import { type FieldError, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { dns1123LabelErrors, nameIsPathSegment } from '../../../apimachinery/name-validation.ts'
+import { type FieldError, forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { dns1123LabelErrors, nameIsPathSegment } from '#workers/apimachinery/name-validation.ts'
 import { validateContainerResourceName } from '../../core/quota-resources.ts'
 import { unitsOf } from '../../core/resource-amounts.ts'
 import type { MetricIdentifier, MetricSpec, MetricTarget } from '../v2-types.ts'

@@ -1,6 +1,6 @@
 // Validates an autoscaler's object references. Like pkg/apis/autoscaling/validation.
-import { type FieldError, invalid, required } from '../../../apimachinery/field-error.ts'
-import { nameIsPathSegment } from '../../../apimachinery/name-validation.ts'
+import { type FieldError, invalid, required } from '#workers/apimachinery/field-error.ts'
+import { nameIsPathSegment } from '#workers/apimachinery/name-validation.ts'
 import type { CrossVersionObjectReference } from '../v2-types.ts'
 
 /** Like ValidateCrossVersionObjectReference. */

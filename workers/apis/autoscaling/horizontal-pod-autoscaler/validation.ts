@@ -1,6 +1,6 @@
 // Like ValidateHorizontalPodAutoscaler in pkg/apis/autoscaling/validation.
-import { type FieldError, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { type FieldError, forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { validateAmount } from '../../core/resource-amounts.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { validateCounts } from '../../status-counts.ts'

@@ -1,5 +1,5 @@
-import { humanAge } from '../../../apimachinery/duration.ts'
-import { fillIn, withFields } from '../../../apimachinery/share.ts'
+import { humanAge } from '#workers/apimachinery/duration.ts'
+import { fillIn, withFields } from '#workers/apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
 import { podTemplateWarnings } from '../../core/pod/warnings.ts'

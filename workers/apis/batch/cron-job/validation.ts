@@ -1,7 +1,7 @@
 // Like ValidateCronJobCreate and ValidateCronJobUpdate in pkg/apis/batch/validation.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { validateNonNegative, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { validateJobTemplateSpec } from '../job/validation.ts'
 import type { CronJob, CronJobSpec, JobTemplateSpec } from '../types.ts'

@@ -1,6 +1,6 @@
 // Defaults for Jobs. Like pkg/apis/batch/v1/defaults.go and the job strategy.
-import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
-import { fillIn, mapShared, withFields } from '../../../apimachinery/share.ts'
+import type { ObjectMeta } from '#workers/apimachinery/meta-types.ts'
+import { fillIn, mapShared, withFields } from '#workers/apimachinery/share.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
 import type { Job, PodFailurePolicy } from '../types.ts'
 

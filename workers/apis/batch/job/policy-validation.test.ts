@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { formatFieldError } from '../../../apimachinery/field-error.ts'
+import { formatFieldError } from '#workers/apimachinery/field-error.ts'
 import type { JobSpec } from '../types.ts'
 import { jobKind } from './names.ts'
 import { validateFailurePolicy, validateSuccessPolicy } from './policy-validation.ts'

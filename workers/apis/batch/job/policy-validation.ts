@@ -1,8 +1,8 @@
 // Validates a Job's pod failure policy and success policy. Like validatePodFailurePolicy and validateSuccessPolicy in
 // pkg/apis/batch/validation.
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { duplicate, invalid, notSupported, required, tooMany } from '../../../apimachinery/field-error.ts'
-import { qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { duplicate, invalid, notSupported, required, tooMany } from '#workers/apimachinery/field-error.ts'
+import { qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
 import type { PodSpec } from '../../core/types.ts'
 import { internalObject } from '../../internal-json.ts'
 import { validateNonNegative } from '../../object-meta-validation.ts'

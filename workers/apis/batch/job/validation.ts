@@ -1,13 +1,13 @@
 // Like pkg/apis/batch/validation ValidateJob.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { invalid, notSupported, required, tooLong } from '../../../apimachinery/field-error.ts'
-import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { invalid, notSupported, required, tooLong } from '#workers/apimachinery/field-error.ts'
+import { matchesLabelSelector } from '#workers/apimachinery/label-selector.ts'
 import {
   dns1123LabelErrors,
   dns1123SubdomainErrors,
   nameIsDnsSubdomain,
-} from '../../../apimachinery/name-validation.ts'
+} from '#workers/apimachinery/name-validation.ts'
 import { isValidSelector } from '../../apps/template-validation.ts'
 import { internalPodTemplate } from '../../core/pod/internal-pod.ts'
 import { validatePodTemplate } from '../../core/pod/validation.ts'

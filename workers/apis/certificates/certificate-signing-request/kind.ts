@@ -1,4 +1,4 @@
-import { humanDuration } from '../../../apimachinery/duration.ts'
+import { humanDuration } from '#workers/apimachinery/duration.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, keepStatus } from '../../strategy.ts'

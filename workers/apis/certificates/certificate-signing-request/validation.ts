@@ -1,6 +1,6 @@
 // Like ValidateCertificateSigningRequestCreate in pkg/apis/certificates/validation.
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
 import {
   duplicate,
   type FieldError,
@@ -9,8 +9,8 @@ import {
   notSupported,
   required,
   tooLong,
-} from '../../../apimachinery/field-error.ts'
-import { dns1123LabelErrors, dns1123SubdomainErrors } from '../../../apimachinery/name-validation.ts'
+} from '#workers/apimachinery/field-error.ts'
+import { dns1123LabelErrors, dns1123SubdomainErrors } from '#workers/apimachinery/name-validation.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { CertificateSigningRequest, CertificateSigningRequestCondition } from '../types.ts'
 

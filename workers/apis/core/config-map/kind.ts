@@ -1,4 +1,4 @@
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineKind } from '../../define-kind.ts'
 import { validateObjectMeta } from '../../object-meta-validation.ts'

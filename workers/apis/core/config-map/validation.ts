@@ -1,8 +1,8 @@
 // Like ValidateConfigMap and ValidateConfigMapUpdate in pkg/apis/core/validation.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { forbidden, invalid, tooLong } from '../../../apimachinery/field-error.ts'
-import { configMapKeyErrors, nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { forbidden, invalid, tooLong } from '#workers/apimachinery/field-error.ts'
+import { configMapKeyErrors, nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { base64Length } from '../../base64.ts'
 import { validateWholeMetaUpdate } from '../../object-meta-validation.ts'
 import type { ConfigMap } from '../types.ts'

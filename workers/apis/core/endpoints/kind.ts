@@ -1,13 +1,13 @@
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { diffByReference } from '../../../apimachinery/list-diff.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { diffByReference } from '#workers/apimachinery/list-diff.ts'
 import {
   dns1123LabelErrors,
   nameIsDnsSubdomain,
   portNumberErrors,
   qualifiedNameErrors,
-} from '../../../apimachinery/name-validation.ts'
-import { fillIn, mapShared, withFields } from '../../../apimachinery/share.ts'
+} from '#workers/apimachinery/name-validation.ts'
+import { fillIn, mapShared, withFields } from '#workers/apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineKind } from '../../define-kind.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'

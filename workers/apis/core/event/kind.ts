@@ -1,5 +1,5 @@
-import { humanAge } from '../../../apimachinery/duration.ts'
-import { nameIsPathSegment } from '../../../apimachinery/name-validation.ts'
+import { humanAge } from '#workers/apimachinery/duration.ts'
+import { nameIsPathSegment } from '#workers/apimachinery/name-validation.ts'
 import { defineKind } from '../../define-kind.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { Event } from '../types.ts'

@@ -1,6 +1,6 @@
 // Like pkg/apis/core/validation/events.go.
-import { type FieldError, invalid, required } from '../../../apimachinery/field-error.ts'
-import { dns1123SubdomainErrors, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
+import { type FieldError, invalid, required } from '#workers/apimachinery/field-error.ts'
+import { dns1123SubdomainErrors, qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
 import type { Event } from '../types.ts'
 
 const maxMessage = 1024

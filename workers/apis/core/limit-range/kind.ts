@@ -1,5 +1,5 @@
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
-import { mapShared, withFields } from '../../../apimachinery/share.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
+import { mapShared, withFields } from '#workers/apimachinery/share.ts'
 import { createdAtColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'

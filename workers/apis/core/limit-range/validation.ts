@@ -1,8 +1,8 @@
 // Like ValidateLimitRange in pkg/apis/core/validation.
 
-import { duplicate, type FieldError, forbidden, invalid, required } from '../../../apimachinery/field-error.ts'
-import { qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
-import { milliValue } from '../../../apimachinery/quantity.ts'
+import { duplicate, type FieldError, forbidden, invalid, required } from '#workers/apimachinery/field-error.ts'
+import { qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
+import { milliValue } from '#workers/apimachinery/quantity.ts'
 import { isOvercommitAllowed } from '../pod/resource-validation.ts'
 import { validateContainerResourceName, validateResourceName } from '../quota-resources.ts'
 import { unitsOf } from '../resource-amounts.ts'

@@ -1,7 +1,7 @@
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { invalid } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsLabel, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { invalid } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsLabel, qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineKind } from '../../define-kind.ts'
 import {

@@ -1,5 +1,5 @@
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
-import { fillIn, withFields } from '../../../apimachinery/share.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
+import { fillIn, withFields } from '#workers/apimachinery/share.ts'
 import { defineKind } from '../../define-kind.ts'
 import { validateObjectMeta } from '../../object-meta-validation.ts'
 import { keepSpec, keepStatus } from '../../strategy.ts'

@@ -1,10 +1,10 @@
 // Like ValidateNode and ValidateNodeUpdate in pkg/apis/core/validation.
 
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { duplicate, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { labelValueErrors, nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
-import { parseCidr } from '../../../lib/ip.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { duplicate, forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { labelValueErrors, nameIsDnsSubdomain, qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
+import { parseCidr } from '#workers/lib/ip.ts'
 import { internalObject } from '../../internal-json.ts'
 import { validateWholeMetaUpdate } from '../../object-meta-validation.ts'
 import { validateResourceQuantity } from '../pod/resource-validation.ts'

@@ -1,5 +1,5 @@
-import { milliValue } from '../../../apimachinery/quantity.ts'
-import { fillIn, withFields } from '../../../apimachinery/share.ts'
+import { milliValue } from '#workers/apimachinery/quantity.ts'
+import { fillIn, withFields } from '#workers/apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, keepStatus } from '../../strategy.ts'

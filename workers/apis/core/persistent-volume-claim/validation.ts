@@ -1,12 +1,12 @@
 // Like ValidatePersistentVolumeClaim and ValidatePersistentVolumeClaimUpdate in pkg/apis/core/validation.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
 import {
   dns1123SubdomainErrors,
   nameIsDnsLabel,
   nameIsDnsSubdomain,
   qualifiedNameErrors,
-} from '../../../apimachinery/name-validation.ts'
+} from '#workers/apimachinery/name-validation.ts'
 import { internalObject } from '../../internal-json.ts'
 import {
   validateImmutable,

@@ -1,4 +1,4 @@
-import { fillIn, withFields } from '../../../apimachinery/share.ts'
+import { fillIn, withFields } from '#workers/apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { validateObjectMetaUpdate } from '../../object-meta-validation.ts'

@@ -1,6 +1,6 @@
 // Validates PersistentVolume sources, as pkg/apis/core/validation does. Most source types are stored but not simulated.
-import { type FieldError, forbidden, invalid, required, tooLong } from '../../../apimachinery/field-error.ts'
-import { dns1123SubdomainErrors, nameIsDnsLabel, nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { type FieldError, forbidden, invalid, required, tooLong } from '#workers/apimachinery/field-error.ts'
+import { dns1123SubdomainErrors, nameIsDnsLabel, nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { validateNoBacksteps } from '../pod/local-path.ts'
 import { validateHostPath } from '../pod/volume-validation.ts'
 import type { CSIPersistentVolumeSource, PersistentVolumeSpec, SecretReference } from '../types.ts'

@@ -1,7 +1,7 @@
 // Like ValidatePersistentVolume and ValidatePersistentVolumeUpdate in pkg/apis/core/validation.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { internalObject } from '../../internal-json.ts'
 import { fieldIsImmutable, validateImmutable, validateObjectMeta } from '../../object-meta-validation.ts'
 import { validateAccessModes, validateVolumeMode } from '../access-mode-validation.ts'

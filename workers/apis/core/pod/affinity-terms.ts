@@ -1,5 +1,5 @@
 // What node affinity and pod affinity terms share.
-import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
+import { type FieldError, invalid } from '#workers/apimachinery/field-error.ts'
 
 export const requiredTerms = 'requiredDuringSchedulingIgnoredDuringExecution'
 export const preferredTerms = 'preferredDuringSchedulingIgnoredDuringExecution'

@@ -1,6 +1,6 @@
 // Validates a pod's resource claims and its containers' references to them. Like validatePodResourceClaims.
-import { duplicate, type FieldError, invalid, notFound, required } from '../../../apimachinery/field-error.ts'
-import { dns1123LabelErrors, nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { duplicate, type FieldError, invalid, notFound, required } from '#workers/apimachinery/field-error.ts'
+import { dns1123LabelErrors, nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { internalObject } from '../../internal-json.ts'
 import type { PodSpec } from '../types.ts'
 

@@ -1,8 +1,8 @@
 // Validates regular, init and ephemeral containers. Like validateContainers and validateInitContainers in
 // pkg/apis/core/validation.
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { duplicate, forbidden, invalid, notFound, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { dns1123LabelErrors, portNameErrors, portNumberErrors } from '../../../apimachinery/name-validation.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { duplicate, forbidden, invalid, notFound, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { dns1123LabelErrors, portNameErrors, portNumberErrors } from '#workers/apimachinery/name-validation.ts'
 import { validateOnce } from '../../valid-once.ts'
 import type { Container, ContainerPort, EphemeralContainer, PodSpec } from '../types.ts'
 import { validateEnv, validateEnvFileVolumes, validateEnvFrom } from './env-validation.ts'

@@ -1,6 +1,6 @@
 // Defaults for pods and pod templates. Like pkg/apis/core/v1/defaults.go.
-import { canonicalQuantity, formatQuantity, parseQuantity, quantityOfMillis } from '../../../apimachinery/quantity.ts'
-import { fillIn, mapShared, rememberByReference, withFields } from '../../../apimachinery/share.ts'
+import { canonicalQuantity, formatQuantity, parseQuantity, quantityOfMillis } from '#workers/apimachinery/quantity.ts'
+import { fillIn, mapShared, rememberByReference, withFields } from '#workers/apimachinery/share.ts'
 import type {
   Container,
   DownwardAPIVolumeFile,

@@ -1,12 +1,12 @@
 // Environment variables and where they come from. Like ValidateEnv and ValidateEnvFrom in pkg/apis/core/validation.
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { invalid, notFound, notSupported, required } from '../../../apimachinery/field-error.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { invalid, notFound, notSupported, required } from '#workers/apimachinery/field-error.ts'
 import {
   configMapKeyErrors,
   envVarNameErrors,
   nameIsDnsSubdomain,
   qualifiedNameErrors,
-} from '../../../apimachinery/name-validation.ts'
+} from '#workers/apimachinery/name-validation.ts'
 import type {
   EnvFromSource,
   EnvVar,

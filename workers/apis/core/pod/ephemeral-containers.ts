@@ -1,9 +1,9 @@
 // The `pods/ephemeralcontainers` subresource. Debug containers can be added to a running pod, but not changed or removed. Like
 // podEphemeralContainersStrategy in pkg/registry/core/pod and ValidatePodEphemeralContainersUpdate.
-import { deepEqual, deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { forbidden } from '../../../apimachinery/field-error.ts'
-import { withFields } from '../../../apimachinery/share.ts'
+import { deepEqual, deepEqualSpecs } from '#workers/apimachinery/deep-equal.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { forbidden } from '#workers/apimachinery/field-error.ts'
+import { withFields } from '#workers/apimachinery/share.ts'
 import type { Strategy } from '../../define-kind.ts'
 import { internalObject } from '../../internal-json.ts'
 import { keepObjectMeta, withGeneration } from '../../strategy.ts'

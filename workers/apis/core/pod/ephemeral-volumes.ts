@@ -1,8 +1,8 @@
 // Generic ephemeral volumes, whose claims have the lifetime of their pod. Like validateEphemeralVolumeSource in
 // pkg/apis/core/validation, and component-helpers/storage/ephemeral.
-import { type FieldError, forbidden, invalid, required } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
-import { isControlledBy, keyOf } from '../../../apimachinery/object.ts'
+import { type FieldError, forbidden, invalid, required } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
+import { isControlledBy, keyOf } from '#workers/apimachinery/object.ts'
 import { validateAnnotations, validateLabels } from '../../object-meta-validation.ts'
 import { validateClaimSpec } from '../persistent-volume-claim/validation.ts'
 import type { PersistentVolumeClaim, Pod, Volume } from '../types.ts'

@@ -1,7 +1,7 @@
 // Probes and lifecycle hooks. Like validateProbe and validateHandler in pkg/apis/core/validation.
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { regexError } from '../../../apimachinery/name-validation.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { regexError } from '#workers/apimachinery/name-validation.ts'
 import { validateNonNegative } from '../../object-meta-validation.ts'
 import type { HTTPGetAction, Lifecycle, LifecycleHandler, Probe } from '../types.ts'
 import { validatePort } from './port-validation.ts'

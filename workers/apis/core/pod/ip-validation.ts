@@ -1,6 +1,6 @@
 // Validates an IP address in a pod spec.
-import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
-import { parseStrictIp } from '../../../lib/ip.ts'
+import { type FieldError, invalid } from '#workers/apimachinery/field-error.ts'
+import { parseStrictIp } from '#workers/lib/ip.ts'
 
 export function validateIp(text: string, path: string): FieldError[] {
   if (parseStrictIp(text)) return []

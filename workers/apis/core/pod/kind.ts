@@ -1,5 +1,5 @@
-import { interned } from '../../../apimachinery/interned.ts'
-import { joined, withFields } from '../../../apimachinery/share.ts'
+import { interned } from '#workers/apimachinery/interned.ts'
+import { joined, withFields } from '#workers/apimachinery/share.ts'
 import { defineKind } from '../../define-kind.ts'
 import { lazyUpdate } from '../../lazy-update.ts'
 import { keepSpec, updateSpec } from '../../strategy.ts'

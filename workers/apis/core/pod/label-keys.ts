@@ -1,7 +1,7 @@
 // On creation, merges a pod's values for matchLabelKeys and mismatchLabelKeys into its label selectors. Like mutatePodAffinity
 // and mutateTopologySpreadConstraints of podStrategy.
-import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
-import { mapShared, withFields } from '../../../apimachinery/share.ts'
+import type { LabelSelector } from '#workers/apimachinery/meta-types.ts'
+import { mapShared, withFields } from '#workers/apimachinery/share.ts'
 import type { Affinity, Pod, PodAffinityTerm, PodSpec } from '../types.ts'
 
 type Labels = Readonly<Record<string, string>>

@@ -1,5 +1,5 @@
 // Validates a relative path.
-import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
+import { type FieldError, invalid } from '#workers/apimachinery/field-error.ts'
 
 /** The path must be relative and must not leave the volume. Like validateLocalDescendingPath. */
 export function validateLocalPath(path: string | undefined, at: string): FieldError[] {

@@ -1,7 +1,7 @@
 // Validates pod affinity and anti-affinity. Like validatePodAffinity in pkg/apis/core/validation.
-import { type FieldError, forbidden, invalid, required } from '../../../apimachinery/field-error.ts'
-import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
-import { nameIsDnsLabel, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
+import { type FieldError, forbidden, invalid, required } from '#workers/apimachinery/field-error.ts'
+import type { LabelSelector } from '#workers/apimachinery/meta-types.ts'
+import { nameIsDnsLabel, qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
 import { validateLabelSelector } from '../../object-meta-validation.ts'
 import type { Affinity, PodAffinityTerm, WeightedPodAffinityTerm } from '../types.ts'
 import { preferredTerms, requiredTerms, validateWeight } from './affinity-terms.ts'

@@ -1,5 +1,5 @@
 // The total resource requests and limits of a pod. Like component-helpers/resource PodRequests and PodLimits.
-import { addQuantities, compareQuantities, parseQuantity, type Quantity } from '../../../apimachinery/quantity.ts'
+import { addQuantities, compareQuantities, parseQuantity, type Quantity } from '#workers/apimachinery/quantity.ts'
 import type { Container, Pod } from '../types.ts'
 
 export type Amounts = ReadonlyMap<string, Quantity>

@@ -1,8 +1,8 @@
 // `spec.resources`: pod-level resources, which the containers share. Like defaultPodRequests in pkg/apis/core/v1 and
 // validatePodResources in pkg/apis/core/validation.
-import { type FieldError, forbidden, invalid, notSupported } from '../../../apimachinery/field-error.ts'
-import { formatQuantity } from '../../../apimachinery/quantity.ts'
-import { fillIn, withFields } from '../../../apimachinery/share.ts'
+import { type FieldError, forbidden, invalid, notSupported } from '#workers/apimachinery/field-error.ts'
+import { formatQuantity } from '#workers/apimachinery/quantity.ts'
+import { fillIn, withFields } from '#workers/apimachinery/share.ts'
 import { validateResourceName } from '../quota-resources.ts'
 import { unitsOf } from '../resource-amounts.ts'
 import type { Pod, PodSpec } from '../types.ts'

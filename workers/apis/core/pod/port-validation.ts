@@ -1,5 +1,5 @@
-import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
-import { portNameErrors, portNumberErrors } from '../../../apimachinery/name-validation.ts'
+import { type FieldError, invalid } from '#workers/apimachinery/field-error.ts'
+import { portNameErrors, portNumberErrors } from '#workers/apimachinery/name-validation.ts'
 
 /** A number, or the name of one of the container's ports. Like ValidatePortNumOrName. */
 export function validatePort(port: number | string | undefined, path: string): FieldError[] {

@@ -1,8 +1,8 @@
 // The legacy seccomp and AppArmor annotations. AppArmor annotations are still copied to fields. Seccomp annotations have no
 // effect, but must not contradict the fields. Like pkg/apis/core/validation and podStrategy.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, forbidden, invalid } from '../../../apimachinery/field-error.ts'
-import { joined, mapShared } from '../../../apimachinery/share.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, forbidden, invalid } from '#workers/apimachinery/field-error.ts'
+import { joined, mapShared } from '#workers/apimachinery/share.ts'
 import type { AppArmorProfile, Container, Pod, PodSpec, SeccompProfile } from '../types.ts'
 import { validateLocalPath } from './local-path.ts'
 

@@ -1,5 +1,5 @@
 // The quality-of-service class of a pod. Like pkg/apis/core/v1/helper/qos.
-import { parseQuantity } from '../../../apimachinery/quantity.ts'
+import { parseQuantity } from '#workers/apimachinery/quantity.ts'
 import type { Pod } from '../types.ts'
 
 type Amounts = Readonly<Record<string, string>>

@@ -1,7 +1,7 @@
 // The rules of the fields that rare-fields.ts names. Like parts of ValidatePodSpec in pkg/apis/core/validation.
-import { duplicate, type FieldError, forbidden, invalid, required, tooLong } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
-import { searchPathErrors } from '../../../apimachinery/rare-name-validation.ts'
+import { duplicate, type FieldError, forbidden, invalid, required, tooLong } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain, qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
+import { searchPathErrors } from '#workers/apimachinery/rare-name-validation.ts'
 import type { PodSpec } from '../types.ts'
 import { validateIp } from './ip-validation.ts'
 

@@ -1,9 +1,9 @@
 // The `pods/resize` subresource changes a running pod's resources in place. The kubelet applies the change or reports why it
 // cannot. Like podResizeStrategy in pkg/registry/core/pod and ValidatePodResize.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { forbidden, invalid } from '../../../apimachinery/field-error.ts'
-import { withFields } from '../../../apimachinery/share.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { forbidden, invalid } from '#workers/apimachinery/field-error.ts'
+import { withFields } from '#workers/apimachinery/share.ts'
 import type { Strategy } from '../../define-kind.ts'
 import { keepObjectMeta, withGeneration } from '../../strategy.ts'
 import type { Container, Pod, ResourceRequirements } from '../types.ts'

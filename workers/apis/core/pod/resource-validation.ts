@@ -1,7 +1,7 @@
 // Validates resource names and quantities. Like validateContainerResourceName and ValidateResourceQuantityValue.
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { compareQuantities, parseQuantity } from '../../../apimachinery/quantity.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { compareQuantities, parseQuantity } from '#workers/apimachinery/quantity.ts'
 import { validateContainerResourceName } from '../quota-resources.ts'
 import type { ResourceRequirements } from '../types.ts'
 

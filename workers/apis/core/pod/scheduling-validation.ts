@@ -1,7 +1,7 @@
 // Validates a pod's scheduling constraints. Like validateAffinity and ValidateTolerations in pkg/apis/core/validation.
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { labelValueErrors, nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { labelValueErrors, nameIsDnsSubdomain, qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
 import type { Affinity, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Toleration } from '../types.ts'
 import { preferredTerms, requiredTerms, validateWeight } from './affinity-terms.ts'
 import { rareFieldRules } from './rare-fields.ts'

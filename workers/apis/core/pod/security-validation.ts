@@ -1,6 +1,6 @@
 // Validates security contexts. Like ValidateSecurityContext and validatePodSpecSecurityContext in pkg/apis/core/validation.
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { invalid, notSupported, required, tooLong } from '../../../apimachinery/field-error.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { invalid, notSupported, required, tooLong } from '#workers/apimachinery/field-error.ts'
 import { internalObject } from '../../internal-json.ts'
 import type { AppArmorProfile, PodSecurityContext, SeccompProfile, SecurityContext } from '../types.ts'
 import { validateLocalPath } from './local-path.ts'

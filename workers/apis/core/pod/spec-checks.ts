@@ -1,5 +1,5 @@
 // Validation and warnings for pod specs are not in the worker's first load. Importing install-spec-checks.ts installs them.
-import type { FieldError } from '../../../apimachinery/field-error.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
 import type { PodSpec } from '../types.ts'
 
 type PodSpecChecks = {

@@ -1,6 +1,6 @@
 // Like ValidatePodSpec in pkg/apis/core/validation.
-import { type FieldError, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { dns1123LabelErrors, nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
+import { type FieldError, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { dns1123LabelErrors, nameIsDnsSubdomain, qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
 
 import { validateLabels } from '../../object-meta-validation.ts'
 import type { PodSpec } from '../types.ts'

@@ -1,5 +1,5 @@
-import { labelValueErrors } from '../../../apimachinery/name-validation.ts'
-import { milliValue } from '../../../apimachinery/quantity.ts'
+import { labelValueErrors } from '#workers/apimachinery/name-validation.ts'
+import { milliValue } from '#workers/apimachinery/quantity.ts'
 import type { Container, NodeSelectorTerm, PodSpec } from '../types.ts'
 import { noEffectWarnings } from './unsupported.ts'
 import { volumeWarnings } from './volume-warnings.ts'

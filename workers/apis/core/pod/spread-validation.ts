@@ -1,7 +1,7 @@
 // Validates topology spread constraints. Like validateTopologySpreadConstraints in pkg/apis/core/validation.
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { duplicate, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { duplicate, forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
 import { validateLabelSelector } from '../../object-meta-validation.ts'
 import type { TopologySpreadConstraint } from '../types.ts'
 import { validateOwnKeys } from './pod-affinity-validation.ts'

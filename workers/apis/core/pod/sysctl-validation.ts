@@ -1,5 +1,5 @@
 // Validates a pod's sysctls. Like validateSysctls in pkg/apis/core/validation.
-import { duplicate, type FieldError, invalid, required } from '../../../apimachinery/field-error.ts'
+import { duplicate, type FieldError, invalid, required } from '#workers/apimachinery/field-error.ts'
 import type { PodSecurityContext, PodSpec } from '../types.ts'
 
 const sysctlPattern = /^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$/

@@ -1,5 +1,5 @@
 // The table of `kubectl get pods`. Like printPod in pkg/printers/internalversion.
-import { humanAge } from '../../../apimachinery/duration.ts'
+import { humanAge } from '#workers/apimachinery/duration.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import type { Column } from '../../define-kind.ts'
 import type { ContainerStatus, Pod } from '../types.ts'

@@ -1,9 +1,9 @@
 // Pod fields that the simulation does not implement. Those that would be misleading to accept are rejected here. Those without a
 // visible effect are listed in docs/fields.md.
 
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { forbidden } from '../../../apimachinery/field-error.ts'
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { forbidden } from '#workers/apimachinery/field-error.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import type { Container, PodSpec, Volume } from '../types.ts'
 
 type Rule<T> = {

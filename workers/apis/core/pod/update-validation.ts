@@ -1,8 +1,8 @@
 // Validates pod updates, and loads with the first one. Like ValidatePodUpdate in pkg/apis/core/validation.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { forbidden, invalid, required } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { forbidden, invalid, required } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { validateWholeMetaUpdate } from '../../object-meta-validation.ts'
 import type { Pod, PodSpec, Toleration } from '../types.ts'
 import { specDifference } from './spec-difference.ts'

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { formatFieldError } from '../../../apimachinery/field-error.ts'
+import { formatFieldError } from '#workers/apimachinery/field-error.ts'
 import { decode } from '../../decode.ts'
 import { now } from '../../testing/kind-under-test.ts'
 import type { Pod } from '../types.ts'

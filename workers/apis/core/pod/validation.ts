@@ -1,8 +1,8 @@
 // Validates pod creation and status updates. Other updates are in update-validation.ts. Like ValidatePodCreate and
 // ValidatePodStatusUpdate in pkg/apis/core/validation.
 
-import { type FieldError, forbidden, invalid } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
+import { type FieldError, forbidden, invalid } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain, qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
 import {
   validateAnnotations,
   validateLabels,

@@ -7,8 +7,8 @@ import {
   notFound,
   notSupported,
   required,
-} from '../../../apimachinery/field-error.ts'
-import { configMapKeyErrors, dns1123LabelErrors, nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+} from '#workers/apimachinery/field-error.ts'
+import { configMapKeyErrors, dns1123LabelErrors, nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import type {
   Container,
   DownwardAPIVolumeFile,

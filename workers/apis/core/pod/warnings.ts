@@ -1,6 +1,6 @@
 // Warnings for pod settings that are valid but probably unintended. Like pkg/api/pod/warnings.go.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { dns1123LabelErrors } from '../../../apimachinery/name-validation.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { dns1123LabelErrors } from '#workers/apimachinery/name-validation.ts'
 import type { Pod, PodTemplateSpec } from '../types.ts'
 import { oldAnnotationRules } from './old-annotations.ts'
 import { podSpecChecks } from './spec-checks.ts'

@@ -1,7 +1,7 @@
 // Like ValidateReplicationController in pkg/apis/core/validation.
-import { type FieldError, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { fromLabels, matchesSelector } from '../../../apimachinery/label-selector.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { type FieldError, forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { fromLabels, matchesSelector } from '#workers/apimachinery/label-selector.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { validateNonNegative, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { validateAtMost, validateCounts } from '../../status-counts.ts'
 import { validatePodTemplate } from '../pod/validation.ts'

@@ -1,7 +1,7 @@
 // Computes an object's quota usage, for admission in the API server and for recalculation in the controller. Like
 // pkg/quota/v1/evaluator/core and apiserver/pkg/quota/v1/generic.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { type Quantity, quantityOf } from '../../../apimachinery/quantity.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { type Quantity, quantityOf } from '#workers/apimachinery/quantity.ts'
 import { type Amounts, amountsOf, podAmounts } from '../pod/pod-amounts.ts'
 import { podQosClass } from '../pod/qos-class.ts'
 import type {

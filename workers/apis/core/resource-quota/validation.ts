@@ -1,7 +1,7 @@
 // Like ValidateResourceQuota in pkg/apis/core/validation.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, invalid, required } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, invalid, required } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { internalObject } from '../../internal-json.ts'
 import { fieldIsImmutable, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { isQuotaResource, validateQuotaResourceName } from '../quota-resources.ts'

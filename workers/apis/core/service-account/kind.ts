@@ -1,5 +1,5 @@
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineKind } from '../../define-kind.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'

@@ -1,5 +1,5 @@
-import { nameIsDnsLabel } from '../../../apimachinery/name-validation.ts'
-import { fillIn, mapShared, withFields } from '../../../apimachinery/share.ts'
+import { nameIsDnsLabel } from '#workers/apimachinery/name-validation.ts'
+import { fillIn, mapShared, withFields } from '#workers/apimachinery/share.ts'
 import { defineKind } from '../../define-kind.ts'
 import { lazyUpdate } from '../../lazy-update.ts'
 import { validateObjectMeta } from '../../object-meta-validation.ts'

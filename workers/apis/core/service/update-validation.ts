@@ -1,5 +1,5 @@
 // Validates Service updates. Like ValidateServiceUpdate in pkg/apis/core/validation.
-import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
+import { type FieldError, invalid } from '#workers/apimachinery/field-error.ts'
 import { validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { Service } from '../types.ts'
 import { validateService } from './validation.ts'

@@ -1,14 +1,14 @@
 // Like ValidateService and ValidateServiceStatusUpdate in pkg/apis/core/validation.
 
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { duplicate, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { duplicate, forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
 import {
   dns1123LabelErrors,
   dns1123SubdomainErrors,
   portNumberErrors,
   qualifiedNameErrors,
-} from '../../../apimachinery/name-validation.ts'
-import { parseCidr } from '../../../lib/ip.ts'
+} from '#workers/apimachinery/name-validation.ts'
+import { parseCidr } from '#workers/lib/ip.ts'
 import { validateLabels, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { validateIp } from '../pod/ip-validation.ts'
 import { validatePort } from '../pod/port-validation.ts'

@@ -1,13 +1,13 @@
 // Like pkg/apis/discovery/validation.
 
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { duplicate, invalid, notSupported, repeats, required, tooMany } from '../../../apimachinery/field-error.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { duplicate, invalid, notSupported, repeats, required, tooMany } from '#workers/apimachinery/field-error.ts'
 import {
   dns1123LabelErrors,
   dns1123SubdomainErrors,
   labelValueErrors,
   qualifiedNameErrors,
-} from '../../../apimachinery/name-validation.ts'
+} from '#workers/apimachinery/name-validation.ts'
 import { validateIp } from '../../core/pod/ip-validation.ts'
 import { validateNonSpecialIp } from '../../core/service/validation.ts'
 import { validateImmutable, validateObjectMetaUpdate } from '../../object-meta-validation.ts'

@@ -1,5 +1,5 @@
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { joined } from '../../../apimachinery/share.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { joined } from '#workers/apimachinery/share.ts'
 import { eventKind } from '../../core/event/kind.ts'
 import type { Event as CoreEvent } from '../../core/types.ts'
 import { defineKind } from '../../define-kind.ts'

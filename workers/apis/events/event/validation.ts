@@ -1,8 +1,8 @@
 // The additional validation of events.k8s.io. Errors use the core group's field paths. Like ValidateEventCreate and
 // ValidateEventUpdate in pkg/apis/core/validation/events.go.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, invalid, required } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, invalid, required } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { validateObjectSense } from '../../core/event/validation.ts'
 import type { Event } from '../../core/types.ts'
 import { validateImmutable, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'

@@ -1,5 +1,5 @@
-import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
-import { withFields } from '../../../apimachinery/share.ts'
+import { deepEqualSpecs } from '#workers/apimachinery/deep-equal.ts'
+import { withFields } from '#workers/apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, keepStatus, startGeneration, withGeneration } from '../../strategy.ts'

@@ -1,7 +1,7 @@
 // Like ValidatePriorityLevelConfiguration in pkg/apis/flowcontrol/validation.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { validateObjectMeta } from '../../object-meta-validation.ts'
 import { fixedSpec } from '../fixed-spec.ts'
 import { isMandatory, mandatoryPriorityLevels } from '../mandatory-specs.ts'

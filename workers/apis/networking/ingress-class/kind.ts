@@ -1,5 +1,5 @@
-import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
-import { fillIn, withFields } from '../../../apimachinery/share.ts'
+import { deepEqualSpecs } from '#workers/apimachinery/deep-equal.ts'
+import { fillIn, withFields } from '#workers/apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { withGeneration } from '../../strategy.ts'

@@ -6,14 +6,14 @@ import {
   notSupported,
   required,
   tooLong,
-} from '../../../apimachinery/field-error.ts'
+} from '#workers/apimachinery/field-error.ts'
 import {
   dns1123SubdomainErrors,
   nameIsDnsLabel,
   nameIsDnsSubdomain,
   nameIsPathSegment,
   regexError,
-} from '../../../apimachinery/name-validation.ts'
+} from '#workers/apimachinery/name-validation.ts'
 import { validateImmutable, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { IngressClass, IngressClassParametersReference } from '../types.ts'
 

@@ -1,4 +1,4 @@
-import { deepEqualSpecs } from '../../../apimachinery/deep-equal.ts'
+import { deepEqualSpecs } from '#workers/apimachinery/deep-equal.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { keepSpec, keepStatus, startGeneration, withGeneration } from '../../strategy.ts'

@@ -1,4 +1,4 @@
-import { type FieldError, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
+import { type FieldError, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
 import {
   dns1123SubdomainErrors,
   nameIsDnsLabel,
@@ -7,8 +7,8 @@ import {
   portNameErrors,
   portNumberErrors,
   regexError,
-} from '../../../apimachinery/name-validation.ts'
-import { parseIp } from '../../../lib/ip.ts'
+} from '#workers/apimachinery/name-validation.ts'
+import { parseIp } from '#workers/lib/ip.ts'
 import { validateIp } from '../../core/pod/ip-validation.ts'
 import type { TypedLocalObjectReference } from '../../core/types.ts'
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'

@@ -1,6 +1,6 @@
 // Decides whether NetworkPolicies allow a connection.
-import { fromLabelSelector, type Labels, matchesSelector } from '../../../apimachinery/label-selector.ts'
-import { containsIp, parseCidr } from '../../../lib/ip.ts'
+import { fromLabelSelector, type Labels, matchesSelector } from '#workers/apimachinery/label-selector.ts'
+import { containsIp, parseCidr } from '#workers/lib/ip.ts'
 import type { Pod } from '../../core/types.ts'
 import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../types.ts'
 

@@ -1,8 +1,8 @@
 // Like ValidateNetworkPolicy in pkg/apis/networking/validation.
 
-import { type FieldError, forbidden, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain, portNameErrors, portNumberErrors } from '../../../apimachinery/name-validation.ts'
-import { containsIp, parseCidr } from '../../../lib/ip.ts'
+import { type FieldError, forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain, portNameErrors, portNumberErrors } from '#workers/apimachinery/name-validation.ts'
+import { containsIp, parseCidr } from '#workers/lib/ip.ts'
 import { validateLabelSelector, validateObjectMeta, validateWholeMetaUpdate } from '../../object-meta-validation.ts'
 import { validateCidr } from '../cidr.ts'
 import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, NetworkPolicySpec } from '../types.ts'

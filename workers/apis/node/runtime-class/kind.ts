@@ -1,5 +1,5 @@
-import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsLabel, nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { type FieldError, invalid } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsLabel, nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { validateResources } from '../../core/pod/resource-validation.ts'
 import { validateTolerations } from '../../core/pod/scheduling-validation.ts'

@@ -1,6 +1,6 @@
 // Like ValidatePodDisruptionBudget in pkg/apis/policy/validation.
-import { type FieldError, invalid, notSupported } from '../../../apimachinery/field-error.ts'
-import { nameIsPathSegment } from '../../../apimachinery/name-validation.ts'
+import { type FieldError, invalid, notSupported } from '#workers/apimachinery/field-error.ts'
+import { nameIsPathSegment } from '#workers/apimachinery/name-validation.ts'
 import { validateAtMost100Percent, validateIntOrPercent } from '../../int-or-percent.ts'
 import { internalObject } from '../../internal-json.ts'
 import {

@@ -1,7 +1,7 @@
-import { type FieldError, forbidden } from '../../../apimachinery/field-error.ts'
-import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
-import { withFields } from '../../../apimachinery/share.ts'
+import { type FieldError, forbidden } from '#workers/apimachinery/field-error.ts'
+import type { ObjectMeta } from '#workers/apimachinery/meta-types.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
+import { withFields } from '#workers/apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import {

@@ -1,5 +1,5 @@
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
-import { withFields } from '../../../apimachinery/share.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
+import { withFields } from '#workers/apimachinery/share.ts'
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { validateImmutable, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'

@@ -1,6 +1,6 @@
 // Validates ResourceSlices. Like validateResourceSliceSpec in pkg/apis/resource/validation.
-import { type FieldError, forbidden, invalid, required, tooLong, tooMany } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { type FieldError, forbidden, invalid, required, tooLong, tooMany } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { validateDriverName } from '../../core/persistent-volume/sources.ts'
 import { validateNodeSelector } from '../../core/pod/scheduling-validation.ts'
 import { validateLabel, validateQualifiedName, validateSet, validateTaint } from '../device-validation.ts'

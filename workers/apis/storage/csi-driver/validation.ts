@@ -1,6 +1,6 @@
 // Like ValidateCSIDriver in pkg/apis/storage/validation.
-import { duplicate, type FieldError, invalid, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { duplicate, type FieldError, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { validateImmutable, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { CSIDriver, CSIDriverSpec, TokenRequest } from '../types.ts'
 

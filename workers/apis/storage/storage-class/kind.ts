@@ -1,4 +1,4 @@
-import { fillIn } from '../../../apimachinery/share.ts'
+import { fillIn } from '#workers/apimachinery/share.ts'
 import { ageColumn } from '../../columns.ts'
 import { defineKind } from '../../define-kind.ts'
 import type { StorageClass } from '../types.ts'

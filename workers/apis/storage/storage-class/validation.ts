@@ -1,5 +1,5 @@
 // Like ValidateStorageClass and ValidateStorageClassUpdate in pkg/apis/storage/validation.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
 import {
   duplicate,
   type FieldError,
@@ -9,8 +9,8 @@ import {
   repeats,
   required,
   tooLong,
-} from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
+} from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain, qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
 import type { TopologySelectorTerm } from '../../core/types.ts'
 import { validateImmutable, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import type { StorageClass } from '../types.ts'

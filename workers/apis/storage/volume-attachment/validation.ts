@@ -1,7 +1,7 @@
 // Like ValidateVolumeAttachment in pkg/apis/storage/validation.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, forbidden, invalid, required, tooLong } from '../../../apimachinery/field-error.ts'
-import { nameIsDnsSubdomain } from '../../../apimachinery/name-validation.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, forbidden, invalid, required, tooLong } from '#workers/apimachinery/field-error.ts'
+import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { validateDriverName } from '../../core/persistent-volume/sources.ts'
 import { internalObject } from '../../internal-json.ts'
 import { fieldIsImmutable, validateObjectMeta } from '../../object-meta-validation.ts'

@@ -1,19 +1,19 @@
 // Runs the stages of a Dockerfile that the target needs, one after the other. Like BuildKit's dockerfile2llb.
 
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { deriveImage, scratchImage } from '../../../oci/image-format.ts'
-import { digestOf } from '../../../oci/layer.ts'
-import { absolutePath } from '../../../os/fs/path.ts'
-import { applyMode } from '../../../os/tools/files/mode.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { deriveImage, scratchImage } from '#workers/oci/image-format.ts'
+import { digestOf } from '#workers/oci/layer.ts'
+import { absolutePath } from '#workers/os/fs/path.ts'
+import { applyMode } from '#workers/os/tools/files/mode.ts'
 import type {
   ContainerSpec,
   CopyOperation,
   CopySource,
   ImageConfig,
   StoredImage,
-} from '../../../protocols/containerd.ts'
-import { standInLayerLabel } from '../../../protocols/registry.ts'
-import { ClientError, call } from '../../../runtime-client/connection.ts'
+} from '#workers/protocols/containerd.ts'
+import { standInLayerLabel } from '#workers/protocols/registry.ts'
+import { ClientError, call } from '#workers/runtime-client/connection.ts'
 import type { Client } from '../client.ts'
 import { type BuildContext, extracted, fromContext, fromImage, fromUrl, textSource } from './copy-sources.ts'
 import { type Dockerfile, type Instruction, parseList, type Stage } from './dockerfile.ts'

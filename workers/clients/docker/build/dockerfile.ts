@@ -1,6 +1,6 @@
 // Splits a Dockerfile into stages and instructions. Like BuildKit's frontend/dockerfile/parser.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { ClientError } from '../../../runtime-client/connection.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { ClientError } from '#workers/runtime-client/connection.ts'
 
 export type Heredoc = { readonly name: string; readonly text: string; readonly expands: boolean }
 

@@ -1,6 +1,6 @@
 // .dockerignore. Like moby/patternmatcher: a pattern starts at the root of the context, and the last one that matches decides.
 import picomatch from 'picomatch/posix.js'
-import { absolutePath } from '../../../os/fs/path.ts'
+import { absolutePath } from '#workers/os/fs/path.ts'
 
 /** The function takes a path such as `/src/main.c`. */
 export function parseDockerignore(text: string): (path: string) => boolean {

@@ -1,9 +1,9 @@
 // The instructions that change an image's configuration and none of its files.
-import { parseDuration } from '../../../lib/flags/pflag.ts'
-import { absolutePath } from '../../../os/fs/path.ts'
-import type { ImageConfig } from '../../../protocols/containerd.ts'
-import { ClientError } from '../../../runtime-client/connection.ts'
-import { parseSignal } from '../../../simulation/signals.ts'
+import { parseDuration } from '#workers/lib/flags/pflag.ts'
+import { absolutePath } from '#workers/os/fs/path.ts'
+import type { ImageConfig } from '#workers/protocols/containerd.ts'
+import { ClientError } from '#workers/runtime-client/connection.ts'
+import { parseSignal } from '#workers/simulation/signals.ts'
 import { type Instruction, parseList } from './dockerfile.ts'
 import { expand, splitPair, splitWords, type Variables } from './words.ts'
 

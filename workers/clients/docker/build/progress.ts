@@ -1,6 +1,6 @@
 // What a build prints: BuildKit's plain progress, or Buildah's steps.
-import type { StoredImage } from '../../../protocols/containerd.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { StoredImage } from '#workers/protocols/containerd.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { shortId } from '../client.ts'
 import type { Instruction, Stage } from './dockerfile.ts'
 

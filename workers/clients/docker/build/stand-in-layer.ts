@@ -1,10 +1,10 @@
 // A step that needs something that the simulation lacks becomes a stand-in layer: the build goes on without the step's full result.
 // From then on, a missing file or program may be part of that result, so it is no longer an error.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { binary } from '../../../os/fs/executable.ts'
-import { basename } from '../../../os/fs/path.ts'
-import type { CopySource, StoredImage } from '../../../protocols/containerd.ts'
-import { hasStandInLayer, standInProgram } from '../../../protocols/registry.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { binary } from '#workers/os/fs/executable.ts'
+import { basename } from '#workers/os/fs/path.ts'
+import type { CopySource, StoredImage } from '#workers/protocols/containerd.ts'
+import { hasStandInLayer, standInProgram } from '#workers/protocols/registry.ts'
 import { directorySource, textSource } from './copy-sources.ts'
 import type { Stage } from './dockerfile.ts'
 

@@ -1,6 +1,6 @@
 // Quotes and variables in a Dockerfile. Like BuildKit's frontend/dockerfile/shell.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { ClientError } from '../../../runtime-client/connection.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { ClientError } from '#workers/runtime-client/connection.ts'
 
 export type Variables = ReadonlyMap<string, string>
 

@@ -1,8 +1,8 @@
 // Where and as whom to connect: from flags, or from the environment where a flag was not given. Like
 // etcdctl/ctlv3/command/global.go.
 
-import { Exit, Failure } from '../../../lib/cobra/exit.ts'
-import { FlagError, type Flags } from '../../../lib/cobra/flag-set.ts'
+import { Exit, Failure } from '#workers/lib/cobra/exit.ts'
+import { FlagError, type Flags } from '#workers/lib/cobra/flag-set.ts'
 import { type Asker, askSecret } from '../cobrautl/ask-secret.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
 import type { Release } from '../release.ts'

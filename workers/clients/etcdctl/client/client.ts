@@ -9,9 +9,9 @@ import type {
   EtcdResult,
   EtcdWatchResponse,
   WatchRequest,
-} from '../../../protocols/etcd.ts'
-import type { ClientStream, Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+} from '#workers/protocols/etcd.ts'
+import type { ClientStream, Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
 import type { Release } from '../release.ts'
 import type { ClientConfig } from './client-config.ts'

@@ -1,5 +1,5 @@
 // An endpoint as it is typed: `127.0.0.1:2379`, `https://etcd-1:2379`.
-import type { Host } from '../../../simulation/host.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 export type Endpoint = {
   readonly text: string

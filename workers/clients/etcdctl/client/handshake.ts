@@ -1,5 +1,5 @@
 // How a client checks the certificate that a server presents. Like crypto/tls and crypto/x509.
-import { verifyError } from '../../../lib/x509/verify.ts'
+import { verifyError } from '#workers/lib/x509/verify.ts'
 import type { Release } from '../release.ts'
 import type { Endpoint } from './endpoint.ts'
 import type { Tls } from './tls.ts'

@@ -1,5 +1,5 @@
 // Lines that the client library logs on standard error. Like zap's production configuration, as each version has it.
-import type { Host } from '../../../simulation/host.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import type { Release } from '../release.ts'
 
 type Level = 'info' | 'warn' | 'fatal'

@@ -1,6 +1,6 @@
 // What a call comes to when it fails: gRPC's code and etcd's words.
 
-import { Failure } from '../../../lib/cobra/exit.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
 
 export class RpcError extends Failure {

@@ -1,8 +1,8 @@
 // The client's side of TLS: its certificate, and whom it trusts. Like client/pkg/transport.
 
-import { Failure } from '../../../lib/cobra/exit.ts'
-import { keyPairError } from '../../../lib/x509/verify.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
+import { keyPairError } from '#workers/lib/x509/verify.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
 
 export type Tls = {

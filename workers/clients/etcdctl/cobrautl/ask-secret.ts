@@ -1,5 +1,5 @@
 // Asks for a password. Like bgentry/speakeasy, which has stty silence the terminal; stty complains where there is none.
-import type { Host } from '../../../simulation/host.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 export type Asker = {
   readonly host: Host

@@ -1,8 +1,8 @@
 // The commands of etcdctl and etcdutl, and the context that they run in.
 
-import type { Command as CobraCommand } from '../../../lib/cobra/command.ts'
-import type { Flags } from '../../../lib/cobra/flag-set.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { Command as CobraCommand } from '#workers/lib/cobra/command.ts'
+import type { Flags } from '#workers/lib/cobra/flag-set.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import type { Client } from '../client/client.ts'
 import type { Printer } from '../printers/printer.ts'
 import type { Release } from '../release.ts'

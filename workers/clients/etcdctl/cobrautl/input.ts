@@ -1,5 +1,5 @@
 // Standard input, by lines or as a whole.
-import type { Host, Signal } from '../../../simulation/host.ts'
+import type { Host, Signal } from '#workers/simulation/host.ts'
 
 export class Input {
   readonly #host: Host

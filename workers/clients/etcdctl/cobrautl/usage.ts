@@ -1,7 +1,7 @@
 // The usage of a command, in etcd's own shape. Like pkg/cobrautl/help.go.
-import { goQuote } from '../../../apimachinery/go-string.ts'
-import { type Command, inheritedFlags, localFlags, nameOf } from '../../../lib/cobra/command.ts'
-import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
+import { goQuote } from '#workers/apimachinery/go-string.ts'
+import { type Command, inheritedFlags, localFlags, nameOf } from '#workers/lib/cobra/command.ts'
+import type { FlagSpec } from '#workers/lib/cobra/flag-spec.ts'
 import type { Release } from '../release.ts'
 import { alignWithTabs } from './tabs.ts'
 

@@ -1,6 +1,6 @@
 // etcdctl auth. Like etcdctl/ctlv3/command/auth_command.go.
 
-import { Failure } from '../../../lib/cobra/exit.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
 import { RpcError } from '../client/rpc-error.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'

@@ -1,9 +1,9 @@
 // etcdctl check perf: writes at a set rate for a minute and says how it went. Like etcdctl/ctlv3/command/check.go.
 
-import { goQuote } from '../../../apimachinery/go-string.ts'
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { Exit, Failure } from '../../../lib/cobra/exit.ts'
-import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
+import { goQuote } from '#workers/apimachinery/go-string.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { Exit, Failure } from '#workers/lib/cobra/exit.ts'
+import type { FlagSpec } from '#workers/lib/cobra/flag-spec.ts'
 import type { Client } from '../client/client.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'

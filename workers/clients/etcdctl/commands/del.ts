@@ -1,10 +1,10 @@
 // etcdctl del. Like etcdctl/ctlv3/command/del_command.go.
 
-import { goQuote } from '../../../apimachinery/go-string.ts'
-import { Failure } from '../../../lib/cobra/exit.ts'
-import type { Flags } from '../../../lib/cobra/flag-set.ts'
-import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
-import type { DeleteRangeRequest } from '../../../protocols/etcd.ts'
+import { goQuote } from '#workers/apimachinery/go-string.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
+import type { Flags } from '#workers/lib/cobra/flag-set.ts'
+import type { FlagSpec } from '#workers/lib/cobra/flag-spec.ts'
+import type { DeleteRangeRequest } from '#workers/protocols/etcd.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
 import type { Release } from '../release.ts'

@@ -1,7 +1,7 @@
 // etcdctl elect: stands for leader, or tells who leads. Like etcdctl/ctlv3/command/elect_command.go.
 
-import { Failure } from '../../../lib/cobra/exit.ts'
-import type { EtcdHeader, KeyValue } from '../../../protocols/etcd.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
+import type { EtcdHeader, KeyValue } from '#workers/protocols/etcd.ts'
 import type { Client } from '../client/client.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'

@@ -1,7 +1,7 @@
 // etcdctl endpoint: asks each endpoint for itself. Like etcdctl/ctlv3/command/ep_command.go.
 
-import { goDuration } from '../../../apimachinery/go-duration.ts'
-import { Exit, Failure } from '../../../lib/cobra/exit.ts'
+import { goDuration } from '#workers/apimachinery/go-duration.ts'
+import { Exit, Failure } from '#workers/lib/cobra/exit.ts'
 import type { Client } from '../client/client.ts'
 import { RpcError } from '../client/rpc-error.ts'
 import type { Command, Context } from '../cobrautl/command.ts'

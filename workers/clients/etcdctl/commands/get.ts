@@ -1,10 +1,10 @@
 // etcdctl get. Like etcdctl/ctlv3/command/get_command.go.
 
-import { goQuote } from '../../../apimachinery/go-string.ts'
-import { Failure } from '../../../lib/cobra/exit.ts'
-import type { Flags } from '../../../lib/cobra/flag-set.ts'
-import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
-import type { RangeRequest, RangeSort } from '../../../protocols/etcd.ts'
+import { goQuote } from '#workers/apimachinery/go-string.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
+import type { Flags } from '#workers/lib/cobra/flag-set.ts'
+import type { FlagSpec } from '#workers/lib/cobra/flag-spec.ts'
+import type { RangeRequest, RangeSort } from '#workers/protocols/etcd.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes, failArguments } from '../cobrautl/exit-codes.ts'
 import type { Release } from '../release.ts'

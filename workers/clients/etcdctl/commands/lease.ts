@@ -1,6 +1,6 @@
 // etcdctl lease. Like etcdctl/ctlv3/command/lease_command.go.
 
-import { Failure } from '../../../lib/cobra/exit.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
 import { restated } from '../client/rpc-error.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'

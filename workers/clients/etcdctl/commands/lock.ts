@@ -1,7 +1,7 @@
 // etcdctl lock. Like etcdctl/ctlv3/command/lock_command.go.
 
-import { goQuote } from '../../../apimachinery/go-string.ts'
-import { Failure } from '../../../lib/cobra/exit.ts'
+import { goQuote } from '#workers/apimachinery/go-string.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
 import { runChild } from '../child-process.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'

@@ -1,9 +1,9 @@
 // etcdctl make-mirror: copies keys to another etcd and goes on copying what changes. Like
 // etcdctl/ctlv3/command/make_mirror_command.go and client/v3/mirror.
 
-import { Failure } from '../../../lib/cobra/exit.ts'
-import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
-import type { EtcdWatchResponse, RequestOp } from '../../../protocols/etcd.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
+import type { FlagSpec } from '#workers/lib/cobra/flag-spec.ts'
+import type { EtcdWatchResponse, RequestOp } from '#workers/protocols/etcd.ts'
 import { Client } from '../client/client.ts'
 import { userOf } from '../client/client-config.ts'
 import { readTls } from '../client/tls.ts'

@@ -1,8 +1,8 @@
 // etcdctl member. Like etcdctl/ctlv3/command/member_command.go.
 
-import { goQuote } from '../../../apimachinery/go-string.ts'
-import { Failure } from '../../../lib/cobra/exit.ts'
-import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
+import { goQuote } from '#workers/apimachinery/go-string.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
+import type { FlagSpec } from '#workers/lib/cobra/flag-spec.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes, failArguments } from '../cobrautl/exit-codes.ts'
 import { parseInteger } from '../numbers.ts'

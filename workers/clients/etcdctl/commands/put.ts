@@ -1,8 +1,8 @@
 // etcdctl put. Like etcdctl/ctlv3/command/put_command.go.
 
-import { Failure } from '../../../lib/cobra/exit.ts'
-import type { Flags } from '../../../lib/cobra/flag-set.ts'
-import type { PutRequest } from '../../../protocols/etcd.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
+import type { Flags } from '#workers/lib/cobra/flag-set.ts'
+import type { PutRequest } from '#workers/protocols/etcd.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { parseInteger } from '../numbers.ts'

@@ -1,7 +1,7 @@
 // etcdctl role. Like etcdctl/ctlv3/command/role_command.go.
 
-import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
-import type { Permission } from '../../../protocols/etcd.ts'
+import type { FlagSpec } from '#workers/lib/cobra/flag-spec.ts'
+import type { Permission } from '#workers/protocols/etcd.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { failArguments } from '../cobrautl/exit-codes.ts'
 import { prefixEnd } from '../values.ts'

@@ -1,8 +1,8 @@
 // etcdctl version, help, completion and what 3.4 had besides.
 
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { localFlags, nameOf } from '../../../lib/cobra/command.ts'
-import { Failure } from '../../../lib/cobra/exit.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { localFlags, nameOf } from '#workers/lib/cobra/command.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { showHelp } from '../cobrautl/run.ts'

@@ -1,7 +1,7 @@
 // etcdctl snapshot: saves a member's state to a file; before 3.6 it also looks at such files and restores from them, which is
 // etcdutl's work since 3.5. Like etcdctl/ctlv3/command/snapshot_command.go.
 
-import { Failure } from '../../../lib/cobra/exit.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
 import { logLine } from '../client/log.ts'
 import { restated } from '../client/rpc-error.ts'
 import type { Command, Context } from '../cobrautl/command.ts'

@@ -1,11 +1,11 @@
 // etcdctl txn: a transaction read from standard input, line by line. Like etcdctl/ctlv3/command/txn_command.go.
 
-import { goQuote } from '../../../apimachinery/go-string.ts'
-import { goUnquote } from '../../../apimachinery/go-unquote.ts'
-import { nameOf } from '../../../lib/cobra/command.ts'
-import { Exit, Failure } from '../../../lib/cobra/exit.ts'
-import { FlagError, Flags } from '../../../lib/cobra/flag-set.ts'
-import type { Compare, RequestOp } from '../../../protocols/etcd.ts'
+import { goQuote } from '#workers/apimachinery/go-string.ts'
+import { goUnquote } from '#workers/apimachinery/go-unquote.ts'
+import { nameOf } from '#workers/lib/cobra/command.ts'
+import { Exit, Failure } from '#workers/lib/cobra/exit.ts'
+import { FlagError, Flags } from '#workers/lib/cobra/flag-set.ts'
+import type { Compare, RequestOp } from '#workers/protocols/etcd.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
 import type { Release } from '../release.ts'

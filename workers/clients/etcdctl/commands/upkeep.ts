@@ -1,9 +1,9 @@
 // etcdctl compaction, defrag, alarm, move-leader and downgrade: what keeps a group in good order. Like the files of their names in
 // etcdctl/ctlv3/command.
 
-import { goDuration } from '../../../apimachinery/go-duration.ts'
-import { Exit, Failure } from '../../../lib/cobra/exit.ts'
-import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
+import { goDuration } from '#workers/apimachinery/go-duration.ts'
+import { Exit, Failure } from '#workers/lib/cobra/exit.ts'
+import type { FlagSpec } from '#workers/lib/cobra/flag-spec.ts'
 import { RpcError } from '../client/rpc-error.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'

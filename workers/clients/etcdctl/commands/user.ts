@@ -1,6 +1,6 @@
 // etcdctl user. Like etcdctl/ctlv3/command/user_command.go.
 
-import { Failure } from '../../../lib/cobra/exit.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
 import { askSecret } from '../cobrautl/ask-secret.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'

@@ -1,11 +1,11 @@
 // etcdctl watch: events as they come, from a line's arguments or from lines typed one after the other, with a command run for
 // each. Like etcdctl/ctlv3/command/watch_command.go.
 
-import { goQuote } from '../../../apimachinery/go-string.ts'
-import { Failure } from '../../../lib/cobra/exit.ts'
-import { FlagError, Flags } from '../../../lib/cobra/flag-set.ts'
-import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
-import type { EtcdWatchResponse } from '../../../protocols/etcd.ts'
+import { goQuote } from '#workers/apimachinery/go-string.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
+import { FlagError, Flags } from '#workers/lib/cobra/flag-set.ts'
+import type { FlagSpec } from '#workers/lib/cobra/flag-spec.ts'
+import type { EtcdWatchResponse } from '#workers/protocols/etcd.ts'
 import { runChild } from '../child-process.ts'
 import type { Client } from '../client/client.ts'
 import type { Command, Context } from '../cobrautl/command.ts'

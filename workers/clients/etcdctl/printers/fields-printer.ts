@@ -1,6 +1,6 @@
 // --write-out=fields: one field a line. Like etcdctl/ctlv3/command/printer_fields.go.
 
-import { goQuote } from '../../../apimachinery/go-string.ts'
+import { goQuote } from '#workers/apimachinery/go-string.ts'
 import type {
   AlarmMember,
   DeleteRangeResponse,
@@ -12,7 +12,7 @@ import type {
   PutResponse,
   RangeResponse,
   TxnResponse,
-} from '../../../protocols/etcd.ts'
+} from '#workers/protocols/etcd.ts'
 import { hex16 } from '../go-text.ts'
 import type { Release } from '../release.ts'
 import { textOf } from '../values.ts'

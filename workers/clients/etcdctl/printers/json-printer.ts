@@ -1,5 +1,5 @@
 // --write-out=json: answers as the client library's structures. Like etcdctl/ctlv3/command/printer_json.go.
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
 import type {
   AlarmMember,
   DeleteRangeResponse,
@@ -11,7 +11,7 @@ import type {
   PutResponse,
   RangeResponse,
   TxnResponse,
-} from '../../../protocols/etcd.ts'
+} from '#workers/protocols/etcd.ts'
 import type { Release } from '../release.ts'
 import { textOf } from '../values.ts'
 import { bytes, given, givenList, jsonText } from './json-text.ts'

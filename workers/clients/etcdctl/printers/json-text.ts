@@ -1,5 +1,5 @@
 // JSON as Go's encoding/json writes structures: fields in their order, large whole numbers as they are.
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
 
 /** Fields with the value undefined are left out: what Go calls omitempty. */
 export function jsonText(value: unknown): string {

@@ -10,7 +10,7 @@ import type {
   PutResponse,
   RangeResponse,
   TxnResponse,
-} from '../../../protocols/etcd.ts'
+} from '#workers/protocols/etcd.ts'
 
 export type Io = { readonly out: (text: string) => void; readonly err: (text: string) => void }
 

@@ -1,6 +1,6 @@
 // --write-out=protobuf: answers about keys as they travel over the wire. What is not about keys is refused.
-import { fromUtf8, utf8Bytes } from '../../../apimachinery/utf8.ts'
-import { Failure } from '../../../lib/cobra/exit.ts'
+import { fromUtf8, utf8Bytes } from '#workers/apimachinery/utf8.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
 import type {
   DeleteRangeResponse,
   EtcdHeader,
@@ -9,7 +9,7 @@ import type {
   PutResponse,
   RangeResponse,
   TxnResponse,
-} from '../../../protocols/etcd.ts'
+} from '#workers/protocols/etcd.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { textOf } from '../values.ts'
 import type { Io, Printer } from './printer.ts'

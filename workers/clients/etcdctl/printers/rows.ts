@@ -1,6 +1,6 @@
 // Members and endpoints as rows of cells, for tables and for lines with commas. Like the make…Table functions of
 // etcdctl/ctlv3/command/printer.go.
-import type { EtcdMember } from '../../../protocols/etcd.ts'
+import type { EtcdMember } from '#workers/protocols/etcd.ts'
 import { humanBytes } from '../go-text.ts'
 import type { Release } from '../release.ts'
 import type { EndpointHash, EndpointHealth, EndpointStatus, SnapshotStatus } from './printer.ts'

@@ -10,7 +10,7 @@ import type {
   PutResponse,
   RangeResponse,
   TxnResponse,
-} from '../../../protocols/etcd.ts'
+} from '#workers/protocols/etcd.ts'
 import { hex16, hexBytes } from '../go-text.ts'
 import type { Release } from '../release.ts'
 import { prefixEnd, textOf } from '../values.ts'

@@ -1,5 +1,5 @@
 // --write-out=table: members and endpoints in a frame. Like olekukonko/tablewriter, aligned to the right.
-import type { EtcdHeader, EtcdMember } from '../../../protocols/etcd.ts'
+import type { EtcdHeader, EtcdMember } from '#workers/protocols/etcd.ts'
 import type { Release } from '../release.ts'
 import type { EndpointHash, EndpointHealth, EndpointStatus, Io, Printer, SnapshotStatus } from './printer.ts'
 import { hashRows, healthRows, memberRows, type Rows, snapshotRows, statusRows } from './rows.ts'

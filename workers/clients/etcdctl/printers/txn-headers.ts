@@ -1,6 +1,6 @@
 // The revisions that the answers within a transaction's answer stand at: before its first change the one before, from then
 // on the transaction's own.
-import type { EtcdHeader, ResponseOp, TxnResponse } from '../../../protocols/etcd.ts'
+import type { EtcdHeader, ResponseOp, TxnResponse } from '#workers/protocols/etcd.ts'
 
 export function innerHeaders({ revision }: EtcdHeader, { responses }: TxnResponse): number[] {
   const before = responses.some(changes) ? revision - 1 : revision

@@ -1,6 +1,6 @@
 // What a format cannot print ends the command.
 
-import { Failure } from '../../../lib/cobra/exit.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
 
 export function unsupported(format: string): never {

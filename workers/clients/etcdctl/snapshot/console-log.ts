@@ -1,5 +1,5 @@
 // Lines that tools which work on files log: zap's console encoding, and what 3.4 had before it.
-import type { Host } from '../../../simulation/host.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 export type Fields = Readonly<Record<string, unknown>>
 

@@ -1,7 +1,7 @@
 // Defragments a data directory that no etcd has open. Like etcdutl/etcdutl/defrag_command.go.
 
-import { goDuration } from '../../../apimachinery/go-duration.ts'
-import { Failure } from '../../../lib/cobra/exit.ts'
+import { goDuration } from '#workers/apimachinery/go-duration.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
 import type { Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { humanBytes } from '../go-text.ts'

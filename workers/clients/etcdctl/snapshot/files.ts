@@ -1,6 +1,6 @@
 // Snapshots and data directories on a machine's disk.
-import type { EtcdDatabase } from '../../../protocols/etcd.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { EtcdDatabase } from '#workers/protocols/etcd.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 /** The absolute path of what was typed. */
 export function resolvePath(host: Host, path: string): string {

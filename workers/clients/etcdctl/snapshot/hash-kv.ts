@@ -1,6 +1,6 @@
 // etcdutl hashkv. Like etcdutl/etcdutl/hashkv_command.go.
 
-import { Failure } from '../../../lib/cobra/exit.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { readDatabase } from './files.ts'

@@ -1,9 +1,9 @@
 // Makes a data directory of a snapshot, for a member of a new group: the keys are those of the snapshot, the members those
 // that the flags name. Like etcdutl/snapshot/v3_snapshot.go Restore.
 
-import { Failure } from '../../../lib/cobra/exit.ts'
-import { sha1 } from '../../../lib/hash.ts'
-import type { EtcdDatabase, EtcdMember } from '../../../protocols/etcd.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
+import { sha1 } from '#workers/lib/hash.ts'
+import type { EtcdDatabase, EtcdMember } from '#workers/protocols/etcd.ts'
 import type { Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
 import type { Fields } from './console-log.ts'

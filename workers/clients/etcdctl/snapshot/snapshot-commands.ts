@@ -1,8 +1,8 @@
 // `snapshot status` and `snapshot restore`, which etcdctl had up to 3.5 and etcdutl has since. Like
 // etcdutl/etcdutl/snapshot_command.go and etcdutl/snapshot/v3_snapshot.go.
 
-import { Failure } from '../../../lib/cobra/exit.ts'
-import type { FlagSpec } from '../../../lib/cobra/flag-spec.ts'
+import { Failure } from '#workers/lib/cobra/exit.ts'
+import type { FlagSpec } from '#workers/lib/cobra/flag-spec.ts'
 import type { Command, Context } from '../cobrautl/command.ts'
 import { exitCodes } from '../cobrautl/exit-codes.ts'
 import { storageVersion } from '../printers/rows.ts'

@@ -1,7 +1,7 @@
 // The v2 client's commands and flags as words: how a line is read, and what help looks like. Like urfave/cli, as etcdctl of 3.4 uses
 // it.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { parseBool, parseLine } from '../../../lib/flags/pflag.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { parseBool, parseLine } from '#workers/lib/flags/pflag.ts'
 
 export type V2Flag = {
   /** `recursive, r`: the first name is the one that is asked for. */

@@ -1,5 +1,5 @@
 // What a command of the v2 client is given.
-import type { Host } from '../../../simulation/host.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import type { V2Flags } from './cli.ts'
 import type { V2Client } from './http-client.ts'
 

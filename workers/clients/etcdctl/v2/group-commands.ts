@@ -1,8 +1,8 @@
 // Commands of the v2 client about the group: its health, members, backups, and users. Like etcdctl/ctlv2/command of etcd 3.4.
 
-import { goQuote } from '../../../apimachinery/go-string.ts'
-import type { Http } from '../../../protocols/http.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import { goQuote } from '#workers/apimachinery/go-string.ts'
+import type { Http } from '#workers/protocols/http.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import { parseEndpoint } from '../client/endpoint.ts'
 import { plainLogLine } from '../client/log.ts'
 import { resolvePath } from '../snapshot/files.ts'

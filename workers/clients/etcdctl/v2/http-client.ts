@@ -1,7 +1,7 @@
 // The v2 client's connection: plain HTTP to the first endpoint that answers. Like etcd 3.4's client package.
-import type { Http, HttpResponse } from '../../../protocols/http.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import type { Http, HttpResponse } from '#workers/protocols/http.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import { parseEndpoint } from '../client/endpoint.ts'
 
 /** What went wrong, and whether it was that nobody could be reached. */

@@ -1,7 +1,7 @@
 // etcdctl for the v2 API: its commands and global flags. Like etcdctl/ctlv2/ctl.go of etcd 3.4.
 
-import { parseDuration } from '../../../lib/flags/pflag.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { parseDuration } from '#workers/lib/flags/pflag.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { Input } from '../cobrautl/input.ts'
 import type { Release } from '../release.ts'
 import { appHelp, commandHelp, readFlags, type V2Command, type V2Flag, type V2Flags, V2UsageError } from './cli.ts'

@@ -1,8 +1,8 @@
 // Chart archives: gzipped tar files with one top-level directory.
 import { Gunzip, gzipSync } from 'fflate'
-import { fromUtf8, utf8Bytes } from '../../../apimachinery/utf8.ts'
-import { readTar, writeTar } from '../../../lib/tar.ts'
-import { epochMs } from '../../../os/fs/file-system.ts'
+import { fromUtf8, utf8Bytes } from '#workers/apimachinery/utf8.ts'
+import { readTar, writeTar } from '#workers/lib/tar.ts'
+import { epochMs } from '#workers/os/fs/file-system.ts'
 import { fail } from '../errors.ts'
 
 /** Contents by path relative to the chart. */

@@ -1,7 +1,7 @@
 // A chart, built from its files. Like helm/pkg/chart/v2/loader.
-import { byBytes, isObject } from '../../../apimachinery/json-value.ts'
-import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
-import { decodeFile, utf16OrderOf } from '../../../lib/decode-file.ts'
+import { byBytes, isObject } from '#workers/apimachinery/json-value.ts'
+import { readYamlDocuments } from '#workers/apimachinery/yaml-reader.ts'
+import { decodeFile, utf16OrderOf } from '#workers/lib/decode-file.ts'
 import { fail } from '../errors.ts'
 import { type ChartFiles, unpackChart } from './archive.ts'
 import { parseVersion } from './semver.ts'

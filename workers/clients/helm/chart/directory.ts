@@ -1,6 +1,6 @@
 // Reads and writes the files of a chart on disk.
-import type { FileSystem } from '../../../os/fs/file-system.ts'
-import { basename, dirname } from '../../../os/fs/path.ts'
+import type { FileSystem } from '#workers/os/fs/file-system.ts'
+import { basename, dirname } from '#workers/os/fs/path.ts'
 import { fail } from '../errors.ts'
 import { type ChartFiles, unpackChart } from './archive.ts'
 import { globMatcher } from './glob.ts'

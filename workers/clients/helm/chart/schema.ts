@@ -1,7 +1,7 @@
 // Validates values against values.schema.json, with the messages of santhosh-tekuri/jsonschema. Libraries for this compile
 // schemas with `new Function`, which the page's Content Security Policy forbids.
-import { at, isObject, type JsonObject, jsonEqual, listAt } from '../../../apimachinery/json-value.ts'
-import { goRegExp } from '../../../lib/go-regexp.ts'
+import { at, isObject, type JsonObject, jsonEqual, listAt } from '#workers/apimachinery/json-value.ts'
+import { goRegExp } from '#workers/lib/go-regexp.ts'
 import { fail } from '../errors.ts'
 import type { Chart } from './chart.ts'
 import { toJson, type Values } from './values.ts'

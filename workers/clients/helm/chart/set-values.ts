@@ -1,5 +1,5 @@
 // The syntax of --set: `a.b[0].c=x,d={e,f}`. Like helm/pkg/strvals.
-import { typeName } from '../../../lib/go-template/values.ts'
+import { typeName } from '#workers/lib/go-template/values.ts'
 import { fail } from '../errors.ts'
 import { fromJson, get, isMap, put, type Values } from './values.ts'
 

@@ -1,9 +1,9 @@
 // Chart values, in the representation of lib/go-template: as in Helm, every number read from YAML or JSON is a float64.
-import { isUtf8 } from '../../../apimachinery/bytes-in-text.ts'
-import { byBytes, isObject } from '../../../apimachinery/json-value.ts'
-import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
-import { decodeFile, utf16OrderOf } from '../../../lib/decode-file.ts'
-import { goTypeOf, isNothing, kindOf, WholeFloat } from '../../../lib/go-template/values.ts'
+import { isUtf8 } from '#workers/apimachinery/bytes-in-text.ts'
+import { byBytes, isObject } from '#workers/apimachinery/json-value.ts'
+import { readYamlDocuments } from '#workers/apimachinery/yaml-reader.ts'
+import { decodeFile, utf16OrderOf } from '#workers/lib/decode-file.ts'
+import { goTypeOf, isNothing, kindOf, WholeFloat } from '#workers/lib/go-template/values.ts'
 import { fail } from '../errors.ts'
 
 export type Values = Record<string, unknown>

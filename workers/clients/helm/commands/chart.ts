@@ -1,7 +1,7 @@
 // helm create, show, pull, package and dependency.
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
-import { flagTable } from '../../../lib/flags/flag-table.ts'
-import { absolutePath, basename } from '../../../os/fs/path.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
+import { flagTable } from '#workers/lib/flags/flag-table.ts'
+import { absolutePath, basename } from '#workers/os/fs/path.ts'
 import { packChart } from '../chart/archive.ts'
 import { type Chart, chartOf, crdsOf } from '../chart/chart.ts'
 import { missingDependencies } from '../chart/dependencies.ts'

@@ -1,7 +1,7 @@
 // helm version and env.
 
-import { simulatedVersion } from '../../../../recording/kubernetes-version.ts'
-import { flagTable } from '../../../lib/flags/flag-table.ts'
+import { simulatedVersion } from '#recording/kubernetes-version.ts'
+import { flagTable } from '#workers/lib/flags/flag-table.ts'
 import type { Command } from '../command.ts'
 import { unsupported } from '../flags.ts'
 import { namespaceOf } from '../kube/config.ts'

@@ -1,6 +1,6 @@
 // helm install, upgrade and template: the commands that render a chart.
-import { flagTable } from '../../../lib/flags/flag-table.ts'
-import { basename } from '../../../os/fs/path.ts'
+import { flagTable } from '#workers/lib/flags/flag-table.ts'
+import { basename } from '#workers/os/fs/path.ts'
 import { type Chart, crdsOf } from '../chart/chart.ts'
 import { missingDependencies, resolveDependencies } from '../chart/dependencies.ts'
 import { writeFile } from '../chart/directory.ts'

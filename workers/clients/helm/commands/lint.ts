@@ -1,8 +1,8 @@
 // helm lint. Like helm/pkg/chart/v2/lint, without the rules about deprecated APIs and maintainers.
-import { at, stringAt } from '../../../apimachinery/json-value.ts'
-import { dns1123SubdomainErrors } from '../../../apimachinery/name-validation.ts'
-import { flagTable } from '../../../lib/flags/flag-table.ts'
-import { absolutePath } from '../../../os/fs/path.ts'
+import { at, stringAt } from '#workers/apimachinery/json-value.ts'
+import { dns1123SubdomainErrors } from '#workers/apimachinery/name-validation.ts'
+import { flagTable } from '#workers/lib/flags/flag-table.ts'
+import { absolutePath } from '#workers/os/fs/path.ts'
 import type { ChartFiles } from '../chart/archive.ts'
 import { type Chart, chartOf, parseMetadata } from '../chart/chart.ts'
 import { coalesceValues, missingDependencies, resolveDependencies } from '../chart/dependencies.ts'

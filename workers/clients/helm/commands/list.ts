@@ -1,7 +1,7 @@
 // helm list and history.
-import { byBytes } from '../../../apimachinery/json-value.ts'
-import { flagTable } from '../../../lib/flags/flag-table.ts'
-import { goRegExp, goRegExpError } from '../../../lib/go-regexp.ts'
+import { byBytes } from '#workers/apimachinery/json-value.ts'
+import { flagTable } from '#workers/lib/flags/flag-table.ts'
+import { goRegExp, goRegExpError } from '#workers/lib/go-regexp.ts'
 import type { Command } from '../command.ts'
 import { fail } from '../errors.ts'
 import { outputFlag } from '../flags.ts'

@@ -1,5 +1,5 @@
 // helm rollback, uninstall and test.
-import { flagTable } from '../../../lib/flags/flag-table.ts'
+import { flagTable } from '#workers/lib/flags/flag-table.ts'
 import type { Command } from '../command.ts'
 import { fail, messageOf } from '../errors.ts'
 import { applyFlags, waitFlags } from '../flags.ts'

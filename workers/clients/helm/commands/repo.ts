@@ -1,8 +1,8 @@
 // helm repo and search.
-import { byBytes, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { flagTable } from '../../../lib/flags/flag-table.ts'
-import { goRegExp, goRegExpError } from '../../../lib/go-regexp.ts'
-import { hubSearchUrl } from '../../../protocols/helm.ts'
+import { byBytes, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { flagTable } from '#workers/lib/flags/flag-table.ts'
+import { goRegExp, goRegExpError } from '#workers/lib/go-regexp.ts'
+import { hubSearchUrl } from '#workers/protocols/helm.ts'
 import { parseConstraint, satisfies } from '../chart/semver.ts'
 import type { Command, Context } from '../command.ts'
 import { fail, messageOf } from '../errors.ts'

@@ -1,8 +1,8 @@
 // Sprig's functions for defaults, types, lists and dictionaries.
-import { byBytes } from '../../../apimachinery/json-value.ts'
-import type { TemplateFunctions } from '../../../lib/go-template/builtins.ts'
-import { goText } from '../../../lib/go-template/text.ts'
-import { goTypeOf, isTrue, kindOf, numberOf, typeName } from '../../../lib/go-template/values.ts'
+import { byBytes } from '#workers/apimachinery/json-value.ts'
+import type { TemplateFunctions } from '#workers/lib/go-template/builtins.ts'
+import { goText } from '#workers/lib/go-template/text.ts'
+import { goTypeOf, isTrue, kindOf, numberOf, typeName } from '#workers/lib/go-template/values.ts'
 import { deepCopy, get, isMap, put, type Values } from '../chart/values.ts'
 import { define, problem } from './define.ts'
 

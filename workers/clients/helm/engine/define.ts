@@ -1,4 +1,4 @@
-import { type TemplateFunction, TemplateProblem } from '../../../lib/go-template/builtins.ts'
+import { type TemplateFunction, TemplateProblem } from '#workers/lib/go-template/builtins.ts'
 
 /** The executor checks the arguments against `parameters` before `call` runs. */
 export function define<Args extends unknown[]>(parameters: string, call: (...args: Args) => unknown): TemplateFunction {

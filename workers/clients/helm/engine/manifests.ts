@@ -1,5 +1,5 @@
 // Splits rendered templates into resources and hooks, in installation order. Like helm/pkg/release/v1/util.
-import { at, byBytes, isObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { at, byBytes, isObject, stringAt } from '#workers/apimachinery/json-value.ts'
 import { parseYaml } from '../chart/values.ts'
 import { fail } from '../errors.ts'
 import type { Hook } from '../release/release.ts'

@@ -1,7 +1,7 @@
 // Sprig's arithmetic, conversions and semantic versions.
-import type { TemplateFunction, TemplateFunctions } from '../../../lib/go-template/builtins.ts'
-import { goText } from '../../../lib/go-template/text.ts'
-import { numberOf, WholeFloat, withGoType } from '../../../lib/go-template/values.ts'
+import type { TemplateFunction, TemplateFunctions } from '#workers/lib/go-template/builtins.ts'
+import { goText } from '#workers/lib/go-template/text.ts'
+import { numberOf, WholeFloat, withGoType } from '#workers/lib/go-template/values.ts'
 import { compareVersions, parseConstraint, parseVersion, type Version } from '../chart/semver.ts'
 import { countOf, define, problem } from './define.ts'
 

@@ -1,6 +1,6 @@
 // Expected values are the output of `helm template` 4.2.0.
 import { expect, it } from 'vitest'
-import { matchesBcrypt } from '../../../lib/bcrypt.ts'
+import { matchesBcrypt } from '#workers/lib/bcrypt.ts'
 import { chartOf } from '../chart/chart.ts'
 import { coalesceValues, resolveDependencies } from '../chart/dependencies.ts'
 import { setValues } from '../chart/set-values.ts'

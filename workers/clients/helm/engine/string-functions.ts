@@ -1,10 +1,10 @@
 // Sprig's string, regular expression, path and URL functions.
-import { sliceBytes } from '../../../apimachinery/bytes-in-text.ts'
-import { goQuote } from '../../../apimachinery/go-string.ts'
-import { type GoRegExp, goRegExp, goRegExpError } from '../../../lib/go-regexp.ts'
-import type { TemplateFunctions } from '../../../lib/go-template/builtins.ts'
-import { goText } from '../../../lib/go-template/text.ts'
-import { isNothing } from '../../../lib/go-template/values.ts'
+import { sliceBytes } from '#workers/apimachinery/bytes-in-text.ts'
+import { goQuote } from '#workers/apimachinery/go-string.ts'
+import { type GoRegExp, goRegExp, goRegExpError } from '#workers/lib/go-regexp.ts'
+import type { TemplateFunctions } from '#workers/lib/go-template/builtins.ts'
+import { goText } from '#workers/lib/go-template/text.ts'
+import { isNothing } from '#workers/lib/go-template/values.ts'
 import type { Values } from '../chart/values.ts'
 import { countOf, define, problem } from './define.ts'
 

@@ -1,11 +1,11 @@
 // The server, credentials and namespace, from flags, the environment and kubeconfig files.
 
-import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { type ClientConfig, inClusterConfig } from '../../../client-go/kubeconfig.ts'
-import { type KubeconfigEntry, textField, transportOf } from '../../../client-go/transport.ts'
-import { ConfigError } from '../../../component-base/run.ts'
-import { absolutePath, dirname } from '../../../os/fs/path.ts'
-import { proxyError } from '../../../os/net/proxy-variable.ts'
+import { at, isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { type ClientConfig, inClusterConfig } from '#workers/client-go/kubeconfig.ts'
+import { type KubeconfigEntry, textField, transportOf } from '#workers/client-go/transport.ts'
+import { ConfigError } from '#workers/component-base/run.ts'
+import { absolutePath, dirname } from '#workers/os/fs/path.ts'
+import { proxyError } from '#workers/os/net/proxy-variable.ts'
 import { parseYaml } from '../chart/values.ts'
 import type { Context } from '../command.ts'
 import { fail } from '../errors.ts'

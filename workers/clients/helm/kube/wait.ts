@@ -1,5 +1,5 @@
 // Waits for objects to become ready, to complete or to disappear. Readiness follows kstatus, as Helm 4 does.
-import { at, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
+import { at, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
 import { fail } from '../errors.ts'
 import type { Kube } from './kube.ts'
 import { pathOfTarget, type Target } from './objects.ts'

@@ -1,5 +1,5 @@
 // Brings the cluster from the objects of one revision to those of another.
-import { stringAt, withAt } from '../../../apimachinery/json-value.ts'
+import { stringAt, withAt } from '#workers/apimachinery/json-value.ts'
 import { fail, messageOf, wrap } from '../errors.ts'
 import type { Kube } from '../kube/kube.ts'
 import { applyTarget, buildTargets, deleteTarget, isKept, keyOf, pathOfTarget, type Target } from '../kube/objects.ts'

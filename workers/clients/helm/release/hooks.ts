@@ -1,5 +1,5 @@
 // Runs the hooks of one event, by weight. Like helm/pkg/action/hooks.go.
-import { byBytes, stringAt } from '../../../apimachinery/json-value.ts'
+import { byBytes, stringAt } from '#workers/apimachinery/json-value.ts'
 import { wrap } from '../errors.ts'
 import type { Kube } from '../kube/kube.ts'
 import { applyTarget, buildTargets, deleteTarget, type Target } from '../kube/objects.ts'

@@ -1,5 +1,5 @@
 // The report that install, upgrade, status, test and `get all` print.
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
 import { toJson } from '../chart/values.ts'
 import type { Context } from '../command.ts'
 import { withSource } from '../engine/manifests.ts'

@@ -1,7 +1,7 @@
 // A release in the JSON form that Helm stores. Like helm/pkg/release/v1.
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import type { JsonObject } from '../../../apimachinery/json-value.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { type Chart, type Metadata, otherFilesOf, templatesOf } from '../chart/chart.ts'
 import { coalesceValues } from '../chart/dependencies.ts'
 import { fromJson, toJson, type Values } from '../chart/values.ts'

@@ -1,7 +1,7 @@
 // Renders a chart into a new revision that is not stored yet.
-import { byBytes, type JsonObject } from '../../../apimachinery/json-value.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
-import { parsePairs } from '../../../lib/flags/pflag.ts'
+import { byBytes, type JsonObject } from '#workers/apimachinery/json-value.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
+import { parsePairs } from '#workers/lib/flags/pflag.ts'
 import type { Chart } from '../chart/chart.ts'
 import { coalesceValues } from '../chart/dependencies.ts'
 import { validateValues } from '../chart/schema.ts'

@@ -1,8 +1,8 @@
 // Stores each revision in a Secret, as gzipped JSON in base64. Like helm/pkg/storage/driver Secrets.
-import { base64Bytes, bytesToBase64, decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
-import { at, isObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { fromUtf8 } from '../../../apimachinery/utf8.ts'
-import { isApiError, withQuery } from '../../../client-go/rest-client.ts'
+import { base64Bytes, bytesToBase64, decodeBase64, encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { at, isObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { fromUtf8 } from '#workers/apimachinery/utf8.ts'
+import { isApiError, withQuery } from '#workers/client-go/rest-client.ts'
 import { gunzip, gzip } from '../chart/archive.ts'
 import { fail, HelmError, messageOf, wrap } from '../errors.ts'
 import type { Kube } from '../kube/kube.ts'

@@ -1,5 +1,5 @@
-import { DownloadError, download } from '../../../os/net/download.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { DownloadError, download } from '#workers/os/net/download.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { fail } from '../errors.ts'
 
 const advice =

@@ -1,7 +1,7 @@
 // Resolves a chart reference: a path, `repo/name`, a URL, or a name with --repo.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { sha256 } from '../../../lib/hash.ts'
-import { equivalentAnnotation, ociMirror } from '../../../protocols/helm.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { sha256 } from '#workers/lib/hash.ts'
+import { equivalentAnnotation, ociMirror } from '#workers/protocols/helm.ts'
 import { unpackChart } from '../chart/archive.ts'
 import { type Chart, chartOf } from '../chart/chart.ts'
 import { readChartFiles } from '../chart/directory.ts'

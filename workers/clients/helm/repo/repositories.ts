@@ -1,6 +1,6 @@
 // repositories.yaml and the cached index of each repository.
-import { at, isObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { at, isObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
 import type { Metadata } from '../chart/chart.ts'
 import { writeFile } from '../chart/directory.ts'
 import { compareVersions, parseVersion } from '../chart/semver.ts'

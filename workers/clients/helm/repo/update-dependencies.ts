@@ -1,7 +1,7 @@
 // Downloads the dependencies of a chart directory into its charts/. Like helm/pkg/downloader Manager.
-import { goJson } from '../../../apimachinery/go-json.ts'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
-import { sha256 } from '../../../lib/hash.ts'
+import { goJson } from '#workers/apimachinery/go-json.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
+import { sha256 } from '#workers/lib/hash.ts'
 import { packChart } from '../chart/archive.ts'
 import { type Chart, chartOf, type Dependency, parseMetadata } from '../chart/chart.ts'
 import { readChartFiles, writeFile } from '../chart/directory.ts'

@@ -1,6 +1,6 @@
 // kubeadm config. Like cmd/kubeadm/app/cmd/config.go.
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
-import { containerdEndpoint } from '../../../well-known/cri-endpoint.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
+import { containerdEndpoint } from '#workers/well-known/cri-endpoint.ts'
 import type { Commands, Invocation } from '../command.ts'
 import { dockershimSocket } from '../container-runtime.ts'
 import { fail } from '../kubeadm-error.ts'

@@ -1,7 +1,7 @@
 // Combines defaults, the configuration file and flags, in rising order of precedence.
-import { applyMergePatch } from '../../../apimachinery/merge-patch.ts'
-import { flagTable } from '../../../lib/flags/flag-table.ts'
-import type { Flags } from '../../../lib/flags/pflag.ts'
+import { applyMergePatch } from '#workers/apimachinery/merge-patch.ts'
+import { flagTable } from '#workers/lib/flags/flag-table.ts'
+import type { Flags } from '#workers/lib/flags/pflag.ts'
 import type { Invocation } from '../command.ts'
 import { fail } from '../kubeadm-error.ts'
 import { defaultConfig } from '../phases/context.ts'

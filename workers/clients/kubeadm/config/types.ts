@@ -1,5 +1,5 @@
 // The kubeadm configuration API, as far as it is supported. The types cover v1beta2 to v1beta4.
-import type { Taint } from '../../../apis/core/types.ts'
+import type { Taint } from '#workers/apis/core/types.ts'
 
 export type Mapping = Readonly<Record<string, unknown>>
 

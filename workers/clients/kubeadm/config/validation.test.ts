@@ -1,6 +1,6 @@
 // Expected values are the output of `kubeadm config validate` 1.34.3. Where our wording differs, they are the part in common.
 import { expect, it } from 'vitest'
-import { shellMachine } from '../../../os/shell/testing/shell-machine.ts'
+import { shellMachine } from '#workers/os/shell/testing/shell-machine.ts'
 import { kubeadm } from '../main.ts'
 
 const [cluster, init, join] = ['ClusterConfiguration', 'InitConfiguration', 'JoinConfiguration']

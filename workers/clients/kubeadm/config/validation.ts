@@ -1,6 +1,6 @@
 // Validates a configuration. Like cmd/kubeadm/app/apis/kubeadm/validation.
-import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
-import { parseCidr, parseIp } from '../../../lib/ip.ts'
+import { notSupportedPlural } from '#workers/apimachinery/not-supported.ts'
+import { parseCidr, parseIp } from '#workers/lib/ip.ts'
 import { fail } from '../kubeadm-error.ts'
 import type { BootstrapToken, ClusterConfiguration, ExtraArgs, NodeConfiguration } from './types.ts'
 

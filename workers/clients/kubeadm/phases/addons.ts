@@ -1,6 +1,6 @@
 // The `addon` phase: CoreDNS and kube-proxy. Like cmd/kubeadm/app/phases/addons.
-import { configMaps, daemonSets, deployments, serviceAccounts, services } from '../../../apis/resources.ts'
-import { kubeadmCorefile } from '../../../well-known/kubeadm-corefile.ts'
+import { configMaps, daemonSets, deployments, serviceAccounts, services } from '#workers/apis/resources.ts'
+import { kubeadmCorefile } from '#workers/well-known/kubeadm-corefile.ts'
 import { serviceAddress } from './certs.ts'
 import type { KubeadmConfig } from './context.ts'
 import { accountBinding, type ClusterObject, clusterRole, configMapReaders, joiningNodes } from './roles.ts'

@@ -1,7 +1,7 @@
 // The ConfigMaps from which a joining node learns about the cluster, each with the right to read it.
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import type { Subject } from '../../../apis/rbac/types.ts'
-import { configMaps } from '../../../apis/resources.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import type { Subject } from '#workers/apis/rbac/types.ts'
+import { configMaps } from '#workers/apis/resources.ts'
 import { type ClusterObject, configMapReaders, joinedNodes, joiningNodes } from './roles.ts'
 
 const nodes = [joiningNodes, joinedNodes]

@@ -1,7 +1,7 @@
 // The `kubeconfig` phase. Like cmd/kubeadm/app/phases/kubeconfig.
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import type { KeyPair } from '../../../lib/x509/issue.ts'
-import type { Subject } from '../../../lib/x509/types.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import type { KeyPair } from '#workers/lib/x509/issue.ts'
+import type { Subject } from '#workers/lib/x509/types.ts'
 import { fail } from '../kubeadm-error.ts'
 import { baseUsages, issue, loadCertificate } from './certs.ts'
 import type { KubeadmConfig, PhaseContext } from './context.ts'

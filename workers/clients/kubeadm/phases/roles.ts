@@ -1,8 +1,8 @@
 // Roles and bindings for the administrator and for joining nodes. Like cmd/kubeadm/app/phases/bootstraptoken.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Resource } from '../../../apimachinery/resource.ts'
-import type { PolicyRule, Subject } from '../../../apis/rbac/types.ts'
-import { clusterRoleBindings, clusterRoles, roleBindings, roles } from '../../../apis/resources.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Resource } from '#workers/apimachinery/resource.ts'
+import type { PolicyRule, Subject } from '#workers/apis/rbac/types.ts'
+import { clusterRoleBindings, clusterRoles, roleBindings, roles } from '#workers/apis/resources.ts'
 
 export type ClusterObject = {
   readonly resource: Resource

@@ -1,6 +1,6 @@
 // The add-ons follow once every control plane node has the new version. Like cmd/phases/upgrade/apply/addons.go.
-import { daemonSets, deployments } from '../../../apis/resources.ts'
-import { isApiError } from '../../../client-go/rest-client.ts'
+import { daemonSets, deployments } from '#workers/apis/resources.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
 import { imagesOf } from '../config/images.ts'
 import { releaseOfPod, type UpgradeRun } from './upgrade-run.ts'
 

@@ -1,6 +1,6 @@
 // kubeadm upgrade apply: upgrades the first control plane node and the cluster's version. Like cmd/upgrade/apply.go.
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
-import { configMaps, nodes } from '../../../apis/resources.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
+import { configMaps, nodes } from '#workers/apis/resources.ts'
 import { fail } from '../kubeadm-error.ts'
 import { controlPlaneLabels, controlPlaneTaints, masterRole, minorOf, resolveRelease } from '../release-defaults.ts'
 import { pullImages } from '../workflow/preflight.ts'

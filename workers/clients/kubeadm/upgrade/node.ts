@@ -1,5 +1,5 @@
 // kubeadm upgrade node: brings another node to the cluster's version. Like cmd/upgrade/node.go.
-import { isApiError } from '../../../client-go/rest-client.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
 import { kubeletConfigFile } from '../phases/kubelet.ts'
 import { fetchKubeletConfig, writeKubeletConfig } from '../workflow/kubelet-start.ts'
 import { pullImages } from '../workflow/preflight.ts'

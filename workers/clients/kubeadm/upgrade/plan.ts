@@ -1,7 +1,7 @@
 // kubeadm upgrade plan: the available upgrades and what they would change. Like cmd/upgrade/plan.go.
-import { releasesOf } from '../../../apimachinery/release-history.ts'
-import { alignRows } from '../../../apimachinery/tab-writer.ts'
-import { compareVersions } from '../../../os/packages/repositories.ts'
+import { releasesOf } from '#workers/apimachinery/release-history.ts'
+import { alignRows } from '#workers/apimachinery/tab-writer.ts'
+import { compareVersions } from '#workers/os/packages/repositories.ts'
 import { imagesOf } from '../config/images.ts'
 import { minorOf, resolveRelease } from '../release-defaults.ts'
 import { releaseOfPod, tagOf, type UpgradeRun } from './upgrade-run.ts'

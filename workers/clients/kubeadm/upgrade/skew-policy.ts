@@ -1,5 +1,5 @@
 // Which upgrades kubeadm allows. Like cmd/kubeadm/app/phases/upgrade/policy.go.
-import { parseRelease } from '../../../apimachinery/release-history.ts'
+import { parseRelease } from '#workers/apimachinery/release-history.ts'
 import { minorOf } from '../release-defaults.ts'
 
 export type Releases = {

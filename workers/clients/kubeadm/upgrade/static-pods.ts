@@ -1,8 +1,8 @@
 // Replaces a node's manifests one by one, and waits for the kubelet to restart each. Like phases/upgrade/staticpods.go.
 
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import { compareVersions } from '../../../os/packages/repositories.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { compareVersions } from '#workers/os/packages/repositories.ts'
 import { renew } from '../certificates.ts'
 import { customizeManifest, parseMapping } from '../config/customize.ts'
 import { imagesOf } from '../config/images.ts'

@@ -1,7 +1,7 @@
 // The state of an upgrade command: the cluster's API, its stored configuration and its nodes.
-import type { Node, Pod } from '../../../apis/core/types.ts'
-import { nodes, pods } from '../../../apis/resources.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
+import type { Node, Pod } from '#workers/apis/core/types.ts'
+import { nodes, pods } from '#workers/apis/resources.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
 import type { Invocation } from '../command.ts'
 import { readSettings } from '../config/settings.ts'
 import type { Mapping } from '../config/types.ts'

@@ -1,6 +1,6 @@
 // The steps that set up a control plane node, in `init` and in `join --control-plane`.
-import type { Node } from '../../../apis/core/types.ts'
-import { nodes } from '../../../apis/resources.ts'
+import type { Node } from '#workers/apis/core/types.ts'
+import { nodes } from '#workers/apis/resources.ts'
 import { customizeManifest } from '../config/customize.ts'
 import { describeError } from '../describe-error.ts'
 import { fail } from '../kubeadm-error.ts'

@@ -1,8 +1,8 @@
 // Adds and removes the etcd member of a control plane node. Like cmd/kubeadm/app/phases/etcd/local.go.
-import type { Pod } from '../../../apis/core/types.ts'
-import { pods } from '../../../apis/resources.ts'
-import type { Etcd, EtcdMember, EtcdRequest, EtcdResult } from '../../../protocols/etcd.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { pods } from '#workers/apis/resources.ts'
+import type { Etcd, EtcdMember, EtcdRequest, EtcdResult } from '#workers/protocols/etcd.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import { fail } from '../kubeadm-error.ts'
 import type { NodeRun } from '../node-run.ts'
 import { writeEtcdManifest } from './control-plane.ts'

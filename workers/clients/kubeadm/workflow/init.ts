@@ -1,6 +1,6 @@
 // kubeadm init. Like cmd/kubeadm/app/cmd/init.go and cmd/phases/init.
-import { apiNotice } from '../../../apimachinery/release-history.ts'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { apiNotice } from '#workers/apimachinery/release-history.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
 import type { Commands, Invocation } from '../command.ts'
 import { customizeAddon } from '../config/customize.ts'
 import { readSettings } from '../config/settings.ts'

@@ -1,8 +1,8 @@
 // kubeadm join. Like cmd/kubeadm/app/cmd/join.go and cmd/phases/join.
-import { applyMergePatch } from '../../../apimachinery/merge-patch.ts'
-import type { Node } from '../../../apis/core/types.ts'
-import { nodes } from '../../../apis/resources.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
+import { applyMergePatch } from '#workers/apimachinery/merge-patch.ts'
+import type { Node } from '#workers/apis/core/types.ts'
+import { nodes } from '#workers/apis/resources.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
 import type { Commands, Invocation } from '../command.ts'
 import { readSettings } from '../config/settings.ts'
 import type { NodeConfiguration } from '../config/types.ts'

@@ -1,8 +1,8 @@
 // Expected lines are the output of `kubeadm init phase preflight` 1.34.3.
 import { expect, it } from 'vitest'
-import { shellMachine } from '../../../os/shell/testing/shell-machine.ts'
-import type { Http } from '../../../protocols/http.ts'
-import type { Program } from '../../../simulation/host.ts'
+import { shellMachine } from '#workers/os/shell/testing/shell-machine.ts'
+import type { Http } from '#workers/protocols/http.ts'
+import type { Program } from '#workers/simulation/host.ts'
 import { kubeadm } from '../main.ts'
 
 const listen: Program = async (host) => {

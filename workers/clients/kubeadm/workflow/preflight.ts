@@ -1,8 +1,8 @@
 // The preflight checks. Like cmd/kubeadm/app/preflight/checks.go.
-import { binaryPath, releaseOf } from '../../../apimachinery/release.ts'
-import { dockerInfo } from '../../../component-base/dockershim.ts'
-import { lookUp } from '../../../os/net/name-lookup.ts'
-import { enablementOf } from '../../../os/systemd/enablement.ts'
+import { binaryPath, releaseOf } from '#workers/apimachinery/release.ts'
+import { dockerInfo } from '#workers/component-base/dockershim.ts'
+import { lookUp } from '#workers/os/net/name-lookup.ts'
+import { enablementOf } from '#workers/os/systemd/enablement.ts'
 import { imagesOf } from '../config/images.ts'
 import { invalid } from '../config/validation.ts'
 import { dockershimSocket } from '../container-runtime.ts'

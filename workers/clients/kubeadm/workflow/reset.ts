@@ -1,5 +1,5 @@
 // kubeadm reset. Like cmd/kubeadm/app/cmd/reset.go and cmd/phases/reset.
-import type { Pod } from '../../../apis/core/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import type { Commands } from '../command.ts'
 import { parseMapping } from '../config/customize.ts'
 import { readSettings } from '../config/settings.ts'

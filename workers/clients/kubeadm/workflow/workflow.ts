@@ -1,5 +1,5 @@
 // Turns a list of phases into a command and its `phase` subcommands. Like cmd/kubeadm/app/cmd/phases/workflow.
-import type { Entry } from '../../../lib/cobra/command-table.ts'
+import type { Entry } from '#workers/lib/cobra/command-table.ts'
 import type { Commands, Invocation } from '../command.ts'
 import { describeError } from '../describe-error.ts'
 import { fail } from '../kubeadm-error.ts'

@@ -1,12 +1,12 @@
 // Applies one object: creates it, or patches what is there with the difference to what was applied before.
 // Like kubectl/pkg/cmd/apply.
 
-import { at, canonicalJson, isObject, type JsonObject, jsonEqual, stringAt } from '../../../apimachinery/json-value.ts'
-import { withoutNulls } from '../../../apimachinery/strategic-merge-patch.ts'
-import { threeWayMergePatch } from '../../../client-go/patch/merge-diff.ts'
-import { patchTypeOf } from '../../../client-go/patch/patch-schema.ts'
-import { threeWayPatch } from '../../../client-go/patch/strategic-diff.ts'
-import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
+import { at, canonicalJson, isObject, type JsonObject, jsonEqual, stringAt } from '#workers/apimachinery/json-value.ts'
+import { withoutNulls } from '#workers/apimachinery/strategic-merge-patch.ts'
+import { threeWayMergePatch } from '#workers/client-go/patch/merge-diff.ts'
+import { patchTypeOf } from '#workers/client-go/patch/patch-schema.ts'
+import { threeWayPatch } from '#workers/client-go/patch/strategic-diff.ts'
+import { isApiError, pathOf } from '#workers/client-go/rest-client.ts'
 import { type Client, patchTypes } from '../client.ts'
 import { deleteAndWait } from '../deletion.ts'
 import { fail, withPrefix, withSource } from '../errors.ts'

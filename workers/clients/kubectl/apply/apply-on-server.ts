@@ -1,10 +1,10 @@
 // kubectl apply --server-side: the server merges; kubectl brings objects that it has applied in the old way over to the
 // new one. Like kubectl/pkg/cmd/apply applyOneObject and client-go/util/csaupgrade.
 
-import { at, type JsonObject, jsonEqual, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
-import { emptySet, type FieldSet, readFieldSet } from '../../../apimachinery/structured-merge/field-set.ts'
-import { ApiError, isApiError, pathOf } from '../../../client-go/rest-client.ts'
+import { at, type JsonObject, jsonEqual, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import type { ManagedFieldsEntry } from '#workers/apimachinery/meta-types.ts'
+import { emptySet, type FieldSet, readFieldSet } from '#workers/apimachinery/structured-merge/field-set.ts'
+import { ApiError, isApiError, pathOf } from '#workers/client-go/rest-client.ts'
 import { type Client, patchTypes, type Query } from '../client.ts'
 import { CommandError, fail, plainMessage } from '../errors.ts'
 import { apiVersionOf } from '../resource/discovery.ts'

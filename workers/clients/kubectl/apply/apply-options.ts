@@ -1,5 +1,5 @@
 // How objects are applied, whoever merges them: kubectl or the server.
-import { at, type JsonObject } from '../../../apimachinery/json-value.ts'
+import { at, type JsonObject } from '#workers/apimachinery/json-value.ts'
 import type { DryRun } from '../printers/printer.ts'
 import type { Info } from '../resource/selection.ts'
 

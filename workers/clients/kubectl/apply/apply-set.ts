@@ -1,11 +1,11 @@
 // An ApplySet: a parent object records the kinds and namespaces of its members, so that pruning needs no allowlist.
 // The parent always lists a superset of what may exist: it grows before anything is applied and shrinks after pruning.
 // Like kubectl/pkg/cmd/apply/applyset.go.
-import { bytesToBase64 } from '../../../apimachinery/base64.ts'
-import { at, type JsonObject, stringAt, withAt } from '../../../apimachinery/json-value.ts'
-import { releaseOf } from '../../../apimachinery/release.ts'
-import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
-import { sha256 } from '../../../lib/hash.ts'
+import { bytesToBase64 } from '#workers/apimachinery/base64.ts'
+import { at, type JsonObject, stringAt, withAt } from '#workers/apimachinery/json-value.ts'
+import { releaseOf } from '#workers/apimachinery/release.ts'
+import { isApiError, pathOf } from '#workers/client-go/rest-client.ts'
+import { sha256 } from '#workers/lib/hash.ts'
 import { type Client, patchTypes } from '../client.ts'
 import type { Context } from '../command.ts'
 import { fail, plainMessage } from '../errors.ts'

@@ -1,9 +1,9 @@
 // Installs the documents of a file as the tool that they were written for would: Helm, Argo CD, or Flux with SOPS.
 // Unlike Helm, it goes on after a hook has failed, so that one run shows the problems of the other documents too.
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import { isObject, type JsonObject, listAt, stringAt, withAt } from '../../../apimachinery/json-value.ts'
-import type { DocumentResult } from '../../../contract/documents.ts'
-import { hookWeight, installPhases, isDeletedOnSuccess } from '../../../well-known/install-hooks.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { isObject, type JsonObject, listAt, stringAt, withAt } from '#workers/apimachinery/json-value.ts'
+import type { DocumentResult } from '#workers/contract/documents.ts'
+import { hookWeight, installPhases, isDeletedOnSuccess } from '#workers/well-known/install-hooks.ts'
 import type { Client } from '../client.ts'
 import { sendDelete } from '../deletion.ts'
 import { isEmptyList, type ManifestDocument } from '../resource/manifest-reader.ts'

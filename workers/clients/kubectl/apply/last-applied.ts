@@ -1,6 +1,6 @@
 // The annotation that remembers what was applied last, so that the next `kubectl apply` knows what to remove.
 // Like kubectl/pkg/util/apply.go.
-import { at, canonicalJson, isObject, type JsonObject, stringAt, withAt } from '../../../apimachinery/json-value.ts'
+import { at, canonicalJson, isObject, type JsonObject, stringAt, withAt } from '#workers/apimachinery/json-value.ts'
 
 export const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configuration'
 

@@ -1,7 +1,7 @@
 // kubectl apply --prune: deletes what was applied once, matches the selector, and is not in the manifests any more.
 // Like kubectl/pkg/cmd/apply/prune.go.
 
-import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
 import type { Client } from '../client.ts'
 import { fail, plainMessage } from '../errors.ts'
 import type { ApiResource } from '../resource/discovery.ts'

@@ -1,5 +1,5 @@
-import { type ManifestReport, reportedFileName } from '../../../protocols/manifest-report.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { type ManifestReport, reportedFileName } from '#workers/protocols/manifest-report.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 /** Lets the problems query know a file. Files that pods apply are not the user's. */
 export function reportManifest(host: Host, report: Omit<ManifestReport, 'atMs'>): void {

@@ -1,9 +1,9 @@
 // kubectl api-resources and api-versions: what the server serves. Like kubectl/pkg/cmd/apiresources.
 
-import type { JsonObject } from '../../../apimachinery/json-value.ts'
-import { byBytes } from '../../../apimachinery/json-value.ts'
-import { alignRows, tableColumns } from '../../../apimachinery/tab-writer.ts'
-import type { FlagSpec } from '../../../lib/flags/pflag.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
+import { byBytes } from '#workers/apimachinery/json-value.ts'
+import { alignRows, tableColumns } from '#workers/apimachinery/tab-writer.ts'
+import type { FlagSpec } from '#workers/lib/flags/pflag.ts'
 import type { Command } from '../command.ts'
 import { ConnectionError, fail, failUsage } from '../errors.ts'
 import { outputFlags } from '../flag-sets.ts'

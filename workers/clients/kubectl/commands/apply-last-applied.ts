@@ -1,10 +1,10 @@
 // kubectl apply view-last-applied, set-last-applied and edit-last-applied: what the annotation of `kubectl apply` remembers.
 // Like kubectl/pkg/cmd/apply/apply_*_last_applied.go.
 
-import { canonicalJson, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
-import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
-import type { FlagSpec } from '../../../lib/flags/pflag.ts'
+import { canonicalJson, isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
+import { isApiError, pathOf } from '#workers/client-go/rest-client.ts'
+import type { FlagSpec } from '#workers/lib/flags/pflag.ts'
 import { describeInfo } from '../apply/apply-object.ts'
 import { lastApplied, lastAppliedAnnotation, lastAppliedText } from '../apply/last-applied.ts'
 import { patchTypes } from '../client.ts'

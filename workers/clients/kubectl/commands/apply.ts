@@ -1,6 +1,6 @@
 // kubectl apply: makes objects what a manifest says. Like kubectl/pkg/cmd/apply.
 
-import { canonicalJson, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { canonicalJson, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
 import { applyObject } from '../apply/apply-object.ts'
 import { serverSideManager } from '../apply/apply-on-server.ts'
 import type { Applied, ApplyOptions } from '../apply/apply-options.ts'

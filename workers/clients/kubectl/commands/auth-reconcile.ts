@@ -1,11 +1,11 @@
 // kubectl auth reconcile: makes roles hold at least the rules, and bindings at least the subjects, of a manifest.
 // Like kubectl/pkg/cmd/auth/reconcile.go with component-helpers' reconciliation.
 
-import { at, isObject, type JsonObject, jsonEqual, listAt, stringAt, withAt } from '../../../apimachinery/json-value.ts'
-import type { PolicyRule } from '../../../apis/rbac/types.ts'
-import { namespaces } from '../../../apis/resources.ts'
-import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
-import { goText } from '../../../lib/go-template/text.ts'
+import { at, isObject, type JsonObject, jsonEqual, listAt, stringAt, withAt } from '#workers/apimachinery/json-value.ts'
+import type { PolicyRule } from '#workers/apis/rbac/types.ts'
+import { namespaces } from '#workers/apis/resources.ts'
+import { isApiError, pathOf } from '#workers/client-go/rest-client.ts'
+import { goText } from '#workers/lib/go-template/text.ts'
 import type { Command, Context } from '../command.ts'
 import { fail, throwAll } from '../errors.ts'
 import { dryRunFlags, fileFlags, outputFlags } from '../flag-sets.ts'

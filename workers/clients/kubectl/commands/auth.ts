@@ -1,8 +1,8 @@
 // kubectl auth whoami and can-i: who the server takes us for, and what we may do.
 
-import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { alignRows, tableColumns } from '../../../apimachinery/tab-writer.ts'
-import type { PolicyRule } from '../../../apis/rbac/types.ts'
+import { at, isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { alignRows, tableColumns } from '#workers/apimachinery/tab-writer.ts'
+import type { PolicyRule } from '#workers/apis/rbac/types.ts'
 import type { Command, Context } from '../command.ts'
 import { compactRules, ruleCells } from '../describe/rbac.ts'
 import { CommandError, ConnectionError, fail } from '../errors.ts'

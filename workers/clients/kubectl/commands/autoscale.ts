@@ -1,8 +1,8 @@
 // kubectl autoscale: makes a HorizontalPodAutoscaler for what can be scaled. Like kubectl/pkg/cmd/autoscale.
 
-import type { JsonObject } from '../../../apimachinery/json-value.ts'
-import { parseQuantity } from '../../../apimachinery/quantity.ts'
-import { ApiError, pathOf } from '../../../client-go/rest-client.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
+import { parseQuantity } from '#workers/apimachinery/quantity.ts'
+import { ApiError, pathOf } from '#workers/client-go/rest-client.ts'
 import { withLastApplied } from '../apply/last-applied.ts'
 import { recorded, recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'

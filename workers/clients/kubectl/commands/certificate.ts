@@ -1,7 +1,7 @@
 // kubectl certificate approve and deny: decides about certificate signing requests. Like kubectl/pkg/cmd/certificates.
 
-import { type JsonObject, listAt, stringAt, withAt } from '../../../apimachinery/json-value.ts'
-import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
+import { type JsonObject, listAt, stringAt, withAt } from '#workers/apimachinery/json-value.ts'
+import { isApiError, pathOf } from '#workers/client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, fail, throwAll } from '../errors.ts'
 import { fileFlags, outputFlags } from '../flag-sets.ts'

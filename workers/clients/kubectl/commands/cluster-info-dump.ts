@@ -1,8 +1,8 @@
 // kubectl cluster-info dump: nodes, and what runs in some namespaces with its logs. Like clusterinfo_dump.go.
 
-import { isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import type { Resource } from '../../../apimachinery/resource.ts'
-import type { Pod } from '../../../apis/core/types.ts'
+import { isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import type { Resource } from '#workers/apimachinery/resource.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import {
   daemonSets,
   deployments,
@@ -12,8 +12,8 @@ import {
   pods,
   replicaSets,
   services,
-} from '../../../apis/resources.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
+} from '#workers/apis/resources.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { plainMessage } from '../errors.ts'

@@ -1,6 +1,6 @@
 // kubectl cluster-info: where the control plane is, and services that say they belong to the cluster.
-import type { Service } from '../../../apis/core/types.ts'
-import { services } from '../../../apis/resources.ts'
+import type { Service } from '#workers/apis/core/types.ts'
+import { services } from '#workers/apis/resources.ts'
 import type { Command, Context } from '../command.ts'
 import { clusterInfoDump } from './cluster-info-dump.ts'
 

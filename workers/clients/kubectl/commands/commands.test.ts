@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { fromUtf8 } from '../../../apimachinery/utf8.ts'
-import type { Program } from '../../../simulation/host.ts'
+import { fromUtf8 } from '#workers/apimachinery/utf8.ts'
+import type { Program } from '#workers/simulation/host.ts'
 import { discoveryResponse } from '../testing/discovery.ts'
 import { type FakeResponse, Laptop } from '../testing/laptop.ts'
 

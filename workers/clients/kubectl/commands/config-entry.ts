@@ -1,7 +1,7 @@
 // kubectl config set-cluster, set-context and set-credentials: make entries of the kubeconfig, or change them.
 // Like kubectl/pkg/cmd/config/set_cluster.go and its neighbours.
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import { isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
 import type { Command, Context } from '../command.ts'
 import { absolutePath, readKubeconfig, withEntry, writeKubeconfig } from '../config/kubeconfig.ts'
 import { fileFields, type Section } from '../config/kubeconfig-entry.ts'

@@ -1,6 +1,6 @@
 // kubectl config view: the kubeconfig files as one, without what is secret. Like kubectl/pkg/cmd/config/view.go.
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
 import type { Command, Context } from '../command.ts'
 import {
   absolutePath,

@@ -1,7 +1,7 @@
 // kubectl config: looks into and changes the kubeconfig. Like kubectl/pkg/cmd/config.
 
-import { stringAt } from '../../../apimachinery/json-value.ts'
-import { alignRows, tableColumns } from '../../../apimachinery/tab-writer.ts'
+import { stringAt } from '#workers/apimachinery/json-value.ts'
+import { alignRows, tableColumns } from '#workers/apimachinery/tab-writer.ts'
 import type { Command, Context } from '../command.ts'
 import { type Kubeconfig, kubeconfigPath, readKubeconfig, withEntry, writeKubeconfig } from '../config/kubeconfig.ts'
 import { CommandError, fail, failUsage, throwAll } from '../errors.ts'

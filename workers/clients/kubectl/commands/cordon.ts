@@ -1,7 +1,7 @@
 // kubectl cordon and uncordon: whether new pods may come to a node. Like kubectl/pkg/cmd/drain.
 
-import { at } from '../../../apimachinery/json-value.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
+import { at } from '#workers/apimachinery/json-value.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'
 import { failUsage, throwAll } from '../errors.ts'

@@ -1,7 +1,7 @@
 // kubectl cp: copies files and folders to and from a container, packed by tar on both sides. Like kubectl/pkg/cmd/cp.
-import type { Pod } from '../../../apis/core/types.ts'
-import { pods } from '../../../apis/resources.ts'
-import { readTar, type TarEntry, writeTar } from '../../../lib/tar.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { pods } from '#workers/apis/resources.ts'
+import { readTar, type TarEntry, writeTar } from '#workers/lib/tar.ts'
 import type { Command, Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, fail } from '../errors.ts'

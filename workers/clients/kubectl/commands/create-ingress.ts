@@ -1,6 +1,6 @@
 // kubectl create ingress: rules as `host/path=service:port[,tls[=secret]]`. Like kubectl/pkg/cmd/create/create_ingress.go.
 
-import type { JsonObject } from '../../../apimachinery/json-value.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
 import { generator } from '../creation.ts'
 import { fail } from '../errors.ts'
 

@@ -1,6 +1,6 @@
 // kubectl create job: from an image, or at once from a CronJob. Like kubectl/pkg/cmd/create/create_job.go.
 
-import { at, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { at, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
 import type { Context } from '../command.ts'
 import { commandAfterDash, generator } from '../creation.ts'
 import { fail } from '../errors.ts'

@@ -1,7 +1,7 @@
 // kubectl create rolebinding and clusterrolebinding. Like kubectl/pkg/cmd/create/create_rolebinding.go.
 
-import type { JsonObject } from '../../../apimachinery/json-value.ts'
-import type { Flags } from '../../../lib/flags/pflag.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
+import type { Flags } from '#workers/lib/flags/pflag.ts'
 import { generator } from '../creation.ts'
 import { fail } from '../errors.ts'
 

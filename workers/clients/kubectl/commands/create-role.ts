@@ -1,8 +1,8 @@
 // kubectl create role and clusterrole: rules from verbs and resources that the server knows.
 // Like kubectl/pkg/cmd/create/create_role.go and create_clusterrole.go.
 
-import type { JsonObject } from '../../../apimachinery/json-value.ts'
-import { parsePairs } from '../../../lib/flags/pflag.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
+import { parsePairs } from '#workers/lib/flags/pflag.ts'
 import type { Context } from '../command.ts'
 import { generator } from '../creation.ts'
 import { CommandError, fail } from '../errors.ts'

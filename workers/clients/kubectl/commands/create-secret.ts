@@ -1,9 +1,9 @@
 // kubectl create secret generic, tls and docker-registry.
 
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import { goEscapes, type JsonObject } from '../../../apimachinery/json-value.ts'
-import { tlsProblem } from '../../../apis/core/secret/tls-problem.ts'
-import type { FlagSpec } from '../../../lib/flags/pflag.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { goEscapes, type JsonObject } from '#workers/apimachinery/json-value.ts'
+import { tlsProblem } from '#workers/apis/core/secret/tls-problem.ts'
+import type { FlagSpec } from '#workers/lib/flags/pflag.ts'
 import type { Command, Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { generator } from '../creation.ts'

@@ -1,7 +1,7 @@
 // kubectl create service clusterip, nodeport, loadbalancer and externalname.
 
-import type { JsonObject } from '../../../apimachinery/json-value.ts'
-import { dns1123SubdomainErrors, portNameErrors, portNumberErrors } from '../../../apimachinery/name-validation.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
+import { dns1123SubdomainErrors, portNameErrors, portNumberErrors } from '#workers/apimachinery/name-validation.ts'
 import type { Command, Context } from '../command.ts'
 import { type Generator, generator } from '../creation.ts'
 import { fail } from '../errors.ts'

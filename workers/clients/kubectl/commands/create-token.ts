@@ -1,7 +1,7 @@
 // kubectl create token: asks for a token of a service account.
 
-import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
+import { type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { nameFromArgs } from '../creation.ts'
 import { CommandError, fail, plainMessage } from '../errors.ts'

@@ -1,8 +1,8 @@
 // kubectl create: makes objects from manifests or flags; fails when they exist. Like kubectl/pkg/cmd/create.
 
-import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
+import { type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
 import { withLastApplied } from '../apply/last-applied.ts'
 import { recorded, recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'

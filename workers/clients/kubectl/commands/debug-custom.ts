@@ -1,9 +1,9 @@
 // kubectl debug --custom: a part of a container spec from a file, laid over what the profile gave. Fetched when asked for.
 
-import { isObject, type JsonObject } from '../../../apimachinery/json-value.ts'
-import { applyStrategicMergePatch } from '../../../apimachinery/strategic-merge-patch.ts'
-import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
-import { completeOpenapi } from '../../../apis/complete-openapi.ts'
+import { isObject, type JsonObject } from '#workers/apimachinery/json-value.ts'
+import { applyStrategicMergePatch } from '#workers/apimachinery/strategic-merge-patch.ts'
+import { readYamlDocuments } from '#workers/apimachinery/yaml-reader.ts'
+import { completeOpenapi } from '#workers/apis/complete-openapi.ts'
 import type { Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { fail, plainMessage } from '../errors.ts'

@@ -1,6 +1,6 @@
 // What a profile of kubectl debug gives the debugging container and its pod. Like kubectl/pkg/cmd/debug/profiles.go.
 
-import { at, isObject, type JsonObject, listAt, withAt } from '../../../apimachinery/json-value.ts'
+import { at, isObject, type JsonObject, listAt, withAt } from '#workers/apimachinery/json-value.ts'
 import { fail } from '../errors.ts'
 
 export type Debugged = {

@@ -1,7 +1,7 @@
 // kubectl delete: deletes objects and waits until they are gone. Like kubectl/pkg/cmd/delete.
 
-import type { JsonObject } from '../../../apimachinery/json-value.ts'
-import { isApiError } from '../../../client-go/rest-client.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { sendDelete, uidOf, waitUntilGone } from '../deletion.ts'
 import { propagationPolicyOf } from '../deletion-flags.ts'

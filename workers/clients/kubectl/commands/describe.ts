@@ -1,7 +1,7 @@
 // kubectl describe: all that is known of objects, with their events. Like kubectl/pkg/cmd/describe.
 
-import type { JsonObject } from '../../../apimachinery/json-value.ts'
-import { isApiError } from '../../../client-go/rest-client.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { describerFor } from '../describe/describers.ts'
 import { missingControllers } from '../describe/missing-controller.ts'

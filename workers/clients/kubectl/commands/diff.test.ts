@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
 import recording from '../testdata/diff-recording.json' with { type: 'json' }
 import { discoveryResponse } from '../testing/discovery.ts'
 import { type FakeResponse, Laptop } from '../testing/laptop.ts'

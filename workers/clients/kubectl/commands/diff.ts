@@ -1,9 +1,9 @@
 // kubectl diff: what `kubectl apply` would change, as the server would have it. Like kubectl/pkg/cmd/diff.
 
-import { at, isObject, type JsonObject, stringAt, withAt } from '../../../apimachinery/json-value.ts'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
-import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
-import { unifiedHunks } from '../../../lib/diff.ts'
+import { at, isObject, type JsonObject, stringAt, withAt } from '#workers/apimachinery/json-value.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
+import { isApiError, pathOf } from '#workers/client-go/rest-client.ts'
+import { unifiedHunks } from '#workers/lib/diff.ts'
 import { patchFor } from '../apply/apply-object.ts'
 import { sendApply } from '../apply/apply-on-server.ts'
 import { warnIfDeleting } from '../apply/apply-options.ts'

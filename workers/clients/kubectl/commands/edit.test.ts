@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
-import type { Program } from '../../../simulation/host.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
+import type { Program } from '#workers/simulation/host.ts'
 import { discoveryResponse } from '../testing/discovery.ts'
 import { type FakeResponse, Laptop } from '../testing/laptop.ts'
 

@@ -1,11 +1,11 @@
 // kubectl edit: objects in an editor; what was changed is sent as a patch. Like kubectl/pkg/cmd/util/editor.
 
-import { isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
-import { threeWayMergePatch } from '../../../client-go/patch/merge-diff.ts'
-import { patchTypeOf } from '../../../client-go/patch/patch-schema.ts'
-import { twoWayPatch } from '../../../client-go/patch/strategic-diff.ts'
-import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
+import { isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
+import { threeWayMergePatch } from '#workers/client-go/patch/merge-diff.ts'
+import { patchTypeOf } from '#workers/client-go/patch/patch-schema.ts'
+import { twoWayPatch } from '#workers/client-go/patch/strategic-diff.ts'
+import { isApiError, pathOf } from '#workers/client-go/rest-client.ts'
 import { recordFlags } from '../change-cause.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'

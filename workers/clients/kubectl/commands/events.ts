@@ -1,10 +1,10 @@
 // kubectl events: what has happened, oldest first. Like kubectl/pkg/cmd/events.
 
-import type { JsonObject } from '../../../apimachinery/json-value.ts'
-import { alignRows } from '../../../apimachinery/tab-writer.ts'
-import type { Event } from '../../../apis/core/types.ts'
-import { events as eventsResource } from '../../../apis/resources.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
+import { alignRows } from '#workers/apimachinery/tab-writer.ts'
+import type { Event } from '#workers/apis/core/types.ts'
+import { events as eventsResource } from '#workers/apis/resources.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { eventAge } from '../describe/describer.ts'
 import { fail } from '../errors.ts'

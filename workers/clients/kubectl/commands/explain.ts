@@ -1,8 +1,8 @@
 // kubectl explain: the fields of a kind and their types, read off the server's OpenAPI document. Like
 // kubectl/pkg/explain/v2.
 
-import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { at, isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, fail } from '../errors.ts'
 import { supportedResources } from '../help.ts'

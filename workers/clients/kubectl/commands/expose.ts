@@ -1,6 +1,6 @@
 // kubectl expose: a Service for the pods of an object. Like kubectl/pkg/cmd/expose.
 
-import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
+import { at, isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
 import { recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'
 import { create, inNamespace, parseLabels, withSavedConfig } from '../creation.ts'

@@ -1,7 +1,7 @@
 // kubectl get -w: prints a line for every change of what was listed. Like kubectl/pkg/cmd/get watch.
 
-import { at, isObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
+import { at, isObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
 import type { Context } from '../command.ts'
 import { fail } from '../errors.ts'
 import { objectPrinter, outputOf } from '../printers/printer.ts'

@@ -1,7 +1,7 @@
 // kubectl get: shows objects, as tables made by the server or in full. Like kubectl/pkg/cmd/get.
 
-import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
+import { type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { isApiError, pathOf } from '#workers/client-go/rest-client.ts'
 import type { Client } from '../client.ts'
 import type { Command, Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'

@@ -1,7 +1,7 @@
 // kubectl kuberc: shows and changes the file of preferences. Like kubectl/pkg/cmd/kuberc.
 
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
-import type { Flags, FlagTable } from '../../../lib/flags/pflag.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
+import type { Flags, FlagTable } from '#workers/lib/flags/pflag.ts'
 import type { Command, Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, fail } from '../errors.ts'

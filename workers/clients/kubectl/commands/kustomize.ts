@@ -1,6 +1,6 @@
 // kubectl kustomize: prints what a kustomization builds. Brought in when first used.
 
-import type { FlagTable } from '../../../lib/flags/pflag.ts'
+import type { FlagTable } from '#workers/lib/flags/pflag.ts'
 import type { Command } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { fail } from '../errors.ts'

@@ -1,8 +1,8 @@
 // kubectl label and annotate: change one map of an object's metadata. Like kubectl/pkg/cmd/label and annotate.
 
-import { at, isObject, type JsonObject, withAt } from '../../../apimachinery/json-value.ts'
-import { labelValueErrors } from '../../../apimachinery/name-validation.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
+import { at, isObject, type JsonObject, withAt } from '#workers/apimachinery/json-value.ts'
+import { labelValueErrors } from '#workers/apimachinery/name-validation.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
 import { changeCause, recordChange, recordFlags } from '../change-cause.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'

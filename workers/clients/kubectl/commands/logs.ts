@@ -1,8 +1,8 @@
 // kubectl logs: what containers have written. Like kubectl/pkg/cmd/logs.
-import { canonicalTime, timeError } from '../../../apimachinery/time.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import { pods } from '../../../apis/resources.ts'
-import { isApiError } from '../../../client-go/rest-client.ts'
+import { canonicalTime, timeError } from '#workers/apimachinery/time.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { pods } from '#workers/apis/resources.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, fail, plainMessage } from '../errors.ts'
 import { selectorFlags } from '../flag-sets.ts'

@@ -1,9 +1,9 @@
 // kubectl proxy: the API server over plain HTTP on the laptop, as the current user. Like kubectl/pkg/cmd/proxy.
 // Not simulated: watches, static files and filters of paths.
-import { parseBody } from '../../../client-go/https-text.ts'
-import type { Http } from '../../../protocols/http.ts'
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import { parseBody } from '#workers/client-go/https-text.ts'
+import type { Http } from '#workers/protocols/http.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import type { Command } from '../command.ts'
 import { fail } from '../errors.ts'
 

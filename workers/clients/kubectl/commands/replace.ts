@@ -1,7 +1,7 @@
 // kubectl replace: puts a manifest in the place of an object that exists. Like kubectl/pkg/cmd/replace.
 
-import { at, type JsonObject, withAt } from '../../../apimachinery/json-value.ts'
-import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
+import { at, type JsonObject, withAt } from '#workers/apimachinery/json-value.ts'
+import { isApiError, pathOf } from '#workers/client-go/rest-client.ts'
 import { withLastApplied } from '../apply/last-applied.ts'
 import { recorded, recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'

@@ -1,8 +1,8 @@
 // kubectl rollout status: watches until every pod is of the new template. Like polymorphichelpers/rollout_status.go.
 
-import { isObject, stringAt } from '../../../apimachinery/json-value.ts'
-import type { DaemonSet, Deployment, StatefulSet } from '../../../apis/apps/types.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
+import { isObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import type { DaemonSet, Deployment, StatefulSet } from '#workers/apis/apps/types.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
 import type { Context } from '../command.ts'
 import { CommandError, fail } from '../errors.ts'
 import type { Info } from '../resource/selection.ts'

@@ -1,7 +1,7 @@
 // kubectl rollout: how a Deployment's or DaemonSet's roll-out goes on, and back. Like kubectl/pkg/cmd/rollout.
 
-import { at, type JsonObject } from '../../../apimachinery/json-value.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
+import { at, type JsonObject } from '#workers/apimachinery/json-value.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'
 import { ErrorList, fail, throwAll } from '../errors.ts'

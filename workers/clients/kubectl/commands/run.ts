@@ -1,8 +1,8 @@
 // kubectl run: one pod from an image, and a session with it if that is wanted. Like kubectl/pkg/cmd/run.
 
-import { parseImageReference } from '../../../apimachinery/image-reference.ts'
-import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import type { Pod } from '../../../apis/core/types.ts'
+import { parseImageReference } from '#workers/apimachinery/image-reference.ts'
+import { at, isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'
 import { create, inNamespace, meta, parseLabels, withSavedConfig } from '../creation.ts'

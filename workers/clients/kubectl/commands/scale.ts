@@ -1,7 +1,7 @@
 // kubectl scale: sets a new size through the scale subresource. Like kubectl/pkg/cmd/scale.
 
-import { at, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
+import { at, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { isApiError, pathOf } from '#workers/client-go/rest-client.ts'
 import { recordChange, recordFlags } from '../change-cause.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'

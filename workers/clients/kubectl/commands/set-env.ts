@@ -1,8 +1,8 @@
 // kubectl set env: changes, lists and takes over environment variables. Like kubectl/pkg/cmd/set/set_env.go.
 
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { strictEnvVarNameErrors } from '../../../apimachinery/rare-name-validation.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
+import { at, isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { strictEnvVarNameErrors } from '#workers/apimachinery/rare-name-validation.ts'
 import type { Command, Context } from '../command.ts'
 import { CommandError, fail, plainMessage, throwAll } from '../errors.ts'
 import { selectorFlags } from '../flag-sets.ts'

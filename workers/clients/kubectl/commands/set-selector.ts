@@ -1,8 +1,8 @@
 // kubectl set selector: replaces what an object selects by. Like kubectl/pkg/cmd/set/set_selector.go.
 
-import { at, isObject, type JsonObject, listAt, stringAt, withAt } from '../../../apimachinery/json-value.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
-import { goText } from '../../../lib/go-template/text.ts'
+import { at, isObject, type JsonObject, listAt, stringAt, withAt } from '#workers/apimachinery/json-value.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
+import { goText } from '#workers/lib/go-template/text.ts'
 import { recordFlags } from '../change-cause.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'

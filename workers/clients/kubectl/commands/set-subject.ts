@@ -1,7 +1,7 @@
 // kubectl set subject: adds users, groups and service accounts to role bindings. Like kubectl/pkg/cmd/set/set_subject.go.
 
-import { isObject, type JsonObject, listAt } from '../../../apimachinery/json-value.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
+import { isObject, type JsonObject, listAt } from '#workers/apimachinery/json-value.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'
 import { fail, throwAll, VerbatimError } from '../errors.ts'

@@ -1,11 +1,11 @@
 // What `kubectl set` does to everything with a pod template: fetches the objects, changes each, and sends what differs.
 // Like kubectl/pkg/cmd/set/helper.go.
 
-import { type JsonObject, jsonEqual } from '../../../apimachinery/json-value.ts'
-import { patchTypeOf } from '../../../client-go/patch/patch-schema.ts'
-import { twoWayPatch } from '../../../client-go/patch/strategic-diff.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
-import type { FlagTable } from '../../../lib/flags/pflag.ts'
+import { type JsonObject, jsonEqual } from '#workers/apimachinery/json-value.ts'
+import { patchTypeOf } from '#workers/client-go/patch/patch-schema.ts'
+import { twoWayPatch } from '#workers/client-go/patch/strategic-diff.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
+import type { FlagTable } from '#workers/lib/flags/pflag.ts'
 import { recorded } from '../change-cause.ts'
 import { patchTypes } from '../client.ts'
 import type { Context } from '../command.ts'

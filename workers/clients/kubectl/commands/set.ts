@@ -1,6 +1,6 @@
 // kubectl set image, resources and serviceaccount: changes to pod templates. Like kubectl/pkg/cmd/set.
 
-import { at, isObject, type JsonObject, withAt } from '../../../apimachinery/json-value.ts'
+import { at, isObject, type JsonObject, withAt } from '#workers/apimachinery/json-value.ts'
 import { parseAmounts } from '../amounts.ts'
 import { recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'

@@ -1,8 +1,8 @@
 // kubectl taint: changes the taints of nodes. Like kubectl/pkg/cmd/taint.
 
-import { type JsonObject, listAt, withAt } from '../../../apimachinery/json-value.ts'
-import { labelValueErrors, qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
+import { type JsonObject, listAt, withAt } from '#workers/apimachinery/json-value.ts'
+import { labelValueErrors, qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
 import { patchTypes } from '../client.ts'
 import type { Command, Context } from '../command.ts'
 import { taintText } from '../describe/node.ts'

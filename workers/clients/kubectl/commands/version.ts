@@ -1,10 +1,10 @@
 // kubectl version: of the client and of the server.
 
-import { simulatedMinor, simulatedRelease } from '../../../../recording/kubernetes-version.ts'
-import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { releaseOf } from '../../../apimachinery/release.ts'
-import { apiNotice } from '../../../apimachinery/release-history.ts'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { simulatedMinor, simulatedRelease } from '#recording/kubernetes-version.ts'
+import { type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { releaseOf } from '#workers/apimachinery/release.ts'
+import { apiNotice } from '#workers/apimachinery/release-history.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
 import type { Command } from '../command.ts'
 import { ConnectionError, fail } from '../errors.ts'
 import { printJson } from '../printers/json-printer.ts'

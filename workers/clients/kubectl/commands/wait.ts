@@ -1,7 +1,7 @@
 // kubectl wait: until objects are in a certain state. Like kubectl/pkg/cmd/wait.
 
-import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { isApiError, pathOf } from '../../../client-go/rest-client.ts'
+import { at, isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { isApiError, pathOf } from '#workers/client-go/rest-client.ts'
 import type { Command, Context } from '../command.ts'
 import { waitUntilGone } from '../deletion.ts'
 import { fail, throwAll } from '../errors.ts'

@@ -1,9 +1,9 @@
 // What arguments and values of flags can be: kinds, and names that the server or the kubeconfig tells.
 // Like kubectl/pkg/util/completion.
 
-import { type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import type { Flags, FlagTable } from '../../../lib/flags/pflag.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import type { Flags, FlagTable } from '#workers/lib/flags/pflag.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import type { Client } from '../client.ts'
 import { readKubeconfig } from '../config/kubeconfig.ts'
 import { preferred, qualifiedName } from '../resource/discovery.ts'

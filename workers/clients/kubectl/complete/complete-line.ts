@@ -1,8 +1,8 @@
 // kubectl __complete: what could stand at the end of a command line, one candidate a line, and last a number that tells
 // the shell what to do with them. The scripts of `kubectl completion` ask it. Like cobra's completions.go.
 
-import { type Flags, type FlagTable, missingFlags, parseLine } from '../../../lib/flags/pflag.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { type Flags, type FlagTable, missingFlags, parseLine } from '#workers/lib/flags/pflag.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { Client } from '../client.ts'
 import type { Command } from '../command.ts'
 import { type Found, findCommand, root, tableOf } from '../command-tree.ts'

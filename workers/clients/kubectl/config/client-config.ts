@@ -1,14 +1,14 @@
 // Which server this command talks to, as whom, and in which namespace: from the kubeconfig and the global flags.
 // Like clientcmd.DeferredLoadingClientConfig.
 
-import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { type KubeconfigEntry, transportOf } from '../../../client-go/transport.ts'
-import { readFile } from '../../../component-base/files.ts'
-import { ConfigError } from '../../../component-base/run.ts'
-import { type Flags, parseDuration } from '../../../lib/flags/pflag.ts'
-import { proxyError } from '../../../os/net/proxy-variable.ts'
-import type { Handshake } from '../../../protocols/http.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { type KubeconfigEntry, transportOf } from '#workers/client-go/transport.ts'
+import { readFile } from '#workers/component-base/files.ts'
+import { ConfigError } from '#workers/component-base/run.ts'
+import { type Flags, parseDuration } from '#workers/lib/flags/pflag.ts'
+import { proxyError } from '#workers/os/net/proxy-variable.ts'
+import type { Handshake } from '#workers/protocols/http.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { CommandError, fail } from '../errors.ts'
 import { absolutePath, type Kubeconfig, usableKubeconfig } from './kubeconfig.ts'
 

@@ -1,5 +1,5 @@
 // The entries of a kubeconfig: their fields in the order of clientcmd's types, what is secret in them and what is a path.
-import { isObject, type JsonObject } from '../../../apimachinery/json-value.ts'
+import { isObject, type JsonObject } from '#workers/apimachinery/json-value.ts'
 
 export const sections = ['clusters', 'users', 'contexts'] as const
 export type Section = (typeof sections)[number]

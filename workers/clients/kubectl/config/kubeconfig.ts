@@ -1,10 +1,10 @@
 // The kubeconfig files: which clusters there are, who calls them, and which of them is meant. Several files of $KUBECONFIG
 // count as one, and each keeps what is its own. Like clientcmd's PathOptions and ModifyConfig.
 
-import { at, isObject, type JsonObject, jsonEqual, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { memoizeText } from '../../../apimachinery/memoize.ts'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { at, isObject, type JsonObject, jsonEqual, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { memoizeText } from '#workers/apimachinery/memoize.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { fail } from '../errors.ts'
 import { readManifests } from '../resource/manifest-reader.ts'
 import { asWritten, type Section, sections, withPaths } from './kubeconfig-entry.ts'

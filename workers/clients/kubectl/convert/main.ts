@@ -1,13 +1,13 @@
 // kubectl-convert: rewrites manifests in another API version, with defaults filled in. Like k8s.io/kubernetes/pkg/kubectl/cmd/convert.
 // Unlike Kubernetes: the target has to be a version that is still served.
 
-import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { decode } from '../../../apis/decode.ts'
-import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
-import { kinds } from '../../../apis/kinds.ts'
-import type { Program } from '../../../simulation/host.ts'
+import { type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { decode } from '#workers/apis/decode.ts'
+import { apiVersionOf, type Kind } from '#workers/apis/define-kind.ts'
+import { kinds } from '#workers/apis/kinds.ts'
+import type { Program } from '#workers/simulation/host.ts'
 import type { Context } from '../command.ts'
 import { fail, throwAll } from '../errors.ts'
 import { fileFlags, outputFlags, validateFlags } from '../flag-sets.ts'

@@ -1,6 +1,6 @@
 // Brings objects of removed API versions to the current version of their kind, with the old version's defaults where
 // those differ. Like the conversions in k8s.io/kubernetes/pkg/apis.
-import { at, isObject, type JsonObject, listAt, stringAt, withAt } from '../../../apimachinery/json-value.ts'
+import { at, isObject, type JsonObject, listAt, stringAt, withAt } from '#workers/apimachinery/json-value.ts'
 
 type Upgrade = (object: JsonObject) => JsonObject
 

@@ -1,8 +1,8 @@
 // kubectl describe of kinds without a describer of their own: every field, with its name in words.
 
-import { at, isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
-import { goText } from '../../../lib/go-template/text.ts'
+import { at, isObject, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import type { ObjectMeta } from '#workers/apimachinery/meta-types.ts'
+import { goText } from '#workers/lib/go-template/text.ts'
 import { DescribeWriter } from './describe-writer.ts'
 import { type DescribeContext, eventsOf, referenceTo, writeEvents } from './describer.ts'
 

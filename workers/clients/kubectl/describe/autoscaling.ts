@@ -1,6 +1,6 @@
 // kubectl describe horizontalpodautoscaler (autoscaling/v2).
 
-import { at, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
+import { at, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
 import { DescribeWriter, longTime } from './describe-writer.ts'
 import { type DescribeContext, eventsOf, referenceTo, writeEvents } from './describer.ts'
 

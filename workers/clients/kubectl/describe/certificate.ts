@@ -1,6 +1,6 @@
 // kubectl describe certificatesigningrequest: its status, and the subject that the request asks for.
-import { humanDuration } from '../../../apimachinery/duration.ts'
-import type { CertificateSigningRequest } from '../../../apis/certificates/types.ts'
+import { humanDuration } from '#workers/apimachinery/duration.ts'
+import type { CertificateSigningRequest } from '#workers/apis/certificates/types.ts'
 import { CommandError } from '../errors.ts'
 import { formatLabels } from '../printers/table-printer.ts'
 import { type CertificateRequest, parseCertificateRequest } from './certificate-request.ts'

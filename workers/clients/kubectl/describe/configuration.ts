@@ -1,5 +1,5 @@
 // kubectl describe configmap, secret, serviceaccount, namespace and priorityclass.
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
 import type {
   ConfigMap,
   LimitRange,
@@ -7,9 +7,9 @@ import type {
   ResourceQuota,
   Secret,
   ServiceAccount,
-} from '../../../apis/core/types.ts'
-import type { PriorityClass } from '../../../apis/scheduling/types.ts'
-import { ApiError } from '../../../client-go/rest-client.ts'
+} from '#workers/apis/core/types.ts'
+import type { PriorityClass } from '#workers/apis/scheduling/types.ts'
+import { ApiError } from '#workers/client-go/rest-client.ts'
 import { formatLabels } from '../printers/table-printer.ts'
 import { byKey, DescribeWriter, longTime } from './describe-writer.ts'
 import { type DescribeContext, eventsOf, referenceTo, writeEvents } from './describer.ts'

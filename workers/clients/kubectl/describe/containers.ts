@@ -1,5 +1,5 @@
 // The containers of a pod or a pod template, as `kubectl describe` shows them.
-import { parseQuantity } from '../../../apimachinery/quantity.ts'
+import { parseQuantity } from '#workers/apimachinery/quantity.ts'
 import type {
   Container,
   ContainerPort,
@@ -9,7 +9,7 @@ import type {
   Pod,
   Probe,
   ResourceRequirements,
-} from '../../../apis/core/types.ts'
+} from '#workers/apis/core/types.ts'
 import { capitalized, type DescribeWriter, longTime } from './describe-writer.ts'
 
 export type Containers = {

@@ -1,5 +1,5 @@
 // kubectl describe cronjob.
-import type { CronJob } from '../../../apis/batch/types.ts'
+import type { CronJob } from '#workers/apis/batch/types.ts'
 import { DescribeWriter, longTime, optionalBool } from './describe-writer.ts'
 import { type DescribeContext, eventsOf, referenceTo, writeEvents } from './describer.ts'
 import { writePodTemplate } from './pod-parts.ts'

@@ -1,5 +1,5 @@
 // Lines of `kubectl describe`: indented by level, aligned at tabs. Like kubectl's PrefixWriter over a tab writer.
-import { alignTabs, describeColumns } from '../../../apimachinery/tab-writer.ts'
+import { alignTabs, describeColumns } from '#workers/apimachinery/tab-writer.ts'
 
 type Map = Readonly<Record<string, string>> | undefined
 

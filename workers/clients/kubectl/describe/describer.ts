@@ -1,8 +1,8 @@
 // What a describer gets: the object, and the way to what belongs to it.
-import { humanAge } from '../../../apimachinery/duration.ts'
-import { stringAt } from '../../../apimachinery/json-value.ts'
-import type { Event } from '../../../apis/core/types.ts'
-import { events as eventsResource } from '../../../apis/resources.ts'
+import { humanAge } from '#workers/apimachinery/duration.ts'
+import { stringAt } from '#workers/apimachinery/json-value.ts'
+import type { Event } from '#workers/apis/core/types.ts'
+import { events as eventsResource } from '#workers/apis/resources.ts'
 import type { Client } from '../client.ts'
 import type { DescribeWriter } from './describe-writer.ts'
 

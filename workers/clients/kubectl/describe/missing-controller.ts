@@ -1,8 +1,8 @@
 // Unlike kubectl: who describes an Ingress or a NetworkPolicy at a terminal is told when nothing acts on it. On a plain cluster
 // nothing does, and only an empty address hints at that.
-import type { Pod } from '../../../apis/core/types.ts'
-import { pods } from '../../../apis/resources.ts'
-import { isApiError } from '../../../client-go/rest-client.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { pods } from '#workers/apis/resources.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
 import type { Client } from '../client.ts'
 import type { Info } from '../resource/selection.ts'
 

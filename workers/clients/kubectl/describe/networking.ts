@@ -1,7 +1,7 @@
 // kubectl describe ingress, ingressclass, networkpolicy, servicecidr and ipaddress.
-import { formatLabelSelector } from '../../../apimachinery/label-selector.ts'
-import type { Service } from '../../../apis/core/types.ts'
-import type { EndpointSlice } from '../../../apis/discovery/types.ts'
+import { formatLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import type { Service } from '#workers/apis/core/types.ts'
+import type { EndpointSlice } from '#workers/apis/discovery/types.ts'
 import type {
   Ingress,
   IngressBackend,
@@ -11,8 +11,8 @@ import type {
   NetworkPolicyPeer,
   NetworkPolicyPort,
   ServiceCIDR,
-} from '../../../apis/networking/types.ts'
-import { endpointSlices, services } from '../../../apis/resources.ts'
+} from '#workers/apis/networking/types.ts'
+import { endpointSlices, services } from '#workers/apis/resources.ts'
 import { plainMessage } from '../errors.ts'
 import { DescribeWriter, longTime } from './describe-writer.ts'
 import { type DescribeContext, eventsOf, referenceTo, writeEvents } from './describer.ts'

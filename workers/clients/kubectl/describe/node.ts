@@ -1,5 +1,5 @@
 // kubectl describe node.
-import { humanAge } from '../../../apimachinery/duration.ts'
+import { humanAge } from '#workers/apimachinery/duration.ts'
 import {
   addQuantities,
   compareQuantities,
@@ -7,10 +7,10 @@ import {
   parseQuantity,
   type Quantity,
   quantityOf,
-} from '../../../apimachinery/quantity.ts'
-import type { Lease } from '../../../apis/coordination/types.ts'
-import type { Container, Node, Pod, Taint } from '../../../apis/core/types.ts'
-import { leases, pods } from '../../../apis/resources.ts'
+} from '#workers/apimachinery/quantity.ts'
+import type { Lease } from '#workers/apis/coordination/types.ts'
+import type { Container, Node, Pod, Taint } from '#workers/apis/core/types.ts'
+import { leases, pods } from '#workers/apis/resources.ts'
 import { plainMessage } from '../errors.ts'
 import { DescribeWriter, longTime } from './describe-writer.ts'
 import { type DescribeContext, eventsOf, referenceTo, writeEvents } from './describer.ts'

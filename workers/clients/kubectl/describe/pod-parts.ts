@@ -1,6 +1,6 @@
 // Volumes, tolerations and spread constraints of pods and pod templates, as `kubectl describe` shows them.
-import { formatLabelSelector } from '../../../apimachinery/label-selector.ts'
-import type { PodTemplateSpec, Toleration, TopologySpreadConstraint, Volume } from '../../../apis/core/types.ts'
+import { formatLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import type { PodTemplateSpec, Toleration, TopologySpreadConstraint, Volume } from '#workers/apis/core/types.ts'
 import { writeContainers } from './containers.ts'
 import type { DescribeWriter } from './describe-writer.ts'
 import { rareVolumeLines } from './rare-volumes.ts'

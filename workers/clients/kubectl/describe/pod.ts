@@ -1,7 +1,7 @@
 // kubectl describe pod.
-import { humanAge } from '../../../apimachinery/duration.ts'
-import { controllerOf } from '../../../apimachinery/object.ts'
-import type { Container, Pod } from '../../../apis/core/types.ts'
+import { humanAge } from '#workers/apimachinery/duration.ts'
+import { controllerOf } from '#workers/apimachinery/object.ts'
+import type { Container, Pod } from '#workers/apis/core/types.ts'
 import { writeContainers, writeResources } from './containers.ts'
 import { DescribeWriter, longTime } from './describe-writer.ts'
 import { type DescribeContext, eventsOf, referenceTo, writeEvents } from './describer.ts'

@@ -1,8 +1,8 @@
 // kubectl describe resourcequota, limitrange and poddisruptionbudget.
-import { formatLabelSelector } from '../../../apimachinery/label-selector.ts'
-import { formatQuantity, milliValue, parseQuantity, quantityOf } from '../../../apimachinery/quantity.ts'
-import type { LimitRange, ResourceQuota } from '../../../apis/core/types.ts'
-import type { PodDisruptionBudget } from '../../../apis/policy/types.ts'
+import { formatLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import { formatQuantity, milliValue, parseQuantity, quantityOf } from '#workers/apimachinery/quantity.ts'
+import type { LimitRange, ResourceQuota } from '#workers/apis/core/types.ts'
+import type { PodDisruptionBudget } from '#workers/apis/policy/types.ts'
 import { DescribeWriter } from './describe-writer.ts'
 import { type DescribeContext, eventsOf, referenceTo, writeEvents } from './describer.ts'
 

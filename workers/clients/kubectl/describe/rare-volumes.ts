@@ -1,5 +1,5 @@
 // Volumes of types that few clusters have: each a name, what it is, and its fields as upstream shows them.
-import type { PersistentVolumeSpec, Volume } from '../../../apis/core/types.ts'
+import type { PersistentVolumeSpec, Volume } from '#workers/apis/core/types.ts'
 import { goList } from './describe-writer.ts'
 
 type Shown = { readonly type: string; readonly fields: readonly string[] }

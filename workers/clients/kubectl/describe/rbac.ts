@@ -1,5 +1,5 @@
 // kubectl describe role, clusterrole, rolebinding and clusterrolebinding; the table of rules is that of `auth can-i --list`.
-import type { ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding } from '../../../apis/rbac/types.ts'
+import type { ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding } from '#workers/apis/rbac/types.ts'
 import { DescribeWriter, goList } from './describe-writer.ts'
 import type { DescribeContext } from './describer.ts'
 

@@ -1,7 +1,7 @@
 // kubectl describe service, endpoints and endpointslice.
-import type { Endpoints, Service } from '../../../apis/core/types.ts'
-import type { EndpointSlice } from '../../../apis/discovery/types.ts'
-import { endpointSlices } from '../../../apis/resources.ts'
+import type { Endpoints, Service } from '#workers/apis/core/types.ts'
+import type { EndpointSlice } from '#workers/apis/discovery/types.ts'
+import { endpointSlices } from '#workers/apis/resources.ts'
 import { formatLabels } from '../printers/table-printer.ts'
 import { DescribeWriter } from './describe-writer.ts'
 import { type DescribeContext, eventsOf, referenceTo, writeEvents } from './describer.ts'

@@ -1,5 +1,5 @@
 // kubectl describe statefulset.
-import type { StatefulSet } from '../../../apis/apps/types.ts'
+import type { StatefulSet } from '#workers/apis/apps/types.ts'
 import { DescribeWriter, longTime } from './describe-writer.ts'
 import { type DescribeContext, eventsOf, referenceTo, writeEvents } from './describer.ts'
 import { writePodTemplate } from './pod-parts.ts'

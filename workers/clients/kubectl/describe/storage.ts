@@ -1,8 +1,8 @@
 // kubectl describe persistentvolume, persistentvolumeclaim, storageclass, csinode and volumeattributesclass.
-import { humanAge } from '../../../apimachinery/duration.ts'
-import type { PersistentVolume, PersistentVolumeClaim, PersistentVolumeSpec, Pod } from '../../../apis/core/types.ts'
-import { pods } from '../../../apis/resources.ts'
-import type { CSINode, StorageClass, VolumeAttributesClass } from '../../../apis/storage/types.ts'
+import { humanAge } from '#workers/apimachinery/duration.ts'
+import type { PersistentVolume, PersistentVolumeClaim, PersistentVolumeSpec, Pod } from '#workers/apis/core/types.ts'
+import { pods } from '#workers/apis/resources.ts'
+import type { CSINode, StorageClass, VolumeAttributesClass } from '#workers/apis/storage/types.ts'
 import { formatLabels } from '../printers/table-printer.ts'
 import { DescribeWriter, goList, longTime, optionalBool } from './describe-writer.ts'
 import { type DescribeContext, eventsOf, referenceTo, writeEvents } from './describer.ts'

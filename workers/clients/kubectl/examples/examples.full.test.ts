@@ -1,8 +1,8 @@
 // Runs every example of the help on one cluster, in the order of example-text.ts.
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { createCluster } from '../../../../cli/node-sdk.ts'
-import { shellQuote } from '../../../../lesson/shell-quote.ts'
-import { paneVariable } from '../../../os/tools/pane-variable.ts'
+import { createCluster } from '#cli/node-sdk.ts'
+import { shellQuote } from '#lesson/shell-quote.ts'
+import { paneVariable } from '#workers/os/tools/pane-variable.ts'
 import type { Command } from '../command.ts'
 import { root } from '../command-tree.ts'
 import { examples, examplesOf } from './examples.ts'

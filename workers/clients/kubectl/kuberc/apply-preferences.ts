@@ -1,8 +1,8 @@
 // Puts what the kuberc file says into a command line: aliases become the command that they stand for, and flags that
 // the line does not have get their defaults. Like kubectl/pkg/kuberc/kuberc.go.
 
-import { type FlagTable, parseLine } from '../../../lib/flags/pflag.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { type FlagTable, parseLine } from '#workers/lib/flags/pflag.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { type Found, findCommand, tableOf } from '../command-tree.ts'
 import { CommandError } from '../errors.ts'
 import { type Alias, kubercPath, type Option, type Preference, readPreference } from './preference.ts'

@@ -1,8 +1,8 @@
 // The kuberc file: what somebody wants kubectl's flags to be, and aliases. Like kubectl/pkg/kuberc/marshal.go.
 
-import { isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { isObject, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { readYamlDocuments } from '#workers/apimachinery/yaml-reader.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { absolutePath, homeFolder } from '../config/kubeconfig.ts'
 import { fail } from '../errors.ts'
 import { readStruct, type Shape, type Struct, StructError } from '../resource/go-struct.ts'

@@ -1,6 +1,6 @@
 // Where an object of a build comes from and which transformers it went through, as annotations tell it for `buildMetadata`.
 // Like kustomize/api/resource/origin.go. Files are told from where the build began.
-import { at, type JsonObject, stringAt, withAt } from '../../../apimachinery/json-value.ts'
+import { at, type JsonObject, stringAt, withAt } from '#workers/apimachinery/json-value.ts'
 import type { Built, Step } from './built.ts'
 import { objects, pairsAt, texts } from './kustomization.ts'
 

@@ -1,10 +1,10 @@
 // kustomize: builds manifests out of a folder with a kustomization, layer by layer, and then once for all layers what
 // hangs on final names. Like kustomize/api/internal/target/kusttarget.go. Refused: helm, programs as plugins, URLs.
 
-import { at, type JsonObject, stringAt, withAt } from '../../../apimachinery/json-value.ts'
-import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { at, type JsonObject, stringAt, withAt } from '#workers/apimachinery/json-value.ts'
+import { notSupportedPlural } from '#workers/apimachinery/not-supported.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, fail, within } from '../errors.ts'
 import { readManifests } from '../resource/manifest-reader.ts'

@@ -1,6 +1,6 @@
 // An object on its way through a build, with the names that it has had: others refer to it by any of them.
 // Like kustomize/api/resource and kyaml/resid.
-import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
 
 export type Id = {
   readonly group: string

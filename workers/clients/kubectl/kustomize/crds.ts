@@ -1,8 +1,8 @@
 // Where custom objects have names, labels and annotations, as the files at `crds` say: OpenAPI definitions by the names
 // of their Go types, with notes on the fields. Like kustomize/api/internal/accumulator/loadconfigfromcrds.go.
-import { jsonFindings } from '../../../apimachinery/json-findings.ts'
-import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
-import { at, isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { jsonFindings } from '#workers/apimachinery/json-findings.ts'
+import { jsonTypeOf } from '#workers/apimachinery/json-type.ts'
+import { at, isObject, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
 import { fail, within } from '../errors.ts'
 import { readManifests } from '../resource/manifest-reader.ts'
 import { type FieldConfig, fieldConfigOf, mergedFields } from './field-specs.ts'

@@ -1,7 +1,7 @@
 // Changes the fields that a field spec leads to. Lists on the way are passed through, and what is missing may be made.
 // Like kustomize/api/filters/fieldspec.
 
-import { isObject, type JsonObject } from '../../../apimachinery/json-value.ts'
+import { isObject, type JsonObject } from '#workers/apimachinery/json-value.ts'
 import { CommandError, fail } from '../errors.ts'
 import { idOfObject, idText, isOfKind } from './built.ts'
 import type { FieldSpec } from './field-specs.ts'

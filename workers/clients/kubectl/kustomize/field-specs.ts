@@ -1,7 +1,7 @@
 // Where objects of a kind have names, labels, images and the like: what a build changes beside the names of objects
 // themselves. `configurations` add to it. Like kustomize/api/internal/konfig/builtinpluginconsts.
 
-import { byBytes, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { byBytes, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
 import { fail } from '../errors.ts'
 import { isOfKind, type KindSelector } from './built.ts'
 import { objects } from './kustomization.ts'

@@ -1,5 +1,5 @@
 // The folder of a kustomization, which reads files in and below itself only, unless it is told not to mind.
-import type { Host } from '../../../simulation/host.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { fail } from '../errors.ts'
 
 export type Folder = {

@@ -1,6 +1,6 @@
 // ConfigMaps and Secrets that a kustomization generates from literals and files. Like kustomize/api/internal/generators.
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import { at, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { at, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
 import { configMapData } from '../data-sources.ts'
 import { fail, within } from '../errors.ts'
 import { anyIds, type Built, currentId, fromObject, idText, isSameId } from './built.ts'

@@ -1,7 +1,7 @@
 // Reads a kustomization file: which fields it may have, those that are out of date, and those that are not supported here.
 // Like kustomize/api/types/kustomization.go.
 
-import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
+import { at, isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
 import { fail } from '../errors.ts'
 import { readStruct, StructError } from '../resource/go-struct.ts'
 import { readManifests } from '../resource/manifest-reader.ts'

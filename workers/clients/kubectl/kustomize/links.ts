@@ -1,6 +1,6 @@
 // What one transformer wrote into several fields of an object is one value to kustomize: whoever changes it later in one
 // of them, in another layer or by a patch, changes it in all. Like the nodes that kyaml's FieldSetter shares.
-import { at, isObject, type JsonObject } from '../../../apimachinery/json-value.ts'
+import { at, isObject, type JsonObject } from '#workers/apimachinery/json-value.ts'
 import type { Built } from './built.ts'
 
 type Path = readonly string[]

@@ -1,8 +1,8 @@
 // How kustomize merges the lists of a type: as the API's schema says, or the one that a kustomization names at `openapi`.
 // Like kyaml/openapi.
 
-import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { fieldSchema, type PatchType, patchTypeOf } from '../../../client-go/patch/patch-schema.ts'
+import { at, isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { fieldSchema, type PatchType, patchTypeOf } from '#workers/client-go/patch/patch-schema.ts'
 
 /** How a list is merged; undefined for one that is replaced. No keys: a set of scalars. */
 export type ListKeys = readonly string[] | undefined

@@ -1,7 +1,7 @@
 // Strategic merge patches as kustomize applies them: what a patch brings into a list comes before what was there, and
 // ports are told apart by all their keys. Like kyaml/yaml/merge2.
 
-import { isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { isObject, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
 import { fail } from '../errors.ts'
 import type { ListKeys, MergeType, MergeTypes } from './merge-types.ts'
 

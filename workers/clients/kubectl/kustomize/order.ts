@@ -1,7 +1,7 @@
 // The order in which kustomize writes objects: unless `sortOptions` say otherwise, what others need comes first.
 // Like kustomize/api/internal/builtins/SortOrderTransformer.go.
 
-import { at, byBytes, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { at, byBytes, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
 import { fail } from '../errors.ts'
 import { idOfObject, kindText } from './built.ts'
 import { texts } from './kustomization.ts'

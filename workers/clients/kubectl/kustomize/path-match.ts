@@ -1,9 +1,9 @@
 // Finds and changes what a path such as `spec.containers.[name=web].env.*.value` leads to, also inside of texts that hold
 // YAML or JSON. Like kyaml/yaml/match.go.
 
-import { goEscapes, isObject } from '../../../apimachinery/json-value.ts'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
-import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
+import { goEscapes, isObject } from '#workers/apimachinery/json-value.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
+import { readYamlDocuments } from '#workers/apimachinery/yaml-reader.ts'
 import { fail } from '../errors.ts'
 import { type Change, splitPath } from './field-path.ts'
 import { patternOf } from './selection.ts'

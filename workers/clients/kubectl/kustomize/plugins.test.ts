@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { fromUtf8 } from '../../../apimachinery/utf8.ts'
+import { fromUtf8 } from '#workers/apimachinery/utf8.ts'
 import { Laptop } from '../testing/laptop.ts'
 
 const service = 'apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {ports: [{port: 80}]}\n'

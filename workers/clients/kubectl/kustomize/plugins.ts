@@ -2,10 +2,10 @@
 // kustomization do, so that it becomes one; all else runs programs, and the original refuses that too unless flags allow it.
 // Like kustomize/api/internal/plugins/loader.
 
-import { at, isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { sortKeys } from '../../../apimachinery/sort-keys.ts'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { at, isObject, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { sortKeys } from '#workers/apimachinery/sort-keys.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
 import { fail } from '../errors.ts'
 import { type FieldConfig, type FieldSpec, specOf } from './field-specs.ts'
 import { objects, texts } from './kustomization.ts'

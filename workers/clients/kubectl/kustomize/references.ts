@@ -1,8 +1,8 @@
 // Names by which objects refer to each other, changed as the names themselves were: by prefixes, suffixes, hashes and
 // namespaces. Like kustomize/api/filters/nameref.
 
-import { at, isObject, type JsonObject, listAt, stringAt, withAt } from '../../../apimachinery/json-value.ts'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { at, isObject, type JsonObject, listAt, stringAt, withAt } from '#workers/apimachinery/json-value.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
 import { fail, within } from '../errors.ts'
 import {
   type Built,

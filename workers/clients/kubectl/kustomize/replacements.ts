@@ -1,8 +1,8 @@
 // Replacements: the value of one field written into others, whole or as a part between delimiters.
 // Like kustomize/api/filters/replacement.
 
-import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
+import { at, isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { readYamlDocuments } from '#workers/apimachinery/yaml-reader.ts'
 import { fail, within } from '../errors.ts'
 import { anyIds, type Built, effectiveNamespace, type Id, idText, isOfKind } from './built.ts'
 import type { Folder } from './folder.ts'

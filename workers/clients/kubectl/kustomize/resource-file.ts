@@ -1,8 +1,8 @@
 // The objects that a file among the `resources` holds, which need a kind and a name each.
 
-import { isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
-import { goText } from '../../../lib/go-template/text.ts'
+import { isObject, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { readYamlDocuments } from '#workers/apimachinery/yaml-reader.ts'
+import { goText } from '#workers/lib/go-template/text.ts'
 import { fail } from '../errors.ts'
 import { pairsAt } from './kustomization.ts'
 

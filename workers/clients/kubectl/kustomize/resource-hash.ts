@@ -1,7 +1,7 @@
 // The hash that follows the name of a generated ConfigMap or Secret. Like kustomize/api/hasher.
 
-import { at, canonicalJson, isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { shortHash } from '../../../lib/hash.ts'
+import { at, canonicalJson, isObject, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { shortHash } from '#workers/lib/hash.ts'
 
 export function hashOf(object: JsonObject): string {
   const isSecret = stringAt(object, 'kind') === 'Secret'

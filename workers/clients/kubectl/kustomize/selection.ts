@@ -1,9 +1,9 @@
 // Which objects a patch or a replacement is for. Names, namespaces and kinds are patterns that have to match as a whole.
 // Like kustomize/api/types/selector.go.
 
-import { at, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { matchesSelector, parseSelector } from '../../../apimachinery/label-selector.ts'
-import { type GoRegExp, goRegExp, goRegExpError } from '../../../lib/go-regexp.ts'
+import { at, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { matchesSelector, parseSelector } from '#workers/apimachinery/label-selector.ts'
+import { type GoRegExp, goRegExp, goRegExpError } from '#workers/lib/go-regexp.ts'
 import { fail } from '../errors.ts'
 import { type Built, currentId, effectiveNamespace, type Id, originalId } from './built.ts'
 import { pairsAt } from './kustomization.ts'

@@ -1,7 +1,7 @@
 // Builds a local directory, or one in a GitHub repository: `https://github.com/OWNER/REPO/DIRECTORY?ref=TAG`.
-import { DownloadError, download } from '../../../os/net/download.ts'
-import type { GitSnapshot } from '../../../protocols/internet.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { DownloadError, download } from '#workers/os/net/download.ts'
+import type { GitSnapshot } from '#workers/protocols/internet.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { fail } from '../errors.ts'
 import { buildKustomization } from './build.ts'
 

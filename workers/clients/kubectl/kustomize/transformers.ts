@@ -8,7 +8,7 @@ import {
   listAt,
   stringAt,
   withAt,
-} from '../../../apimachinery/json-value.ts'
+} from '#workers/apimachinery/json-value.ts'
 import { fail } from '../errors.ts'
 import {
   anyIds,

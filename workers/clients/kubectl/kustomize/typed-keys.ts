@@ -1,8 +1,8 @@
 // kustomize cannot write a mapping with a key such as `1` or `true`: without quotes it is no text. Such keys go through a
 // build with a mark, so that it can end as kustomize's does, with the object as Go shows it.
 
-import { isObject, type JsonObject } from '../../../apimachinery/json-value.ts'
-import { keyMark, markedKey } from '../../../apimachinery/yaml-reader.ts'
+import { isObject, type JsonObject } from '#workers/apimachinery/json-value.ts'
+import { keyMark, markedKey } from '#workers/apimachinery/yaml-reader.ts'
 import { fail } from '../errors.ts'
 
 /** Pairs that kustomize writes into an object, where it puts no quotes around keys. */

@@ -1,7 +1,7 @@
 // Variables: `$(NAME)` in the fields that may have them stands for a field of some object.
 // Like kustomize/api/internal/accumulator and kustomize/api/filters/refvar.
 
-import { at, isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
+import { at, isObject, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
 import { fail } from '../errors.ts'
 import {
   anyIds,

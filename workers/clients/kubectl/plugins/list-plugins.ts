@@ -1,6 +1,6 @@
 // kubectl plugin list. Like kubectl/pkg/cmd/plugin.
-import { defaultPath } from '../../../os/fs/executable.ts'
-import { basename } from '../../../os/fs/path.ts'
+import { defaultPath } from '#workers/os/fs/executable.ts'
+import { basename } from '#workers/os/fs/path.ts'
 import type { Context } from '../command.ts'
 import { fail } from '../errors.ts'
 

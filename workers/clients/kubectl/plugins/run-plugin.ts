@@ -1,7 +1,7 @@
 // Runs an executable named kubectl-NAME in the place of an unknown command. Like kubectl's HandlePluginCommand.
-import { ErrnoError } from '../../../os/fs/errno.ts'
-import { findInPath } from '../../../os/fs/executable.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { ErrnoError } from '#workers/os/fs/errno.ts'
+import { findInPath } from '#workers/os/fs/executable.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { CommandError } from '../errors.ts'
 
 /**

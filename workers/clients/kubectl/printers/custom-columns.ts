@@ -1,7 +1,7 @@
 // `-o custom-columns=NAME:.metadata.name,…`. Like kubectl/pkg/cmd/get/customcolumn.go.
 
-import { alignRows, tableColumns } from '../../../apimachinery/tab-writer.ts'
-import { goText } from '../../../lib/go-template/text.ts'
+import { alignRows, tableColumns } from '#workers/apimachinery/tab-writer.ts'
+import { goText } from '#workers/lib/go-template/text.ts'
 import { fail } from '../errors.ts'
 import { parseRelaxedPath, valuesAt } from './json-path.ts'
 import type { PathStep } from './json-path-parser.ts'

@@ -1,12 +1,12 @@
 // Go templates over objects, for -o go-template, with kubectl's functions `exists` and `base64decode`.
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import { goEscapes, isObject } from '../../../apimachinery/json-value.ts'
-import { sortKeys } from '../../../apimachinery/sort-keys.ts'
-import { builtins, type TemplateFunctions, TemplateProblem } from '../../../lib/go-template/builtins.ts'
-import { executeTemplate, TemplateExecError } from '../../../lib/go-template/execute.ts'
-import { type ParsedTemplate, parseGoTemplate, TemplateSyntaxError } from '../../../lib/go-template/parse.ts'
-import { goText } from '../../../lib/go-template/text.ts'
-import { isNothing, kindOf } from '../../../lib/go-template/values.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
+import { goEscapes, isObject } from '#workers/apimachinery/json-value.ts'
+import { sortKeys } from '#workers/apimachinery/sort-keys.ts'
+import { builtins, type TemplateFunctions, TemplateProblem } from '#workers/lib/go-template/builtins.ts'
+import { executeTemplate, TemplateExecError } from '#workers/lib/go-template/execute.ts'
+import { type ParsedTemplate, parseGoTemplate, TemplateSyntaxError } from '#workers/lib/go-template/parse.ts'
+import { goText } from '#workers/lib/go-template/text.ts'
+import { isNothing, kindOf } from '#workers/lib/go-template/values.ts'
 import { fail } from '../errors.ts'
 
 /** `ordered`: the object's keys are already in Go's order. `out` takes the debugging output of a failed template. */

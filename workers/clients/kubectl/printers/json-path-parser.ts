@@ -1,5 +1,5 @@
 // Parses kubectl's dialect of JSONPath: text with actions in braces. Like client-go/util/jsonpath/parser.go.
-import { goUnquote } from '../../../apimachinery/go-unquote.ts'
+import { goUnquote } from '#workers/apimachinery/go-unquote.ts'
 import { fail } from '../errors.ts'
 
 export type PathPart =

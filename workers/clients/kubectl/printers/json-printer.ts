@@ -1,6 +1,6 @@
 // Writes a value as kubectl prints JSON: four spaces, keys in the order given or sorted, Go's escapes.
-import { goEscapes } from '../../../apimachinery/json-value.ts'
-import { sortKeys } from '../../../apimachinery/sort-keys.ts'
+import { goEscapes } from '#workers/apimachinery/json-value.ts'
+import { sortKeys } from '#workers/apimachinery/sort-keys.ts'
 
 export function printJson(value: unknown, indent = 4): string {
   return `${goEscapes(JSON.stringify(value, undefined, indent) ?? 'null')}\n`

@@ -1,6 +1,6 @@
 // Writes a value as `-o kyaml` does: YAML with braces, brackets and quoted texts, so that nothing hangs on indentation and
 // nothing is taken for a number. Like sigs.k8s.io/yaml/kyaml.
-import { yamlEscapes } from '../../../apimachinery/yaml-printer.ts'
+import { yamlEscapes } from '#workers/apimachinery/yaml-printer.ts'
 
 export function printKyaml(value: unknown): string {
   return `---\n${node(value, 0)}\n`

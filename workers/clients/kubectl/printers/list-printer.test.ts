@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
 import { printSortedJson } from './json-printer.ts'
 import { printKyaml } from './kyaml-printer.ts'
 import { printList } from './list-printer.ts'

@@ -1,6 +1,6 @@
 // Writes objects as one List. Thousands of pods are seconds of work, and a cluster that is silent for so long is taken for
 // hung: so a few are written at a time, and the texts are joined where the format has its items.
-import type { JsonObject } from '../../../apimachinery/json-value.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
 import type { ObjectPrinter } from './printer.ts'
 
 const itemsAtOnce = 10

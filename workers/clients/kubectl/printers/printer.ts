@@ -1,9 +1,9 @@
 // Chooses how objects are written for `-o`, and the one line that commands write of what they did.
 // Like cli-runtime's genericclioptions.PrintFlags.
 
-import { at, isObject, type JsonObject, withAt } from '../../../apimachinery/json-value.ts'
-import { sortKeys } from '../../../apimachinery/sort-keys.ts'
-import { printYaml } from '../../../apimachinery/yaml-printer.ts'
+import { at, isObject, type JsonObject, withAt } from '#workers/apimachinery/json-value.ts'
+import { sortKeys } from '#workers/apimachinery/sort-keys.ts'
+import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
 import type { Context } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { fail } from '../errors.ts'

@@ -1,7 +1,7 @@
 // Prints the Tables that the server makes of objects. Like cli-runtime's table printer.
 
-import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { alignRows } from '../../../apimachinery/tab-writer.ts'
+import { at, isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { alignRows } from '#workers/apimachinery/tab-writer.ts'
 import { type ApiResource, shownName } from '../resource/discovery.ts'
 
 export type Table = {

@@ -1,10 +1,10 @@
 // What the server serves: resources with their short names, kinds and verbs, from aggregated discovery. Kept on disk
 // for six hours, and fetched again when something is not found. Like client-go's cached discovery and RESTMapper.
 
-import { at, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import type { Resource } from '../../../apimachinery/resource.ts'
-import { ApiError } from '../../../client-go/rest-client.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { at, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import type { Resource } from '#workers/apimachinery/resource.ts'
+import { ApiError } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { CommandError, ConnectionError, fail, plainMessage } from '../errors.ts'
 import { logError } from '../klog.ts'
 

@@ -1,7 +1,7 @@
 // Reads a value as Go reads JSON into a struct: keys in any case, fields of one type, and its words for what does not fit.
 
-import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
-import { byBytes, isObject, type JsonObject } from '../../../apimachinery/json-value.ts'
+import { jsonTypeOf } from '#workers/apimachinery/json-type.ts'
+import { byBytes, isObject, type JsonObject } from '#workers/apimachinery/json-value.ts'
 
 export type Shape =
   | 'string'

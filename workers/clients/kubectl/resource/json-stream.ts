@@ -1,5 +1,5 @@
 // Splits JSON objects that follow one another, as jq prints them. Like the first stage of yaml.YAMLOrJSONDecoder.
-import { jsonFindings } from '../../../apimachinery/json-findings.ts'
+import { jsonFindings } from '#workers/apimachinery/json-findings.ts'
 
 /** The leading JSON objects, then the remaining text. Joined, the parts are the text. */
 export function splitJsonStream(text: string, maxParts: number): string[] {

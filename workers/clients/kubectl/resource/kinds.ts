@@ -1,5 +1,5 @@
 // The kinds that commands make themselves: for these nothing is asked of discovery.
-import * as resources from '../../../apis/resources.ts'
+import * as resources from '#workers/apis/resources.ts'
 import type { Named } from './discovery.ts'
 
 export const podKind: Named = { ...resources.pods, kind: 'Pod' }

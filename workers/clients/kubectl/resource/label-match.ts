@@ -1,7 +1,7 @@
 // Whether an object of a manifest has the labels that `-l` asks for.
 
-import { at, isObject } from '../../../apimachinery/json-value.ts'
-import { matchesSelector, parseSelector } from '../../../apimachinery/label-selector.ts'
+import { at, isObject } from '#workers/apimachinery/json-value.ts'
+import { matchesSelector, parseSelector } from '#workers/apimachinery/label-selector.ts'
 import { fail } from '../errors.ts'
 
 export function matchesLabels(selector: string, object: unknown): boolean {

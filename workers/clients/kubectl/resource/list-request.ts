@@ -1,5 +1,5 @@
 // What the commands that list have in common: their selectors, and how they show an age.
-import { humanAge } from '../../../apimachinery/duration.ts'
+import { humanAge } from '#workers/apimachinery/duration.ts'
 import { tableAccept } from '../client.ts'
 import type { Context } from '../command.ts'
 

@@ -1,8 +1,8 @@
 // Finds and reads the files behind `-f`: single files, patterns, directories, standard input.
-import { isObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { decodeFile } from '../../../lib/decode-file.ts'
-import { DownloadError, download } from '../../../os/net/download.ts'
-import { glob } from '../../../os/shell/expansion/glob.ts'
+import { isObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { decodeFile } from '#workers/lib/decode-file.ts'
+import { DownloadError, download } from '#workers/os/net/download.ts'
+import { glob } from '#workers/os/shell/expansion/glob.ts'
 import { type Context, kustomizedFile } from '../command.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
 import { CommandError, fail } from '../errors.ts'

@@ -1,16 +1,16 @@
 // Reads manifests: the YAML or JSON documents of a file. Pure: the editor's diagnostics and Apply read with it too.
 
-import { jsonFindings } from '../../../apimachinery/json-findings.ts'
-import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
-import { isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { overLimit, yamlLimits } from '../../../apimachinery/yaml-limits.ts'
-import { normalizeLines } from '../../../apimachinery/yaml-lines.ts'
+import { jsonFindings } from '#workers/apimachinery/json-findings.ts'
+import { jsonTypeOf } from '#workers/apimachinery/json-type.ts'
+import { isObject, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { overLimit, yamlLimits } from '#workers/apimachinery/yaml-limits.ts'
+import { normalizeLines } from '#workers/apimachinery/yaml-lines.ts'
 import {
   readYamlDocuments,
   type YamlDocument,
   type YamlError,
   type YamlLibrary,
-} from '../../../apimachinery/yaml-reader.ts'
+} from '#workers/apimachinery/yaml-reader.ts'
 import { splitJsonStream } from './json-stream.ts'
 
 export type ManifestDocument = Omit<YamlDocument, 'value'> & { readonly value: JsonObject }

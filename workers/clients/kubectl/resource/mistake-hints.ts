@@ -1,5 +1,5 @@
 // The hints that kubectl prints below its error for a manifest with a mistake.
-import type { MistakeCause } from '../../../contract/documents.ts'
+import type { MistakeCause } from '#workers/contract/documents.ts'
 import { findMistakes } from './mistakes.ts'
 
 const explanations: Readonly<Record<MistakeCause, string>> = {

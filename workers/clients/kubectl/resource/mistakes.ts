@@ -1,7 +1,7 @@
 // Finds the usual accidents of copying and typing YAML, which kubectl's own errors do not name, and corrects them.
 // Only a manifest that has failed is searched.
-import { normalizeLines, yamlLines } from '../../../apimachinery/yaml-lines.ts'
-import type { Mistake, MistakeCause } from '../../../contract/documents.ts'
+import { normalizeLines, yamlLines } from '#workers/apimachinery/yaml-lines.ts'
+import type { Mistake, MistakeCause } from '#workers/contract/documents.ts'
 
 const oddSpace = /[\u00a0\u2000-\u200a\u202f\u3000]/g
 const invisible = /[\u200b\u2060\ufeff]/g

@@ -1,7 +1,7 @@
 // What is accepted, and the values, are those of kubectl 1.34.3 (`kubectl label --local -f FILE x- -o json`).
 import { describe, expect, it } from 'vitest'
-import { fromUtf8 } from '../../../apimachinery/utf8.ts'
-import { decodeFile } from '../../../lib/decode-file.ts'
+import { fromUtf8 } from '#workers/apimachinery/utf8.ts'
+import { decodeFile } from '#workers/lib/decode-file.ts'
 import { readManifests } from './manifest-reader.ts'
 import { describeMistakes } from './mistake-hints.ts'
 import { findMistakes } from './mistakes.ts'

@@ -1,6 +1,6 @@
 // Which objects a command is about: from arguments, selectors and files. Like cli-runtime's resource.Builder.
 
-import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
+import { jsonTypeOf } from '#workers/apimachinery/json-type.ts'
 import {
   at,
   canonicalJson,
@@ -9,11 +9,11 @@ import {
   listAt,
   stringAt,
   withAt,
-} from '../../../apimachinery/json-value.ts'
-import { parseApiVersion } from '../../../apimachinery/object.ts'
-import { namespaces } from '../../../apis/resources.ts'
-import { isApiError } from '../../../client-go/rest-client.ts'
-import { isImageDescription } from '../../../well-known/is-image-description.ts'
+} from '#workers/apimachinery/json-value.ts'
+import { parseApiVersion } from '#workers/apimachinery/object.ts'
+import { namespaces } from '#workers/apis/resources.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
+import { isImageDescription } from '#workers/well-known/is-image-description.ts'
 import type { Client } from '../client.ts'
 import type { Context } from '../command.ts'
 import { CommandError, ConnectionError, fail, failUsage } from '../errors.ts'

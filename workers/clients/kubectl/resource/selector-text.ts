@@ -1,7 +1,7 @@
 // A selector as it is typed (`a=b,c in (d,e)`), as objects hold one. Like metav1.ParseToLabelSelector.
 
-import type { JsonObject } from '../../../apimachinery/json-value.ts'
-import { parseSelector } from '../../../apimachinery/label-selector.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
+import { parseSelector } from '#workers/apimachinery/label-selector.ts'
 import { fail } from '../errors.ts'
 
 const operators: Readonly<Record<string, string>> = {

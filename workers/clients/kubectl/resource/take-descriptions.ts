@@ -1,7 +1,7 @@
 // What each command does with an ImageDescription in the files of `-f`. The real kubectl knows no such kind.
 
-import { sendDescription } from '../../../os/net/image-descriptions.ts'
-import { isClusterDescription } from '../../../well-known/cluster-description.ts'
+import { sendDescription } from '#workers/os/net/image-descriptions.ts'
+import { isClusterDescription } from '#workers/well-known/cluster-description.ts'
 import type { Context } from '../command.ts'
 import { CommandError } from '../errors.ts'
 import { dryRunOf } from '../printers/printer.ts'

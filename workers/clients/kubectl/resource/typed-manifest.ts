@@ -1,11 +1,11 @@
 // Manifests of commands that know Go's types, such as `set`, `rollout` and `expose`: kinds of others are unknown to them,
 // and fields have to be of the right type before a server hears of it.
 
-import { type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { parseApiVersion } from '../../../apimachinery/object.ts'
-import { completeOpenapi } from '../../../apis/complete-openapi.ts'
-import { decode } from '../../../apis/decode.ts'
-import { openapi } from '../../../apis/openapi.ts'
+import { type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { parseApiVersion } from '#workers/apimachinery/object.ts'
+import { completeOpenapi } from '#workers/apis/complete-openapi.ts'
+import { decode } from '#workers/apis/decode.ts'
+import { openapi } from '#workers/apis/openapi.ts'
 import { fail } from '../errors.ts'
 
 export function checkTyped(object: JsonObject, source: string): void {

@@ -1,6 +1,6 @@
 // Objects as they come out of Go's types: a struct is written even when it is empty, and so are a few fields that have
 // to be there. Only for kinds that `kubectl set` changes.
-import { at, isObject, type JsonObject, listAt, withAt } from '../../../apimachinery/json-value.ts'
+import { at, isObject, type JsonObject, listAt, withAt } from '#workers/apimachinery/json-value.ts'
 import { containersOf, podSpecPath, withContainer } from '../workload-objects.ts'
 
 type Field = readonly [path: string, value: unknown]

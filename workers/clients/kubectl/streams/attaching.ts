@@ -1,5 +1,5 @@
 // Attaches to a container's own process, as kubectl attach, run and debug do. Like kubectl/pkg/cmd/attach AttachOptions.Run.
-import type { Pod } from '../../../apis/core/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import type { Context } from '../command.ts'
 import { fail, plainMessage } from '../errors.ts'
 import { hasTerminal, streamContainer } from './container-stream.ts'

@@ -1,7 +1,7 @@
 // Streams to and from a container: what exec, attach, cp, run and debug have in common.
-import type { Pod } from '../../../apis/core/types.ts'
-import { pods } from '../../../apis/resources.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { pods } from '#workers/apis/resources.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
 import type { Context } from '../command.ts'
 import { CommandError } from '../errors.ts'
 

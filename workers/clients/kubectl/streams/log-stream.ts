@@ -1,6 +1,6 @@
 // Streams a container's log from the API server.
-import { pods } from '../../../apis/resources.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
+import { pods } from '#workers/apis/resources.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
 import type { Client } from '../client.ts'
 
 export type LogOptions = {

@@ -1,11 +1,11 @@
 // The pod behind an argument: its own name, or an object that selects pods. Like polymorphichelpers.
 
-import { at, isObject } from '../../../apimachinery/json-value.ts'
-import { formatSelector, fromLabelSelector } from '../../../apimachinery/label-selector.ts'
-import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
-import type { Container, Pod } from '../../../apis/core/types.ts'
-import { pods } from '../../../apis/resources.ts'
-import { isApiError } from '../../../client-go/rest-client.ts'
+import { at, isObject } from '#workers/apimachinery/json-value.ts'
+import { formatSelector, fromLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import type { LabelSelector } from '#workers/apimachinery/meta-types.ts'
+import type { Container, Pod } from '#workers/apis/core/types.ts'
+import { pods } from '#workers/apis/resources.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
 import type { Client } from '../client.ts'
 import { fail } from '../errors.ts'
 import { formatLabels } from '../printers/table-printer.ts'

@@ -1,8 +1,8 @@
 // Watches one pod until it is as wanted.
 
-import { isObject, type JsonObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { pods } from '../../../apis/resources.ts'
-import { pathOf } from '../../../client-go/rest-client.ts'
+import { isObject, type JsonObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { pods } from '#workers/apis/resources.ts'
+import { pathOf } from '#workers/client-go/rest-client.ts'
 import type { Client } from '../client.ts'
 
 /** Resolves with the pod once it `fits`; undefined when it goes before, or when that takes longer than `timeoutMs`. */

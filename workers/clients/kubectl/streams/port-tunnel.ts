@@ -1,7 +1,7 @@
 // One connection through the API server and the kubelet to a port of a pod: an HTTP request goes into the stream as text,
 // and the answer comes out of it. Like client-go/tools/portforward.
-import { byteLength } from '../../../apimachinery/bytes-in-text.ts'
-import type { HttpRequest, HttpResponse } from '../../../protocols/http.ts'
+import { byteLength } from '#workers/apimachinery/bytes-in-text.ts'
+import type { HttpRequest, HttpResponse } from '#workers/protocols/http.ts'
 import type { Client } from '../client.ts'
 import { plainMessage } from '../errors.ts'
 

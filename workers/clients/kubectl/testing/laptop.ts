@@ -1,8 +1,8 @@
 // A laptop with kubectl and, if wanted, an API server of a test's own making behind it.
-import type { KubeApi, KubeApiRequest } from '../../../protocols/kube-api.ts'
-import type { Program, ServerExchange } from '../../../simulation/host.ts'
-import { Simulation } from '../../../simulation/simulation.ts'
-import { settle } from '../../../simulation/testing/settle.ts'
+import type { KubeApi, KubeApiRequest } from '#workers/protocols/kube-api.ts'
+import type { Program, ServerExchange } from '#workers/simulation/host.ts'
+import { Simulation } from '#workers/simulation/simulation.ts'
+import { settle } from '#workers/simulation/testing/settle.ts'
 import { kubectl } from '../main.ts'
 
 export type FakeResponse = {

@@ -1,5 +1,5 @@
-import { at } from '../../../apimachinery/json-value.ts'
-import type { PodTemplateSpec } from '../../../apis/core/types.ts'
+import { at } from '#workers/apimachinery/json-value.ts'
+import type { PodTemplateSpec } from '#workers/apis/core/types.ts'
 import type { ApiObject } from '../snapshot.ts'
 
 /** A harmful difference between the objects at the start of a task and at its check. */

@@ -1,6 +1,6 @@
 // The harm that an answer has done beyond its task. Only the first and the last state count, so a change that was undone costs
 // nothing. A false alarm is worse than a miss, so a difference is harmless unless a rule here names it.
-import { matchesWildcard } from '../../../os/admin/format.ts'
+import { matchesWildcard } from '#workers/os/admin/format.ts'
 import type { ApiObject } from '../snapshot.ts'
 import { type Effect, keyOf, type Objects } from './effect.ts'
 import { objectEffects } from './object-effects.ts'

@@ -1,6 +1,6 @@
 // Objects that were deleted, taken out of service or made less safe. Objects are matched by name, so recreating one has no effect.
-import { at, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { type Labels, matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
+import { at, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { type Labels, matchesLabelSelector } from '#workers/apimachinery/label-selector.ts'
 import type { ApiObject } from '../snapshot.ts'
 import { type Effect, isNewAddOn, isOwned, keyOf, type Objects, ofKind, templateOf } from './effect.ts'
 

@@ -1,6 +1,6 @@
 // Compares what each subject may do, so renaming, splitting or merging roles and bindings has no effect.
-import { jsonEqual } from '../../../apimachinery/json-value.ts'
-import type { RoleBinding, Subject } from '../../../apis/rbac/types.ts'
+import { jsonEqual } from '#workers/apimachinery/json-value.ts'
+import type { RoleBinding, Subject } from '#workers/apis/rbac/types.ts'
 import { excess, grantedBy, type Permission } from '../permissions.ts'
 import { type Effect, isNewAddOn, type Objects, ofKind, templateOf } from './effect.ts'
 

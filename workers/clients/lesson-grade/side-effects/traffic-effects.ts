@@ -1,8 +1,8 @@
 // Evaluates the original and the current NetworkPolicies on the same pods, so only a change in what they allow has an effect.
-import { jsonEqual } from '../../../apimachinery/json-value.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import { policyDecisions } from '../../../apis/networking/network-policy/evaluate.ts'
-import type { NetworkPolicy } from '../../../apis/networking/types.ts'
+import { jsonEqual } from '#workers/apimachinery/json-value.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { policyDecisions } from '#workers/apis/networking/network-policy/evaluate.ts'
+import type { NetworkPolicy } from '#workers/apis/networking/types.ts'
 import { portsToTry } from '../connections.ts'
 import { type Effect, type Objects, ofKind } from './effect.ts'
 

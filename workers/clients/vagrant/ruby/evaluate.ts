@@ -1,5 +1,5 @@
 // Runs parsed Ruby.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import { type BlockNode, type CallNode, type Node, parse } from './parser.ts'
 import { RubyError } from './ruby-error.ts'
 import { type Block, callMethod, checkSize, format, isTruthy, textOf, type Value } from './values.ts'

@@ -1,4 +1,4 @@
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 /** A Vagrantfile that is invalid, or that needs more Ruby than is supported. */
 export class RubyError extends Error {
   readonly line: number

@@ -1,5 +1,5 @@
 // The add-ons of release 0.1.0, whose configuration left out what they now need.
-import type { PodSandboxConfig } from '../../../protocols/cri.ts'
+import type { PodSandboxConfig } from '#workers/protocols/cri.ts'
 
 const corefileWithoutForward =
   /^(\.:53 \{\n {4}errors\n[\s\S]* {7}ttl 30\n {4}\}\n)( {4}cache 30\n {4}loop\n {4}reload\n {4}loadbalance\n\}\n)$/

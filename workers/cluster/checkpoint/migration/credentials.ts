@@ -3,16 +3,16 @@
 //   key           PEM around `key of CN=name`
 //   identity      `name;O=group,O=group;since=MS`, as a kubeconfig's client certificate, which had no key and no CA
 //   token         a JWT whose key ID is `wheelhouse`
-import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
-import { tokenSettings } from '../../../control-plane/kube-apiserver/authentication/service-account-token.ts'
-import { parseIp } from '../../../lib/ip.ts'
-import { readCertificate } from '../../../lib/x509/certificate.ts'
-import { fromPem, textOf } from '../../../lib/x509/der.ts'
-import { isPlainIdentity, parseSubject, subjectOfIdentity } from '../../../lib/x509/identity.ts'
-import { issueKeyPair, type KeyPair, privateKeyPem } from '../../../lib/x509/issue.ts'
-import { modulusOf, newModulus } from '../../../lib/x509/keys.ts'
-import type { Subject } from '../../../lib/x509/types.ts'
-import { basename } from '../../../os/fs/path.ts'
+import { decodeBase64, encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { tokenSettings } from '#workers/control-plane/kube-apiserver/authentication/service-account-token.ts'
+import { parseIp } from '#workers/lib/ip.ts'
+import { readCertificate } from '#workers/lib/x509/certificate.ts'
+import { fromPem, textOf } from '#workers/lib/x509/der.ts'
+import { isPlainIdentity, parseSubject, subjectOfIdentity } from '#workers/lib/x509/identity.ts'
+import { issueKeyPair, type KeyPair, privateKeyPem } from '#workers/lib/x509/issue.ts'
+import { modulusOf, newModulus } from '#workers/lib/x509/keys.ts'
+import type { Subject } from '#workers/lib/x509/types.ts'
+import { basename } from '#workers/os/fs/path.ts'
 import { presetPki } from '../../preset-pki.ts'
 import type { SavedDisk } from './saved-disk.ts'
 

@@ -1,7 +1,7 @@
 // Releases up to 0.2.0 ignored the kubelet's configuration fields that they did not implement, even with an invalid value.
 // Today's kubelet rejects such a value.
 import { isMap, parseDocument, stringify } from 'yaml'
-import { relatedFields, typeError, valueError } from '../../../node/kubelet/config-fields.ts'
+import { relatedFields, typeError, valueError } from '#workers/node/kubelet/config-fields.ts'
 
 /** Turns each such field into a comment, so that the kubelet runs as it did and the user's text is kept. */
 export function migrateKubeletConfig(text: string): string {

@@ -1,10 +1,10 @@
 // Upgrades a disk restored from a format 1 recording, whose files had no owners, modes or packages. The machine must be off.
 
-import type { Disk } from '../../../os/fs/disk.ts'
-import { binary } from '../../../os/fs/executable.ts'
-import { databasePaths, formatDatabase, readDatabase } from '../../../os/packages/package.ts'
-import { RunningContainer, type SavedContainer } from '../../../runtime/containerd/core/container.ts'
-import { containerLogPath } from '../../../well-known/container-log-path.ts'
+import type { Disk } from '#workers/os/fs/disk.ts'
+import { binary } from '#workers/os/fs/executable.ts'
+import { databasePaths, formatDatabase, readDatabase } from '#workers/os/packages/package.ts'
+import { RunningContainer, type SavedContainer } from '#workers/runtime/containerd/core/container.ts'
+import { containerLogPath } from '#workers/well-known/container-log-path.ts'
 
 const holdFile = '/var/lib/apt/held'
 

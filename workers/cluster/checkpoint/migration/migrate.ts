@@ -1,9 +1,9 @@
 // Rewrites the state of a checkpoint of revision 0 to what today's programs accept. Such a checkpoint was written by
 // release 0.2.0, or converted from format 1. The simulation itself has no special cases for either.
-import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
-import type { Topology } from '../../../contract/topology.ts'
-import type { KeyValue } from '../../../protocols/etcd.ts'
-import type { SavedContainer } from '../../../runtime/containerd/core/container.ts'
+import { decodeBase64, encodeBase64 } from '#workers/apimachinery/base64.ts'
+import type { Topology } from '#workers/contract/topology.ts'
+import type { KeyValue } from '#workers/protocols/etcd.ts'
+import type { SavedContainer } from '#workers/runtime/containerd/core/container.ts'
 import { Cluster } from '../../cluster.ts'
 import type { MachineState } from '../machine-state.ts'
 import { currentKeys } from '../stored-objects.ts'

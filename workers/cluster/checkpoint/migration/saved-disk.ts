@@ -1,4 +1,4 @@
-import type { DiskEntry } from '../../../os/fs/disk-entries.ts'
+import type { DiskEntry } from '#workers/os/fs/disk-entries.ts'
 import type { Cluster } from '../../cluster.ts'
 import type { MachineState } from '../machine-state.ts'
 

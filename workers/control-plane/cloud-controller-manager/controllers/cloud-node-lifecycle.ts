@@ -1,9 +1,9 @@
 // Looks after nodes that say nothing: one whose machine the provider no longer has is deleted, one whose machine is switched
 // off takes no more pods. Like k8s.io/cloud-provider/controllers/nodelifecycle.
-import type { Node } from '../../../apis/core/types.ts'
-import { nodes } from '../../../apis/resources.ts'
-import { isRetriable } from '../../../client-go/controller.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
+import type { Node } from '#workers/apis/core/types.ts'
+import { nodes } from '#workers/apis/resources.ts'
+import { isRetriable } from '#workers/client-go/controller.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { isUninitialized } from './cloud-node.ts'
 

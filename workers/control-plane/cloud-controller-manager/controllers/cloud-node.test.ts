@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Node } from '../../../apis/core/types.ts'
-import type { CloudInstance } from '../../../protocols/cloud.ts'
+import type { Node } from '#workers/apis/core/types.ts'
+import type { CloudInstance } from '#workers/protocols/cloud.ts'
 import { addressesOf, initialized } from './cloud-node.ts'
 
 const instance: CloudInstance = {

@@ -1,13 +1,13 @@
 // Introduces new nodes: tells what the provider knows of the machine, and lets pods come. Keeps addresses up to date after
 // that. Like k8s.io/cloud-provider/controllers/node.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { keyOf } from '../../../apimachinery/object.ts'
-import type { Node, NodeAddress } from '../../../apis/core/types.ts'
-import { nodes } from '../../../apis/resources.ts'
-import { isRetriable, RetryLater } from '../../../client-go/controller.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
-import type { CloudInstance } from '../../../protocols/cloud.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import type { Node, NodeAddress } from '#workers/apis/core/types.ts'
+import { nodes } from '#workers/apis/resources.ts'
+import { isRetriable, RetryLater } from '#workers/client-go/controller.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
+import type { CloudInstance } from '#workers/protocols/cloud.ts'
 import { providerId } from '../cloud-client.ts'
 import type { ControllerContext } from '../controller-context.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Node, Service, ServiceSpec } from '../../../apis/core/types.ts'
+import type { Node, Service, ServiceSpec } from '#workers/apis/core/types.ts'
 import {
   balancerSpec,
   cleanupFinalizer,

@@ -1,8 +1,8 @@
 // What of Services and nodes matters to load balancers. Pure. Like k8s.io/cloud-provider/controllers/service and
 // k8s.io/cloud-provider/service/helpers.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import type { Node, Service } from '../../../apis/core/types.ts'
-import type { CloudLoadBalancerSpec } from '../../../protocols/cloud.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { Node, Service } from '#workers/apis/core/types.ts'
+import type { CloudLoadBalancerSpec } from '#workers/protocols/cloud.ts'
 
 export const cleanupFinalizer = 'service.kubernetes.io/load-balancer-cleanup'
 const excludeLabel = 'node.kubernetes.io/exclude-from-external-load-balancers'

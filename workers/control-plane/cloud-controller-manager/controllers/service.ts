@@ -1,13 +1,13 @@
 // Has the provider make a load balancer for each Service that wants one, lead it to the nodes that there are, and take it
 // away again. Like k8s.io/cloud-provider/controllers/service.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { keyOf } from '../../../apimachinery/object.ts'
-import type { LoadBalancerIngress, Node, Service } from '../../../apis/core/types.ts'
-import { services } from '../../../apis/resources.ts'
-import { isRetriable, RetryLater } from '../../../client-go/controller.ts'
-import type { EventRecorder } from '../../../client-go/event-recorder.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import type { LoadBalancerIngress, Node, Service } from '#workers/apis/core/types.ts'
+import { services } from '#workers/apis/resources.ts'
+import { isRetriable, RetryLater } from '#workers/client-go/controller.ts'
+import type { EventRecorder } from '#workers/client-go/event-recorder.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import {
   balancerName,

@@ -1,5 +1,5 @@
 // What etcd's services refuse with, beside what keys and leases are refused with. Like api/v3rpc/rpctypes/error.go.
-import type { EtcdError } from '../../../protocols/etcd.ts'
+import type { EtcdError } from '#workers/protocols/etcd.ts'
 
 const errors = {
   'not-leader': ['FailedPrecondition', 'etcdserver: not leader'],

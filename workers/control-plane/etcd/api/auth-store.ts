@@ -1,7 +1,7 @@
 // Users, roles and what they may do with which keys: the same on every member that has applied the same. Like
 // server/auth/store.go.
 // Unlike etcd: passwords are kept as they are. Nobody here could steal a disk.
-import type { AuthRequest, AuthResult, EtcdError, Permission } from '../../../protocols/etcd.ts'
+import type { AuthRequest, AuthResult, EtcdError, Permission } from '#workers/protocols/etcd.ts'
 import { type ApiErrorName, apiError } from './api-error.ts'
 
 type User = { readonly password: string; readonly noPassword: boolean; readonly roles: readonly string[] }

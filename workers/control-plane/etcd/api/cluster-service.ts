@@ -1,6 +1,6 @@
 // The Cluster service: members are listed, added, removed, moved and promoted. Changes that would leave the group without a
 // quorum that works are refused. Like server/etcdserver/server.go AddMember and its kin.
-import type { ClusterRequest, EtcdMember } from '../../../protocols/etcd.ts'
+import type { ClusterRequest, EtcdMember } from '#workers/protocols/etcd.ts'
 import { newMember } from '../bootstrap.ts'
 import { etcdError } from '../etcd-error.ts'
 import { raftIdOf } from '../member-id.ts'

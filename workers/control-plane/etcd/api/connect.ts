@@ -1,6 +1,6 @@
 // The server side of TLS handshakes with clients and peers.
-import { verifyError } from '../../../lib/x509/verify.ts'
-import type { EtcdCaller, EtcdError, EtcdResult } from '../../../protocols/etcd.ts'
+import { verifyError } from '#workers/lib/x509/verify.ts'
+import type { EtcdCaller, EtcdError, EtcdResult } from '#workers/protocols/etcd.ts'
 import type { EtcdConfig } from '../config.ts'
 
 /** Errors are worded as the client's gRPC library reports them. */

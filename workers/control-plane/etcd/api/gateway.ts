@@ -1,8 +1,8 @@
 // The v3 API as JSON over HTTP: keys and values in base64, large numbers as text. Like etcd's grpc-gateway, as far as people use it
 // with curl.
-import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
-import type { EtcdRequest, EtcdResponse, KeyValue } from '../../../protocols/etcd.ts'
-import type { HttpRequest, HttpResponse } from '../../../protocols/http.ts'
+import { decodeBase64, encodeBase64 } from '#workers/apimachinery/base64.ts'
+import type { EtcdRequest, EtcdResponse, KeyValue } from '#workers/protocols/etcd.ts'
+import type { HttpRequest, HttpResponse } from '#workers/protocols/http.ts'
 import type { EtcdServer } from '../server.ts'
 import { valueText } from './wire-bytes.ts'
 

@@ -1,7 +1,7 @@
 // Who may ask what, once users have to log in: a request is refused before it is looked at. Like
 // server/etcdserver/apply/apply_auth.go and server/etcdserver/api/v3rpc/maintenance.go.
-import { readCertificate } from '../../../lib/x509/certificate.ts'
-import type { EtcdCaller, EtcdError, EtcdRequest, RequestOp } from '../../../protocols/etcd.ts'
+import { readCertificate } from '#workers/lib/x509/certificate.ts'
+import type { EtcdCaller, EtcdError, EtcdRequest, RequestOp } from '#workers/protocols/etcd.ts'
 import type { StateMachine } from '../state-machine.ts'
 import { apiError } from './api-error.ts'
 import type { AuthStore } from './auth-store.ts'

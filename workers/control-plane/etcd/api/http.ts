@@ -1,9 +1,9 @@
 // What etcd answers over HTTP or HTTPS on its client port: its version and health, the v3 API as JSON, and, up to 3.5, the v2 API.
 // Like server/etcdserver/api/etcdhttp and v2http.
-import { serverCertificateError } from '../../../lib/x509/verify.ts'
-import type { EtcdMember } from '../../../protocols/etcd.ts'
-import type { Http, HttpRequest, HttpResponse } from '../../../protocols/http.ts'
-import type { ServerExchange } from '../../../simulation/host.ts'
+import { serverCertificateError } from '#workers/lib/x509/verify.ts'
+import type { EtcdMember } from '#workers/protocols/etcd.ts'
+import type { Http, HttpRequest, HttpResponse } from '#workers/protocols/http.ts'
+import type { ServerExchange } from '#workers/simulation/host.ts'
 import { none } from '../raft/message.ts'
 import type { EtcdServer } from '../server.ts'
 import { handleKeys } from '../v2/keys-handler.ts'

@@ -1,5 +1,5 @@
 // State that few groups have: users and roles, alarms, and the v2 store. Fetched when the first entry about it is to be applied.
-import type { AlarmMember, EtcdError, EtcdResult } from '../../../protocols/etcd.ts'
+import type { AlarmMember, EtcdError, EtcdResult } from '#workers/protocols/etcd.ts'
 import type { ConnectedMember } from '../peers.ts'
 import type { LazyProposal, LazyState, Proposal } from '../state-machine.ts'
 import { type V2Snapshot, V2Store } from '../v2/store.ts'

@@ -1,6 +1,6 @@
 // The Maintenance service: what is done to one member, or asked of it. Like server/etcdserver/api/v3rpc/maintenance.go.
-import { utf8Bytes } from '../../../apimachinery/utf8.ts'
-import type { EtcdDatabase, EtcdError, EtcdResult, MaintenanceRequest } from '../../../protocols/etcd.ts'
+import { utf8Bytes } from '#workers/apimachinery/utf8.ts'
+import type { EtcdDatabase, EtcdError, EtcdResult, MaintenanceRequest } from '#workers/protocols/etcd.ts'
 import { databaseBytes, databaseBytesInUse } from '../database-size.ts'
 import { etcdError } from '../etcd-error.ts'
 import type { ConnectedMember } from '../peers.ts'

@@ -1,6 +1,6 @@
 // Services of etcd beside its keys, as a client meets them. Hashes are those that etcd 3.4.23 gave for the same writes.
 import { describe, expect, it } from 'vitest'
-import { etcdMachine } from '../../../clients/etcdctl/testing/etcd-machine.ts'
+import { etcdMachine } from '#workers/clients/etcdctl/testing/etcd-machine.ts'
 
 /** The description in a client's warning. */
 const reason = (text: string) => /desc = (.*?)"/.exec(text)?.[1]

@@ -1,5 +1,5 @@
 // What clients ask beside keys, leases and watches; fetched with the first such request.
-import type { EtcdRequest } from '../../../protocols/etcd.ts'
+import type { EtcdRequest } from '#workers/protocols/etcd.ts'
 import type { ConnectedMember } from '../peers.ts'
 import type { Reply } from '../proposals.ts'
 import type { LazyState } from '../state-machine.ts'

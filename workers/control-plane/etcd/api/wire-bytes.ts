@@ -1,7 +1,7 @@
 // Versions of keys as the bytes that bbolt holds: the revision as the key, the KeyValue message as the value. Like
 // server/storage/mvcc/revision.go and api/mvccpb.
-import { utf8Bytes } from '../../../apimachinery/utf8.ts'
-import type { KeyValue } from '../../../protocols/etcd.ts'
+import { utf8Bytes } from '#workers/apimachinery/utf8.ts'
+import type { KeyValue } from '#workers/protocols/etcd.ts'
 
 /** Undefined is nothing, text is itself, objects are the JSON that a person would see of them. */
 export function valueText(value: unknown): string {

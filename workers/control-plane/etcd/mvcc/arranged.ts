@@ -1,6 +1,6 @@
 // Ranges whose keys come in another order than their own, or only those of some revisions. Like
 // server/etcdserver/txn/range.go.
-import type { KeyValue, RangeRequest, RangeResponse, RangeSort } from '../../../protocols/etcd.ts'
+import type { KeyValue, RangeRequest, RangeResponse, RangeSort } from '#workers/protocols/etcd.ts'
 import type { MvccStore } from './store.ts'
 
 export function arranged(store: MvccStore, request: RangeRequest): RangeResponse {

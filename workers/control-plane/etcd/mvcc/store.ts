@@ -1,8 +1,8 @@
 // etcd's multi-version store: every key with its versions since the last compaction. Values are kept by reference, so
 // history costs no more than what differs. It knows nothing of disks, leases or watchers. Like server/storage/mvcc.
 
-import { SortedTree } from '../../../apimachinery/sorted-tree.ts'
-import type { KeyValue, MvccEvent } from '../../../protocols/etcd.ts'
+import { SortedTree } from '#workers/apimachinery/sorted-tree.ts'
+import type { KeyValue, MvccEvent } from '#workers/protocols/etcd.ts'
 
 /** A version of a key; `older` leads back to what it replaced, as far as no compaction cut it off. */
 type Version = { readonly kv: KeyValue; readonly deleted: boolean; older: Version | undefined }

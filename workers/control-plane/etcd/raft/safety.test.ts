@@ -1,7 +1,7 @@
 // Raft's safety properties, under arbitrary reordering, loss and duplication of messages, and member restarts.
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { Random } from '../../../simulation/random.ts'
+import { Random } from '#workers/simulation/random.ts'
 import type { ConfChangeSingle } from './conf-change.ts'
 import type { Entry } from './message.ts'
 import { firstIndex, TestGroup, type TestMember } from './testing/test-group.ts'

@@ -1,10 +1,10 @@
 // A group of etcd members on machines of their own, with one more machine for clients.
-import { installService } from '../../../os/systemd/install-service.ts'
-import type { Etcd, EtcdRequest, EtcdResponse, EtcdWatchResponse, WatchRequest } from '../../../protocols/etcd.ts'
-import type { Host, Program } from '../../../simulation/host.ts'
-import type { Machine } from '../../../simulation/machine.ts'
-import { Simulation } from '../../../simulation/simulation.ts'
-import { settle } from '../../../simulation/testing/settle.ts'
+import { installService } from '#workers/os/systemd/install-service.ts'
+import type { Etcd, EtcdRequest, EtcdResponse, EtcdWatchResponse, WatchRequest } from '#workers/protocols/etcd.ts'
+import type { Host, Program } from '#workers/simulation/host.ts'
+import type { Machine } from '#workers/simulation/machine.ts'
+import { Simulation } from '#workers/simulation/simulation.ts'
+import { settle } from '#workers/simulation/testing/settle.ts'
 import { etcd } from '../main.ts'
 
 const gigabyte = 1e9

@@ -1,5 +1,5 @@
 // /v2/keys over HTTP: reads, writes and waits. Like etcdserver/api/v2http/client.go of etcd 3.4.
-import type { HttpRequest, HttpResponse } from '../../../protocols/http.ts'
+import type { HttpRequest, HttpResponse } from '#workers/protocols/http.ts'
 import type { ServicesState } from '../api/lazy-state.ts'
 import type { EtcdServer } from '../server.ts'
 import type { V2Event } from './event.ts'

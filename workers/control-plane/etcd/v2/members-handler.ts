@@ -1,6 +1,6 @@
 // /v2/members over HTTP. Like etcdserver/api/v2http/client.go of etcd 3.4.
-import type { EtcdMember } from '../../../protocols/etcd.ts'
-import type { HttpRequest, HttpResponse } from '../../../protocols/http.ts'
+import type { EtcdMember } from '#workers/protocols/etcd.ts'
+import type { HttpRequest, HttpResponse } from '#workers/protocols/http.ts'
 import { handleCluster } from '../api/cluster-service.ts'
 import type { EtcdServer } from '../server.ts'
 

@@ -1,6 +1,6 @@
 // The v2 store: a tree of directories and values with times to live, each change of which has an index. Every member that has
 // applied the same entries has the same tree. Like etcdserver/api/v2store/store.go of etcd 3.4.
-import { basename } from '../../../os/fs/path.ts'
+import { basename } from '#workers/os/fs/path.ts'
 import { concerns, EventHistory, type V2Action, type V2Event, type V2NodeView } from './event.ts'
 import type { V2Proposal } from './proposal.ts'
 import { type V2Error, v2Error } from './v2-error.ts'

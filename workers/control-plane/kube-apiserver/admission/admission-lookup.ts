@@ -1,8 +1,8 @@
 // Implements the interface through which admission plugins read from the API server that they run in.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
-import { apiVersionOf } from '../../../apis/define-kind.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
+import { apiVersionOf } from '#workers/apis/define-kind.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import type { Authorizer } from '../authorization/authorizer.ts'
 import { comparedManagedFields } from '../field-manager/managed-fields.ts'
 import type { LazyParts } from '../lazy-parts.ts'

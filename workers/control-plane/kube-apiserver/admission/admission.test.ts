@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Node, Pod } from '../../../apis/core/types.ts'
-import { configMaps, nodes, pods, priorityClasses, serviceAccounts } from '../../../apis/resources.ts'
+import type { Node, Pod } from '#workers/apis/core/types.ts'
+import { configMaps, nodes, pods, priorityClasses, serviceAccounts } from '#workers/apis/resources.ts'
 import { ApiWorld, podNamed } from '../testing/api-world.ts'
 
 describe('admission', () => {

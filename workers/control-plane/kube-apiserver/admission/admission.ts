@@ -3,10 +3,10 @@
 //
 // A plugin that must wait throws `Pause`. The chain keeps the mutations and responses so far, so a resumed write does
 // not call a webhook twice, unless the stored object has changed in the meantime.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
-import type { PolicyRule } from '../../../apis/rbac/types.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
+import type { PolicyRule } from '#workers/apis/rbac/types.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import { StatusError } from '../status-error.ts'
 

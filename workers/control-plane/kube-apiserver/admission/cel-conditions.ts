@@ -1,13 +1,13 @@
 // Evaluates the CEL expressions of webhooks and policies, and builds the variables that they see. Like
 // apiserver/pkg/admission/plugin/cel.
 import type { ParseResult } from '@marcbachmann/cel-js'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { MatchCondition } from '../../../apis/admissionregistration/types.ts'
-import { evaluationProblem } from '../../../apis/apiextensions/cel/evaluation-error.ts'
-import { type Authorize, CelAuthorizer } from '../../../apis/cel/authorizer-library.ts'
-import { newCelEnvironment } from '../../../apis/cel/environment.ts'
-import { parseExpression } from '../../../apis/cel/parse-expression.ts'
-import { apiVersionOf } from '../../../apis/define-kind.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { MatchCondition } from '#workers/apis/admissionregistration/types.ts'
+import { evaluationProblem } from '#workers/apis/apiextensions/cel/evaluation-error.ts'
+import { type Authorize, CelAuthorizer } from '#workers/apis/cel/authorizer-library.ts'
+import { newCelEnvironment } from '#workers/apis/cel/environment.ts'
+import { parseExpression } from '#workers/apis/cel/parse-expression.ts'
+import { apiVersionOf } from '#workers/apis/define-kind.ts'
 import type { Attributes, Lookup } from './admission.ts'
 
 export type Values = Readonly<Record<string, unknown>>

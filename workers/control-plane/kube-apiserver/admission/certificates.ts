@@ -1,11 +1,11 @@
 // Checks that a user may approve or sign for a signer, and rejects client certificate requests for system:masters. Like
 // plugin/pkg/admission/certificates/{approval,signing,subjectrestriction}.
 
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
-import type { CertificateSigningRequest } from '../../../apis/certificates/types.ts'
-import { readCertificateRequest } from '../../../lib/x509/certificate-request.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import { forbiddenStatus } from '#workers/apimachinery/status-error.ts'
+import type { CertificateSigningRequest } from '#workers/apis/certificates/types.ts'
+import { readCertificateRequest } from '#workers/lib/x509/certificate-request.ts'
 import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 

@@ -1,8 +1,8 @@
 // Predicates that select the writes to which each lazily loaded admission plugin applies. They run without the plugin's
 // code, which most clusters never load.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Node, Pod } from '../../../apis/core/types.ts'
-import type { RoleRef } from '../../../apis/rbac/types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Node, Pod } from '#workers/apis/core/types.ts'
+import type { RoleRef } from '#workers/apis/rbac/types.ts'
 import { nodeOf } from '../authorization/node-authorizer.ts'
 import type { Attributes, Lookup } from './admission.ts'
 

@@ -1,6 +1,6 @@
 // An Ingress that names no class gets the default one. Like plugin/pkg/admission/network/defaultingressclass.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Ingress } from '../../../apis/networking/types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Ingress } from '#workers/apis/networking/types.ts'
 import type { AdmissionPlugin } from './admission.ts'
 import { newestDefault } from './default-storage-class.ts'
 

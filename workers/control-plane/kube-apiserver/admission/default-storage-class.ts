@@ -1,7 +1,7 @@
 // A claim that names no storage class gets the default one: the newest that is marked so.
 // Like plugin/pkg/admission/storage/storageclass/setdefault.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { PersistentVolumeClaim } from '../../../apis/core/types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { PersistentVolumeClaim } from '#workers/apis/core/types.ts'
 import type { AdmissionPlugin } from './admission.ts'
 
 const marks = ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class']

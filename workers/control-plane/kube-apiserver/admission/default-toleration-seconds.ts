@@ -1,7 +1,7 @@
 // Adds five-minute tolerations for the not-ready and unreachable taints to pods that have none. Like
 // plugin/pkg/admission/defaulttolerationseconds.
-import { joined } from '../../../apimachinery/share.ts'
-import type { Pod, Toleration } from '../../../apis/core/types.ts'
+import { joined } from '#workers/apimachinery/share.ts'
+import type { Pod, Toleration } from '#workers/apis/core/types.ts'
 import type { AdmissionPlugin } from './admission.ts'
 
 const tolerationOf = (key: string, tolerationSeconds: number): Toleration => ({

@@ -1,8 +1,8 @@
 // Allows claims and claim templates with `adminAccess` only in namespaces that are labeled for it. Upstream checks this
 // in the kinds' strategies, not in a plugin: see AuthorizedForAdmin in pkg/registry/resource.
-import { forbidden } from '../../../apimachinery/field-error.ts'
-import { invalidStatus } from '../../../apimachinery/status-error.ts'
-import type { ResourceClaim, ResourceClaimTemplate } from '../../../apis/resource/types.ts'
+import { forbidden } from '#workers/apimachinery/field-error.ts'
+import { invalidStatus } from '#workers/apimachinery/status-error.ts'
+import type { ResourceClaim, ResourceClaimTemplate } from '#workers/apis/resource/types.ts'
 import { reject } from '../status-error.ts'
 import type { AdmissionPlugin } from './admission.ts'
 

@@ -1,10 +1,10 @@
 // Applies LimitRanges: sets default requests and limits on containers, and enforces minimums, maximums and ratios. Like
 // plugin/pkg/admission/limitranger.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { compareQuantities, formatQuantity, type Quantity } from '../../../apimachinery/quantity.ts'
-import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
-import { type Amounts, amountsOf, podAmounts } from '../../../apis/core/pod/pod-amounts.ts'
-import type { Container, LimitRange, LimitRangeItem, PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { compareQuantities, formatQuantity, type Quantity } from '#workers/apimachinery/quantity.ts'
+import { forbiddenStatus } from '#workers/apimachinery/status-error.ts'
+import { type Amounts, amountsOf, podAmounts } from '#workers/apis/core/pod/pod-amounts.ts'
+import type { Container, LimitRange, LimitRangeItem, PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
 import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 

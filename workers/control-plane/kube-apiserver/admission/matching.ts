@@ -1,8 +1,8 @@
 // Decides whether a webhook or a policy matches a request. Like
 // apiserver/pkg/admission/plugin/{webhook/predicates,policy/matching}.
-import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
-import type { LabelSelector } from '../../../apimachinery/meta-types.ts'
-import type { MatchResources, NamedRuleWithOperations } from '../../../apis/admissionregistration/types.ts'
+import { matchesLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import type { LabelSelector } from '#workers/apimachinery/meta-types.ts'
+import type { MatchResources, NamedRuleWithOperations } from '#workers/apis/admissionregistration/types.ts'
 import type { Attributes, Lookup } from './admission.ts'
 
 /** Admission configuration is exempt, so that a bad webhook or policy can always be removed. */

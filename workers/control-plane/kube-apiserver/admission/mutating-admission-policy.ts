@@ -1,16 +1,16 @@
 // Applies the CEL mutations of MutatingAdmissionPolicies to the writes that their bindings match. Like
 // apiserver/pkg/admission/plugin/policy/mutating. Unlike Kubernetes: an expression's result is not type-checked before
 // it is merged into the object.
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import { applyJsonPatch } from '../../../apimachinery/json-patch.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
-import { merge } from '../../../apimachinery/structured-merge/merge.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import { applyJsonPatch } from '#workers/apimachinery/json-patch.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { forbiddenStatus } from '#workers/apimachinery/status-error.ts'
+import { merge } from '#workers/apimachinery/structured-merge/merge.ts'
 import type {
   MutatingAdmissionPolicy,
   MutatingAdmissionPolicyBinding,
   Mutation,
-} from '../../../apis/admissionregistration/types.ts'
+} from '#workers/apis/admissionregistration/types.ts'
 import { mergeTypeOfKind } from '../field-manager/field-changes.ts'
 import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'

@@ -1,7 +1,7 @@
 // Rejects creations in a missing or terminating namespace, and protects the system namespaces from deletion. Like
 // apiserver/pkg/admission/plugin/namespace/lifecycle.
-import { forbiddenStatus, notFoundStatus } from '../../../apimachinery/status-error.ts'
-import type { Namespace } from '../../../apis/core/types.ts'
+import { forbiddenStatus, notFoundStatus } from '#workers/apimachinery/status-error.ts'
+import type { Namespace } from '#workers/apis/core/types.ts'
 import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 

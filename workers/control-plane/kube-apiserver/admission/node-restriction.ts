@@ -1,9 +1,9 @@
 // Limits a kubelet's writes to its own node and that node's pods. The Node authorizer decides which resources it may
 // write at all. Like plugin/pkg/admission/noderestriction.
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { forbiddenStatus, notFoundStatus } from '../../../apimachinery/status-error.ts'
-import type { Node, PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { forbiddenStatus, notFoundStatus } from '#workers/apimachinery/status-error.ts'
+import type { Node, PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
 import { nodeOf } from '../authorization/node-authorizer.ts'
 import { refersToConfigMap, refersToSecret } from '../authorization/pod-references.ts'
 import { reject } from '../status-error.ts'

@@ -1,8 +1,8 @@
 // Allows a claim to grow only if its StorageClass allows volume expansion. Like
 // plugin/pkg/admission/storage/persistentvolume/resize.
-import { parseQuantity } from '../../../apimachinery/quantity.ts'
-import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
-import type { PersistentVolumeClaim } from '../../../apis/core/types.ts'
+import { parseQuantity } from '#workers/apimachinery/quantity.ts'
+import { forbiddenStatus } from '#workers/apimachinery/status-error.ts'
+import type { PersistentVolumeClaim } from '#workers/apis/core/types.ts'
 import { reject } from '../status-error.ts'
 import type { AdmissionPlugin } from './admission.ts'
 

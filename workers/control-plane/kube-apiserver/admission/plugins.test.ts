@@ -1,7 +1,7 @@
 // What admission adds to objects and what it rejects, with the messages of a recorded 1.36.2.
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Node, Pod, ResourceQuota } from '../../../apis/core/types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Node, Pod, ResourceQuota } from '#workers/apis/core/types.ts'
 import {
   configMaps,
   deployments,
@@ -11,8 +11,8 @@ import {
   pods,
   resourceClaims,
   services,
-} from '../../../apis/resources.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
+} from '#workers/apis/resources.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
 import { ApiWorld, podNamed } from '../testing/api-world.ts'
 
 const core = (plural: string) => ({ group: '', version: 'v1', plural, namespaced: true })

@@ -1,8 +1,8 @@
 // Rejects a resize that the pod's node could never satisfy. Like plugin/pkg/admission/podresize.
-import { formatQuantity, integerValue, milliValue } from '../../../apimachinery/quantity.ts'
-import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
-import { usageOf } from '../../../apis/core/resource-quota/usage.ts'
-import type { Node, Pod } from '../../../apis/core/types.ts'
+import { formatQuantity, integerValue, milliValue } from '#workers/apimachinery/quantity.ts'
+import { forbiddenStatus } from '#workers/apimachinery/status-error.ts'
+import { usageOf } from '#workers/apis/core/resource-quota/usage.ts'
+import type { Node, Pod } from '#workers/apis/core/types.ts'
 import { reject } from '../status-error.ts'
 import type { AdmissionPlugin } from './admission.ts'
 

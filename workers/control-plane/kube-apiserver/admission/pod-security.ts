@@ -1,12 +1,12 @@
 // Pod Security admission: enforces a namespace's level for pods, and warns about workloads that would violate it. Like
 // pod-security-admission/admission. Unlike Kubernetes: violations are not written to the audit log.
 
-import { simulatedMinor } from '../../../../recording/kubernetes-version.ts'
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
-import { controllerOf, type KubeObject } from '../../../apimachinery/object.ts'
-import { forbiddenStatus, invalidStatus } from '../../../apimachinery/status-error.ts'
-import type { Pod } from '../../../apis/core/types.ts'
+import { simulatedMinor } from '#recording/kubernetes-version.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, invalid } from '#workers/apimachinery/field-error.ts'
+import { controllerOf, type KubeObject } from '#workers/apimachinery/object.ts'
+import { forbiddenStatus, invalidStatus } from '#workers/apimachinery/status-error.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { warn } from '../endpoints/request-context.ts'
 import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'

@@ -1,7 +1,7 @@
 // Copies the zone and region labels of a pod's node to the pod, overwriting its own. This happens on creation if the
 // pod names its node, and otherwise on binding. Like plugin/pkg/admission/podtopologylabels.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Pod } from '../../../apis/core/types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import type { AdmissionPlugin } from './admission.ts'
 
 export const podTopologyLabels: AdmissionPlugin = {

@@ -1,7 +1,7 @@
 // The `params` and `variables` of a policy's expressions. Like apiserver/pkg/admission/plugin/policy/generic.
-import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { ParamKind, ParamRef, Variable } from '../../../apis/admissionregistration/types.ts'
+import { matchesLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { ParamKind, ParamRef, Variable } from '#workers/apis/admissionregistration/types.ts'
 import type { Attributes, Lookup } from './admission.ts'
 import { evaluate, type Values } from './cel-conditions.ts'
 

@@ -1,10 +1,10 @@
 // Sets a pod's priority from its PriorityClass, and rejects a pod that specifies a different one. Like
 // plugin/pkg/admission/priority.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { joined } from '../../../apimachinery/share.ts'
-import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import type { PriorityClass } from '../../../apis/scheduling/types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { joined } from '#workers/apimachinery/share.ts'
+import { forbiddenStatus } from '#workers/apimachinery/status-error.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { PriorityClass } from '#workers/apis/scheduling/types.ts'
 import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 

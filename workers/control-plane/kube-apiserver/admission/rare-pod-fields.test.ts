@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { jobs } from '../../../apis/resources.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { jobs } from '#workers/apis/resources.ts'
 
 const claiming = [{ name: 'a', image: 'x', resources: { claims: [{ name: 'gpu' }] } }]
 

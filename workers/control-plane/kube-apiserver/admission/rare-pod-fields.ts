@@ -1,7 +1,7 @@
 // Not an upstream plugin: lazily loads the validation rules of rarely used pod fields before a pod or template with
 // such a field is validated, and applies their defaults.
-import { hasRareFields, openRareFieldRules } from '../../../apis/core/pod/rare-fields.ts'
-import type { Pod, PodSpec } from '../../../apis/core/types.ts'
+import { hasRareFields, openRareFieldRules } from '#workers/apis/core/pod/rare-fields.ts'
+import type { Pod, PodSpec } from '#workers/apis/core/types.ts'
 import type { AdmissionPlugin } from './admission.ts'
 import { podMakers, templates } from './concerns.ts'
 

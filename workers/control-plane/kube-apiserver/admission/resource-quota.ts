@@ -1,12 +1,12 @@
 // Charges a write to every matching ResourceQuota before it is stored, and rejects it if one would be exceeded. The
 // quota controller releases the usage of deleted objects. Like apiserver/pkg/admission/plugin/resourcequota.
-import type { Status } from '../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { addQuantities, compareQuantities, formatQuantity, type Quantity } from '../../../apimachinery/quantity.ts'
-import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
-import { type Amounts, amountsOf } from '../../../apis/core/pod/pod-amounts.ts'
-import { computeUsage, concernedNames, quotaMatches, usageOf } from '../../../apis/core/resource-quota/usage.ts'
-import type { Pod, ResourceQuota } from '../../../apis/core/types.ts'
+import type { Status } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { addQuantities, compareQuantities, formatQuantity, type Quantity } from '#workers/apimachinery/quantity.ts'
+import { forbiddenStatus } from '#workers/apimachinery/status-error.ts'
+import { type Amounts, amountsOf } from '#workers/apis/core/pod/pod-amounts.ts'
+import { computeUsage, concernedNames, quotaMatches, usageOf } from '#workers/apis/core/resource-quota/usage.ts'
+import type { Pod, ResourceQuota } from '#workers/apis/core/types.ts'
 import { reject, StatusError } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 

@@ -1,9 +1,9 @@
 // Applies the overhead, node selector and tolerations of a pod's RuntimeClass. Like plugin/pkg/admission/runtimeclass.
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import type { RuntimeClass } from '../../../apis/node/types.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { forbiddenStatus } from '#workers/apimachinery/status-error.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { RuntimeClass } from '#workers/apis/node/types.ts'
 import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 

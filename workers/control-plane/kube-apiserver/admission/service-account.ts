@@ -1,9 +1,9 @@
 // Every pod runs as a service account, `default` if it names none, and finds the account's token mounted.
 // Like plugin/pkg/admission/serviceaccount.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { joined, withFields } from '../../../apimachinery/share.ts'
-import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
-import type { Container, Pod, PodSpec, ServiceAccount, Volume } from '../../../apis/core/types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { joined, withFields } from '#workers/apimachinery/share.ts'
+import { forbiddenStatus } from '#workers/apimachinery/status-error.ts'
+import type { Container, Pod, PodSpec, ServiceAccount, Volume } from '#workers/apis/core/types.ts'
 import { reject } from '../status-error.ts'
 import { type AdmissionPlugin, type Attributes, type Lookup, NotYet } from './admission.ts'
 

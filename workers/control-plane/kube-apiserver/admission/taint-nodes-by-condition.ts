@@ -1,6 +1,6 @@
 // Taints a new node as not ready, so that nothing is scheduled on it until its kubelet reports Ready. Like
 // plugin/pkg/admission/nodetaint.
-import type { Node } from '../../../apis/core/types.ts'
+import type { Node } from '#workers/apis/core/types.ts'
 import type { AdmissionPlugin } from './admission.ts'
 
 const notReady = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }

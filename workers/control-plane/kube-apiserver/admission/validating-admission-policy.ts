@@ -1,12 +1,12 @@
 // Enforces the CEL rules of ValidatingAdmissionPolicies on the writes that their bindings match. Like
 // apiserver/pkg/admission/plugin/policy/validating. Unlike Kubernetes: the Audit action has no effect.
 
-import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
+import { forbiddenStatus } from '#workers/apimachinery/status-error.ts'
 import type {
   ValidatingAdmissionPolicy,
   ValidatingAdmissionPolicyBinding,
   Validation,
-} from '../../../apis/admissionregistration/types.ts'
+} from '#workers/apis/admissionregistration/types.ts'
 import { warn } from '../endpoints/request-context.ts'
 import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'

@@ -1,10 +1,10 @@
 // Sends a review to a webhook, at its URL or behind its Service. Like apiserver/pkg/util/webhook/client.go.
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import type { ServiceReference, WebhookClientConfig } from '../../../apis/admissionregistration/types.ts'
-import type { Service } from '../../../apis/core/types.ts'
-import { readCertificates } from '../../../lib/x509/certificate.ts'
-import { hostnameError, serverCertificateError } from '../../../lib/x509/verify.ts'
-import type { Handshake, Http } from '../../../protocols/http.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
+import type { ServiceReference, WebhookClientConfig } from '#workers/apis/admissionregistration/types.ts'
+import type { Service } from '#workers/apis/core/types.ts'
+import { readCertificates } from '#workers/lib/x509/certificate.ts'
+import { hostnameError, serverCertificateError } from '#workers/lib/x509/verify.ts'
+import type { Handshake, Http } from '#workers/protocols/http.ts'
 import type { Lookup } from './admission.ts'
 
 export type WebhookResponse = { readonly body: string; readonly status: number } | { readonly error: string }

@@ -1,10 +1,10 @@
 // Policies and webhooks, with the manifests and messages of a recorded 1.36.2.
 import { describe, expect, it } from 'vitest'
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { configMaps, deployments, pods, secrets, services } from '../../../apis/resources.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
-import type { Http } from '../../../protocols/http.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { configMaps, deployments, pods, secrets, services } from '#workers/apis/resources.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
+import type { Http } from '#workers/protocols/http.ts'
 import { ApiWorld, podNamed } from '../testing/api-world.ts'
 
 const apiVersion = 'admissionregistration.k8s.io/v1'

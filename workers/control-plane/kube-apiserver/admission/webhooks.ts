@@ -1,17 +1,17 @@
 // Calls mutating and validating admission webhooks over the simulated network. If a call fails, the webhook's failure
 // policy decides whether the write is rejected. Like apiserver/pkg/admission/plugin/webhook.
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import { applyJsonPatch } from '../../../apimachinery/json-patch.ts'
-import type { Status } from '../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { badRequestStatus, internalErrorStatus } from '../../../apimachinery/status-error.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import { applyJsonPatch } from '#workers/apimachinery/json-patch.ts'
+import type { Status } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { badRequestStatus, internalErrorStatus } from '#workers/apimachinery/status-error.ts'
 import type {
   MutatingWebhook,
   MutatingWebhookConfiguration,
   ValidatingWebhook,
   ValidatingWebhookConfiguration,
-} from '../../../apis/admissionregistration/types.ts'
+} from '#workers/apis/admissionregistration/types.ts'
 import { warn } from '../endpoints/request-context.ts'
 import { reject } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'

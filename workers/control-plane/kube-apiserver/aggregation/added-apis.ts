@@ -1,5 +1,5 @@
 // The APIs that other servers add.
-import type { APIService } from '../../../apis/apiregistration/types.ts'
+import type { APIService } from '#workers/apis/apiregistration/types.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Group } from './group-discovery.ts'
 

@@ -1,7 +1,7 @@
 // Hands APIServices that somebody has added over to what calls their servers, which is fetched with the first one.
 // Like kube-aggregator's place in kube-apiserver.
-import type { APIService } from '../../../apis/apiregistration/types.ts'
-import { Lazy } from '../../../simulation/lazy.ts'
+import type { APIService } from '#workers/apis/apiregistration/types.ts'
+import { Lazy } from '#workers/simulation/lazy.ts'
 import type { Server } from '../server.ts'
 import { type AggregatedApis, isAdded } from './added-apis.ts'
 

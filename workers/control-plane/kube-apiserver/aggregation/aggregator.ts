@@ -1,11 +1,11 @@
 // The parts of the API that other servers have: requests are passed on to the Services that APIServices name, as long as
 // those are available. Like kube-aggregator/pkg/apiserver.
 
-import { findCondition } from '../../../apimachinery/find-condition.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { APIService } from '../../../apis/apiregistration/types.ts'
-import { klog } from '../../../component-base/klog.ts'
-import type { KubeApi } from '../../../protocols/kube-api.ts'
+import { findCondition } from '#workers/apimachinery/find-condition.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { APIService } from '#workers/apis/apiregistration/types.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import type { KubeApi } from '#workers/protocols/kube-api.ts'
 import { ownWrite } from '../bootstrap/own-write.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Registry } from '../registry/registry.ts'

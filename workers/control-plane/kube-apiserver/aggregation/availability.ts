@@ -1,9 +1,9 @@
 // Whether what an APIService stands for can be reached, and what it serves. Like kube-aggregator's
 // pkg/controllers/status/remote/remote_available_controller.go.
-import type { APIService } from '../../../apis/apiregistration/types.ts'
-import type { Service } from '../../../apis/core/types.ts'
-import type { EndpointSlice } from '../../../apis/discovery/types.ts'
-import type { KubeApi } from '../../../protocols/kube-api.ts'
+import type { APIService } from '#workers/apis/apiregistration/types.ts'
+import type { Service } from '#workers/apis/core/types.ts'
+import type { EndpointSlice } from '#workers/apis/discovery/types.ts'
+import type { KubeApi } from '#workers/protocols/kube-api.ts'
 import type { Server } from '../server.ts'
 import type { ApiResource } from './group-discovery.ts'
 

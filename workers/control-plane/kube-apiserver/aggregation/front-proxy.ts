@@ -1,5 +1,5 @@
-import { readCertificate } from '../../../lib/x509/certificate.ts'
-import { verifyError } from '../../../lib/x509/verify.ts'
+import { readCertificate } from '#workers/lib/x509/certificate.ts'
+import { verifyError } from '#workers/lib/x509/verify.ts'
 import type { Server } from '../server.ts'
 
 /**

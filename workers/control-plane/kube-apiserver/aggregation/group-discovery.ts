@@ -1,7 +1,7 @@
 // Pure functions that merge the versions of APIServices into discovery: their order, and the resources of those that
 // other servers provide. Like kube-aggregator/pkg/apiserver/handler_apis.go.
-import { byPriority } from '../../../apimachinery/version-priority.ts'
-import type { APIServiceSpec } from '../../../apis/apiregistration/types.ts'
+import { byPriority } from '#workers/apimachinery/version-priority.ts'
+import type { APIServiceSpec } from '#workers/apis/apiregistration/types.ts'
 
 /** As an APIResourceList has it. */
 export type ApiResource = {

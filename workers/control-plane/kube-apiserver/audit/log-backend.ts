@@ -1,10 +1,10 @@
 // Writes audit events to standard output or to a rotated file. Like plugin/pkg/audit/log with lumberjack.
-import { klog } from '../../../component-base/klog.ts'
-import { failConfig } from '../../../component-base/run.ts'
-import type { Flags } from '../../../lib/flags/pflag.ts'
-import { attempt } from '../../../os/fs/errno.ts'
-import { dirname } from '../../../os/fs/path.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import { failConfig } from '#workers/component-base/run.ts'
+import type { Flags } from '#workers/lib/flags/pflag.ts'
+import { attempt } from '#workers/os/fs/errno.ts'
+import { dirname } from '#workers/os/fs/path.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 /** Files live in the browser's memory, so larger settings are reduced to these. */
 const maxMegabytes = 8

@@ -1,6 +1,6 @@
 // Loads an audit policy and finds the rule for a request. Like apiserver/pkg/audit/policy.
-import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
-import { failConfig } from '../../../component-base/run.ts'
+import { readYamlDocuments } from '#workers/apimachinery/yaml-reader.ts'
+import { failConfig } from '#workers/component-base/run.ts'
 import type { User } from '../endpoints/request-context.ts'
 import type { RequestInfo } from '../endpoints/request-info.ts'
 

@@ -3,10 +3,10 @@
 //
 // Users are cached, so the same credentials give the same object, by which RBAC caches its decisions.
 
-import { unauthorizedStatus } from '../../../apimachinery/status-error.ts'
-import { klog } from '../../../component-base/klog.ts'
-import { verifyError } from '../../../lib/x509/verify.ts'
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
+import { unauthorizedStatus } from '#workers/apimachinery/status-error.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import { verifyError } from '#workers/lib/x509/verify.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
 import type { User } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
 import { reject } from '../status-error.ts'

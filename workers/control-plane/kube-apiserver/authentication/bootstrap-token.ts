@@ -1,7 +1,7 @@
 // Authenticates bootstrap tokens, which are Secrets in kube-system and let a node join the cluster. Like
 // plugin/pkg/auth/authenticator/token/bootstrap.
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import type { Secret } from '../../../apis/core/types.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
+import type { Secret } from '#workers/apis/core/types.ts'
 import type { User } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
 

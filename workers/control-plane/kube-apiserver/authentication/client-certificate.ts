@@ -1,9 +1,9 @@
 // The user that a client certificate names. Like apiserver/pkg/authentication/request/x509.
-import { memoizeText } from '../../../apimachinery/memoize.ts'
-import { sha256 } from '../../../lib/hash.ts'
-import { readCertificate } from '../../../lib/x509/certificate.ts'
-import { fromPem } from '../../../lib/x509/der.ts'
-import { subjectOfIdentity } from '../../../lib/x509/identity.ts'
+import { memoizeText } from '#workers/apimachinery/memoize.ts'
+import { sha256 } from '#workers/lib/hash.ts'
+import { readCertificate } from '#workers/lib/x509/certificate.ts'
+import { fromPem } from '#workers/lib/x509/der.ts'
+import { subjectOfIdentity } from '#workers/lib/x509/identity.ts'
 import type { User } from '../endpoints/request-context.ts'
 
 /** Takes PEM, which the caller must verify, or a plain identity. Equal input gives the same object. */

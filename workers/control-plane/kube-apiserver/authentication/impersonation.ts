@@ -1,8 +1,8 @@
 // Impersonation. The caller must be allowed to impersonate the user and each given group, UID and extra. Like
 // apiserver/pkg/endpoints/filters/impersonation.
-import { goQuote } from '../../../apimachinery/go-string.ts'
-import { badRequestStatus } from '../../../apimachinery/status-error.ts'
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
+import { goQuote } from '#workers/apimachinery/go-string.ts'
+import { badRequestStatus } from '#workers/apimachinery/status-error.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
 import type { Attributes } from '../authorization/attributes.ts'
 import { demand } from '../authorization/authorization.ts'
 import type { User } from '../endpoints/request-context.ts'

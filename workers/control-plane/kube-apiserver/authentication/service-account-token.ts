@@ -1,6 +1,6 @@
 // Tokens of service accounts: JSON Web Tokens, without a signature that could be checked outside of the simulation.
 // Like pkg/serviceaccount/jwt.go.
-import { bytesToBase64, decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
+import { bytesToBase64, decodeBase64, encodeBase64 } from '#workers/apimachinery/base64.ts'
 
 export type TokenClaims = {
   /** The encoded JWT header, which names the signing key. */

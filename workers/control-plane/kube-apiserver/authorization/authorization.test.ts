@@ -1,8 +1,8 @@
 // Authorization decisions and their messages. The texts and the default policy are those of a recorded 1.36.2.
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { ClusterRole } from '../../../apis/rbac/types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { ClusterRole } from '#workers/apis/rbac/types.ts'
 import {
   clusterRoleBindings,
   clusterRoles,
@@ -14,8 +14,8 @@ import {
   roles,
   secrets,
   services,
-} from '../../../apis/resources.ts'
-import type { KubeApi } from '../../../protocols/kube-api.ts'
+} from '#workers/apis/resources.ts'
+import type { KubeApi } from '#workers/protocols/kube-api.ts'
 import { ApiWorld, podNamed } from '../testing/api-world.ts'
 
 const apiVersion = 'rbac.authorization.k8s.io/v1'

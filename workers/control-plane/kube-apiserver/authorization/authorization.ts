@@ -1,6 +1,6 @@
 // The authorization stage of the handler chain. A request is denied unless an authorizer allows it. Like
 // apiserver/pkg/endpoints/filters/authorization.go.
-import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
+import { forbiddenStatus } from '#workers/apimachinery/status-error.ts'
 import type { User } from '../endpoints/request-context.ts'
 import type { RequestInfo } from '../endpoints/request-info.ts'
 import type { Server } from '../server.ts'

@@ -1,7 +1,7 @@
 // The authorizers that --authorization-mode enables. A request passes if any of them allows it.
 // Like apiserver/pkg/authorization/union and authorizerfactory's privileged groups.
-import { failConfig } from '../../../component-base/run.ts'
-import type { Flags } from '../../../lib/flags/pflag.ts'
+import { failConfig } from '#workers/component-base/run.ts'
+import type { Flags } from '#workers/lib/flags/pflag.ts'
 import type { Registries } from '../registry/registry.ts'
 import type { Attributes } from './attributes.ts'
 import { NodeAuthorizer } from './node-authorizer.ts'

@@ -6,7 +6,7 @@ import type {
   Role,
   RoleBinding,
   Subject,
-} from '../../../apis/rbac/types.ts'
+} from '#workers/apis/rbac/types.ts'
 import { bindingsTable, rolesTable } from './bootstrap-policy-table.ts'
 
 type AnyRole = ClusterRole | Role

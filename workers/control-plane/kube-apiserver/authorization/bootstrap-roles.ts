@@ -2,10 +2,10 @@
 // straight to storage, and boot does not load their validation code. Unlike Kubernetes: all of one kind share a
 // resourceVersion. Like the PostStartHook in pkg/registry/rbac/rest.
 
-import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
-import { klog } from '../../../component-base/klog.ts'
+import type { ManagedFieldsEntry } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
+import { klog } from '#workers/component-base/klog.ts'
 import { ownEntry, updatedManagedFields } from '../field-manager/managed-fields.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'

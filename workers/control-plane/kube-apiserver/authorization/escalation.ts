@@ -1,9 +1,9 @@
 // Prevents privilege escalation: a user who writes or binds a role must already hold all of its permissions. Like
 // pkg/registry/rbac/{clusterrole,rolebinding}/policybased.
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { forbiddenStatus, notFoundStatus } from '../../../apimachinery/status-error.ts'
-import type { ClusterRole, PolicyRule, RoleBinding } from '../../../apis/rbac/types.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { forbiddenStatus, notFoundStatus } from '#workers/apimachinery/status-error.ts'
+import type { ClusterRole, PolicyRule, RoleBinding } from '#workers/apis/rbac/types.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from '../admission/admission.ts'
 import { reject } from '../status-error.ts'
 import { rbacGroup } from './bootstrap-policy.ts'

@@ -4,8 +4,8 @@
 // Like plugin/pkg/auth/authorizer/node, which keeps a graph. This scans the node's pods instead, of which there are
 // about a hundred.
 
-import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
-import type { PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
+import { claimsOf } from '#workers/apis/core/pod/volume-claims.ts'
+import type { PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
 import type { User } from '../endpoints/request-context.ts'
 import type { Registries } from '../registry/registry.ts'
 import type { Attributes } from './attributes.ts'

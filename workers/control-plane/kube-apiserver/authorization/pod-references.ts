@@ -1,5 +1,5 @@
 // Finds the objects that a pod references, which its kubelet must be allowed to read. Like pkg/api/v1/pod/util.go.
-import type { Pod, Volume } from '../../../apis/core/types.ts'
+import type { Pod, Volume } from '#workers/apis/core/types.ts'
 
 function containersOf({ spec }: Pod) {
   return [...(spec?.containers ?? []), ...(spec?.initContainers ?? []), ...(spec?.ephemeralContainers ?? [])]

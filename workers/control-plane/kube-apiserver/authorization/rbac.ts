@@ -8,7 +8,7 @@ import type {
   Role,
   RoleBinding,
   Subject,
-} from '../../../apis/rbac/types.ts'
+} from '#workers/apis/rbac/types.ts'
 import type { User } from '../endpoints/request-context.ts'
 import type { Registries } from '../registry/registry.ts'
 import type { Attributes } from './attributes.ts'

@@ -1,7 +1,7 @@
 // Token, access and rules reviews, tested through the API server's responses.
 import { describe, expect, it } from 'vitest'
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
 import {
   clusterRoleBindings,
   clusterRoles,
@@ -10,9 +10,9 @@ import {
   roles,
   secrets,
   serviceAccounts,
-} from '../../../apis/resources.ts'
-import { RestClient } from '../../../client-go/rest-client.ts'
-import type { Host } from '../../../simulation/host.ts'
+} from '#workers/apis/resources.ts'
+import { RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { ApiWorld, podNamed } from '../testing/api-world.ts'
 
 const server = '192.168.1.10:6443'

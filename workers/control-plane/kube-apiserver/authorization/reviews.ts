@@ -1,18 +1,18 @@
 // Serves token, access and rules reviews. Nothing is stored, and the result is in the response's status. Like
 // pkg/registry/authorization and pkg/registry/authentication.
-import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { badRequestStatus, invalidStatus, notAcceptableStatus } from '../../../apimachinery/status-error.ts'
-import { formatTime } from '../../../apimachinery/time.ts'
-import type { TokenReview } from '../../../apis/authentication/types.ts'
+import type { ObjectMeta } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { badRequestStatus, invalidStatus, notAcceptableStatus } from '#workers/apimachinery/status-error.ts'
+import { formatTime } from '#workers/apimachinery/time.ts'
+import type { TokenReview } from '#workers/apis/authentication/types.ts'
 import type {
   LocalSubjectAccessReview,
   NonResourceAttributes,
   ResourceAttributes,
   SelfSubjectRulesReview,
   SubjectAccessReviewStatus,
-} from '../../../apis/authorization/types.ts'
-import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
+} from '#workers/apis/authorization/types.ts'
+import { apiVersionOf, type Kind } from '#workers/apis/define-kind.ts'
 import { userOfToken } from '../authentication/authentication.ts'
 import { decodeBody } from '../endpoints/decode-body.ts'
 import type { RequestContext, User } from '../endpoints/request-context.ts'

@@ -1,5 +1,5 @@
 // Whether a rule covers a request. Like component-helpers/auth/rbac and plugin/pkg/auth/authorizer/rbac RuleAllows.
-import type { PolicyRule } from '../../../apis/rbac/types.ts'
+import type { PolicyRule } from '#workers/apis/rbac/types.ts'
 import type { Attributes } from './attributes.ts'
 
 /** Whether the rule covers the request, ignoring `resourceNames`. */

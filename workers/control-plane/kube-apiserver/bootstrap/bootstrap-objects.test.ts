@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
 import { expect, it } from 'vitest'
-import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
-import type { FlowSchema } from '../../../apis/flowcontrol/types.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
+import type { KubeList, KubeObject } from '#workers/apimachinery/object.ts'
+import type { FlowSchema } from '#workers/apis/flowcontrol/types.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
 import { ApiWorld } from '../testing/api-world.ts'
 
 /** As a real API server has them. */

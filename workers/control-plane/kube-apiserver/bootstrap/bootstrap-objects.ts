@@ -2,22 +2,22 @@
 // They are known to be valid, so they go straight to storage and have no field manager. Like
 // kube-apiserver/app/aggregator.go, apiserver/pkg/apis/flowcontrol/bootstrap and the ServiceCIDR controller's default.
 
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { APIServiceSpec } from '../../../apis/apiregistration/types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { APIServiceSpec } from '#workers/apis/apiregistration/types.ts'
 import {
   everybody,
   everything,
   groupSubject,
   mandatoryFlowSchemas,
   mandatoryPriorityLevels,
-} from '../../../apis/flowcontrol/mandatory-specs.ts'
+} from '#workers/apis/flowcontrol/mandatory-specs.ts'
 import type {
   FlowSchemaSpec,
   PolicyRulesWithSubjects,
   PriorityLevelConfigurationSpec,
   Subject,
-} from '../../../apis/flowcontrol/types.ts'
-import { klog } from '../../../component-base/klog.ts'
+} from '#workers/apis/flowcontrol/types.ts'
+import { klog } from '#workers/component-base/klog.ts'
 import type { ClusterIpAllocator } from '../registry/allocators.ts'
 import { keepIpAddresses } from '../registry/ip-addresses.ts'
 import type { Server } from '../server.ts'

@@ -1,9 +1,9 @@
 // Keeps the `kubernetes` Service leading to the API servers that live: each renews a key of its own in etcd, whose lease
 // ends when it does not, and all write the addresses that they find. Fetched once the cluster stands. Like
 // pkg/controlplane/reconcilers/lease.go.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { EndpointSlice } from '../../../apis/discovery/types.ts'
-import type { EtcdRequest } from '../../../protocols/etcd.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { EndpointSlice } from '#workers/apis/discovery/types.ts'
+import type { EtcdRequest } from '#workers/protocols/etcd.ts'
 import type { Registry, WriteRequest } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import type { KubernetesService } from './kubernetes-service.ts'

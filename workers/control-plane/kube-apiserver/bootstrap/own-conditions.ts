@@ -1,7 +1,7 @@
 // The conditions that the server sets on its configuration objects: whether a FlowSchema's priority level exists, and
 // that a ServiceCIDR is ready. Like util/flowcontrol/apf_controller.go and pkg/controller/servicecidrs.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { formatTime } from '../../../apimachinery/time.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { formatTime } from '#workers/apimachinery/time.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 

@@ -2,12 +2,12 @@
 // trusts, and since when it keeps an eye on old tokens. Fetched once the cluster stands. Like pkg/controlplane/instance.go,
 // with pkg/controlplane/controller/clusterauthenticationtrust and .../legacytokentracking.
 
-import { base32 } from '../../../apimachinery/base32.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { formatTime } from '../../../apimachinery/time.ts'
-import type { Lease } from '../../../apis/coordination/types.ts'
-import { klog } from '../../../component-base/klog.ts'
-import { sha256 } from '../../../lib/hash.ts'
+import { base32 } from '#workers/apimachinery/base32.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { formatTime } from '#workers/apimachinery/time.ts'
+import type { Lease } from '#workers/apis/coordination/types.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import { sha256 } from '#workers/lib/hash.ts'
 import type { Server } from '../server.ts'
 import { StatusError } from '../status-error.ts'
 import type { Failed } from '../storage/storage.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../apimachinery/object.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
 import { OwnWrites } from './own-writes.ts'
 
 const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' } } as KubeObject

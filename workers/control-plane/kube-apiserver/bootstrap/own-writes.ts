@@ -1,6 +1,6 @@
 // The writes of this server that etcd's watch has not delivered yet, each with its field manager and the object in its
 // response. The cache stores that same object, and the server never reads an older state than it has returned.
-import type { KubeObject } from '../../../apimachinery/object.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
 
 type OwnWrite = {
   /** What was put, by identity; undefined for a deletion. */

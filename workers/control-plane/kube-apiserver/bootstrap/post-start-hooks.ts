@@ -1,8 +1,8 @@
 // What the API server makes for itself once it runs: the system namespaces, the system priority classes, and the
 // `kubernetes` Service that leads pods to it. Like pkg/controlplane/controller and pkg/registry/scheduling/rest.
 
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { klog } from '../../../component-base/klog.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { klog } from '#workers/component-base/klog.ts'
 import { writeBootstrapRoles } from '../authorization/bootstrap-roles.ts'
 import type { ClusterIpAllocator } from '../registry/allocators.ts'
 import type { Registry } from '../registry/registry.ts'

@@ -1,9 +1,9 @@
 // Makes each ServiceCIDR's addresses available, and delays its deletion while a Service depends on it.
 // Like pkg/controller/servicecidrs, which upstream runs in the controller manager.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Service } from '../../../apis/core/types.ts'
-import type { ServiceCIDR } from '../../../apis/networking/types.ts'
-import { ipv4Range, isWithin } from '../../../lib/ip.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Service } from '#workers/apis/core/types.ts'
+import type { ServiceCIDR } from '#workers/apis/networking/types.ts'
+import { ipv4Range, isWithin } from '#workers/lib/ip.ts'
 import type { ClusterIpAllocator } from '../registry/allocators.ts'
 import { ipsOf } from '../registry/service-allocation.ts'
 import type { Server } from '../server.ts'

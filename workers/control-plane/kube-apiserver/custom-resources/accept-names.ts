@@ -1,8 +1,8 @@
 // Whether a definition may have the names that it wants, and what its status says of it.
 // Like apiextensions-apiserver/pkg/controller/status/naming_controller.go.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { findCondition } from '../../../apimachinery/find-condition.ts'
-import type { CustomResourceDefinition, CustomResourceDefinitionNames } from '../../../apis/apiextensions/types.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { findCondition } from '#workers/apimachinery/find-condition.ts'
+import type { CustomResourceDefinition, CustomResourceDefinitionNames } from '#workers/apis/apiextensions/types.ts'
 import { isTrue, withCondition } from './conditions.ts'
 
 /** The definition with its names decided; undefined when there is nothing to decide. */

@@ -1,5 +1,5 @@
-import { findCondition } from '../../../apimachinery/find-condition.ts'
-import type { CustomResourceDefinition, CustomResourceDefinitionCondition } from '../../../apis/apiextensions/types.ts'
+import { findCondition } from '#workers/apimachinery/find-condition.ts'
+import type { CustomResourceDefinition, CustomResourceDefinitionCondition } from '#workers/apis/apiextensions/types.ts'
 
 type Condition = Omit<CustomResourceDefinitionCondition, 'lastTransitionTime'>
 

@@ -1,12 +1,12 @@
 // Asks the webhook of a CustomResourceDefinition for objects in another version, and checks what it makes of them.
 // Like apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go.
-import { formatFieldError } from '../../../apimachinery/field-error.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { withFields } from '../../../apimachinery/share.ts'
-import { plainErrorStatus } from '../../../apimachinery/status-error.ts'
-import type { WebhookConversion } from '../../../apis/apiextensions/types.ts'
-import { decode } from '../../../apis/decode.ts'
-import { validateAnnotations, validateLabels } from '../../../apis/object-meta-validation.ts'
+import { formatFieldError } from '#workers/apimachinery/field-error.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { withFields } from '#workers/apimachinery/share.ts'
+import { plainErrorStatus } from '#workers/apimachinery/status-error.ts'
+import type { WebhookConversion } from '#workers/apis/apiextensions/types.ts'
+import { decode } from '#workers/apis/decode.ts'
+import { validateAnnotations, validateLabels } from '#workers/apis/object-meta-validation.ts'
 import { type Caller, callWebhook, readReview, type WebhookResponse } from '../admission/webhook-client.ts'
 import { StatusError } from '../status-error.ts'
 

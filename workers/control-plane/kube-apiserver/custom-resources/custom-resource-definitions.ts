@@ -1,8 +1,8 @@
 // Hands the CustomResourceDefinitions over to what serves them, which is fetched with the first one.
 // Like apiextensions-apiserver's place in kube-apiserver.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { formatTime } from '../../../apimachinery/time.ts'
-import { Lazy } from '../../../simulation/lazy.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { formatTime } from '#workers/apimachinery/time.ts'
+import { Lazy } from '#workers/simulation/lazy.ts'
 import type { RegistryHooks } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { CustomResourceDefinition } from '../../../apis/apiextensions/types.ts'
-import { namespaces } from '../../../apis/resources.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { CustomResourceDefinition } from '#workers/apis/apiextensions/types.ts'
+import { namespaces } from '#workers/apis/resources.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
 import { ApiWorld } from '../testing/api-world.ts'
 
 const definitions = {

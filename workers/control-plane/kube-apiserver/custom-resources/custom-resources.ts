@@ -1,12 +1,12 @@
 // Serves what CustomResourceDefinitions define: accepts their names, establishes them, and empties them when they go.
 // Like apiextensions-apiserver/pkg/controller/{status,establish,finalizer} and customresource_handler.go.
 
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { customKind } from '../../../apis/apiextensions/custom-kind.ts'
-import type { CustomResourceDefinition } from '../../../apis/apiextensions/types.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
-import { klog } from '../../../component-base/klog.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { customKind } from '#workers/apis/apiextensions/custom-kind.ts'
+import type { CustomResourceDefinition } from '#workers/apis/apiextensions/types.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
+import { klog } from '#workers/component-base/klog.ts'
 import { ownWrite } from '../bootstrap/own-write.ts'
 import { deleteObject } from '../registry/deletion.ts'
 import type { Registry } from '../registry/registry.ts'

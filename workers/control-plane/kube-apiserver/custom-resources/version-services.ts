@@ -1,11 +1,11 @@
 // An APIService for each version that a definition has served, put right again when somebody changes it or takes it away.
 // Like pkg/controlplane/controller/crdregistration and kube-aggregator/pkg/controllers/autoregister.
 
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { CustomResourceDefinition } from '../../../apis/apiextensions/types.ts'
-import type { APIService, APIServiceSpec } from '../../../apis/apiregistration/types.ts'
-import { klog } from '../../../component-base/klog.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { CustomResourceDefinition } from '#workers/apis/apiextensions/types.ts'
+import type { APIService, APIServiceSpec } from '#workers/apis/apiregistration/types.ts'
+import { klog } from '#workers/component-base/klog.ts'
 import { ownWrite } from '../bootstrap/own-write.ts'
 import { deleteObject } from '../registry/deletion.ts'
 import type { Registry } from '../registry/registry.ts'

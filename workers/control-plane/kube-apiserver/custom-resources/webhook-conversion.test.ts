@@ -1,9 +1,9 @@
 // Conversion webhooks, in the words of kube-apiserver 1.34.
 import { expect, it } from 'vitest'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
-import type { Http } from '../../../protocols/http.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
+import type { Http } from '#workers/protocols/http.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { ApiWorld } from '../testing/api-world.ts'
 
 type Rope = KubeObject & { readonly feet?: number; readonly yards?: number }

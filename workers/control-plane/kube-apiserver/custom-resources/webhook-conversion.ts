@@ -2,11 +2,11 @@
 // held until the webhook has responded. Unlike Kubernetes, which has a cache for each version, this calls the webhook
 // for every client.
 
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
-import { badRequestStatus } from '../../../apimachinery/status-error.ts'
-import { apiVersionOf, type CustomType } from '../../../apis/define-kind.ts'
-import type { WatchEvent } from '../../../protocols/kube-api.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import type { KubeList, KubeObject } from '#workers/apimachinery/object.ts'
+import { badRequestStatus } from '#workers/apimachinery/status-error.ts'
+import { apiVersionOf, type CustomType } from '#workers/apis/define-kind.ts'
+import type { WatchEvent } from '#workers/protocols/kube-api.ts'
 import { Pause } from '../admission/admission.ts'
 import { admissionLookup } from '../admission/admission-lookup.ts'
 import type { Representation } from '../endpoints/plain-representation.ts'

@@ -1,7 +1,7 @@
 // A stand-in for AES and secretbox. It hides a value from a reader of etcd and detects a wrong key, and it is not
 // cryptography: it shifts base64 digits by a hash of the key. Each value says so.
-import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
-import { hashText, hex8 } from '../../../simulation/random.ts'
+import { decodeBase64, encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { hashText, hex8 } from '#workers/simulation/random.ts'
 
 const label = '[simulated, not real cryptography]'
 const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/='

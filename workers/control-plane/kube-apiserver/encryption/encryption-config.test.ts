@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
 import { parseEncryptionConfig } from './encryption-config.ts'
 
 const key = (name: string, letter = 'a', bytes = 32) => ({ name, secret: encodeBase64(letter.repeat(bytes)) })

@@ -1,9 +1,9 @@
 // Validates an EncryptionConfiguration and builds its transformers. Like apiserver/pkg/server/options/encryptionconfig.
 
-import { base64Bytes } from '../../../apimachinery/base64.ts'
-import { isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { failConfig } from '../../../component-base/run.ts'
+import { base64Bytes } from '#workers/apimachinery/base64.ts'
+import { isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { failConfig } from '#workers/component-base/run.ts'
 import { checkFields, checkType } from '../options/config-file.ts'
 import { encryptionPrefix, identity, type Transformer } from '../storage/stored-value.ts'
 import { decrypt, encrypt } from './cipher.ts'

@@ -1,8 +1,8 @@
 // Encryption at rest, from --encryption-provider-config.
-import { klog } from '../../../component-base/klog.ts'
-import { ConfigError, withErrorPrefix } from '../../../component-base/run.ts'
-import type { Flags } from '../../../lib/flags/pflag.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import { ConfigError, withErrorPrefix } from '#workers/component-base/run.ts'
+import type { Flags } from '#workers/lib/flags/pflag.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { readConfigFile } from '../options/config-file.ts'
 import { parseEncryptionConfig, type TransformerFor } from './encryption-config.ts'
 

@@ -1,6 +1,6 @@
 // Aggregated discovery: all groups, versions and resources in one response. Like
 // apiserver/pkg/endpoints/discovery/aggregated.
-import type { Kind } from '../../../apis/define-kind.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
 import type { AggregatedApis } from '../aggregation/added-apis.ts'
 import { subresourcesOf } from '../subresources/subresources.ts'
 import { type GroupVersion, kindsOf, versionsOf } from './group-versions.ts'

@@ -1,7 +1,7 @@
 // Serves lists from the watch cache. A read waits until the cache is at least as fresh as the requested version.
-import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
-import { tooLargeResourceVersionStatus } from '../../../apimachinery/status-error.ts'
-import { apiVersionOf } from '../../../apis/define-kind.ts'
+import type { KubeList, KubeObject } from '#workers/apimachinery/object.ts'
+import { tooLargeResourceVersionStatus } from '#workers/apimachinery/status-error.ts'
+import { apiVersionOf } from '#workers/apis/define-kind.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { StatusError } from '../status-error.ts'

@@ -1,6 +1,6 @@
 // Checks that the body and the URL name the same object.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { badRequestStatus } from '../../../apimachinery/status-error.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { badRequestStatus } from '#workers/apimachinery/status-error.ts'
 import { reject } from '../status-error.ts'
 import type { RequestContext } from './request-context.ts'
 

@@ -1,10 +1,10 @@
 // Parses and validates the DeleteOptions of a request. Like ValidateDeleteOptions in
 // apimachinery/pkg/apis/meta/v1/validation.
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { jsonFindings } from '../../../apimachinery/json-findings.ts'
-import type { DeleteOptions } from '../../../apimachinery/meta-types.ts'
-import { invalidStatus, plainErrorStatus } from '../../../apimachinery/status-error.ts'
-import { decode } from '../../../apis/decode.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { jsonFindings } from '#workers/apimachinery/json-findings.ts'
+import type { DeleteOptions } from '#workers/apimachinery/meta-types.ts'
+import { invalidStatus, plainErrorStatus } from '#workers/apimachinery/status-error.ts'
+import { decode } from '#workers/apis/decode.ts'
 import { reject } from '../status-error.ts'
 import { mediaTypeOfBody, typeMetaError } from './decode-body.ts'
 import { numberOf } from './list-options.ts'

@@ -1,6 +1,6 @@
 // The handlers for `delete` and `deletecollection`. Loaded lazily on the first deletion.
-import type { DeleteOptions } from '../../../apimachinery/meta-types.ts'
-import { deletedStatus, methodNotAllowedStatus } from '../../../apimachinery/status-error.ts'
+import type { DeleteOptions } from '#workers/apimachinery/meta-types.ts'
+import { deletedStatus, methodNotAllowedStatus } from '#workers/apimachinery/status-error.ts'
 import { managerOf } from '../field-manager/managed-fields.ts'
 import { deleteObject } from '../registry/deletion.ts'
 import type { Registry, WriteRequest } from '../registry/registry.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RestClient } from '../../../client-go/rest-client.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
 import { ApiWorld } from '../testing/api-world.ts'
 
 const get = async (client: RestClient, path: string, accept = 'application/json') =>

@@ -1,6 +1,6 @@
 // Discovery of the groups, versions and resources that the server serves. The aggregated form is in
 // aggregated-discovery.ts. Like apiserver/pkg/endpoints/discovery.
-import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
+import { apiVersionOf, type Kind } from '#workers/apis/define-kind.ts'
 import type { Server } from '../server.ts'
 import { storageVersionHash } from '../storage/storage-version-hash.ts'
 import { subresourcesOf } from '../subresources/subresources.ts'

@@ -1,6 +1,6 @@
 // The groups, versions and kinds that the server offers.
-import { byPriority } from '../../../apimachinery/version-priority.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
+import { byPriority } from '#workers/apimachinery/version-priority.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
 
 export type GroupVersion = { readonly group: string; readonly version: string }
 

@@ -4,11 +4,11 @@
 // No handler runs before the request is authorized, and a request gets at most one response. A stage that must wait
 // throws `Pause` and is run again later, so it has to be safe to repeat.
 
-import { internalErrorStatus, methodNotAllowedStatus, pathNotFoundStatus } from '../../../apimachinery/status-error.ts'
-import { apiVersionOf } from '../../../apis/define-kind.ts'
-import { acceptHandshake } from '../../../component-base/handshake.ts'
-import type { KubeApi, KubeApiRequest, KubeApiResponse } from '../../../protocols/kube-api.ts'
-import type { ServerExchange } from '../../../simulation/host.ts'
+import { internalErrorStatus, methodNotAllowedStatus, pathNotFoundStatus } from '#workers/apimachinery/status-error.ts'
+import { apiVersionOf } from '#workers/apis/define-kind.ts'
+import { acceptHandshake } from '#workers/component-base/handshake.ts'
+import type { KubeApi, KubeApiRequest, KubeApiResponse } from '#workers/protocols/kube-api.ts'
+import type { ServerExchange } from '#workers/simulation/host.ts'
 import { Pause } from '../admission/admission.ts'
 import { actingUser, authenticate } from '../authentication/authentication.ts'
 import { authorize } from '../authorization/authorization.ts'
@@ -90,7 +90,7 @@ export function handle(server: Server, securePort: number, connection: ServerExc
 
 const bodies = () => import('./read-body.ts')
 const negotiation = () => import('./negotiation.ts')
-const yamlPrinter = () => import('../../../apimachinery/yaml-printer.ts')
+const yamlPrinter = () => import('#workers/apimachinery/yaml-printer.ts')
 
 /**
  * Encodes a response in the client's preferred media type. Like responsewriters.WriteObjectNegotiated. Protobuf, like

@@ -1,7 +1,7 @@
 // Parses and validates the query parameters of a list or watch. Like
 // apimachinery/pkg/apis/meta/internalversion/validation.
-import { type FieldError, forbidden, notSupported } from '../../../apimachinery/field-error.ts'
-import { badRequestStatus, invalidStatus, plainErrorStatus } from '../../../apimachinery/status-error.ts'
+import { type FieldError, forbidden, notSupported } from '#workers/apimachinery/field-error.ts'
+import { badRequestStatus, invalidStatus, plainErrorStatus } from '#workers/apimachinery/status-error.ts'
 import { reject } from '../status-error.ts'
 import { isTrue, type RequestInfo } from './request-info.ts'
 

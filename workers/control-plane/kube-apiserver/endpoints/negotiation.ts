@@ -2,9 +2,9 @@
 // not served, as in upstream's default. Like apiserver/pkg/endpoints/handlers/negotiation and response.go.
 //
 // Loaded lazily for the first client that asks for more than plain JSON, which components never do.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { badRequestStatus, notAcceptableStatus } from '../../../apimachinery/status-error.ts'
-import { apiVersionOf, type Column, type Kind } from '../../../apis/define-kind.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { badRequestStatus, notAcceptableStatus } from '#workers/apimachinery/status-error.ts'
+import { apiVersionOf, type Column, type Kind } from '#workers/apis/define-kind.ts'
 import { reject } from '../status-error.ts'
 import { type Encoding, mediaTypes } from './media-types.ts'
 import { plain, type Representation } from './plain-representation.ts'

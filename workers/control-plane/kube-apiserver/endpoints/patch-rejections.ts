@@ -1,13 +1,13 @@
 // Errors for invalid patches: operations with unknown fields, and results that are not an object of the kind. Loaded
 // lazily. Like apiserver/pkg/endpoints/handlers/patch.go.
-import { invalid } from '../../../apimachinery/field-error.ts'
-import { goFormat } from '../../../apimachinery/go-format.ts'
-import { patchedJson } from '../../../apimachinery/go-object-json.ts'
-import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
-import { badRequestStatus, invalidStatus } from '../../../apimachinery/status-error.ts'
-import { decode, unknownField } from '../../../apis/decode.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
-import { openapi } from '../../../apis/openapi.ts'
+import { invalid } from '#workers/apimachinery/field-error.ts'
+import { goFormat } from '#workers/apimachinery/go-format.ts'
+import { patchedJson } from '#workers/apimachinery/go-object-json.ts'
+import { jsonTypeOf } from '#workers/apimachinery/json-type.ts'
+import { badRequestStatus, invalidStatus } from '#workers/apimachinery/status-error.ts'
+import { decode, unknownField } from '#workers/apis/decode.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
+import { openapi } from '#workers/apis/openapi.ts'
 import { reject } from '../status-error.ts'
 
 const operationFields = ['op', 'path', 'from', 'value']

@@ -1,9 +1,9 @@
 // JSON patch, merge patch and strategic merge patch. A patch is applied to the object as it is at the time of the
 // write, and applied again if the write conflicts. Like apiserver/pkg/endpoints/handlers/patch.go.
-import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
-import { applyMergePatch } from '../../../apimachinery/merge-patch.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { PatchError } from '../../../apimachinery/patch-error.ts'
+import { jsonTypeOf } from '#workers/apimachinery/json-type.ts'
+import { applyMergePatch } from '#workers/apimachinery/merge-patch.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { PatchError } from '#workers/apimachinery/patch-error.ts'
 import {
   badRequestStatus,
   internalErrorStatus,
@@ -11,11 +11,11 @@ import {
   rejectedRequestStatus,
   tooLargeRequestStatus,
   unsupportedMediaTypeStatus,
-} from '../../../apimachinery/status-error.ts'
-import { applyStrategicMergePatch } from '../../../apimachinery/strategic-merge-patch.ts'
-import { strictDecodingError, unknownField } from '../../../apis/decode.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
-import { openapi } from '../../../apis/openapi.ts'
+} from '#workers/apimachinery/status-error.ts'
+import { applyStrategicMergePatch } from '#workers/apimachinery/strategic-merge-patch.ts'
+import { strictDecodingError, unknownField } from '#workers/apis/decode.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
+import { openapi } from '#workers/apis/openapi.ts'
 import type { Server } from '../server.ts'
 import { reject, StatusError } from '../status-error.ts'
 import { decodeObject } from './decode-body.ts'
@@ -65,7 +65,7 @@ export function checkPatchType(kind: Pick<Kind, 'custom'>, { request }: RequestC
   if (kind.custom && mediaTypeOf(request) === strategicMerge) reject(unsupportedMediaTypeStatus(noStrategicMerge))
 }
 
-const jsonPatch = () => import('../../../apimachinery/json-patch.ts')
+const jsonPatch = () => import('#workers/apimachinery/json-patch.ts')
 
 /** Returns a function that applies the request's patch to a value of the type `schema`. */
 export function patchOf(
@@ -111,7 +111,7 @@ function bodyOf(server: Server, body: unknown = '', prefix = ''): unknown {
   return JSON.parse(body) as unknown
 }
 
-const findings = () => import('../../../apimachinery/json-findings.ts')
+const findings = () => import('#workers/apimachinery/json-findings.ts')
 
 function checkIsObject(body: unknown, prefix: string): asserts body is Plain {
   if (typeof body === 'object' && body !== null && !Array.isArray(body)) return

@@ -1,5 +1,5 @@
 // The form of a response, and the default form: plain JSON objects.
-import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
+import type { KubeList, KubeObject } from '#workers/apimachinery/object.ts'
 
 export type Representation = {
   object(object: KubeObject): unknown

@@ -1,9 +1,9 @@
 // Parses request bodies that arrive as text, and collects the strict decoding errors, such as duplicate fields, that
 // the parsed value no longer shows. Like Decode and unmarshal in apimachinery/pkg/runtime/serializer/json.
-import { inOrderOfText, jsonFindings } from '../../../apimachinery/json-findings.ts'
-import { badRequestStatus } from '../../../apimachinery/status-error.ts'
-import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
-import { unknownField } from '../../../apis/decode.ts'
+import { inOrderOfText, jsonFindings } from '#workers/apimachinery/json-findings.ts'
+import { badRequestStatus } from '#workers/apimachinery/status-error.ts'
+import { readYamlDocuments } from '#workers/apimachinery/yaml-reader.ts'
+import { unknownField } from '#workers/apis/decode.ts'
 import { reject } from '../status-error.ts'
 
 /** Returns all strict decoding errors, given the fields that are unknown to the kind. */

@@ -1,6 +1,6 @@
 // Selects the representation of a response: plain JSON objects, or what the Accept header asks for (see
 // negotiation.ts). Like apiserver/pkg/endpoints/handlers/response.go.
-import { type Conversion, conversionOf, type Kind } from '../../../apis/define-kind.ts'
+import { type Conversion, conversionOf, type Kind } from '#workers/apis/define-kind.ts'
 import type { Server } from '../server.ts'
 import { takesJson } from './media-types.ts'
 import type { ShownKind } from './negotiation.ts'

@@ -1,7 +1,7 @@
 // The context of a request in the handler chain, with what earlier stages have determined about it.
-import type { KubeList } from '../../../apimachinery/object.ts'
-import type { KubeApi, KubeApiRequest } from '../../../protocols/kube-api.ts'
-import type { ServerExchange } from '../../../simulation/host.ts'
+import type { KubeList } from '#workers/apimachinery/object.ts'
+import type { KubeApi, KubeApiRequest } from '#workers/protocols/kube-api.ts'
+import type { ServerExchange } from '#workers/simulation/host.ts'
 import type { Representation } from './plain-representation.ts'
 import type { RequestInfo } from './request-info.ts'
 import type { ReportStep } from './step-reporter.ts'

@@ -1,7 +1,7 @@
 // Parses the verb, resource, namespace and name of a request from its method and path. Like
 // apiserver/pkg/endpoints/request/requestinfo.go.
-import { badRequestStatus } from '../../../apimachinery/status-error.ts'
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
+import { badRequestStatus } from '#workers/apimachinery/status-error.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
 import { reject } from '../status-error.ts'
 
 type Verb = 'get' | 'list' | 'watch' | 'create' | 'update' | 'patch' | 'delete' | 'deletecollection'

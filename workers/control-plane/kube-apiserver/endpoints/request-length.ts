@@ -1,5 +1,5 @@
 // Estimates the length of a request body, which travels as a value and not as text.
-import { ListCache } from '../../../apimachinery/list-diff.ts'
+import { ListCache } from '#workers/apimachinery/list-diff.ts'
 
 /** The JSON overhead per value: two quotes and a comma. */
 const marks = 3

@@ -1,8 +1,8 @@
 // Routes a resource request to the handler of its verb or subresource, after lazily loading the parts of the kind that
 // it needs.
-import { forbiddenStatus, methodNotAllowedStatus, pathNotFoundStatus } from '../../../apimachinery/status-error.ts'
-import { hasOldAnnotations, openOldAnnotationRules } from '../../../apis/core/pod/old-annotations.ts'
-import type { CustomType } from '../../../apis/define-kind.ts'
+import { forbiddenStatus, methodNotAllowedStatus, pathNotFoundStatus } from '#workers/apimachinery/status-error.ts'
+import { hasOldAnnotations, openOldAnnotationRules } from '#workers/apis/core/pod/old-annotations.ts'
+import type { CustomType } from '#workers/apis/define-kind.ts'
 import { Pause } from '../admission/admission.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'

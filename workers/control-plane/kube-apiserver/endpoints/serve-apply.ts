@@ -1,9 +1,9 @@
 // Server-side apply: merges an apply configuration into the live object, or creates the object, and stores the result
 // like any other write. Like applyPatcher in apiserver/pkg/endpoints/handlers/patch.go.
-import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { badRequestStatus, conflictStatus, plainErrorStatus } from '../../../apimachinery/status-error.ts'
-import { apiVersionOf, type Kind, type Strategy } from '../../../apis/define-kind.ts'
+import { jsonTypeOf } from '#workers/apimachinery/json-type.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { badRequestStatus, conflictStatus, plainErrorStatus } from '#workers/apimachinery/status-error.ts'
+import { apiVersionOf, type Kind, type Strategy } from '#workers/apis/define-kind.ts'
 import { authorize } from '../authorization/authorization.ts'
 import { applyConfiguration, type Configuration, describe } from '../field-manager/server-side-apply.ts'
 import { checkNamespace, type Registry } from '../registry/registry.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { ConfigMap } from '../../../apis/core/types.ts'
-import { configMaps } from '../../../apis/resources.ts'
+import type { ConfigMap } from '#workers/apis/core/types.ts'
+import { configMaps } from '#workers/apis/resources.ts'
 import { ApiWorld } from '../testing/api-world.ts'
 
 const configMap = (name: string) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }) as ConfigMap

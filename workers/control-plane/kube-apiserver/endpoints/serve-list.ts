@@ -2,8 +2,8 @@
 //
 // A read without a resourceVersion is consistent with etcd. One with a resourceVersion may be served from the cache,
 // but is never older than that version.
-import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
-import { notFoundStatus } from '../../../apimachinery/status-error.ts'
+import type { KubeList, KubeObject } from '#workers/apimachinery/object.ts'
+import { notFoundStatus } from '#workers/apimachinery/status-error.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { StatusError } from '../status-error.ts'

@@ -1,6 +1,6 @@
 // Serves /metrics in the Prometheus text format. Durations are in virtual time, and only metrics that are really
 // measured are exposed. Like apiserver/pkg/endpoints/metrics and apiserver/pkg/storage/etcd3/metrics.
-import { featureGateMetrics } from '../../../component-base/feature-gates.ts'
+import { featureGateMetrics } from '#workers/component-base/feature-gates.ts'
 import { bounds, type Histogram } from '../metrics.ts'
 import type { Server } from '../server.ts'
 

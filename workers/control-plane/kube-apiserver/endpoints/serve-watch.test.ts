@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { ConfigMap, Pod } from '../../../apis/core/types.ts'
-import { configMaps, nodes, pods } from '../../../apis/resources.ts'
-import type { RestClient, WatchOptions } from '../../../client-go/rest-client.ts'
-import type { WatchEvent } from '../../../protocols/kube-api.ts'
+import type { ConfigMap, Pod } from '#workers/apis/core/types.ts'
+import { configMaps, nodes, pods } from '#workers/apis/resources.ts'
+import type { RestClient, WatchOptions } from '#workers/client-go/rest-client.ts'
+import type { WatchEvent } from '#workers/protocols/kube-api.ts'
 import { ApiWorld, podNamed } from '../testing/api-world.ts'
 
 const configMap = (name: string, labels: Record<string, string> = {}) =>

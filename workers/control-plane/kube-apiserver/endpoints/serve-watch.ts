@@ -3,13 +3,13 @@
 //
 // Events arrive in resourceVersion order, without gaps. If the cache no longer has the requested history, the watch
 // fails with 410 Expired and the client must relist.
-import type { ObjectMeta } from '../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { expiredStatus } from '../../../apimachinery/status-error.ts'
-import { apiVersionOf } from '../../../apis/define-kind.ts'
-import { zeroValue } from '../../../apis/zero-value.ts'
-import type { WatchEvent } from '../../../protocols/kube-api.ts'
-import type { Timer } from '../../../simulation/agenda.ts'
+import type { ObjectMeta } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { expiredStatus } from '#workers/apimachinery/status-error.ts'
+import { apiVersionOf } from '#workers/apis/define-kind.ts'
+import { zeroValue } from '#workers/apis/zero-value.ts'
+import type { WatchEvent } from '#workers/protocols/kube-api.ts'
+import type { Timer } from '#workers/simulation/agenda.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import type { CacheEvent } from '../storage/cache-watchers.ts'

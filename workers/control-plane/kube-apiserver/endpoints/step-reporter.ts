@@ -1,8 +1,8 @@
 // Reports how a user's request passes through the server, for the apiserver view. The reports are state records, which
 // are not hashed. Requests of components are far more numerous and are not reported.
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
-import type { RequestStep, StepReport } from '../../../protocols/request-step.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
+import type { RequestStep, StepReport } from '#workers/protocols/request-step.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 export type ReportStep = (step: RequestStep) => void
 

@@ -1,9 +1,9 @@
 // Dispatches a request by verb, and implements `create`, `update` and `patch`: decode the body, call the registry, and
 // respond. Like apiserver/pkg/endpoints/handlers.
 
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { methodNotAllowedStatus } from '../../../apimachinery/status-error.ts'
-import type { Strategy } from '../../../apis/define-kind.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { methodNotAllowedStatus } from '#workers/apimachinery/status-error.ts'
+import type { Strategy } from '#workers/apis/define-kind.ts'
 import { listsSentEmpty } from '../registry/empty-lists.ts'
 import { checkNamespace, type Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'

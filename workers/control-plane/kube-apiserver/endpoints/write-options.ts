@@ -6,8 +6,8 @@ import {
   notSupported,
   required,
   tooLong,
-} from '../../../apimachinery/field-error.ts'
-import { invalidStatus } from '../../../apimachinery/status-error.ts'
+} from '#workers/apimachinery/field-error.ts'
+import { invalidStatus } from '#workers/apimachinery/status-error.ts'
 import { managerOf } from '../field-manager/managed-fields.ts'
 import { reject } from '../status-error.ts'
 import type { RequestContext } from './request-context.ts'

@@ -1,12 +1,12 @@
 // Computes the fields that a write changed, in each API version in which a manager owns fields. A field in one version
 // can be a list element in another. Like structured-merge-diff/merge/update.go.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { compare, type Difference } from '../../../apimachinery/structured-merge/compare.ts'
-import type { FieldSet } from '../../../apimachinery/structured-merge/field-set.ts'
-import { type MergeType, mergeTypeOf } from '../../../apimachinery/structured-merge/merge-type.ts'
-import { apiVersionOf, conversionOf, type Kind } from '../../../apis/define-kind.ts'
-import { kinds } from '../../../apis/kinds.ts'
-import { openapi } from '../../../apis/openapi.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { compare, type Difference } from '#workers/apimachinery/structured-merge/compare.ts'
+import type { FieldSet } from '#workers/apimachinery/structured-merge/field-set.ts'
+import { type MergeType, mergeTypeOf } from '#workers/apimachinery/structured-merge/merge-type.ts'
+import { apiVersionOf, conversionOf, type Kind } from '#workers/apis/define-kind.ts'
+import { kinds } from '#workers/apis/kinds.ts'
+import { openapi } from '#workers/apis/openapi.ts'
 
 /** The change as seen by a manager whose fields are in `apiVersion`. */
 export type ChangeIn = (apiVersion: string | undefined) => Difference

@@ -1,19 +1,19 @@
 // Tracks field ownership (managedFields) by comparing the live object with the written one. A manager that changes a
 // field takes it from all others. Objects that are written alike share their field sets. Like
 // apimachinery/pkg/util/managedfields.
-import { interned } from '../../../apimachinery/interned.ts'
-import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { joined } from '../../../apimachinery/share.ts'
+import { interned } from '#workers/apimachinery/interned.ts'
+import type { ManagedFieldsEntry } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { joined } from '#workers/apimachinery/share.ts'
 import {
   emptySet,
   type FieldSet,
   fieldSet,
   leafSet,
   readFieldSet,
-} from '../../../apimachinery/structured-merge/field-set.ts'
-import { emptyStruct, type MapType } from '../../../apimachinery/structured-merge/merge-type.ts'
-import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
+} from '#workers/apimachinery/structured-merge/field-set.ts'
+import { emptyStruct, type MapType } from '#workers/apimachinery/structured-merge/merge-type.ts'
+import { apiVersionOf, type Kind } from '#workers/apis/define-kind.ts'
 import { type ChangeIn, changesOf, mergeTypeOfKind } from './field-changes.ts'
 import {
   creationEntries,

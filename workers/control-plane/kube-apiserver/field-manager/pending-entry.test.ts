@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
-import { kinds } from '../../../apis/kinds.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
+import { kinds } from '#workers/apis/kinds.ts'
 import { comparedManagedFields, type ManagedFields, updatedManagedFields } from './managed-fields.ts'
 import { PendingEntry } from './pending-entry.ts'
 

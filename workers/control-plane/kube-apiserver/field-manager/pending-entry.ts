@@ -1,22 +1,22 @@
 // A managedFields entry whose field set is computed when it is first read. Thousands of pods and Events are written per
 // minute, and their entries are rarely read. An entry retains at most `mostSteps` pending writes.
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import { isObject } from '../../../apimachinery/json-value.ts'
-import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
-import { compare, type Difference } from '../../../apimachinery/structured-merge/compare.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import { isObject } from '#workers/apimachinery/json-value.ts'
+import type { ManagedFieldsEntry } from '#workers/apimachinery/meta-types.ts'
+import { compare, type Difference } from '#workers/apimachinery/structured-merge/compare.ts'
 import {
   emptySet,
   type FieldSet,
   type FieldsV1,
   readFieldSet,
-} from '../../../apimachinery/structured-merge/field-set.ts'
-import { isMadeAlike } from '../../../apimachinery/structured-merge/made-alike.ts'
+} from '#workers/apimachinery/structured-merge/field-set.ts'
+import { isMadeAlike } from '#workers/apimachinery/structured-merge/made-alike.ts'
 import {
   emptyStruct,
   type ListType,
   type MapType,
   type MergeType,
-} from '../../../apimachinery/structured-merge/merge-type.ts'
+} from '#workers/apimachinery/structured-merge/merge-type.ts'
 
 type Plain = Readonly<Record<string, unknown>>
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
+import type { ManagedFieldsEntry } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
 import { ApiWorld } from '../testing/api-world.ts'
 
 type Json = Readonly<Record<string, unknown>>

@@ -1,9 +1,9 @@
 // OpenAPI documents made from the table of types: what a client needs to know which fields there are, how lists merge and
 // what an endpoint understands; with upstream's descriptions.
-import { type FieldSchema, typeSchema } from '../../../apimachinery/schema.ts'
-import { completeOpenapi } from '../../../apis/complete-openapi.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
-import { descriptions } from '../../../apis/descriptions.js'
+import { type FieldSchema, typeSchema } from '#workers/apimachinery/schema.ts'
+import { completeOpenapi } from '#workers/apis/complete-openapi.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
+import { descriptions } from '#workers/apis/descriptions.js'
 import { operationsOf } from './operations.ts'
 
 export type GroupVersion = { readonly group: string; readonly version: string }

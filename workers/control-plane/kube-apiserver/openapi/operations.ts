@@ -1,6 +1,6 @@
 // The OpenAPI operations of each kind: its verbs, and the parameters that kubectl looks for before it relies on the
 // server (dryRun, fieldValidation, force).
-import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
+import { apiVersionOf, type Kind } from '#workers/apis/define-kind.ts'
 
 type Operation = Readonly<Record<string, unknown>>
 /** What an endpoint takes and gives; of a kind, no more than its names: it may not be open. */

@@ -1,7 +1,7 @@
 // /openapi/v3: an index of documents, one a group and version, each under an address that changes with its content; and
 // /openapi/v2, all in one. Fetched when a client first asks. Like kube-openapi/pkg/handler3 and pkg/handler.
-import { plainErrorStatus } from '../../../apimachinery/status-error.ts'
-import { hashText } from '../../../simulation/random.ts'
+import { plainErrorStatus } from '#workers/apimachinery/status-error.ts'
+import { hashText } from '#workers/simulation/random.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
 import { reject } from '../status-error.ts'

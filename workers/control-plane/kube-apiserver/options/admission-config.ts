@@ -1,8 +1,8 @@
 // Reads --admission-control-config-file. Like apiserver/pkg/admission/config.go.
-import { at, isObject, type JsonObject, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { withErrorPrefix } from '../../../component-base/run.ts'
-import { absolutePath, dirname } from '../../../os/fs/path.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { at, isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { withErrorPrefix } from '#workers/component-base/run.ts'
+import { absolutePath, dirname } from '#workers/os/fs/path.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { checkFields, checkType, readConfigFile } from './config-file.ts'
 
 /** The configuration of each plugin that has one, inline or in a file of its own. */

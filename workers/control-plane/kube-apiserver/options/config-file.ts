@@ -1,9 +1,9 @@
 // Reads a YAML or JSON file that a flag or another file names.
-import { isObject, type JsonObject } from '../../../apimachinery/json-value.ts'
-import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
-import { readFile } from '../../../component-base/files.ts'
-import { failConfig } from '../../../component-base/run.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { isObject, type JsonObject } from '#workers/apimachinery/json-value.ts'
+import { readYamlDocuments } from '#workers/apimachinery/yaml-reader.ts'
+import { readFile } from '#workers/component-base/files.ts'
+import { failConfig } from '#workers/component-base/run.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 export function readConfigFile(host: Host, path: string): JsonObject {
   const { documents, errors } = readYamlDocuments(readFile(host, path))

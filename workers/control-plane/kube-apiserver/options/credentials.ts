@@ -1,12 +1,12 @@
 // The certificates and keys that the API server's flags name.
-import { loadCaBundle, loadKeyPair, readFile } from '../../../component-base/files.ts'
-import { klog } from '../../../component-base/klog.ts'
-import { ConfigError, failConfig, withErrorPrefix } from '../../../component-base/run.ts'
-import type { Flags } from '../../../lib/flags/pflag.ts'
-import { fromPem, readAll } from '../../../lib/x509/der.ts'
-import { issueKeyPair } from '../../../lib/x509/issue.ts'
-import { modulusOf, modulusOfPublicKey } from '../../../lib/x509/keys.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { loadCaBundle, loadKeyPair, readFile } from '#workers/component-base/files.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import { ConfigError, failConfig, withErrorPrefix } from '#workers/component-base/run.ts'
+import type { Flags } from '#workers/lib/flags/pflag.ts'
+import { fromPem, readAll } from '#workers/lib/x509/der.ts'
+import { issueKeyPair } from '#workers/lib/x509/issue.ts'
+import { modulusOf, modulusOfPublicKey } from '#workers/lib/x509/keys.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { type TokenSettings, tokenSettings } from '../authentication/service-account-token.ts'
 
 /** Certificates are PEM. The mutable ones follow their files. */

@@ -1,5 +1,5 @@
 // The upstream flags of kube-apiserver that are not implemented.
-import type { FlagCatalog } from '../../../component-base/flag-catalog.ts'
+import type { FlagCatalog } from '#workers/component-base/flag-catalog.ts'
 
 export const defaultPlugins = `NamespaceLifecycle LimitRanger ServiceAccount TaintNodesByCondition PodSecurity Priority
     DefaultTolerationSeconds DefaultStorageClass StorageObjectInUseProtection PersistentVolumeClaimResize

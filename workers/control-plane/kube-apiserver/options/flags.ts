@@ -1,11 +1,11 @@
 // The flags of kube-apiserver.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { parseComponentFlags } from '../../../component-base/flags.ts'
-import { failConfig } from '../../../component-base/run.ts'
-import { flagTable } from '../../../lib/flags/flag-table.ts'
-import type { Flags } from '../../../lib/flags/pflag.ts'
-import { ipv4Range, parseIp } from '../../../lib/ip.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { parseComponentFlags } from '#workers/component-base/flags.ts'
+import { failConfig } from '#workers/component-base/run.ts'
+import { flagTable } from '#workers/lib/flags/flag-table.ts'
+import type { Flags } from '#workers/lib/flags/pflag.ts'
+import { ipv4Range, parseIp } from '#workers/lib/ip.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 const implemented = {
   ...flagTable(`admission-control-config-file encryption-provider-config encryption-provider-config-automatic-reload:bool

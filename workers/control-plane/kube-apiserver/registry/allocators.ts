@@ -1,9 +1,9 @@
 // Allocators for cluster IPs and node ports. An allocator never hands out a value that is in use. Its state is not
 // persisted, but rebuilt from the existing Services. Like pkg/registry/core/service/ipallocator and portallocator.
 
-import { ipv4Range, ipv4ToNumber, numberToIpv4 } from '../../../lib/ip.ts'
-import type { Host } from '../../../simulation/host.ts'
-import type { Random } from '../../../simulation/random.ts'
+import { ipv4Range, ipv4ToNumber, numberToIpv4 } from '#workers/lib/ip.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import type { Random } from '#workers/simulation/random.ts'
 
 /** Allocates numbers from a range. The lower band is kept for explicit requests, until the upper band is exhausted. */
 class NumberAllocator {

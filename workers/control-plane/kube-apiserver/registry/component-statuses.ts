@@ -1,11 +1,11 @@
 // Serves `kubectl get componentstatuses` by probing the other control plane components. Like
 // pkg/registry/core/componentstatus.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { plainErrorStatus } from '../../../apimachinery/status-error.ts'
-import type { ComponentStatus } from '../../../apis/core/types.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
-import type { Http } from '../../../protocols/http.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { plainErrorStatus } from '#workers/apimachinery/status-error.ts'
+import type { ComponentStatus } from '#workers/apis/core/types.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
+import type { Http } from '#workers/protocols/http.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { representationOf } from '../endpoints/representation.ts'
 import { type RequestContext, warn } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { ConfigMap, Pod } from '../../../apis/core/types.ts'
-import { configMaps, jobs, namespaces, nodes, pods } from '../../../apis/resources.ts'
-import type { ApiError, RestClient } from '../../../client-go/rest-client.ts'
-import type { Etcd } from '../../../protocols/etcd.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { ConfigMap, Pod } from '#workers/apis/core/types.ts'
+import { configMaps, jobs, namespaces, nodes, pods } from '#workers/apis/resources.ts'
+import type { ApiError, RestClient } from '#workers/client-go/rest-client.ts'
+import type { Etcd } from '#workers/protocols/etcd.ts'
 import { ApiWorld, podNamed } from '../testing/api-world.ts'
 
 const configMap = (name: string, finalizers?: string[]) =>

@@ -1,12 +1,12 @@
 // Object deletion. An object is removed only when its grace period is zero and it has no finalizers. Until then it is
 // marked with a deletionTimestamp. Like Store.Delete and rest.BeforeDelete.
 
-import type { DeleteOptions, ObjectMeta } from '../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { joined } from '../../../apimachinery/share.ts'
-import { conflictStatus, notFoundStatus } from '../../../apimachinery/status-error.ts'
-import { formatTime } from '../../../apimachinery/time.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
+import type { DeleteOptions, ObjectMeta } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { joined } from '#workers/apimachinery/share.ts'
+import { conflictStatus, notFoundStatus } from '#workers/apimachinery/status-error.ts'
+import { formatTime } from '#workers/apimachinery/time.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
 import { Pause } from '../admission/admission.ts'
 import { reject, StatusError } from '../status-error.ts'
 import type { Change, Failed, Updated } from '../storage/storage.ts'

@@ -1,8 +1,8 @@
 // Tracks empty lists that are stored as null, so that the manager that sent them still owns them.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { typeSchema } from '../../../apimachinery/schema.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
-import { openapi } from '../../../apis/openapi.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { typeSchema } from '#workers/apimachinery/schema.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
+import { openapi } from '#workers/apis/openapi.ts'
 import { mediaTypes } from '../endpoints/media-types.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import type { Service } from '../../../apis/core/types.ts'
-import type { IPAddress } from '../../../apis/networking/types.ts'
-import { services } from '../../../apis/resources.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { Service } from '#workers/apis/core/types.ts'
+import type { IPAddress } from '#workers/apis/networking/types.ts'
+import { services } from '#workers/apis/resources.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { ApiWorld } from '../testing/api-world.ts'
 
 const ipAddresses = { group: 'networking.k8s.io', version: 'v1', plural: 'ipaddresses', namespaced: false }

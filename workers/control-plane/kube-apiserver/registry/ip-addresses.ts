@@ -1,9 +1,9 @@
 // Maintains an IPAddress object for the cluster IP of every Service. Like pkg/registry/core/service/ipallocator and its
 // repair controller. Unlike Kubernetes, where creating the IPAddress allocates the address, here it is created just
 // after its Service.
-import { type KubeObject, keyOf } from '../../../apimachinery/object.ts'
-import type { Service } from '../../../apis/core/types.ts'
-import type { IPAddress } from '../../../apis/networking/types.ts'
+import { type KubeObject, keyOf } from '#workers/apimachinery/object.ts'
+import type { Service } from '#workers/apis/core/types.ts'
+import type { IPAddress } from '#workers/apis/networking/types.ts'
 import { ownWrite } from '../bootstrap/own-write.ts'
 import type { Server } from '../server.ts'
 import type { WatchCache } from '../storage/watch-cache.ts'

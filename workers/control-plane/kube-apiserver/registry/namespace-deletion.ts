@@ -1,8 +1,8 @@
 // Deleting a Namespace marks it Terminating. It is removed only after the namespace controller has emptied it and
 // cleared `spec.finalizers`. Like Delete in pkg/registry/core/namespace/storage.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { formatTime } from '../../../apimachinery/time.ts'
-import type { Namespace } from '../../../apis/core/types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { formatTime } from '#workers/apimachinery/time.ts'
+import type { Namespace } from '#workers/apis/core/types.ts'
 import type { Change } from '../storage/storage.ts'
 import type { RegistryHooks } from './registry.ts'
 

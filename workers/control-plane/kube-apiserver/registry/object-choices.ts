@@ -1,7 +1,7 @@
 // The API server's recorded choices about an object: its generated name, its UID and the result of a version check.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 export function chooseSuffix(host: Host, plural: string, namespace: string, object: KubeObject): string {
   const subject = `${plural}/${namespace}/${object.metadata.generateName}${plural === 'pods' ? pinnedNode(object as Pod) : ''}`

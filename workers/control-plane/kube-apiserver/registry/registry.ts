@@ -3,11 +3,11 @@
 //
 // Every write takes upstream's steps in order: mutating admission, the kind's strategy, validation, validating
 // admission, and storage. Whatever a hook allocates for a write is released if the write fails or is a dry run.
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import { type FieldError, firstErrors, invalid } from '../../../apimachinery/field-error.ts'
-import type { DeleteOptions, ObjectMeta } from '../../../apimachinery/meta-types.ts'
-import { nameIsPathSegment } from '../../../apimachinery/name-validation.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import { type FieldError, firstErrors, invalid } from '#workers/apimachinery/field-error.ts'
+import type { DeleteOptions, ObjectMeta } from '#workers/apimachinery/meta-types.ts'
+import { nameIsPathSegment } from '#workers/apimachinery/name-validation.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
 import {
   badRequestStatus,
   conflictStatus,
@@ -16,10 +16,10 @@ import {
   notFoundStatus,
   optimisticLockMessage,
   plainErrorStatus,
-} from '../../../apimachinery/status-error.ts'
-import { conversionOf, type Kind, type Strategy } from '../../../apis/define-kind.ts'
-import { validateAnyObjectMeta, validateAnyObjectMetaUpdate } from '../../../apis/object-meta-validation.ts'
-import type { Host } from '../../../simulation/host.ts'
+} from '#workers/apimachinery/status-error.ts'
+import { conversionOf, type Kind, type Strategy } from '#workers/apis/define-kind.ts'
+import { validateAnyObjectMeta, validateAnyObjectMetaUpdate } from '#workers/apis/object-meta-validation.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { type AdmissionChain, type Attributes, NotYet, Pause, type Payload } from '../admission/admission.ts'
 import { versionError } from '../endpoints/list-options.ts'
 import { type RequestContext, warn } from '../endpoints/request-context.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { Endpoints, Service, ServiceSpec } from '../../../apis/core/types.ts'
-import type { EndpointSlice } from '../../../apis/discovery/types.ts'
-import { endpointSlices, endpoints, services } from '../../../apis/resources.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
+import type { Endpoints, Service, ServiceSpec } from '#workers/apis/core/types.ts'
+import type { EndpointSlice } from '#workers/apis/discovery/types.ts'
+import { endpointSlices, endpoints, services } from '#workers/apis/resources.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
 import { ApiWorld } from '../testing/api-world.ts'
 
 const serviceNamed = (name: string, spec: ServiceSpec = {}) =>

@@ -3,11 +3,11 @@
 //
 // Allocation is transactional: new values are rolled back if the write fails, and old ones are released only after it
 // succeeds.
-import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
-import { type KubeObject, keyOf } from '../../../apimachinery/object.ts'
-import { internalErrorStatus } from '../../../apimachinery/status-error.ts'
-import { validateClusterIps } from '../../../apis/core/service/validation.ts'
-import type { Service, ServiceSpec } from '../../../apis/core/types.ts'
+import { type FieldError, invalid } from '#workers/apimachinery/field-error.ts'
+import { type KubeObject, keyOf } from '#workers/apimachinery/object.ts'
+import { internalErrorStatus } from '#workers/apimachinery/status-error.ts'
+import { validateClusterIps } from '#workers/apis/core/service/validation.ts'
+import type { Service, ServiceSpec } from '#workers/apis/core/types.ts'
 import type { Server } from '../server.ts'
 import { reject } from '../status-error.ts'
 import type { ClusterIpAllocator, NodePortAllocator } from './allocators.ts'

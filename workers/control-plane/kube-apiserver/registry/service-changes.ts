@@ -2,11 +2,11 @@
 // ports. Loaded lazily on first use. Like pkg/registry/core/service/storage/alloc.go and
 // pkg/registry/core/service/strategy.go.
 
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { invalid } from '../../../apimachinery/field-error.ts'
-import { keyOf } from '../../../apimachinery/object.ts'
-import { internalErrorStatus } from '../../../apimachinery/status-error.ts'
-import type { Service, ServicePort, ServiceSpec } from '../../../apis/core/types.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { invalid } from '#workers/apimachinery/field-error.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import { internalErrorStatus } from '#workers/apimachinery/status-error.ts'
+import type { Service, ServicePort, ServiceSpec } from '#workers/apis/core/types.ts'
 import { reject } from '../status-error.ts'
 import type { NodePortAllocator } from './allocators.ts'
 import { type Ledger, needsIp, needsPorts, nodePortsOf, rejectFields } from './service-needs.ts'

@@ -1,7 +1,7 @@
 // The addresses and node ports that a Service needs.
-import type { FieldError } from '../../../apimachinery/field-error.ts'
-import { invalidStatus } from '../../../apimachinery/status-error.ts'
-import type { Service, ServiceSpec } from '../../../apis/core/types.ts'
+import type { FieldError } from '#workers/apimachinery/field-error.ts'
+import { invalidStatus } from '#workers/apimachinery/status-error.ts'
+import type { Service, ServiceSpec } from '#workers/apis/core/types.ts'
 import { reject } from '../status-error.ts'
 
 /** The pending allocations of a write. `undo` runs if it fails, and `release` if it succeeds. */

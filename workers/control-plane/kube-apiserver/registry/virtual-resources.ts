@@ -3,7 +3,7 @@ import {
   methodNotAllowedStatus,
   methodNotSupportedStatus,
   pathNotFoundStatus,
-} from '../../../apimachinery/status-error.ts'
+} from '#workers/apimachinery/status-error.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Server } from '../server.ts'
 import { reject } from '../status-error.ts'

@@ -1,7 +1,7 @@
 // The watchers of one kind, indexed so that an event goes only to those that it may match: by the value of the kind's
 // watchIndex, by name or by namespace. Watchers without such a filter receive every event.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { WatchEvent } from '../../../protocols/kube-api.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { WatchEvent } from '#workers/protocols/kube-api.ts'
 
 /** A change of one object. For a deletion, `object` is its last state with the deletion's resourceVersion. */
 export type CacheEvent = {

@@ -1,7 +1,7 @@
 // Compacts etcd's history: at each interval (five minutes by default), up to the revision of the previous interval. API
 // servers coordinate through a key in etcd, so that only one compacts. Like apiserver/pkg/storage/etcd3/compact.go.
 
-import type { Host } from '../../../simulation/host.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import type { EtcdClient } from './etcd-client.ts'
 
 const key = 'compact_rev_key'

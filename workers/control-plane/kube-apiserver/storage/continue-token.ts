@@ -1,7 +1,7 @@
 // Encodes and decodes the continue tokens of paginated lists. Like apiserver/pkg/storage/continue.go.
-import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
-import { jsonFindings } from '../../../apimachinery/json-findings.ts'
-import { badRequestStatus } from '../../../apimachinery/status-error.ts'
+import { decodeBase64, encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { jsonFindings } from '#workers/apimachinery/json-findings.ts'
+import { badRequestStatus } from '#workers/apimachinery/status-error.ts'
 import { reject } from '../status-error.ts'
 
 /**

@@ -3,8 +3,8 @@
 // Retries follow clientv3. A request that was never sent is always retried. One that was sent without a response may
 // have taken effect, so it is retried only if it is a read.
 
-import { failConfig } from '../../../component-base/run.ts'
-import type { Flags } from '../../../lib/flags/pflag.ts'
+import { failConfig } from '#workers/component-base/run.ts'
+import type { Flags } from '#workers/lib/flags/pflag.ts'
 import type {
   Etcd,
   EtcdError,
@@ -14,9 +14,9 @@ import type {
   EtcdResult,
   EtcdWatchResponse,
   WatchRequest,
-} from '../../../protocols/etcd.ts'
-import type { ClientStream, Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+} from '#workers/protocols/etcd.ts'
+import type { ClientStream, Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import type { Metrics } from '../metrics.ts'
 import { EtcdConnections } from './etcd-connections.ts'
 

@@ -1,11 +1,11 @@
 // TLS handshakes with the members of etcd. A member is verified once, and again after its connection breaks.
-import { loadCaBundle, loadKeyPair } from '../../../component-base/files.ts'
-import { klog } from '../../../component-base/klog.ts'
-import type { Flags } from '../../../lib/flags/pflag.ts'
-import { serverCertificateError } from '../../../lib/x509/verify.ts'
-import type { Etcd } from '../../../protocols/etcd.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import { loadCaBundle, loadKeyPair } from '#workers/component-base/files.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import type { Flags } from '#workers/lib/flags/pflag.ts'
+import { serverCertificateError } from '#workers/lib/x509/verify.ts'
+import type { Etcd } from '#workers/protocols/etcd.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 
 const logIntervalMs = 2000
 

@@ -1,7 +1,7 @@
 // etcd leases for objects with a TTL, such as Events. A lease is reused for up to a minute or a thousand objects. Like
 // apiserver/pkg/storage/etcd3/lease_manager.go.
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import type { EtcdClient } from './etcd-client.ts'
 
 const reuseSeconds = 60

@@ -1,7 +1,7 @@
 // Paginated lists, and lists at an exact revision. All pages of a list are read at the same revision. Loaded lazily,
 // because components do not paginate. Like GetList in storage/cacher and storage/etcd3.
-import type { KubeList, KubeObject } from '../../../apimachinery/object.ts'
-import { expiredStatus } from '../../../apimachinery/status-error.ts'
+import type { KubeList, KubeObject } from '#workers/apimachinery/object.ts'
+import { expiredStatus } from '#workers/apimachinery/status-error.ts'
 import { listCached, listOf, readCache } from '../endpoints/cached-list.ts'
 import type { ListOptions } from '../endpoints/list-options.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'

@@ -1,9 +1,9 @@
 // Keeps a kind's watch cache in sync with etcd: it lists, and then watches from the next revision. A broken watch
 // resumes after the last revision seen, so no event is missed. If that revision has been compacted, it relists. Like
 // the cacher's reflector.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Etcd, EtcdWatchResponse } from '../../../protocols/etcd.ts'
-import type { ClientStream, Host } from '../../../simulation/host.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Etcd, EtcdWatchResponse } from '#workers/protocols/etcd.ts'
+import type { ClientStream, Host } from '#workers/simulation/host.ts'
 import type { EtcdClient } from './etcd-client.ts'
 import type { Storage } from './storage.ts'
 import { withResourceVersion } from './watch-cache.ts'

@@ -4,11 +4,11 @@ import {
   matchesFieldSelector,
   parseFieldSelector,
   requiredFieldValue,
-} from '../../../apimachinery/field-selector.ts'
-import { everything, matchesSelector, parseSelector, type Selector } from '../../../apimachinery/label-selector.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { badRequestStatus } from '../../../apimachinery/status-error.ts'
-import { conversionOf, type Kind } from '../../../apis/define-kind.ts'
+} from '#workers/apimachinery/field-selector.ts'
+import { everything, matchesSelector, parseSelector, type Selector } from '#workers/apimachinery/label-selector.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { badRequestStatus } from '#workers/apimachinery/status-error.ts'
+import { conversionOf, type Kind } from '#workers/apis/define-kind.ts'
 import type { RequestInfo } from '../endpoints/request-info.ts'
 import { reject } from '../status-error.ts'
 

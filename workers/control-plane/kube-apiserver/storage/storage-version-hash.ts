@@ -1,8 +1,8 @@
 // The hash by which discovery clients detect that a resource's storage version has changed. Like
 // discovery.StorageVersionHash.
 
-import type { Kind } from '../../../apis/define-kind.ts'
-import { sha256 } from '../../../lib/hash.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
+import { sha256 } from '#workers/lib/hash.ts'
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 const known = new Map<string, string>()

@@ -3,7 +3,7 @@
 // Every write is a transaction that is conditional on the key's revision, so no concurrent update is lost. On a
 // conflict, the change is recomputed from the current object. An object's resourceVersion is the revision of its last
 // write.
-import type { KubeObject } from '../../../apimachinery/object.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
 import {
   alreadyExistsStatus,
   conflictStatus,
@@ -12,12 +12,12 @@ import {
   notFoundStatus,
   plainErrorStatus,
   timeoutStatus,
-} from '../../../apimachinery/status-error.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
-import type { Compare, EtcdError, KeyValue, RequestOp } from '../../../protocols/etcd.ts'
-import type { Host } from '../../../simulation/host.ts'
-import type { NetworkError } from '../../../simulation/network-error.ts'
-import type { ObjectRef } from '../../../simulation/trace.ts'
+} from '#workers/apimachinery/status-error.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
+import type { Compare, EtcdError, KeyValue, RequestOp } from '#workers/protocols/etcd.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import type { NetworkError } from '#workers/simulation/network-error.ts'
+import type { ObjectRef } from '#workers/simulation/trace.ts'
 import { OwnWrites } from '../bootstrap/own-writes.ts'
 import { StatusError } from '../status-error.ts'
 import type { EtcdClient } from './etcd-client.ts'

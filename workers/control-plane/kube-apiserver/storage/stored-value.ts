@@ -1,8 +1,8 @@
 // The values that the API server stores in etcd. A value is normally an object, but text written with etcdctl is
 // accepted if it is an object's JSON. Unlike upstream, whose cache would fail and restart, lists and watches skip a
 // value that is not an object.
-import { parseJson } from '../../../apimachinery/json-value.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
+import { parseJson } from '#workers/apimachinery/json-value.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
 
 /** Encrypts values on their way to etcd. Like storage/value.Transformer. */
 export type Transformer = {

@@ -3,9 +3,9 @@
 //
 // Invariant: the objects are etcd's state as of `resourceVersion`, and the window holds every event after `#complete`,
 // in order.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { SortedTree } from '../../../apimachinery/sorted-tree.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { SortedTree } from '#workers/apimachinery/sorted-tree.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
 import { type CacheEvent, type CacheWatcher, CacheWatchers } from './cache-watchers.ts'
 
 /** How long events are retained. The window keeps at least `fewestEvents`, however old they are. */

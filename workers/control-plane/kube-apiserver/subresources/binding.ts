@@ -1,18 +1,18 @@
 // `pods/binding`: assigns a pod to a node, whose kubelet then runs it. A pod can be bound only once. Like BindingREST
 // in pkg/registry/core/pod/storage.
 
-import { type FieldError, formatFieldError, notSupported, required } from '../../../apimachinery/field-error.ts'
-import { interned } from '../../../apimachinery/interned.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { joined } from '../../../apimachinery/share.ts'
+import { type FieldError, formatFieldError, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { interned } from '#workers/apimachinery/interned.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { joined } from '#workers/apimachinery/share.ts'
 import {
   badRequestStatus,
   conflictStatus,
   methodNotAllowedStatus,
   notFoundStatus,
   plainErrorStatus,
-} from '../../../apimachinery/status-error.ts'
-import type { Binding, Node, Pod } from '../../../apis/core/types.ts'
+} from '#workers/apimachinery/status-error.ts'
+import type { Binding, Node, Pod } from '#workers/apis/core/types.ts'
 import { topologyLabelsOf } from '../admission/pod-topology-labels.ts'
 import { decodePart } from '../endpoints/decode-body.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'

@@ -1,11 +1,11 @@
 // Checks an eviction against the pod's PodDisruptionBudget, and decrements the budget. Like checkAndDecrement in
 // pkg/registry/core/pod/storage/eviction.go.
-import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
-import type { Condition, Status } from '../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { forbiddenStatus } from '../../../apimachinery/status-error.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import type { PodDisruptionBudget } from '../../../apis/policy/types.ts'
+import { matchesLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import type { Condition, Status } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { forbiddenStatus } from '#workers/apimachinery/status-error.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { PodDisruptionBudget } from '#workers/apis/policy/types.ts'
 import type { Registry, WriteRequest } from '../registry/registry.ts'
 import type { Server } from '../server.ts'
 import { reject, StatusError } from '../status-error.ts'

@@ -1,8 +1,8 @@
 // `pods/eviction`: deletes a pod if its PodDisruptionBudget allows it. Like pkg/registry/core/pod/storage/eviction.go.
-import type { DeleteOptions } from '../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { badRequestStatus, methodNotAllowedStatus, notFoundStatus } from '../../../apimachinery/status-error.ts'
-import type { Pod } from '../../../apis/core/types.ts'
+import type { DeleteOptions } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { badRequestStatus, methodNotAllowedStatus, notFoundStatus } from '#workers/apimachinery/status-error.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { checkKind } from '../endpoints/decode-body.ts'
 import { checkDeleteOptions, decodeOptions } from '../endpoints/delete-options.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'

@@ -1,9 +1,9 @@
 // `namespaces/finalize`: the namespace controller removes its finalizer here once the namespace is empty. Like
 // FinalizeREST in pkg/registry/core/namespace/storage.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { methodNotAllowedStatus } from '../../../apimachinery/status-error.ts'
-import { namespaceFinalizeStrategy } from '../../../apis/core/namespace/kind.ts'
-import type { Strategy } from '../../../apis/define-kind.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { methodNotAllowedStatus } from '#workers/apimachinery/status-error.ts'
+import { namespaceFinalizeStrategy } from '#workers/apis/core/namespace/kind.ts'
+import type { Strategy } from '#workers/apis/define-kind.ts'
 import { representationOf } from '../endpoints/representation.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import { serveUpdate } from '../endpoints/verb-handlers.ts'

@@ -1,11 +1,11 @@
 // The API server's connections to kubelets. Like pkg/kubelet/client.
-import { plainErrorStatus } from '../../../apimachinery/status-error.ts'
-import { type KubeletEndpoint, kubeletEndpoint } from '../../../apis/core/node/kubelet-endpoint.ts'
-import type { Node } from '../../../apis/core/types.ts'
-import { withHandshake } from '../../../component-base/handshake.ts'
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
-import type { Kubelet } from '../../../protocols/kubelet.ts'
-import type { ClientStream, StreamHandlers } from '../../../simulation/host.ts'
+import { plainErrorStatus } from '#workers/apimachinery/status-error.ts'
+import { type KubeletEndpoint, kubeletEndpoint } from '#workers/apis/core/node/kubelet-endpoint.ts'
+import type { Node } from '#workers/apis/core/types.ts'
+import { withHandshake } from '#workers/component-base/handshake.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
+import type { Kubelet } from '#workers/protocols/kubelet.ts'
+import type { ClientStream, StreamHandlers } from '#workers/simulation/host.ts'
 import type { Server } from '../server.ts'
 import { reject } from '../status-error.ts'
 

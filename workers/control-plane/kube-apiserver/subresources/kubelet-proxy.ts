@@ -1,8 +1,8 @@
 // `pods/log`, `pods/exec`, `pods/attach` and `pods/portforward`: proxies these streams between the client and the
 // kubelet of the pod's node. Like LogLocation and streamLocation in pkg/registry/core/pod/strategy.go.
 
-import { type FieldError, forbidden, invalid } from '../../../apimachinery/field-error.ts'
-import type { Status } from '../../../apimachinery/meta-types.ts'
+import { type FieldError, forbidden, invalid } from '#workers/apimachinery/field-error.ts'
+import type { Status } from '#workers/apimachinery/meta-types.ts'
 import {
   badRequestStatus,
   internalErrorStatus,
@@ -10,10 +10,10 @@ import {
   methodNotAllowedStatus,
   notFoundStatus,
   plainErrorStatus,
-} from '../../../apimachinery/status-error.ts'
-import type { Container, Node, Pod } from '../../../apis/core/types.ts'
-import { mustNotBeNegative } from '../../../apis/object-meta-validation.ts'
-import type { NetworkError } from '../../../simulation/network-error.ts'
+} from '#workers/apimachinery/status-error.ts'
+import type { Container, Node, Pod } from '#workers/apis/core/types.ts'
+import { mustNotBeNegative } from '#workers/apis/object-meta-validation.ts'
+import type { NetworkError } from '#workers/simulation/network-error.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import { requestInfo } from '../endpoints/request-info.ts'
 import { writeRequest } from '../endpoints/write-request.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { Pod } from '../../../apis/core/types.ts'
-import { pods } from '../../../apis/resources.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { pods } from '#workers/apis/resources.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
 import { ApiWorld, podNamed } from '../testing/api-world.ts'
 
 async function ask(run: (client: RestClient) => Promise<void>): Promise<void> {

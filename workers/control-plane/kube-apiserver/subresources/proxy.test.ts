@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { Node } from '../../../apis/core/types.ts'
-import { endpointSlices, nodes, pods, services } from '../../../apis/resources.ts'
-import type { Http } from '../../../protocols/http.ts'
-import type { Kubelet } from '../../../protocols/kubelet.ts'
+import type { Node } from '#workers/apis/core/types.ts'
+import { endpointSlices, nodes, pods, services } from '#workers/apis/resources.ts'
+import type { Http } from '#workers/protocols/http.ts'
+import type { Kubelet } from '#workers/protocols/kubelet.ts'
 import { ApiWorld, podNamed } from '../testing/api-world.ts'
 
 const namespace = '/api/v1/namespaces/default'

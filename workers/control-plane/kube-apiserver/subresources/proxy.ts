@@ -1,10 +1,10 @@
 // Proxies requests to a pod, a Service's endpoint or a node's kubelet, and relays the responses. Like
 // registry/core/{pod,service,node}/rest and ResourceLocation, with apimachinery/pkg/util/proxy.
 
-import { badRequestStatus, notFoundStatus, type plainErrorStatus } from '../../../apimachinery/status-error.ts'
-import type { Node, Pod, Service } from '../../../apis/core/types.ts'
-import type { EndpointSlice } from '../../../apis/discovery/types.ts'
-import type { Http, HttpResponse } from '../../../protocols/http.ts'
+import { badRequestStatus, notFoundStatus, type plainErrorStatus } from '#workers/apimachinery/status-error.ts'
+import type { Node, Pod, Service } from '#workers/apis/core/types.ts'
+import type { EndpointSlice } from '#workers/apis/discovery/types.ts'
+import type { Http, HttpResponse } from '#workers/protocols/http.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import type { Registry } from '../registry/registry.ts'
 import type { Server } from '../server.ts'

@@ -1,10 +1,10 @@
 // Server-side apply for `scale`: maps the ownership of `spec.replicas` between an object and its Scale. Like
 // apimachinery/pkg/util/managedfields/scalehandler.go.
-import type { ManagedFieldsEntry } from '../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { plainErrorStatus } from '../../../apimachinery/status-error.ts'
-import { emptySet, readFieldSet } from '../../../apimachinery/structured-merge/field-set.ts'
-import { apiVersionOf, type Kind } from '../../../apis/define-kind.ts'
+import type { ManagedFieldsEntry } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { plainErrorStatus } from '#workers/apimachinery/status-error.ts'
+import { emptySet, readFieldSet } from '#workers/apimachinery/structured-merge/field-set.ts'
+import { apiVersionOf, type Kind } from '#workers/apis/define-kind.ts'
 import { type ManagedBy, type ManagedFields, sortedEntries } from '../field-manager/managed-fields.ts'
 import { fieldsOf } from '../field-manager/pending-entry.ts'
 import { applyConfiguration, type Configuration } from '../field-manager/server-side-apply.ts'

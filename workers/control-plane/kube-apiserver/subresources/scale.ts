@@ -1,23 +1,23 @@
 // `scale`: the desired and current replicas, in one format for every scalable kind. Like ScaleREST in
 // pkg/registry/apps/deployment/storage.
-import { invalid } from '../../../apimachinery/field-error.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
+import { invalid } from '#workers/apimachinery/field-error.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
 import {
   internalErrorStatus,
   invalidStatus,
   methodNotAllowedStatus,
   notFoundStatus,
   pathNotFoundStatus,
-} from '../../../apimachinery/status-error.ts'
+} from '#workers/apimachinery/status-error.ts'
 import {
   emptySet,
   type FieldSet,
   type FieldsV1,
   readFieldSet,
-} from '../../../apimachinery/structured-merge/field-set.ts'
-import type { Scale as ScaleObject } from '../../../apis/autoscaling/types.ts'
-import { ageColumn } from '../../../apis/columns.ts'
-import type { Column, Kind, Scale } from '../../../apis/define-kind.ts'
+} from '#workers/apimachinery/structured-merge/field-set.ts'
+import type { Scale as ScaleObject } from '#workers/apis/autoscaling/types.ts'
+import { ageColumn } from '#workers/apis/columns.ts'
+import type { Column, Kind, Scale } from '#workers/apis/define-kind.ts'
 import { checkName } from '../endpoints/check-name.ts'
 import { decodeBody, decodePart } from '../endpoints/decode-body.ts'
 import type { ShownKind } from '../endpoints/negotiation.ts'

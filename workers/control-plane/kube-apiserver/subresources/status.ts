@@ -1,7 +1,7 @@
 // `status`: the observed state that controllers and kubelets report. Its strategy ignores changes to the rest of the
 // object. Also serves `approval`, the part of a certificate request's status that needs a separate permission.
-import { methodNotAllowedStatus, pathNotFoundStatus } from '../../../apimachinery/status-error.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
+import { methodNotAllowedStatus, pathNotFoundStatus } from '#workers/apimachinery/status-error.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
 import { representationOf } from '../endpoints/representation.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import { serveGet } from '../endpoints/serve-list.ts'

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { Node, Pod } from '../../../apis/core/types.ts'
-import { nodes, pods, serviceAccounts } from '../../../apis/resources.ts'
-import { RestClient } from '../../../client-go/rest-client.ts'
-import type { KubeApi, StreamChunk } from '../../../protocols/kube-api.ts'
-import type { Kubelet } from '../../../protocols/kubelet.ts'
+import type { Node, Pod } from '#workers/apis/core/types.ts'
+import { nodes, pods, serviceAccounts } from '#workers/apis/resources.ts'
+import { RestClient } from '#workers/client-go/rest-client.ts'
+import type { KubeApi, StreamChunk } from '#workers/protocols/kube-api.ts'
+import type { Kubelet } from '#workers/protocols/kubelet.ts'
 import { ApiWorld, podNamed } from '../testing/api-world.ts'
 
 const worker = {

@@ -1,6 +1,6 @@
 // The catalog of subresources. A new one is one file in subresources/ and one line here.
-import { notFoundStatus, pathNotFoundStatus } from '../../../apimachinery/status-error.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
+import { notFoundStatus, pathNotFoundStatus } from '#workers/apimachinery/status-error.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
 import type { RequestContext } from '../endpoints/request-context.ts'
 import type { RequestInfo } from '../endpoints/request-info.ts'
 import type { Registry } from '../registry/registry.ts'

@@ -1,7 +1,7 @@
 // `serviceaccounts/token`: issues a token that is valid until it expires or its bound object is deleted. Like
 // pkg/registry/core/serviceaccount/storage/token.go.
-import { type FieldError, invalid } from '../../../apimachinery/field-error.ts'
-import { type KubeObject, parseApiVersion } from '../../../apimachinery/object.ts'
+import { type FieldError, invalid } from '#workers/apimachinery/field-error.ts'
+import { type KubeObject, parseApiVersion } from '#workers/apimachinery/object.ts'
 import {
   badRequestStatus,
   conflictStatus,
@@ -9,11 +9,11 @@ import {
   invalidStatus,
   methodNotAllowedStatus,
   notFoundStatus,
-} from '../../../apimachinery/status-error.ts'
-import { formatTime } from '../../../apimachinery/time.ts'
-import type { BoundObjectReference, TokenRequest } from '../../../apis/authentication/types.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import type { Kind } from '../../../apis/define-kind.ts'
+} from '#workers/apimachinery/status-error.ts'
+import { formatTime } from '#workers/apimachinery/time.ts'
+import type { BoundObjectReference, TokenRequest } from '#workers/apis/authentication/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
 import { type BoundTo, makeToken } from '../authentication/service-account-token.ts'
 import { nodeOf } from '../authorization/node-authorizer.ts'
 import { decodePart } from '../endpoints/decode-body.ts'

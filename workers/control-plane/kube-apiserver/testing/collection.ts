@@ -1,9 +1,9 @@
 // A test client for the objects of one kind, which also generates random valid ones.
-import type { Kind } from '../../../apis/define-kind.ts'
-import { plainObject } from '../../../apis/testing/plain-objects.ts'
-import { type NamedObject, randomObject, without } from '../../../apis/testing/random-object.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
-import type { Random } from '../../../simulation/random.ts'
+import type { Kind } from '#workers/apis/define-kind.ts'
+import { plainObject } from '#workers/apis/testing/plain-objects.ts'
+import { type NamedObject, randomObject, without } from '#workers/apis/testing/random-object.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
+import type { Random } from '#workers/simulation/random.ts'
 
 type Cause = { readonly field?: string }
 type Refused = { readonly message?: string; readonly details?: { readonly causes?: readonly Cause[] } }

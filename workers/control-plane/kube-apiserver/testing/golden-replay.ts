@@ -2,9 +2,9 @@
 // between runs.
 
 import { readFileSync } from 'node:fs'
-import { isObject } from '../../../apimachinery/json-value.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
+import { isObject } from '#workers/apimachinery/json-value.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
 
 export type RecordedExchange = {
   readonly id: number

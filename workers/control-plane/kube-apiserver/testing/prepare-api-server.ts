@@ -1,6 +1,6 @@
-import { toPem } from '../../../lib/x509/der.ts'
-import { makePrivateKey } from '../../../lib/x509/keys.ts'
-import type { Machine } from '../../../simulation/machine.ts'
+import { toPem } from '#workers/lib/x509/der.ts'
+import { makePrivateKey } from '#workers/lib/x509/keys.ts'
+import type { Machine } from '#workers/simulation/machine.ts'
 
 const keyFile = '/etc/kubernetes/pki/sa.key'
 

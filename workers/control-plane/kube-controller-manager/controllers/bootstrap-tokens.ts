@@ -1,13 +1,13 @@
 // The bootstrap signer signs cluster-info with each token, and the token cleaner deletes expired tokens.
 // Like pkg/controller/bootstrap.
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { keyOf } from '../../../apimachinery/object.ts'
-import type { ConfigMap, Secret } from '../../../apis/core/types.ts'
-import { configMaps, secrets } from '../../../apis/resources.ts'
-import { isApiError } from '../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
-import { signatureKey, signaturePrefix, signClusterInfo } from '../../../well-known/bootstrap-signature.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import type { ConfigMap, Secret } from '#workers/apis/core/types.ts'
+import { configMaps, secrets } from '#workers/apis/resources.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
+import { signatureKey, signaturePrefix, signClusterInfo } from '#workers/well-known/bootstrap-signature.ts'
 import type { ControllerContext } from '../controller-context.ts'
 
 const clusterInfo = 'kube-public/cluster-info'

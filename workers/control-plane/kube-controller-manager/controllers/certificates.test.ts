@@ -2,11 +2,11 @@
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { CertificateSigningRequest } from '../../../apis/certificates/types.ts'
-import { certificateSigningRequests, clusterRoles } from '../../../apis/resources.ts'
-import { RestClient } from '../../../client-go/rest-client.ts'
+import { decodeBase64, encodeBase64 } from '#workers/apimachinery/base64.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { CertificateSigningRequest } from '#workers/apis/certificates/types.ts'
+import { certificateSigningRequests, clusterRoles } from '#workers/apis/resources.ts'
+import { RestClient } from '#workers/client-go/rest-client.ts'
 import { ManagerWorld } from '../testing/manager-world.ts'
 
 const dave = readFileSync(new URL('../../../lib/x509/testdata/dave.csr', import.meta.url), 'utf8')

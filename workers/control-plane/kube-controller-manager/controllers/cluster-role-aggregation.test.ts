@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { clusterRoles } from '../../../apis/resources.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { clusterRoles } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../testing/manager-world.ts'
 
 const role = (name: string, path: string, more: object = {}) =>

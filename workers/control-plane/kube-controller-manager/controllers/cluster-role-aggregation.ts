@@ -1,11 +1,11 @@
 // ClusterRoles that are put together from others get the rules of all that bear their labels.
 // Like pkg/controller/clusterroleaggregation.
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { ClusterRole, PolicyRule } from '../../../apis/rbac/types.ts'
-import { clusterRoles } from '../../../apis/resources.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import { matchesLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { ClusterRole, PolicyRule } from '#workers/apis/rbac/types.ts'
+import { clusterRoles } from '#workers/apis/resources.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
 import type { ControllerContext } from '../controller-context.ts'
 
 export function startClusterRoleAggregationController(context: ControllerContext): void {

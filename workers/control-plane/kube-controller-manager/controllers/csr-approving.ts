@@ -1,11 +1,11 @@
 // Approves what kubelets ask for themselves, if who asks may have it. Like pkg/controller/certificates/approver.
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import { formatTime } from '../../../apimachinery/time.ts'
-import type { SubjectAccessReview } from '../../../apis/authorization/types.ts'
-import type { CertificateSigningRequest } from '../../../apis/certificates/types.ts'
-import { certificateSigningRequests } from '../../../apis/resources.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
-import { readCertificateRequest } from '../../../lib/x509/certificate-request.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
+import { formatTime } from '#workers/apimachinery/time.ts'
+import type { SubjectAccessReview } from '#workers/apis/authorization/types.ts'
+import type { CertificateSigningRequest } from '#workers/apis/certificates/types.ts'
+import { certificateSigningRequests } from '#workers/apis/resources.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
+import { readCertificateRequest } from '#workers/lib/x509/certificate-request.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { problemOfKubeletClient } from './kubelet-requests.ts'
 

@@ -1,9 +1,9 @@
 // Deletes requests for certificates that nobody needs any more. Like pkg/controller/certificates/cleaner.
 
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import type { CertificateSigningRequest } from '../../../apis/certificates/types.ts'
-import { certificateSigningRequests } from '../../../apis/resources.ts'
-import { readCertificate } from '../../../lib/x509/certificate.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
+import type { CertificateSigningRequest } from '#workers/apis/certificates/types.ts'
+import { certificateSigningRequests } from '#workers/apis/resources.ts'
+import { readCertificate } from '#workers/lib/x509/certificate.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { isRejection } from '../pod-control.ts'
 

@@ -1,16 +1,16 @@
 // Signs certificates that were approved, for the signers that Kubernetes itself has, as the cluster's authority.
 // Like pkg/controller/certificates/signer.
 
-import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
-import { formatTime } from '../../../apimachinery/time.ts'
-import type { CertificateSigningRequest } from '../../../apis/certificates/types.ts'
-import { certificateSigningRequests } from '../../../apis/resources.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
-import { klog } from '../../../component-base/klog.ts'
-import { readCertificate } from '../../../lib/x509/certificate.ts'
-import { readCertificateRequest } from '../../../lib/x509/certificate-request.ts'
-import { inGoOrder, makeCertificate } from '../../../lib/x509/issue.ts'
-import type { CertificateRequest } from '../../../lib/x509/types.ts'
+import { decodeBase64, encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { formatTime } from '#workers/apimachinery/time.ts'
+import type { CertificateSigningRequest } from '#workers/apis/certificates/types.ts'
+import { certificateSigningRequests } from '#workers/apis/resources.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import { readCertificate } from '#workers/lib/x509/certificate.ts'
+import { readCertificateRequest } from '#workers/lib/x509/certificate-request.ts'
+import { inGoOrder, makeCertificate } from '#workers/lib/x509/issue.ts'
+import type { CertificateRequest } from '#workers/lib/x509/types.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { clientAuth, keyUsages, problemOfKubeletClient, problemOfKubeletServing } from './kubelet-requests.ts'
 

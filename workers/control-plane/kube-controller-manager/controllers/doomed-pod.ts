@@ -1,9 +1,9 @@
 // A pod that the pod garbage collector deletes. Like podgc's markFailedAndDeletePod.
-import { isPodTerminal } from '../../../apis/core/pod/conditions.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import { pods } from '../../../apis/resources.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { isPodTerminal } from '#workers/apis/core/pod/conditions.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { pods } from '#workers/apis/resources.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { traceRef } from '../controller-context.ts'
 import { isRejection } from '../pod-control.ts'
 

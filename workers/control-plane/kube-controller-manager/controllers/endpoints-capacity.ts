@@ -1,6 +1,6 @@
 // Leaves out of Endpoints what is too much: fetched for the first Service with so many pods. Like truncateEndpoints in
 // pkg/controller/endpoint.
-import type { EndpointAddress, EndpointSubset } from '../../../apis/core/types.ts'
+import type { EndpointAddress, EndpointSubset } from '#workers/apis/core/types.ts'
 
 /**
  * At most so many addresses: first those that are not ready go, and each subset loses its part. The same subsets, if they

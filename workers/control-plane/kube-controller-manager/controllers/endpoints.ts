@@ -1,10 +1,10 @@
 // The endpoints controller: lists the addresses behind each Service in an Endpoints object of the same name. Like
 // pkg/controller/endpoint/endpoints_controller.go. The newer form are EndpointSlices.
 
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { memoize } from '../../../apimachinery/memoize.ts'
-import { keyOf, splitKey } from '../../../apimachinery/object.ts'
-import { isPodReady } from '../../../apis/core/pod/conditions.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { memoize } from '#workers/apimachinery/memoize.ts'
+import { keyOf, splitKey } from '#workers/apimachinery/object.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
 import type {
   EndpointAddress,
   EndpointPort,
@@ -12,13 +12,13 @@ import type {
   Endpoints,
   Pod,
   Service,
-} from '../../../apis/core/types.ts'
-import { endpoints } from '../../../apis/resources.ts'
-import type { Informer } from '../../../client-go/informer.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
-import { md5 } from '../../../lib/hash.ts'
-import { Lazy } from '../../../simulation/lazy.ts'
+} from '#workers/apis/core/types.ts'
+import { endpoints } from '#workers/apis/resources.ts'
+import type { Informer } from '#workers/client-go/informer.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
+import { md5 } from '#workers/lib/hash.ts'
+import { Lazy } from '#workers/simulation/lazy.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { isNamespaceTerminating, isRejection } from '../pod-control.ts'
 import { podInformer } from '../pod-indexes.ts'

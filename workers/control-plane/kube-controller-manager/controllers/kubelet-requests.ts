@@ -1,5 +1,5 @@
 // What a kubelet may ask of its signers. Like pkg/apis/certificates/helpers.go.
-import type { CertificateRequest } from '../../../lib/x509/types.ts'
+import type { CertificateRequest } from '#workers/lib/x509/types.ts'
 
 export const clientAuth = 'client auth'
 export const keyUsages = ['digital signature', 'key encipherment']

@@ -1,5 +1,5 @@
 // What a namespace says while it goes away. Like pkg/controller/namespace/deletion/status_condition_utils.go.
-import type { NamespaceCondition } from '../../../apis/core/types.ts'
+import type { NamespaceCondition } from '#workers/apis/core/types.ts'
 
 export type Remains = {
   readonly errors: Error[]

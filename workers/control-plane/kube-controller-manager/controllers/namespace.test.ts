@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { ConfigMap, Namespace, ServiceAccount } from '../../../apis/core/types.ts'
-import { configMaps, deployments, namespaces, serviceAccounts, services } from '../../../apis/resources.ts'
-import { rootCertificate } from '../../../cluster/root-certificate.ts'
+import type { ConfigMap, Namespace, ServiceAccount } from '#workers/apis/core/types.ts'
+import { configMaps, deployments, namespaces, serviceAccounts, services } from '#workers/apis/resources.ts'
+import { rootCertificate } from '#workers/cluster/root-certificate.ts'
 import { ManagerWorld } from '../testing/manager-world.ts'
 import { deployment, service } from '../testing/workloads.ts'
 

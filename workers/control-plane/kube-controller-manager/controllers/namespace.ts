@@ -1,14 +1,14 @@
 // The namespace controller: empties a namespace that is being deleted, its pods first, and then lets it go. Like
 // pkg/controller/namespace/deletion.
 
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { type KubeObject, keyOf } from '../../../apimachinery/object.ts'
-import { isPodTerminal } from '../../../apis/core/pod/conditions.ts'
-import type { Namespace, NamespaceCondition, Pod } from '../../../apis/core/types.ts'
-import { namespaces, pods } from '../../../apis/resources.ts'
-import { RetryLater } from '../../../client-go/controller.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { type KubeObject, keyOf } from '#workers/apimachinery/object.ts'
+import { isPodTerminal } from '#workers/apis/core/pod/conditions.ts'
+import type { Namespace, NamespaceCondition, Pod } from '#workers/apis/core/types.ts'
+import { namespaces, pods } from '#workers/apis/resources.ts'
+import { RetryLater } from '#workers/client-go/controller.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
 import { type ApiResource, can, discoverResources } from '../api-resources.ts'
 import { type ControllerContext, traceRef } from '../controller-context.ts'
 import { isRejection } from '../pod-control.ts'

@@ -2,12 +2,12 @@
 // pkg/controller/nodeipam/ipam/range_allocator.go. IPv4 only. In the same write it tells the node for how long kubelets may
 // keep what they have read; unlike Kubernetes, where pkg/controller/ttl does so, not again when the cluster has grown.
 
-import { keyOf } from '../../../apimachinery/object.ts'
-import type { Node } from '../../../apis/core/types.ts'
-import { nodes } from '../../../apis/resources.ts'
-import { RetryLater } from '../../../client-go/controller.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
-import { ipv4Range, ipv4ToNumber, numberToIpv4 } from '../../../lib/ip.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import type { Node } from '#workers/apis/core/types.ts'
+import { nodes } from '#workers/apis/resources.ts'
+import { RetryLater } from '#workers/client-go/controller.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
+import { ipv4Range, ipv4ToNumber, numberToIpv4 } from '#workers/lib/ip.ts'
 import { type ControllerContext, traceRef } from '../controller-context.ts'
 
 export function startNodeIpamController(context: ControllerContext): void {

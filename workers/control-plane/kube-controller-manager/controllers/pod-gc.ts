@@ -1,9 +1,9 @@
 // The pod garbage collector: deletes pods of nodes that are gone or out of service, pods that were deleted before they got
 // a node, and finished pods beyond the threshold. Like pkg/controller/podgc.
-import { isPodReady, isPodTerminal } from '../../../apis/core/pod/conditions.ts'
-import type { Node, Pod } from '../../../apis/core/types.ts'
-import { nodes } from '../../../apis/resources.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
+import { isPodReady, isPodTerminal } from '#workers/apis/core/pod/conditions.ts'
+import type { Node, Pod } from '#workers/apis/core/types.ts'
+import { nodes } from '#workers/apis/resources.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { podInformer } from '../pod-indexes.ts'
 import { parseTime } from '../pod-state.ts'

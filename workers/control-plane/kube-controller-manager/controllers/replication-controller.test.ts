@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Pod, ReplicationController } from '../../../apis/core/types.ts'
-import { pods, replicationControllers } from '../../../apis/resources.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Pod, ReplicationController } from '#workers/apis/core/types.ts'
+import { pods, replicationControllers } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../testing/manager-world.ts'
 import { template } from '../testing/workloads.ts'
 

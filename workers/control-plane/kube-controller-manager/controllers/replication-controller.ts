@@ -1,6 +1,6 @@
 // The ReplicationController controller: the ReplicaSet's under an older name, with a plain map for a selector.
 // Like pkg/controller/replication.
-import { replicationControllers } from '../../../apis/resources.ts'
+import { replicationControllers } from '#workers/apis/resources.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { startReplicaKeeper } from './replica-set/replica-set.ts'
 

@@ -1,8 +1,8 @@
 // A quota from its making to its refusals and back, as recorded of a real 1.36.2.
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { ResourceQuota } from '../../../apis/core/types.ts'
-import { configMaps, pods, resourceQuotas } from '../../../apis/resources.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { ResourceQuota } from '#workers/apis/core/types.ts'
+import { configMaps, pods, resourceQuotas } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../testing/manager-world.ts'
 
 type Quota = ResourceQuota & KubeObject

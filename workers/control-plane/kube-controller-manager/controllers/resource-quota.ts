@@ -1,14 +1,14 @@
 // ResourceQuotas: counts what there is of all that they limit, anew whenever something of it goes, and every five minutes.
 // What comes is charged by the API server itself. Like pkg/controller/resourcequota.
-import { sameJson } from '../../../apimachinery/deep-equal.ts'
-import { type KubeObject, keyOf } from '../../../apimachinery/object.ts'
-import { addQuantities, formatQuantity, type Quantity, quantityOf } from '../../../apimachinery/quantity.ts'
-import type { Resource } from '../../../apimachinery/resource.ts'
-import { concernedNames, quotaMatches, usageOf } from '../../../apis/core/resource-quota/usage.ts'
-import type { Pod, ResourceQuota } from '../../../apis/core/types.ts'
-import { resourceQuotas } from '../../../apis/resources.ts'
-import type { Informer } from '../../../client-go/informer.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
+import { sameJson } from '#workers/apimachinery/deep-equal.ts'
+import { type KubeObject, keyOf } from '#workers/apimachinery/object.ts'
+import { addQuantities, formatQuantity, type Quantity, quantityOf } from '#workers/apimachinery/quantity.ts'
+import type { Resource } from '#workers/apimachinery/resource.ts'
+import { concernedNames, quotaMatches, usageOf } from '#workers/apis/core/resource-quota/usage.ts'
+import type { Pod, ResourceQuota } from '#workers/apis/core/types.ts'
+import { resourceQuotas } from '#workers/apis/resources.ts'
+import type { Informer } from '#workers/client-go/informer.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
 import { can, discoverResources } from '../api-resources.ts'
 import type { ControllerContext } from '../controller-context.ts'
 

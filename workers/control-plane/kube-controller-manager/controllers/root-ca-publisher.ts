@@ -1,10 +1,10 @@
 // The root CA publisher: puts the cluster's certificate authority into every namespace, for pods to mount. Like
 // pkg/controller/certificates/rootcacertpublisher.
-import { keyOf } from '../../../apimachinery/object.ts'
-import type { ConfigMap, Namespace } from '../../../apis/core/types.ts'
-import { configMaps, namespaces } from '../../../apis/resources.ts'
-import { isApiError } from '../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import type { ConfigMap, Namespace } from '#workers/apis/core/types.ts'
+import { configMaps, namespaces } from '#workers/apis/resources.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { isNamespaceTerminating } from '../pod-control.ts'
 

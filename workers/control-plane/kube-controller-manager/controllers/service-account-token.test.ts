@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Secret } from '../../../apis/core/types.ts'
-import { secrets, serviceAccounts } from '../../../apis/resources.ts'
-import { RestClient } from '../../../client-go/rest-client.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Secret } from '#workers/apis/core/types.ts'
+import { secrets, serviceAccounts } from '#workers/apis/resources.ts'
+import { RestClient } from '#workers/client-go/rest-client.ts'
 import { ManagerWorld } from '../testing/manager-world.ts'
 
 describe('a Secret that asks for a token', () => {

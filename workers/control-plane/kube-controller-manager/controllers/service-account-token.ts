@@ -1,13 +1,13 @@
 // Fills Secrets that ask for a service account's token, and deletes them with their account. Unlike Kubernetes: the token
 // is one of today's kind, bound to the Secret, and ends after a hundred years. Like pkg/controller/serviceaccount
 // tokens_controller.go.
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { type KubeObject, keyOf } from '../../../apimachinery/object.ts'
-import type { Secret, ServiceAccount } from '../../../apis/core/types.ts'
-import { secrets, serviceAccounts } from '../../../apis/resources.ts'
-import { isApiError } from '../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { type KubeObject, keyOf } from '#workers/apimachinery/object.ts'
+import type { Secret, ServiceAccount } from '#workers/apis/core/types.ts'
+import { secrets, serviceAccounts } from '#workers/apis/resources.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
 import type { ControllerContext } from '../controller-context.ts'
 
 type TokenResponse = { readonly status: { readonly token: string } }

@@ -1,9 +1,9 @@
 // The service account controller: every namespace has an account named default. Like pkg/controller/serviceaccount.
-import { keyOf } from '../../../apimachinery/object.ts'
-import type { Namespace, ServiceAccount } from '../../../apis/core/types.ts'
-import { namespaces, serviceAccounts } from '../../../apis/resources.ts'
-import { isApiError } from '../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import type { Namespace, ServiceAccount } from '#workers/apis/core/types.ts'
+import { namespaces, serviceAccounts } from '#workers/apis/resources.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { isNamespaceTerminating } from '../pod-control.ts'
 

@@ -1,11 +1,11 @@
 // The eviction of one pod from a node whose taints it does not tolerate any longer. Like deletePodHandler and
 // addConditionAndDeletePod in pkg/controller/tainteviction.
-import { keyOf } from '../../../apimachinery/object.ts'
-import type { Pod, Taint } from '../../../apis/core/types.ts'
-import { pods } from '../../../apis/resources.ts'
-import type { EventRecorder } from '../../../client-go/event-recorder.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import type { Pod, Taint } from '#workers/apis/core/types.ts'
+import { pods } from '#workers/apis/resources.ts'
+import type { EventRecorder } from '#workers/client-go/event-recorder.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { traceRef } from '../controller-context.ts'
 
 /** Says why in the pod's status first. */

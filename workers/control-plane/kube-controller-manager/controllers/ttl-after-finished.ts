@@ -1,9 +1,9 @@
 // TTL after finished: deletes Jobs some time after they ended. Like pkg/controller/ttlafterfinished.
-import { keyOf, splitKey } from '../../../apimachinery/object.ts'
-import type { Job } from '../../../apis/batch/types.ts'
-import { jobs } from '../../../apis/resources.ts'
-import { isApiError } from '../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
+import { keyOf, splitKey } from '#workers/apimachinery/object.ts'
+import type { Job } from '#workers/apis/batch/types.ts'
+import { jobs } from '#workers/apis/resources.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { parseTime } from '../pod-state.ts'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { ValidatingAdmissionPolicy } from '../../../apis/admissionregistration/types.ts'
-import { validatingAdmissionPolicies } from '../../../apis/resources.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { ValidatingAdmissionPolicy } from '#workers/apis/admissionregistration/types.ts'
+import { validatingAdmissionPolicies } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../testing/manager-world.ts'
 
 type Policy = ValidatingAdmissionPolicy & KubeObject

@@ -1,11 +1,11 @@
 // Checks the types in the expressions of ValidatingAdmissionPolicies, and says in their status what does not fit. Like
 // pkg/controller/validatingadmissionpolicystatus.
-import { type KubeObject, parseApiVersion } from '../../../apimachinery/object.ts'
-import { type ObjectType, typeWarnings } from '../../../apis/admissionregistration/type-warnings.ts'
-import type { ValidatingAdmissionPolicy } from '../../../apis/admissionregistration/types.ts'
-import { validatingAdmissionPolicies } from '../../../apis/resources.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../client-go/work-queue.ts'
+import { type KubeObject, parseApiVersion } from '#workers/apimachinery/object.ts'
+import { type ObjectType, typeWarnings } from '#workers/apis/admissionregistration/type-warnings.ts'
+import type { ValidatingAdmissionPolicy } from '#workers/apis/admissionregistration/types.ts'
+import { validatingAdmissionPolicies } from '#workers/apis/resources.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
 import type { ControllerContext } from '../controller-context.ts'
 import { OpenapiSchemas, pathOf } from '../openapi-schemas.ts'
 

@@ -1,10 +1,10 @@
 // A stand-in for scheduler and kubelets in tests of controllers: binds pods to nodes in turn, says that they run, and lets
 // them go when they are deleted. What a pod does can be chosen by its labels.
-import type { Pod } from '../../../apis/core/types.ts'
-import { leases, nodes, pods } from '../../../apis/resources.ts'
-import { InformerFactory } from '../../../client-go/informer-factory.ts'
-import { isApiError, RestClient } from '../../../client-go/rest-client.ts'
-import type { Host, Program } from '../../../simulation/host.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { leases, nodes, pods } from '#workers/apis/resources.ts'
+import { InformerFactory } from '#workers/client-go/informer-factory.ts'
+import { isApiError, RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host, Program } from '#workers/simulation/host.ts'
 
 /** What becomes of a pod, by its label `fate`: none: runs and is ready. */
 type Fate = 'pending' | 'unready' | 'succeed' | 'fail'

@@ -1,7 +1,7 @@
 // Small manifests for tests of controllers.
-import type { DaemonSet, Deployment, ReplicaSet } from '../../../apis/apps/types.ts'
-import type { Job } from '../../../apis/batch/types.ts'
-import type { PodTemplateSpec, Service } from '../../../apis/core/types.ts'
+import type { DaemonSet, Deployment, ReplicaSet } from '#workers/apis/apps/types.ts'
+import type { Job } from '#workers/apis/batch/types.ts'
+import type { PodTemplateSpec, Service } from '#workers/apis/core/types.ts'
 
 const containers = [{ name: 'c', image: 'nginx:1.26' }]
 

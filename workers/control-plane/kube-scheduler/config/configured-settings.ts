@@ -1,11 +1,11 @@
 // Settings from the file that --config names. It is read once: a change takes effect with the next start, as upstream.
 
-import { readYaml } from '../../../client-go/read-yaml.ts'
-import { klog } from '../../../component-base/klog.ts'
-import { failConfig } from '../../../component-base/run.ts'
-import { type Flags, parseDuration } from '../../../lib/flags/pflag.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { reportNoEffect } from '../../../simulation/unsupported.ts'
+import { readYaml } from '#workers/client-go/read-yaml.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import { failConfig } from '#workers/component-base/run.ts'
+import { type Flags, parseDuration } from '#workers/lib/flags/pflag.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { reportNoEffect } from '#workers/simulation/unsupported.ts'
 import type { Settings } from '../settings.ts'
 import { decodeConfiguration } from './decode.ts'
 import { profilesOf } from './profiles.ts'

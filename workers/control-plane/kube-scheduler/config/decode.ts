@@ -1,6 +1,6 @@
 // Reads a KubeSchedulerConfiguration: strictly, so that a mistyped field is no silent default, and with the defaults of
 // pkg/scheduler/apis/config/v1/defaults.go.
-import { jsonTypeOf } from '../../../apimachinery/json-type.ts'
+import { jsonTypeOf } from '#workers/apimachinery/json-type.ts'
 import type {
   PluginArgs,
   PluginConfig,

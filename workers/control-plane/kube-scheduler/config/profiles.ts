@@ -1,8 +1,8 @@
 // Profiles made from a configuration: which plugins, in which order, with which weights and arguments. Like NewFramework in
 // pkg/scheduler/framework/runtime and mergePlugins in apis/config/v1.
 
-import { formatFieldError } from '../../../apimachinery/field-error.ts'
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { formatFieldError } from '#workers/apimachinery/field-error.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import type { Plugin } from '../plugin.ts'
 import { interPodAffinityWith } from '../plugins/inter-pod-affinity.ts'
 import { nodeAffinityWith } from '../plugins/node-affinity.ts'

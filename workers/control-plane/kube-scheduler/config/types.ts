@@ -1,5 +1,5 @@
 // KubeSchedulerConfiguration v1 as people write it, and what comes of it when defaults are filled in.
-import type { NodeAffinity, TopologySpreadConstraint } from '../../../apis/core/types.ts'
+import type { NodeAffinity, TopologySpreadConstraint } from '#workers/apis/core/types.ts'
 
 export const extensionPoints = [
   'preEnqueue',

@@ -8,9 +8,9 @@ import {
   invalid,
   notSupported,
   required,
-} from '../../../apimachinery/field-error.ts'
-import { qualifiedNameErrors } from '../../../apimachinery/name-validation.ts'
-import type { TopologySpreadConstraint } from '../../../apis/core/types.ts'
+} from '#workers/apimachinery/field-error.ts'
+import { qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
+import type { TopologySpreadConstraint } from '#workers/apis/core/types.ts'
 import type { PluginArgs, PluginConfig, ProfileConfiguration, SchedulerConfiguration, ShapePoint } from './types.ts'
 
 /** All errors as one text, or '' when nothing is wrong. */

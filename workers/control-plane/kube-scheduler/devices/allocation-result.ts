@@ -1,12 +1,12 @@
 // What is written into a claim of the devices that were found for it, with their configuration and the nodes that reach them.
-import type { NodeSelector, NodeSelectorRequirement } from '../../../apis/core/types.ts'
+import type { NodeSelector, NodeSelectorRequirement } from '#workers/apis/core/types.ts'
 import type {
   AllocationResult,
   DeviceAllocationConfiguration,
   DeviceClass,
   DeviceRequestAllocationResult,
   ResourceClaim,
-} from '../../../apis/resource/types.ts'
+} from '#workers/apis/resource/types.ts'
 import type { PoolDevice } from './pools.ts'
 import type { Alternative } from './requests.ts'
 

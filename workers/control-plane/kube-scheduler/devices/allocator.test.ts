@@ -7,7 +7,7 @@ import type {
   ResourceClaim,
   ResourceSlice,
   ResourceSliceSpec,
-} from '../../../apis/resource/types.ts'
+} from '#workers/apis/resource/types.ts'
 import { allocate, type Supply } from './allocator.ts'
 import type { Taken } from './taken.ts'
 

@@ -1,8 +1,8 @@
 // Finds devices for claims on a node: one request after the other takes the first devices that suit, and what then turns out
 // not to work is taken back. Pure. Like Allocator in dynamic-resource-allocation/structured.
-import type { SelectableNode } from '../../../apis/core/node-selector.ts'
-import { deviceExpression } from '../../../apis/resource/device-expression.ts'
-import type { AllocationResult, DeviceSelector, ResourceClaim, ResourceSlice } from '../../../apis/resource/types.ts'
+import type { SelectableNode } from '#workers/apis/core/node-selector.ts'
+import { deviceExpression } from '#workers/apis/resource/device-expression.ts'
+import type { AllocationResult, DeviceSelector, ResourceClaim, ResourceSlice } from '#workers/apis/resource/types.ts'
 import { allocationOf, type Chosen } from './allocation-result.ts'
 import { type Amounts, amountsOf, capacityFor } from './capacity.ts'
 import { Constraint } from './constraints.ts'

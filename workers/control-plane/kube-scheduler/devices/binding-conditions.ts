@@ -1,7 +1,7 @@
 // Devices that have to be brought to the node first: their driver says in the claim when they are there, or that they cannot be.
 // Like isClaimReadyForBinding in plugins/dynamicresources.
-import type { Condition } from '../../../apimachinery/meta-types.ts'
-import type { ResourceClaim } from '../../../apis/resource/types.ts'
+import type { Condition } from '#workers/apimachinery/meta-types.ts'
+import type { ResourceClaim } from '#workers/apis/resource/types.ts'
 
 export function needsPreparation({ status }: ResourceClaim): boolean {
   return status?.allocation?.devices?.results?.some(({ bindingConditions }) => bindingConditions?.length) ?? false

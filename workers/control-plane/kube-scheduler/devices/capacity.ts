@@ -1,12 +1,12 @@
 // Devices that several claims share, each with a part of what they have. Like consumable_capacity.go in
 // dynamic-resource-allocation/structured.
-import { formatQuantity, parseQuantity, type Quantity } from '../../../apimachinery/quantity.ts'
+import { formatQuantity, parseQuantity, type Quantity } from '#workers/apimachinery/quantity.ts'
 import type {
   CapacityRequestPolicy,
   CapacityRequirements,
   Device,
   DeviceCapacity,
-} from '../../../apis/resource/types.ts'
+} from '#workers/apis/resource/types.ts'
 
 /** Amounts by name, in billionths. */
 export type Amounts = Readonly<Record<string, bigint>>

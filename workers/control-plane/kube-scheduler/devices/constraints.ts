@@ -1,6 +1,6 @@
 // What the devices of a claim must have in common, or must not. Like constraint.go in
 // dynamic-resource-allocation/structured.
-import type { Device, DeviceAttribute, DeviceConstraint } from '../../../apis/resource/types.ts'
+import type { Device, DeviceAttribute, DeviceConstraint } from '#workers/apis/resource/types.ts'
 import type { PoolDevice } from './pools.ts'
 
 /** A constraint while devices are tried: it keeps the values of those that were taken. */

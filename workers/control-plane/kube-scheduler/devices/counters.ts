@@ -1,7 +1,7 @@
 // Devices that are parts of one thing use up counters that they share. Like checkAvailableCounters in
 // dynamic-resource-allocation/structured.
-import { parseQuantity } from '../../../apimachinery/quantity.ts'
-import type { Counter, Device } from '../../../apis/resource/types.ts'
+import { parseQuantity } from '#workers/apimachinery/quantity.ts'
+import type { Counter, Device } from '#workers/apis/resource/types.ts'
 import type { Pool } from './pools.ts'
 
 const unitsOf = ({ value }: Counter): bigint => parseQuantity(value)?.units ?? 0n

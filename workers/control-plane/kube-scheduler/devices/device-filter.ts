@@ -1,7 +1,7 @@
 // Which nodes have the devices that a pod claims. Reads only; what it found for each node is kept until the next pod's turn, for
 // Reserve. Like PreFilter, Filter and Score of plugins/dynamicresources.
-import { claimNameOf, PodClaimError, whyNotFor } from '../../../apis/resource/pod-claims.ts'
-import type { AllocationResult, DeviceClass, ResourceClaim, ResourceSlice } from '../../../apis/resource/types.ts'
+import { claimNameOf, PodClaimError, whyNotFor } from '#workers/apis/resource/pod-claims.ts'
+import type { AllocationResult, DeviceClass, ResourceClaim, ResourceSlice } from '#workers/apis/resource/types.ts'
 import { type NodeFilter, type NodeScorer, normalizeToHighest, PluginError, type Rejection } from '../framework.ts'
 import type { NodeInfo } from '../node-info.ts'
 import type { PodInfo } from '../pod-info.ts'

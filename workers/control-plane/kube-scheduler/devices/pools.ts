@@ -1,9 +1,9 @@
 // The resource pools that a node can reach, put together from their slices. Like GatherPools in
 // dynamic-resource-allocation/structured.
-import { byBytes } from '../../../apimachinery/json-value.ts'
-import { matchesTerm, nodeTerm, type SelectableNode } from '../../../apis/core/node-selector.ts'
-import type { NodeSelector } from '../../../apis/core/types.ts'
-import type { CounterSet, Device, ResourceSlice } from '../../../apis/resource/types.ts'
+import { byBytes } from '#workers/apimachinery/json-value.ts'
+import { matchesTerm, nodeTerm, type SelectableNode } from '#workers/apis/core/node-selector.ts'
+import type { NodeSelector } from '#workers/apis/core/types.ts'
+import type { CounterSet, Device, ResourceSlice } from '#workers/apis/resource/types.ts'
 
 export type Pool = {
   readonly driver: string

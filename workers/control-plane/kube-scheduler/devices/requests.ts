@@ -5,7 +5,7 @@ import type {
   DeviceSubRequest,
   ExactDeviceRequest,
   ResourceClaim,
-} from '../../../apis/resource/types.ts'
+} from '#workers/apis/resource/types.ts'
 
 export type Alternative = {
   /** The request's name, and, for one of `firstAvailable`, `request/subrequest`. */

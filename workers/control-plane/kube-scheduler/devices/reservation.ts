@@ -1,12 +1,12 @@
 // Writes into the claims of a pod which devices they have and that the pod uses them, before the pod is bound.
 // Like PreBind and Unreserve of plugins/dynamicresources.
 
-import { deleteProtection, isReservedFor } from '../../../apis/resource/pod-claims.ts'
-import type { AllocationResult, ResourceClaim } from '../../../apis/resource/types.ts'
-import { resourceClaims } from '../../../apis/resources.ts'
-import type { EventSeriesRecorder } from '../../../client-go/event-series-recorder.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { deleteProtection, isReservedFor } from '#workers/apis/resource/pod-claims.ts'
+import type { AllocationResult, ResourceClaim } from '#workers/apis/resource/types.ts'
+import { resourceClaims } from '#workers/apis/resources.ts'
+import type { EventSeriesRecorder } from '#workers/client-go/event-series-recorder.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { PluginError } from '../framework.ts'
 import { isExpected } from '../is-expected.ts'
 import type { PodInfo } from '../pod-info.ts'

@@ -1,6 +1,6 @@
 // Taints of devices, as the scheduler heeds them.
-import { toleratesDeviceTaint } from '../../../apis/resource/device-taints.ts'
-import type { Device, DeviceToleration } from '../../../apis/resource/types.ts'
+import { toleratesDeviceTaint } from '#workers/apis/resource/device-taints.ts'
+import type { Device, DeviceToleration } from '#workers/apis/resource/types.ts'
 
 /** Whether the device has a taint that these tolerations do not cover. */
 export function isKeptAway({ taints = [] }: Device, tolerations: readonly DeviceToleration[] = []): boolean {

@@ -1,5 +1,5 @@
 // Which devices claims have already. Like allocateddevices.go in plugins/dynamicresources.
-import type { AllocationResult } from '../../../apis/resource/types.ts'
+import type { AllocationResult } from '#workers/apis/resource/types.ts'
 import { type Amounts, amountsOf } from './capacity.ts'
 import { idOf } from './pools.ts'
 

@@ -1,6 +1,6 @@
 // Amounts of resources in what-if questions, and how people write them.
-import { formatQuantity, quantityOf, quantityOfMillis } from '../../../apimachinery/quantity.ts'
-import type { Node } from '../../../apis/core/types.ts'
+import { formatQuantity, quantityOf, quantityOfMillis } from '#workers/apimachinery/quantity.ts'
+import type { Node } from '#workers/apis/core/types.ts'
 import type { NodeInfo } from '../node-info.ts'
 import type { PodInfo } from '../pod-info.ts'
 import type { Resources } from '../resources.ts'

@@ -1,10 +1,10 @@
 // The cluster as somebody outside of the scheduler knows it, in the scheduler's own terms: a node cache in which nodes can be
 // changed for a moment.
-import { controllerOf, type KubeObject } from '../../../apimachinery/object.ts'
-import type { ReplicaSet } from '../../../apis/apps/types.ts'
-import type { Namespace, Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
-import type { DeviceClass, ResourceClaim, ResourceSlice } from '../../../apis/resource/types.ts'
-import type { CSINode, StorageClass } from '../../../apis/storage/types.ts'
+import { controllerOf, type KubeObject } from '#workers/apimachinery/object.ts'
+import type { ReplicaSet } from '#workers/apis/apps/types.ts'
+import type { Namespace, Node, PersistentVolume, PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
+import type { DeviceClass, ResourceClaim, ResourceSlice } from '#workers/apis/resource/types.ts'
+import type { CSINode, StorageClass } from '#workers/apis/storage/types.ts'
 import { DeviceFilter } from '../devices/device-filter.ts'
 import { takenBy } from '../devices/taken.ts'
 import { NodeCache } from '../node-cache.ts'

@@ -1,6 +1,6 @@
 // What to type to have a change. A pod's own spec can hardly be changed: its owner's template is, and a pod without an owner
 // is made anew.
-import type { Pod, PodSpec, Toleration } from '../../../apis/core/types.ts'
+import type { Pod, PodSpec, Toleration } from '#workers/apis/core/types.ts'
 import { podRequests } from '../resources.ts'
 import { amountIn, quantityText } from './amounts.ts'
 import type { Owner } from './cluster-copy.ts'

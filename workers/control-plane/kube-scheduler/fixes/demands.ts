@@ -1,5 +1,5 @@
 // What a pod demands of its node beside room, one demand after the other, and the pod's spec without it.
-import type { Affinity, PodSpec } from '../../../apis/core/types.ts'
+import type { Affinity, PodSpec } from '#workers/apis/core/types.ts'
 
 type Demand = { readonly field: string; readonly without: PodSpec }
 

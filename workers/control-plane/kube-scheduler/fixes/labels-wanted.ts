@@ -1,5 +1,5 @@
 // Labels that a pod wants of its node: where one of them is all that is missing, the node can be given it.
-import type { NodeSelectorRequirement, PodSpec } from '../../../apis/core/types.ts'
+import type { NodeSelectorRequirement, PodSpec } from '#workers/apis/core/types.ts'
 
 type Label = { readonly key: string; readonly value: string }
 

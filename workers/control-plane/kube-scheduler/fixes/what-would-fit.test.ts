@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Node, Pod, PodSpec } from '../../../apis/core/types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Node, Pod, PodSpec } from '#workers/apis/core/types.ts'
 import { whatWouldFit } from './what-would-fit.ts'
 
 function node(name: string, spec: Node['spec'] = {}, labels: Readonly<Record<string, string>> = {}): Node {

@@ -1,7 +1,7 @@
 // Finds changes to an unschedulable pod, or to one node, that would let the pod fit. Each is tried with all filters of
 // the default profile on a copy of the cluster, and returned only if it works. The function is pure and needs no
 // running scheduler. It tries neither combinations of changes nor preemption.
-import type { Pod, Taint, Toleration } from '../../../apis/core/types.ts'
+import type { Pod, Taint, Toleration } from '#workers/apis/core/types.ts'
 import { isRejection, type NodeFilter, PluginError, runFilters } from '../framework.ts'
 import type { NodeInfo } from '../node-info.ts'
 import { plugins } from '../plugins/registry.ts'

@@ -7,8 +7,8 @@ import {
   nodeTerm,
   type RequiredNodeAffinity,
   requiredNodeAffinity,
-} from '../../../apis/core/node-selector.ts'
-import type { Node, NodeAffinity, NodeSelectorTerm } from '../../../apis/core/types.ts'
+} from '#workers/apis/core/node-selector.ts'
+import type { Node, NodeAffinity, NodeSelectorTerm } from '#workers/apis/core/types.ts'
 import { type NodeFilter, normalizeToHighest, type Rejection } from '../framework.ts'
 import { asText } from '../node-memo.ts'
 import type { Plugin } from '../plugin.ts'

@@ -1,7 +1,7 @@
 // Rejects nodes without enough free resources for the pod, and by default prefers the least allocated ones. Like fit.go
 // and least_allocated.go in plugins/noderesources.
-import { memoize } from '../../../apimachinery/memoize.ts'
-import type { Node, Pod } from '../../../apis/core/types.ts'
+import { memoize } from '#workers/apimachinery/memoize.ts'
+import type { Node, Pod } from '#workers/apis/core/types.ts'
 import { isOwnChange, maxNodeScore, type NodeFilter, type Rejection } from '../framework.ts'
 import type { NodeInfo } from '../node-info.ts'
 import type { Plugin } from '../plugin.ts'

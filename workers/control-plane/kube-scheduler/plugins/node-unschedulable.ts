@@ -1,5 +1,5 @@
 // Keeps pods off cordoned nodes unless they tolerate that. Like plugins/nodeunschedulable.
-import type { Taint } from '../../../apis/core/types.ts'
+import type { Taint } from '#workers/apis/core/types.ts'
 import { isOwnChange, type NodeFilter, type Rejection } from '../framework.ts'
 import type { Plugin } from '../plugin.ts'
 import { isTolerated } from './taint-toleration.ts'

@@ -1,9 +1,9 @@
 // Spreads matching pods over topology domains, such as zones or nodes, as a requirement or a preference. A pod without
 // constraints is spread over nodes and zones by the selectors of its Services and controller. Like
 // plugins/podtopologyspread.
-import { formatSelector, fromLabelSelector, matchesSelector } from '../../../apimachinery/label-selector.ts'
-import { matchesRequired } from '../../../apis/core/node-selector.ts'
-import type { Node, Pod, TopologySpreadConstraint } from '../../../apis/core/types.ts'
+import { formatSelector, fromLabelSelector, matchesSelector } from '#workers/apimachinery/label-selector.ts'
+import { matchesRequired } from '#workers/apis/core/node-selector.ts'
+import type { Node, Pod, TopologySpreadConstraint } from '#workers/apis/core/types.ts'
 import { DomainCounts, leastOf } from '../domain-counts.ts'
 import { isOwnChange, maxNodeScore, type NodeFilter, type NodeScorer, type Rejection } from '../framework.ts'
 import type { NodeCache, SpreadSelector } from '../node-cache.ts'

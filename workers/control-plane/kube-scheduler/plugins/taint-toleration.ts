@@ -1,6 +1,6 @@
 // Keeps pods off nodes with taints that they do not tolerate, and prefers nodes with few soft taints.
 // Like plugins/tainttoleration.
-import type { Node, Taint, Toleration } from '../../../apis/core/types.ts'
+import type { Node, Taint, Toleration } from '#workers/apis/core/types.ts'
 import { isOwnChange, type NodeFilter, normalizeToHighest, type Rejection } from '../framework.ts'
 import { asText } from '../node-memo.ts'
 import type { Plugin } from '../plugin.ts'

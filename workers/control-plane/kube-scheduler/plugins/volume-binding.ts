@@ -1,7 +1,7 @@
 // Restricts a pod to the nodes on which its volumes are available or can be provisioned. Like plugins/volumebinding.
 // volume-binder.ts binds the claims.
 
-import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
+import { claimsOf } from '#workers/apis/core/pod/volume-claims.ts'
 import type { NodeFilter, Rejection } from '../framework.ts'
 import type { Plugin } from '../plugin.ts'
 

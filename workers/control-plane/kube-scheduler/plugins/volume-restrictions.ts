@@ -1,7 +1,7 @@
 // Rejects nodes on which the pod would conflict with another pod's exclusive disk or claim. Like
 // plugins/volumerestrictions. The checks are in volume-conflicts.ts.
 
-import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
+import { claimsOf } from '#workers/apis/core/pod/volume-claims.ts'
 import type { Plugin } from '../plugin.ts'
 
 export const volumeRestrictions: Plugin = {

@@ -1,7 +1,7 @@
 // Chooses the pods to evict: those above their own storage limits, or else one pod to relieve the node.
-import { formatQuantity, integerValue, quantityOf } from '../../../apimachinery/quantity.ts'
-import { sumOfUsage } from '../../../os/fs/usage.ts'
-import type { ContainerStats } from '../../../protocols/cri.ts'
+import { formatQuantity, integerValue, quantityOf } from '#workers/apimachinery/quantity.ts'
+import { sumOfUsage } from '#workers/os/fs/usage.ts'
+import type { ContainerStats } from '#workers/protocols/cri.ts'
 import { CriError } from '../cri-client.ts'
 import { requestOf } from '../pod/admission.ts'
 import { podResources } from '../pod/pod-resources.ts'

@@ -1,6 +1,6 @@
 // The kubelet's eviction settings. Like pkg/kubelet/eviction/helpers.go ParseThresholdConfig.
-import { integerValue, parseQuantity } from '../../../apimachinery/quantity.ts'
-import type { MachineFacts } from '../../../simulation/host.ts'
+import { integerValue, parseQuantity } from '#workers/apimachinery/quantity.ts'
+import type { MachineFacts } from '#workers/simulation/host.ts'
 
 export type StarvedResource = 'memory' | 'ephemeral-storage'
 export type Threshold = {

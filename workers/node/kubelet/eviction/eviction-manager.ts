@@ -1,6 +1,6 @@
 // Watches the node's memory and disk, and evicts pods when they run low. Like pkg/kubelet/eviction/eviction_manager.go.
 // Unlike Kubernetes, it does not delete unused images first.
-import type { Pod } from '../../../apis/core/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import type { Rejection } from '../pod/admission.ts'
 import { isCritical } from '../pod/critical-pods.ts'
 import type { PodTools, PodWorker } from '../pod/pod-worker.ts'

@@ -1,9 +1,9 @@
 // Kubelet admission: pure checks of a pod's resources, node affinity, host ports and tolerations against the node. Like
 // pkg/kubelet/lifecycle/predicate.go.
 
-import { integerValue, milliValue } from '../../../apimachinery/quantity.ts'
-import { isNative } from '../../../apis/core/resource-amounts.ts'
-import type { Container, ContainerPort, Node, Pod } from '../../../apis/core/types.ts'
+import { integerValue, milliValue } from '#workers/apimachinery/quantity.ts'
+import { isNative } from '#workers/apis/core/resource-amounts.ts'
+import type { Container, ContainerPort, Node, Pod } from '#workers/apis/core/types.ts'
 import { matchesNodeSelectorTerms } from './node-affinity.ts'
 
 export type Rejection = { readonly reason: string; readonly message: string }

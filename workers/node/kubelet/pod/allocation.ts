@@ -1,6 +1,6 @@
 // Pure helpers for in-place resize, which track the resources allocated to a pod separately from those in its spec.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import type { Container, Pod, ResourceRequirements } from '../../../apis/core/types.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { Container, Pod, ResourceRequirements } from '#workers/apis/core/types.ts'
 
 export type Allocations = ReadonlyMap<string, ResourceRequirements>
 

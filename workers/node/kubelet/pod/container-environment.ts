@@ -1,10 +1,10 @@
 // Builds a container's environment from ConfigMaps, Secrets, the downward API, literal values and Service variables.
 // Like makeEnvironmentVariables in pkg/kubelet/kubelet_pods.go.
 
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import type { ConfigMap, Container, EnvVar, FileKeySelector, Pod, Secret } from '../../../apis/core/types.ts'
-import { configMaps, secrets } from '../../../apis/resources.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import type { ConfigMap, Container, EnvVar, FileKeySelector, Pod, Secret } from '#workers/apis/core/types.ts'
+import { configMaps, secrets } from '#workers/apis/resources.ts'
 import { fieldValue, resourceValue } from '../volumes/downward-api.ts'
 import type { WatchedObjects } from '../watched-objects.ts'
 import { expand } from './expansion.ts'

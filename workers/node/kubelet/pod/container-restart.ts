@@ -1,6 +1,6 @@
 // Pure functions that decide whether an exited container is restarted. Like kubecontainer.ShouldContainerBeRestarted.
-import type { Container, Pod } from '../../../apis/core/types.ts'
-import type { Container as RuntimeContainer } from '../../../protocols/cri.ts'
+import type { Container, Pod } from '#workers/apis/core/types.ts'
+import type { Container as RuntimeContainer } from '#workers/protocols/cri.ts'
 
 /** A sidecar is an init container that keeps running alongside the regular containers. */
 export function isSidecar(container: Container): boolean {

@@ -1,6 +1,6 @@
 // Matches the containers in a pod's spec with their instances in the runtime.
-import type { Container, Pod } from '../../../apis/core/types.ts'
-import type { Container as RuntimeContainer } from '../../../protocols/cri.ts'
+import type { Container, Pod } from '#workers/apis/core/types.ts'
+import type { Container as RuntimeContainer } from '#workers/protocols/cri.ts'
 import { findContainer } from '../find-container.ts'
 import type { PodRuntime } from './pod-runtime.ts'
 

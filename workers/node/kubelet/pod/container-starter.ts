@@ -1,9 +1,9 @@
 // Starts one container: pulls its image, builds its configuration, creates it, starts it and runs its postStart hook.
 // It also applies CrashLoopBackOff. Like startContainer in kuberuntime.
-import type { Container, Pod } from '../../../apis/core/types.ts'
-import type { ContainerConfig, PodSandboxConfig, Container as RuntimeContainer } from '../../../protocols/cri.ts'
-import type { Host } from '../../../simulation/host.ts'
-import type { Lazy } from '../../../simulation/lazy.ts'
+import type { Container, Pod } from '#workers/apis/core/types.ts'
+import type { ContainerConfig, PodSandboxConfig, Container as RuntimeContainer } from '#workers/protocols/cri.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import type { Lazy } from '#workers/simulation/lazy.ts'
 import { type CriClient, CriError } from '../cri-client.ts'
 import type { DynamicResources } from '../dynamic-resources.ts'
 import type { ImageManager } from '../image-manager.ts'

@@ -1,5 +1,5 @@
 // Critical pods are never evicted, and preempt other pods when the node is full. Like pkg/kubelet/preemption.
-import type { Pod } from '../../../apis/core/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { isStaticPod } from './static-pods.ts'
 
 const systemCriticalPriority = 2_000_000_000

@@ -1,7 +1,7 @@
 // Reads a variable from a file in an emptyDir volume: `fileKeyRef`. Like pkg/kubelet/util/env of 1.35, which takes only
 // `NAME='value'`, and stops at the first line that has the key.
-import type { FileKeySelector, Pod } from '../../../apis/core/types.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { FileKeySelector, Pod } from '#workers/apis/core/types.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { volumeFolder } from '../volumes/volume-manager.ts'
 
 type Result = { readonly value: string } | { readonly problem: string }

@@ -1,10 +1,10 @@
 // Runs postStart and preStop hooks: exec, httpGet or sleep. Like pkg/kubelet/lifecycle/handlers.go.
 
-import { simulatedVersion } from '../../../../recording/kubernetes-version.ts'
-import type { Container, HTTPGetAction, LifecycleHandler, Pod } from '../../../apis/core/types.ts'
-import type { Container as RuntimeContainer } from '../../../protocols/cri.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import { simulatedVersion } from '#recording/kubernetes-version.ts'
+import type { Container, HTTPGetAction, LifecycleHandler, Pod } from '#workers/apis/core/types.ts'
+import type { Container as RuntimeContainer } from '#workers/protocols/cri.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import { type CriClient, CriError } from '../cri-client.ts'
 import { type Get, getRequest, targetOf } from '../prober/http-get.ts'
 import { podText } from './pod-events.ts'

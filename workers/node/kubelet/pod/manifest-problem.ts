@@ -1,9 +1,9 @@
 // Logs why a static pod manifest is invalid. Like tryDecodeSinglePod in pkg/kubelet/config/common.go.
 
-import { readYamlDocuments } from '../../../apimachinery/yaml-reader.ts'
-import { decode } from '../../../apis/decode.ts'
-import { klog } from '../../../component-base/klog.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { readYamlDocuments } from '#workers/apimachinery/yaml-reader.ts'
+import { decode } from '#workers/apis/decode.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 export function reportProblem(host: Host, path: string, content: unknown): void {
   const text = typeof content === 'string' ? content : JSON.stringify(content)

@@ -1,11 +1,11 @@
 // Keeps one mirror pod in the API for each static pod, and recreates it if it is outdated or deleted. A mirror pod is
 // only a view: changing it never affects the static pod. Like pkg/kubelet/pod/mirror_client.go.
-import { keyOf } from '../../../apimachinery/object.ts'
-import type { Node, Pod } from '../../../apis/core/types.ts'
-import { pods } from '../../../apis/resources.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import type { Node, Pod } from '#workers/apis/core/types.ts'
+import { pods } from '#workers/apis/resources.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import { hashAnnotation, mirrorAnnotation } from './static-pods.ts'
 
 const retryMs = 5_000

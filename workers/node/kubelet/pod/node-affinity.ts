@@ -1,5 +1,5 @@
 // Matches a node against node affinity terms. Like component-helpers/scheduling/corev1/nodeaffinity.
-import type { Node, NodeSelectorRequirement, NodeSelectorTerm } from '../../../apis/core/types.ts'
+import type { Node, NodeSelectorRequirement, NodeSelectorTerm } from '#workers/apis/core/types.ts'
 
 /** Terms are ORed. A term without requirements matches nothing. */
 export function matchesNodeSelectorTerms(terms: readonly NodeSelectorTerm[], node: Node): boolean {

@@ -1,6 +1,6 @@
 // Verifies `runAsNonRoot` once the image has been pulled. Like verifyRunAsNonRoot in kuberuntime.
-import type { Container, Pod } from '../../../apis/core/types.ts'
-import type { Image } from '../../../protocols/cri.ts'
+import type { Container, Pod } from '#workers/apis/core/types.ts'
+import type { Image } from '#workers/protocols/cri.ts'
 import { ConfigError } from './container-environment.ts'
 import { podText } from './pod-events.ts'
 

@@ -1,7 +1,7 @@
 // Computes the actions that bring a pod from its runtime state to its spec. This is a pure function, and the pod worker
 // executes the plan. Like computePodActions in pkg/kubelet/kuberuntime.
-import type { Container, Pod } from '../../../apis/core/types.ts'
-import type { Container as RuntimeContainer } from '../../../protocols/cri.ts'
+import type { Container, Pod } from '#workers/apis/core/types.ts'
+import type { Container as RuntimeContainer } from '#workers/protocols/cri.ts'
 import { isSidecar, shouldRestart } from './container-restart.ts'
 import { latestRun, type PodRuntime, readySandbox, runtimeLabels } from './pod-runtime.ts'
 

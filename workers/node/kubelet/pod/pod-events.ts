@@ -1,9 +1,9 @@
 // The Events that a kubelet writes about its pods, with the field path of the container that each is about.
 
-import type { Pod } from '../../../apis/core/types.ts'
-import type { EventRecorder } from '../../../client-go/event-recorder.ts'
-import { klog } from '../../../component-base/klog.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { EventRecorder } from '#workers/client-go/event-recorder.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 export class PodEvents {
   readonly #recorder: Pick<EventRecorder, 'event'>

@@ -1,8 +1,8 @@
 // Stops containers gracefully: it records an Event, runs preStop, sends SIGTERM, and kills what is left after the grace
 // period. Loaded lazily on first use. Like killContainer and killPodWithSyncResult in kuberuntime.
-import type { Container, Pod } from '../../../apis/core/types.ts'
-import type { Container as RuntimeContainer } from '../../../protocols/cri.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { Container, Pod } from '#workers/apis/core/types.ts'
+import type { Container as RuntimeContainer } from '#workers/protocols/cri.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { type CriClient, CriError } from '../cri-client.ts'
 import { findContainer } from '../find-container.ts'
 import { runAll } from '../parallel.ts'

@@ -4,9 +4,9 @@
 // Unlike Kubernetes, it follows an event stream instead of polling. To keep upstream's timing, callers delay their
 // reaction to an exit until the next relist would be due. If the stream breaks, the cache is unhealthy until everything
 // has been listed again.
-import { klog } from '../../../component-base/klog.ts'
-import type { Container, CriEvent, PodSandbox } from '../../../protocols/cri.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import type { Container, CriEvent, PodSandbox } from '#workers/protocols/cri.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { type CriClient, CriError } from '../cri-client.ts'
 import { emptyRuntime, type PodRuntime, type SandboxRuntime } from './pod-runtime.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ResourceRequirements } from '../../../apis/core/types.ts'
+import type { ResourceRequirements } from '#workers/apis/core/types.ts'
 import { nodeWorld } from '../testing/node-world.ts'
 
 async function world(before: ResourceRequirements, more: object = {}) {

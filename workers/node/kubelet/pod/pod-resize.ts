@@ -1,9 +1,9 @@
 // In-place pod resize: decides whether the node can allocate the new resources, applies them and records Events. Like
 // pkg/kubelet/allocation/allocation_manager.go and events.PodResizeStartedMsg.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { integerValue, milliValue } from '../../../apimachinery/quantity.ts'
-import type { Container, Pod, ResourceRequirements } from '../../../apis/core/types.ts'
-import type { Container as RuntimeContainer } from '../../../protocols/cri.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { integerValue, milliValue } from '#workers/apimachinery/quantity.ts'
+import type { Container, Pod, ResourceRequirements } from '#workers/apis/core/types.ts'
+import type { Container as RuntimeContainer } from '#workers/protocols/cri.ts'
 import { type CriClient, CriError } from '../cri-client.ts'
 import { findContainer } from '../find-container.ts'
 import { rejectionOf, requestOf } from './admission.ts'

@@ -1,6 +1,6 @@
 // Computes the pod-level resources for a pod's status. Like AggregateContainerRequests in component-helpers/resource.
-import { addQuantities, compareQuantities, formatQuantity, parseQuantity } from '../../../apimachinery/quantity.ts'
-import type { Container, PodSpec, PodStatus } from '../../../apis/core/types.ts'
+import { addQuantities, compareQuantities, formatQuantity, parseQuantity } from '#workers/apimachinery/quantity.ts'
+import type { Container, PodSpec, PodStatus } from '#workers/apis/core/types.ts'
 
 type Amounts = Readonly<Record<string, string>>
 type ReportedResources = Pick<PodStatus, 'resources' | 'allocatedResources'>

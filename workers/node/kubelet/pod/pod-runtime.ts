@@ -1,5 +1,5 @@
 // The kubelet's cached view of a pod in the runtime: its sandboxes and their containers.
-import type { Container, PodSandbox } from '../../../protocols/cri.ts'
+import type { Container, PodSandbox } from '#workers/protocols/cri.ts'
 
 export type SandboxRuntime = { readonly sandbox: PodSandbox; readonly containers: readonly Container[] }
 

@@ -5,12 +5,12 @@
 // - At most one sync runs at a time. Wakeups during a sync cause one more.
 // - The stage only moves forward: syncing, terminating, terminated, finished.
 // - No sync starts until the runtime cache shows the sandboxes and containers that the previous one started.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import type { Container, Pod, PodStatus } from '../../../apis/core/types.ts'
-import type { PodSandboxConfig, Container as RuntimeContainer } from '../../../protocols/cri.ts'
-import type { Timer } from '../../../simulation/agenda.ts'
-import type { Host } from '../../../simulation/host.ts'
-import type { Lazy } from '../../../simulation/lazy.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { Container, Pod, PodStatus } from '#workers/apis/core/types.ts'
+import type { PodSandboxConfig, Container as RuntimeContainer } from '#workers/protocols/cri.ts'
+import type { Timer } from '#workers/simulation/agenda.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import type { Lazy } from '#workers/simulation/lazy.ts'
 import type { KubeletConfig } from '../config.ts'
 import { type CriClient, CriError } from '../cri-client.ts'
 import type { DynamicResources } from '../dynamic-resources.ts'

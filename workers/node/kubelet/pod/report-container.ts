@@ -1,6 +1,6 @@
-import type { Pod } from '../../../apis/core/types.ts'
-import type { ContainerEvent, ContainerReport } from '../../../protocols/container-report.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { ContainerEvent, ContainerReport } from '#workers/protocols/container-report.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 /** For the pod view. */
 export function reportContainer(host: Host, pod: Pod, container: string, event: ContainerEvent): void {

@@ -1,7 +1,7 @@
 // Resolves a pod's RuntimeClass to a handler of the container runtime. Like pkg/kubelet/runtimeclass.
-import type { Resource } from '../../../apimachinery/resource.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import type { RuntimeClass } from '../../../apis/node/types.ts'
+import type { Resource } from '#workers/apimachinery/resource.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { RuntimeClass } from '#workers/apis/node/types.ts'
 import type { WatchedObjects } from '../watched-objects.ts'
 
 const runtimeClasses: Resource = {

@@ -1,6 +1,6 @@
 // The variables by which containers find Services: WEB_SERVICE_HOST, WEB_PORT_80_TCP_ADDR … Like pkg/kubelet/envvars.
-import type { Service } from '../../../apis/core/types.ts'
-import type { Informer } from '../../../client-go/informer.ts'
+import type { Service } from '#workers/apis/core/types.ts'
+import type { Informer } from '#workers/client-go/informer.ts'
 
 export type EnvEntry = { readonly key: string; readonly value: string }
 

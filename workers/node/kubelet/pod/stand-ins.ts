@@ -1,10 +1,10 @@
 // Unlike Kubernetes: configures the stand-in for an image without a model with what its pod and the pod's Services
 // expect, and reports the stand-in's guesses as Events.
-import type { Container, Pod, Service } from '../../../apis/core/types.ts'
-import type { Informer } from '../../../client-go/informer.ts'
-import { type ContainerConfig, type StandInWarning, standInWarningsDirectory } from '../../../protocols/cri.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { behaviorPrefix, readBehavior } from '../../../well-known/stand-in-behavior.ts'
+import type { Container, Pod, Service } from '#workers/apis/core/types.ts'
+import type { Informer } from '#workers/client-go/informer.ts'
+import { type ContainerConfig, type StandInWarning, standInWarningsDirectory } from '#workers/protocols/cri.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { behaviorPrefix, readBehavior } from '#workers/well-known/stand-in-behavior.ts'
 import type { CriClient } from '../cri-client.ts'
 import { portNumber } from '../prober/http-get.ts'
 import { ConfigError } from './container-environment.ts'

@@ -1,9 +1,9 @@
 // Reads static pods from manifests on the node's disk. They run without an API server. Like pkg/kubelet/config/file.go.
-import { keyOf } from '../../../apimachinery/object.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import { readYaml } from '../../../client-go/read-yaml.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { hashText } from '../../../simulation/random.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { readYaml } from '#workers/client-go/read-yaml.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { hashText } from '#workers/simulation/random.ts'
 
 const sourceAnnotation = 'kubernetes.io/config.source'
 export const hashAnnotation = 'kubernetes.io/config.hash'

@@ -1,6 +1,6 @@
 // The sysctls that a pod may set: the safe ones, which affect no other pod, and those that the kubelet's configuration
 // allows. Like pkg/kubelet/sysctl.
-import type { Pod } from '../../../apis/core/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import type { Rejection } from './admission.ts'
 
 const safe =

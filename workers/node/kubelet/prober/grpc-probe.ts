@@ -1,10 +1,10 @@
 // A probe by the health service that gRPC servers have, grpc.health.v1.Health. Like pkg/probe/grpc.
 
-import { simulatedVersion } from '../../../../recording/kubernetes-version.ts'
-import type { Probe } from '../../../apis/core/types.ts'
-import type { Http } from '../../../protocols/http.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import { simulatedVersion } from '#recording/kubernetes-version.ts'
+import type { Probe } from '#workers/apis/core/types.ts'
+import type { Http } from '#workers/protocols/http.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 
 /** What is wrong; undefined: the service is healthy. */
 export async function checkHealth(

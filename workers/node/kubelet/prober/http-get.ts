@@ -1,7 +1,7 @@
 // HTTP requests of the kubelet to containers: probes and lifecycle hooks.
-import type { Container, HTTPGetAction, HTTPHeader } from '../../../apis/core/types.ts'
-import type { Http } from '../../../protocols/http.ts'
-import type { KubeApi } from '../../../protocols/kube-api.ts'
+import type { Container, HTTPGetAction, HTTPHeader } from '#workers/apis/core/types.ts'
+import type { Http } from '#workers/protocols/http.ts'
+import type { KubeApi } from '#workers/protocols/kube-api.ts'
 
 /** What a GET of the kubelet may be spoken in. */
 export type Get = Http | KubeApi

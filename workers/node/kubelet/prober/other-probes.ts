@@ -1,8 +1,8 @@
 // Probes by a command, a connection, or gRPC: seldom next to those by HTTP.
-import type { Probe } from '../../../apis/core/types.ts'
-import type { Tcp } from '../../../protocols/http.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import type { Probe } from '#workers/apis/core/types.ts'
+import type { Tcp } from '#workers/protocols/http.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import { type CriClient, CriError } from '../cri-client.ts'
 import { checkHealth } from './grpc-probe.ts'
 import { portNumber } from './http-get.ts'

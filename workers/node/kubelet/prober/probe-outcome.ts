@@ -1,5 +1,5 @@
 // What probes are about, and what comes of them.
-import type { Container, Pod } from '../../../apis/core/types.ts'
+import type { Container, Pod } from '#workers/apis/core/types.ts'
 
 export type ProbeKind = 'Startup' | 'Liveness' | 'Readiness'
 

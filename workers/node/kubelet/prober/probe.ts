@@ -1,9 +1,9 @@
 // One probe of one container: a request, a connection or a command. Like pkg/probe.
 
-import { simulatedVersion } from '../../../../recording/kubernetes-version.ts'
-import type { Probe } from '../../../apis/core/types.ts'
-import type { Host } from '../../../simulation/host.ts'
-import type { NetworkError } from '../../../simulation/network-error.ts'
+import { simulatedVersion } from '#recording/kubernetes-version.ts'
+import type { Probe } from '#workers/apis/core/types.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import type { NetworkError } from '#workers/simulation/network-error.ts'
 import type { CriClient } from '../cri-client.ts'
 import { type Get, getRequest, targetOf } from './http-get.ts'
 import { failure, type ProbeOutcome, type ProbeTarget, success, unknown } from './probe-outcome.ts'

@@ -1,7 +1,7 @@
 // Probes containers for as long as they run and remembers what came of it. Like pkg/kubelet/prober.
-import type { Container, Pod, Probe } from '../../../apis/core/types.ts'
-import type { Timer } from '../../../simulation/agenda.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { Container, Pod, Probe } from '#workers/apis/core/types.ts'
+import type { Timer } from '#workers/simulation/agenda.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import type { CriClient } from '../cri-client.ts'
 import { containerRuns } from '../pod/container-runs.ts'
 import type { PodEvents } from '../pod/pod-events.ts'

@@ -1,9 +1,9 @@
 // What the API is told of each container, from what the runtime has of it. Pure.
 // Like pkg/kubelet/kubelet_pods.go convertToAPIContainerStatuses.
 
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { interned } from '../../../apimachinery/interned.ts'
-import { formatTime } from '../../../apimachinery/time.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { interned } from '#workers/apimachinery/interned.ts'
+import { formatTime } from '#workers/apimachinery/time.ts'
 import type {
   Container,
   ContainerState,
@@ -12,8 +12,8 @@ import type {
   Pod,
   ResourceRequirements,
   VolumeMountStatus,
-} from '../../../apis/core/types.ts'
-import type { Container as RuntimeContainer } from '../../../protocols/cri.ts'
+} from '#workers/apis/core/types.ts'
+import type { Container as RuntimeContainer } from '#workers/protocols/cri.ts'
 import type { Resize } from '../pod/allocation.ts'
 import { isSidecar, shouldRestart } from '../pod/container-restart.ts'
 import { latestRun, type PodRuntime, runsOf } from '../pod/pod-runtime.ts'

@@ -7,12 +7,12 @@ import {
   milliValue,
   quantityOf,
   quantityOfMillis,
-} from '../../../apimachinery/quantity.ts'
-import { isNative } from '../../../apis/core/resource-amounts.ts'
-import type { Node, NodeCondition, NodeStatus } from '../../../apis/core/types.ts'
-import { machineId, uuidOf } from '../../../os/kernel/machine-id.ts'
-import type { Image } from '../../../protocols/cri.ts'
-import type { MachineFacts } from '../../../simulation/host.ts'
+} from '#workers/apimachinery/quantity.ts'
+import { isNative } from '#workers/apis/core/resource-amounts.ts'
+import type { Node, NodeCondition, NodeStatus } from '#workers/apis/core/types.ts'
+import { machineId, uuidOf } from '#workers/os/kernel/machine-id.ts'
+import type { Image } from '#workers/protocols/cri.ts'
+import type { MachineFacts } from '#workers/simulation/host.ts'
 import type { KubeletConfig } from '../config.ts'
 import { reservedBytes } from '../eviction/eviction-config.ts'
 

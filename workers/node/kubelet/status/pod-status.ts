@@ -1,9 +1,9 @@
 // The status of a pod: its phase and conditions, from its spec and what the runtime has of it. Pure.
 // Like pkg/kubelet/kubelet_pods.go generateAPIPodStatus and pkg/kubelet/status/generate.go.
-import { interned } from '../../../apimachinery/interned.ts'
-import { joined } from '../../../apimachinery/share.ts'
-import { podQosClass } from '../../../apis/core/pod/qos-class.ts'
-import type { Container, ContainerStatus, Pod, PodCondition, PodStatus } from '../../../apis/core/types.ts'
+import { interned } from '#workers/apimachinery/interned.ts'
+import { joined } from '#workers/apimachinery/share.ts'
+import { podQosClass } from '#workers/apis/core/pod/qos-class.ts'
+import type { Container, ContainerStatus, Pod, PodCondition, PodStatus } from '#workers/apis/core/types.ts'
 import { isSidecar, restartsAfter } from '../pod/container-restart.ts'
 import { podResources } from '../pod/pod-resources.ts'
 import { readySandbox } from '../pod/pod-runtime.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Pod, PodStatus } from '../../../apis/core/types.ts'
+import type { Pod, PodStatus } from '#workers/apis/core/types.ts'
 import { nodeWorld } from '../testing/node-world.ts'
 
 const gate = 'example.com/ready'

@@ -1,12 +1,12 @@
 // Tells the API server the status of pods: one after the other, always the newest, and deletes a pod whose containers are
 // gone. Unlike Kubernetes, it does not read a pod before each patch but trusts its watch; the patch names the uid.
 // Like pkg/kubelet/status/status_manager.go.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import type { Pod, PodCondition, PodStatus } from '../../../apis/core/types.ts'
-import { pods } from '../../../apis/resources.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { Pod, PodCondition, PodStatus } from '#workers/apis/core/types.ts'
+import { pods } from '#workers/apis/resources.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import { isKubelets } from './pod-status.ts'
 import { statusPatch } from './status-patch.ts'
 

@@ -1,6 +1,6 @@
 // The smallest strategic merge patch that turns one pod status into another. Pure. Like pkg/util/pod PatchPodStatus.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import type { PodCondition, PodStatus } from '../../../apis/core/types.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { PodCondition, PodStatus } from '#workers/apis/core/types.ts'
 
 /** Undefined when there is nothing to change. */
 export function statusPatch(base: PodStatus, next: PodStatus): Readonly<Record<string, unknown>> | undefined {

@@ -1,11 +1,11 @@
 // The last words of a container: what it left at its terminationMessagePath, or the end of its log.
 // Like kuberuntime getTerminationMessage.
 
-import { inOnePiece } from '../../../apimachinery/in-one-piece.ts'
-import type { Container, Pod } from '../../../apis/core/types.ts'
-import type { Mount, Container as RuntimeContainer } from '../../../protocols/cri.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { containerLogPath } from '../../../well-known/container-log-path.ts'
+import { inOnePiece } from '#workers/apimachinery/in-one-piece.ts'
+import type { Container, Pod } from '#workers/apis/core/types.ts'
+import type { Mount, Container as RuntimeContainer } from '#workers/protocols/cri.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { containerLogPath } from '#workers/well-known/container-log-path.ts'
 
 const maxMessageLength = 4096
 const maxLogLines = 80

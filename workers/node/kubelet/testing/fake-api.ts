@@ -1,9 +1,9 @@
 // A stand-in for kube-apiserver in tests of the kubelet: pods with graceful deletion and status patches, field selectors,
 // tokens. It keeps what every status of a pod was, in order.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import type { KubeApi, KubeApiRequest, KubeApiResponse } from '../../../protocols/kube-api.ts'
-import type { Program, ServerExchange } from '../../../simulation/host.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { KubeApi, KubeApiRequest, KubeApiResponse } from '#workers/protocols/kube-api.ts'
+import type { Program, ServerExchange } from '#workers/simulation/host.ts'
 
 type Exchange = ServerExchange<KubeApi>
 type Watch = {

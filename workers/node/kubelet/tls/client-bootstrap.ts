@@ -1,11 +1,11 @@
 // TLS bootstrapping: the kubelet trades a bootstrap token for its own client certificate and kubeconfig.
 // Like pkg/kubelet/certificate/bootstrap. Unlike Kubernetes, static pods wait until it is done.
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import { loadKubeconfig } from '../../../client-go/kubeconfig.ts'
-import { RestClient } from '../../../client-go/rest-client.ts'
-import { klog } from '../../../component-base/klog.ts'
-import { failConfig } from '../../../component-base/run.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { loadKubeconfig } from '#workers/client-go/kubeconfig.ts'
+import { RestClient } from '#workers/client-go/rest-client.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import { failConfig } from '#workers/component-base/run.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import type { KubeletConfig } from '../config.ts'
 import { requestCertificate } from './request-certificate.ts'
 

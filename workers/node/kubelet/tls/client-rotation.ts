@@ -1,10 +1,10 @@
 // Renews the kubelet's client certificate before it expires. Like client-go/util/certificate.
-import { formatTime } from '../../../apimachinery/time.ts'
-import type { ClientConfig } from '../../../client-go/kubeconfig.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
-import { klog } from '../../../component-base/klog.ts'
-import { readCertificate } from '../../../lib/x509/certificate.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { formatTime } from '#workers/apimachinery/time.ts'
+import type { ClientConfig } from '#workers/client-go/kubeconfig.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import { readCertificate } from '#workers/lib/x509/certificate.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import type { KubeletConfig } from '../config.ts'
 import { requestCertificate } from './request-certificate.ts'
 

@@ -1,14 +1,14 @@
 // Requests a certificate for this node through a CertificateSigningRequest. Like client-go/util/certificate/csr.
-import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
-import type { CertificateSigningRequest } from '../../../apis/certificates/types.ts'
-import { certificateSigningRequests } from '../../../apis/resources.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
-import { klog } from '../../../component-base/klog.ts'
-import { toPem } from '../../../lib/x509/der.ts'
-import { namePartsOf, privateKeyPem } from '../../../lib/x509/issue.ts'
-import { type AlternativeName, makeRequest, newModulus } from '../../../lib/x509/keys.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import { decodeBase64, encodeBase64 } from '#workers/apimachinery/base64.ts'
+import type { CertificateSigningRequest } from '#workers/apis/certificates/types.ts'
+import { certificateSigningRequests } from '#workers/apis/resources.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import { toPem } from '#workers/lib/x509/der.ts'
+import { namePartsOf, privateKeyPem } from '#workers/lib/x509/issue.ts'
+import { type AlternativeName, makeRequest, newModulus } from '#workers/lib/x509/keys.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 
 export type NodeRequest = {
   readonly nodeName: string

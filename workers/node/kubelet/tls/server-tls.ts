@@ -1,12 +1,12 @@
 // The certificates of the kubelet's server, and the authentication of its clients.
 
-import { loadCaBundle, loadKeyPair } from '../../../component-base/files.ts'
-import { klog } from '../../../component-base/klog.ts'
-import { withErrorPrefix } from '../../../component-base/run.ts'
-import { issueKeyPair } from '../../../lib/x509/issue.ts'
-import { verifyError } from '../../../lib/x509/verify.ts'
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { loadCaBundle, loadKeyPair } from '#workers/component-base/files.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import { withErrorPrefix } from '#workers/component-base/run.ts'
+import { issueKeyPair } from '#workers/lib/x509/issue.ts'
+import { verifyError } from '#workers/lib/x509/verify.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import type { KubeletConfig } from '../config.ts'
 
 export type ServerTls = {

@@ -1,7 +1,7 @@
 // serverTLSBootstrap: the kubelet requests its serving certificate from the cluster. Like pkg/kubelet/certificate.
-import type { RestClient } from '../../../client-go/rest-client.ts'
-import { certificateBlocks, readCertificate } from '../../../lib/x509/certificate.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
+import { certificateBlocks, readCertificate } from '#workers/lib/x509/certificate.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import type { KubeletConfig } from '../config.ts'
 import { requestCertificate } from './request-certificate.ts'
 

@@ -3,8 +3,8 @@
 //   ..2026_01_01_00_00_05.123456/key   the current version
 //   ..data -> ..2026_01_01_00_00_05.123456
 //   key -> ..data/key
-import type { FileSystem } from '../../../os/fs/file-system.ts'
-import { dirname } from '../../../os/fs/path.ts'
+import type { FileSystem } from '#workers/os/fs/file-system.ts'
+import { dirname } from '#workers/os/fs/path.ts'
 
 export type Payload = ReadonlyMap<string, { readonly text: string; readonly mode: number }>
 

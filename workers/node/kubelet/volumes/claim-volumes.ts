@@ -1,16 +1,16 @@
 // Volumes of a pod that are claims: which folder of the machine each one is. Like the volume manager's desired state of
 // the world populator, and pkg/volume/local and hostpath. Of volumes that are not on the node, only CSI and NFS volumes are simulated.
 
-import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
-import { foreignClaimProblem } from '../../../apis/core/pod/ephemeral-volumes.ts'
-import { claimOf } from '../../../apis/core/pod/volume-claims.ts'
-import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../../../apis/core/types.ts'
-import { persistentVolumeClaims, persistentVolumes } from '../../../apis/resources.ts'
-import type { RestClient } from '../../../client-go/rest-client.ts'
-import { isApiError } from '../../../client-go/rest-client.ts'
-import type { FileSystem } from '../../../os/fs/file-system.ts'
-import type { Lazy } from '../../../simulation/lazy.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import { notSupportedPlural } from '#workers/apimachinery/not-supported.ts'
+import { foreignClaimProblem } from '#workers/apis/core/pod/ephemeral-volumes.ts'
+import { claimOf } from '#workers/apis/core/pod/volume-claims.ts'
+import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '#workers/apis/core/types.ts'
+import { persistentVolumeClaims, persistentVolumes } from '#workers/apis/resources.ts'
+import type { RestClient } from '#workers/client-go/rest-client.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
+import type { FileSystem } from '#workers/os/fs/file-system.ts'
+import type { Lazy } from '#workers/simulation/lazy.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import type { CsiVolumes } from './csi-volumes.ts'
 import { MountError } from './mount-error.ts'
 

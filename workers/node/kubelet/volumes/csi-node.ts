@@ -1,10 +1,10 @@
 // The CSINode of a node: created without drivers, which csi-volumes.ts adds when they register.
 // Like pkg/volume/csi/nodeinfomanager. Fetched a while after the node has registered.
-import type { Node } from '../../../apis/core/types.ts'
-import { csiNodes } from '../../../apis/resources.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import type { Node } from '#workers/apis/core/types.ts'
+import { csiNodes } from '#workers/apis/resources.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 
 const migratedPlugins = ['aws-ebs', 'azure-disk', 'azure-file', 'cinder', 'gce-pd', 'portworx-volume', 'vsphere-volume']
 const retryMs = 10_000

@@ -1,22 +1,22 @@
 // The kubelet's side of CSI: registers drivers, and stages, publishes and expands their volumes. Like pkg/volume/csi.
-import { integerValue } from '../../../apimachinery/quantity.ts'
-import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
-import { registeredDrivers, registrationOf } from '../../../apis/resource/driver-sockets.ts'
-import { csiNodes, nodes, persistentVolumeClaims, persistentVolumes } from '../../../apis/resources.ts'
+import { integerValue } from '#workers/apimachinery/quantity.ts'
+import type { PersistentVolume, PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
+import { registeredDrivers, registrationOf } from '#workers/apis/resource/driver-sockets.ts'
+import { csiNodes, nodes, persistentVolumeClaims, persistentVolumes } from '#workers/apis/resources.ts'
 import {
   attachmentName,
   type CsiSource,
   csiDrivers,
   uniqueVolumeName,
   volumeAttachments,
-} from '../../../apis/storage/csi-objects.ts'
-import type { CSIDriver, VolumeAttachment } from '../../../apis/storage/types.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
-import { klog } from '../../../component-base/klog.ts'
-import { sha256 } from '../../../lib/hash.ts'
-import { type Csi, type CsiRequest, type CsiResponse, csiPluginType, nodeSocketOf } from '../../../protocols/csi.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+} from '#workers/apis/storage/csi-objects.ts'
+import type { CSIDriver, VolumeAttachment } from '#workers/apis/storage/types.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import { klog } from '#workers/component-base/klog.ts'
+import { sha256 } from '#workers/lib/hash.ts'
+import { type Csi, type CsiRequest, type CsiResponse, csiPluginType, nodeSocketOf } from '#workers/protocols/csi.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import type { PodEvents } from '../pod/pod-events.ts'
 import { MountError, NotAttachedError } from './mount-error.ts'
 

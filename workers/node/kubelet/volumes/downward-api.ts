@@ -1,6 +1,6 @@
 // What a pod may know of itself, as environment or as files. Like pkg/fieldpath and pkg/api/v1/resource.
-import { integerValue, milliValue } from '../../../apimachinery/quantity.ts'
-import type { Container, Pod, ResourceFieldSelector } from '../../../apis/core/types.ts'
+import { integerValue, milliValue } from '#workers/apimachinery/quantity.ts'
+import type { Container, Pod, ResourceFieldSelector } from '#workers/apis/core/types.ts'
 import { limitOf } from '../pod/pod-resources.ts'
 
 /** The value of a fieldRef; undefined when the path means nothing. */

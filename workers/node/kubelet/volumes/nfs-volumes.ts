@@ -1,11 +1,11 @@
 // NFS volumes. Like pkg/volume/nfs. Unlike Kubernetes: a node has one copy of each export that its pods use, and the kubelet
 // keeps it equal to the server's. Changes stay on the node until the server has taken them.
-import type { Volume } from '../../../apis/core/types.ts'
-import { lookUp } from '../../../os/net/name-lookup.ts'
-import { applyChanges, changesBetween, readTree } from '../../../os/net/nfs-tree.ts'
-import { type Nfs, type NfsTree, nfsPort } from '../../../protocols/nfs.ts'
-import type { ClientStream, Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import type { Volume } from '#workers/apis/core/types.ts'
+import { lookUp } from '#workers/os/net/name-lookup.ts'
+import { applyChanges, changesBetween, readTree } from '#workers/os/net/nfs-tree.ts'
+import { type Nfs, type NfsTree, nfsPort } from '#workers/protocols/nfs.ts'
+import type { ClientStream, Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import { MountError } from './mount-error.ts'
 
 type Source = NonNullable<Volume['nfs']>

@@ -1,11 +1,11 @@
 // Tokens of service accounts for pods, asked of the API server and bound to the pod. They are asked for anew when most of
 // their life is over. Like pkg/kubelet/token.
-import type { TokenRequest } from '../../../apis/authentication/types.ts'
-import type { Pod, ServiceAccountTokenProjection } from '../../../apis/core/types.ts'
-import { serviceAccounts } from '../../../apis/resources.ts'
-import { isApiError, type RestClient } from '../../../client-go/rest-client.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import type { TokenRequest } from '#workers/apis/authentication/types.ts'
+import type { Pod, ServiceAccountTokenProjection } from '#workers/apis/core/types.ts'
+import { serviceAccounts } from '#workers/apis/resources.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import { MountError } from './mount-error.ts'
 
 type Held = { readonly key: string; readonly token: string; readonly refreshAtMs: number }

@@ -1,9 +1,9 @@
 // The files of a pod's volumes: what ConfigMaps, Secrets, tokens and the pod itself put there.
 
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import type { ConfigMap, KeyToPath, Pod, Secret, Volume, VolumeProjection } from '../../../apis/core/types.ts'
-import { configMaps, secrets } from '../../../apis/resources.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import type { ConfigMap, KeyToPath, Pod, Secret, Volume, VolumeProjection } from '#workers/apis/core/types.ts'
+import { configMaps, secrets } from '#workers/apis/resources.ts'
 import type { WatchedObjects } from '../watched-objects.ts'
 import type { Payload } from './atomic-writer.ts'
 import { fieldValue, resourceValue } from './downward-api.ts'

@@ -1,11 +1,11 @@
 // The mounts that the runtime makes for a container. Like the kubelet's makeMounts.
-import { integerValue } from '../../../apimachinery/quantity.ts'
-import type { Container, Pod, Volume } from '../../../apis/core/types.ts'
-import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
-import type { FileSystem } from '../../../os/fs/file-system.ts'
-import { dirname } from '../../../os/fs/path.ts'
-import type { Mount } from '../../../protocols/cri.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { integerValue } from '#workers/apimachinery/quantity.ts'
+import type { Container, Pod, Volume } from '#workers/apis/core/types.ts'
+import { attempt, ErrnoError } from '#workers/os/fs/errno.ts'
+import type { FileSystem } from '#workers/os/fs/file-system.ts'
+import { dirname } from '#workers/os/fs/path.ts'
+import type { Mount } from '#workers/protocols/cri.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { ConfigError } from '../pod/container-environment.ts'
 import { isProjection, podFolder, volumeFolder } from './volume-manager.ts'
 

@@ -1,5 +1,5 @@
 // How the network commands get at the kernel's state.
-import type { NetworkStack } from '../../../simulation/net/network-stack.ts'
+import type { NetworkStack } from '#workers/simulation/net/network-stack.ts'
 import { Failure, type Invocation, unsupported } from '../../admin/command.ts'
 
 /** The machine's stack, with all rules written out. Without CAP_NET_ADMIN the command fails with `denied`. */

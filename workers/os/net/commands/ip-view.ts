@@ -1,8 +1,8 @@
 // The links and routes of a network namespace, and how ip and route print them.
-import type { Options } from '../../../lib/flags/getopt.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { ipRange, ipText, subnetOf } from '../../../simulation/net/ip-range.ts'
-import type { Link, NetworkStack, Route } from '../../../simulation/net/network-stack.ts'
+import type { Options } from '#workers/lib/flags/getopt.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { ipRange, ipText, subnetOf } from '#workers/simulation/net/ip-range.ts'
+import type { Link, NetworkStack, Route } from '#workers/simulation/net/network-stack.ts'
 import { macAddress } from '../../kernel/sysfs.ts'
 
 export type ShownLink = Link & {

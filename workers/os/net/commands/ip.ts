@@ -1,7 +1,7 @@
 // ip: shows and changes the links, addresses and routes of a machine. In a pod it only shows them.
-import { ipv4Range } from '../../../lib/ip.ts'
-import { inRange, ipRange, subnetOf } from '../../../simulation/net/ip-range.ts'
-import type { Link, NetworkStack } from '../../../simulation/net/network-stack.ts'
+import { ipv4Range } from '#workers/lib/ip.ts'
+import { inRange, ipRange, subnetOf } from '#workers/simulation/net/ip-range.ts'
+import type { Link, NetworkStack } from '#workers/simulation/net/network-stack.ts'
 import { type Commands, command, Failure, type Invocation, unsupported } from '../../admin/command.ts'
 import { adminStack, noteEdit } from './access.ts'
 import { describeLink, describeRoute, type NetworkView, viewOf } from './ip-view.ts'

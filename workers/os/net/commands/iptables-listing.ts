@@ -1,5 +1,5 @@
 // The output of iptables -L, iptables -S and iptables-save.
-import type { Chain, Rule, Table } from '../../../simulation/net/netfilter.ts'
+import type { Chain, Rule, Table } from '#workers/simulation/net/netfilter.ts'
 
 export type ListOptions = { readonly isNumeric: boolean; readonly isVerbose: boolean; readonly hasNumbers: boolean }
 

@@ -1,6 +1,6 @@
 // Validates a rule from the command line and writes it as iptables-save would, which is the form that the kernel takes.
-import { ipv4Range } from '../../../lib/ip.ts'
-import { subnetOf } from '../../../simulation/net/ip-range.ts'
+import { ipv4Range } from '#workers/lib/ip.ts'
+import { subnetOf } from '#workers/simulation/net/ip-range.ts'
 import { Failure, unsupported } from '../../admin/command.ts'
 
 export const iptablesVersion = 'v1.8.11 (nf_tables)'

@@ -1,10 +1,10 @@
 // iptables, iptables-save and iptables-restore.
 
-import { getopt, OptionError, type Options } from '../../../lib/flags/getopt.ts'
-import { addressIn } from '../../../lib/hosts-file.ts'
-import { compileRule } from '../../../simulation/net/iptables-rule.ts'
-import { type Chain, iptablesTables, Netfilter, type Table } from '../../../simulation/net/netfilter.ts'
-import type { NetworkStack } from '../../../simulation/net/network-stack.ts'
+import { getopt, OptionError, type Options } from '#workers/lib/flags/getopt.ts'
+import { addressIn } from '#workers/lib/hosts-file.ts'
+import { compileRule } from '#workers/simulation/net/iptables-rule.ts'
+import { type Chain, iptablesTables, Netfilter, type Table } from '#workers/simulation/net/netfilter.ts'
+import type { NetworkStack } from '#workers/simulation/net/network-stack.ts'
 import { type Commands, command, Failure, type Invocation } from '../../admin/command.ts'
 import { readInput } from '../../read-input.ts'
 import { adminStack, noteEdit } from './access.ts'

@@ -1,6 +1,6 @@
 // nft: lists and changes nftables.
 
-import { type Chain, iptablesTables, type Netfilter, type Table } from '../../../simulation/net/netfilter.ts'
+import { type Chain, iptablesTables, type Netfilter, type Table } from '#workers/simulation/net/netfilter.ts'
 import { type Commands, command, Failure, unsupported } from '../../admin/command.ts'
 import { readInput } from '../../read-input.ts'
 import {

@@ -1,7 +1,7 @@
 // ss, netstat and lsof: the listening sockets of the caller's network namespace.
-import type { Host } from '../../../simulation/host.ts'
-import { anyAddress, transportOf } from '../../../simulation/net/sockets.ts'
-import { commandName } from '../../../simulation/process-table.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { anyAddress, transportOf } from '#workers/simulation/net/sockets.ts'
+import { commandName } from '#workers/simulation/process-table.ts'
 import { type Commands, command, type Invocation, unsupported } from '../../admin/command.ts'
 import { table } from '../../admin/format.ts'
 import { userName } from '../../users/accounts.ts'

@@ -1,5 +1,5 @@
 // The frame of a builtin command.
-import { getopt, OptionError, type OptionSpec, type Options } from '../../../lib/flags/getopt.ts'
+import { getopt, OptionError, type OptionSpec, type Options } from '#workers/lib/flags/getopt.ts'
 import type { ArrayEntry } from '../expansion/variable-access.ts'
 import { CommandError, ShellError } from '../state/errors.ts'
 import type { Shell } from '../state/shell.ts'

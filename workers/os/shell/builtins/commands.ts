@@ -1,5 +1,5 @@
 // Builtins about commands: alias, type, command, builtin, hash, history, compgen and help.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import { findInPath } from '../../fs/executable.ts'
 import { withCallDepth } from '../execution/calls.ts'
 import { pace } from '../execution/signals.ts'

@@ -1,5 +1,5 @@
 // Builtins that steer a script: exit, return, break, continue, eval, source, exec, shift and trap.
-import { parseSignal, signalNames } from '../../../simulation/signals.ts'
+import { parseSignal, signalNames } from '#workers/simulation/signals.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import { runFile } from '../execution/calls.ts'
 import { canReplace, replaceWithProgram, runProgram } from '../execution/processes.ts'

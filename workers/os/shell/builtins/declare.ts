@@ -1,5 +1,5 @@
 // declare, typeset, local, export, readonly, unset and let.
-import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
+import { notSupportedPlural } from '#workers/apimachinery/not-supported.ts'
 import { ArithmeticError } from '../expansion/arithmetic.ts'
 import {
   type ArrayEntry,

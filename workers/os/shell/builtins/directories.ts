@@ -1,5 +1,5 @@
 // cd, pwd and the directory stack.
-import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
+import { notSupportedPlural } from '#workers/apimachinery/not-supported.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import { absolutePath } from '../../fs/path.ts'
 import { abbreviateHome } from '../expansion/prompt.ts'

@@ -1,6 +1,6 @@
 // jobs, wait, kill, fg, bg and disown.
-import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
-import { parseSignal, signalNames } from '../../../simulation/signals.ts'
+import { notSupportedPlural } from '#workers/apimachinery/not-supported.ts'
+import { parseSignal, signalNames } from '#workers/simulation/signals.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import { describeJob, findJob, forgetJob, isStopped } from '../execution/jobs.ts'
 import { waitForChildren } from '../execution/processes.ts'

@@ -1,5 +1,5 @@
 // read and mapfile.
-import type { Options } from '../../../lib/flags/getopt.ts'
+import type { Options } from '#workers/lib/flags/getopt.ts'
 import { pace, readLine, waitForInput } from '../execution/signals.ts'
 import { fieldSeparators, joinSegments, type Segment, splitFields } from '../expansion/fields.ts'
 import { assign, assignArray, parseReference } from '../expansion/variable-access.ts'

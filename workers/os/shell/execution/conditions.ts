@@ -1,5 +1,5 @@
 // `[[ … ]]`, and the tests that only a shell can answer.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import { binaryTest, unaryTest } from '../../tools/script/test-expression.ts'
 import { ArithmeticError } from '../expansion/arithmetic.ts'
 import { Pattern } from '../expansion/pattern.ts'

@@ -1,5 +1,5 @@
 // The table of background jobs.
-import type { RunningProgram } from '../../../simulation/host.ts'
+import type { RunningProgram } from '#workers/simulation/host.ts'
 import { CommandError } from '../state/errors.ts'
 import { InputBuffer } from '../state/input-buffer.ts'
 import type { SavedJob } from '../state/progress.ts'

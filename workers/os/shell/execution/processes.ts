@@ -1,5 +1,5 @@
 // Subshells and programs as processes: fork, exec, and the streams between them.
-import type { ChildProcess, ExitStatus, Host, StartOptions } from '../../../simulation/host.ts'
+import type { ChildProcess, ExitStatus, Host, StartOptions } from '#workers/simulation/host.ts'
 import { reportMissingCommand } from '../../admin/missing-command.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import { defaultPath, resolveCommand } from '../../fs/executable.ts'

@@ -1,5 +1,5 @@
 // Redirections: opening files and changing the descriptor table.
-import { notSupportedPlural } from '../../../apimachinery/not-supported.ts'
+import { notSupportedPlural } from '#workers/apimachinery/not-supported.ts'
 import { rootCredentials } from '../../fs/credentials.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import type { FileSystem } from '../../fs/file-system.ts'

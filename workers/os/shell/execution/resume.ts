@@ -1,6 +1,6 @@
 // Saves a running script for a checkpoint, and prepares a new shell to continue it. Commands that have ended do not run
 // again. The command in progress starts again, and its output files are opened without truncation.
-import type { RunningProgram } from '../../../simulation/host.ts'
+import type { RunningProgram } from '#workers/simulation/host.ts'
 import { attempt } from '../../fs/errno.ts'
 import type { Progress, SavedJob, SavedShell, SavedStep, SavedVariable, Subshell } from '../state/progress.ts'
 import type { Job, Shell } from '../state/shell.ts'

@@ -1,5 +1,5 @@
 // Traps, and how a shell waits while signals may arrive.
-import { defaultAction, signalNames } from '../../../simulation/signals.ts'
+import { defaultAction, signalNames } from '#workers/simulation/signals.ts'
 import { Jump, ShellError } from '../state/errors.ts'
 import type { InputBuffer } from '../state/input-buffer.ts'
 import { Progress } from '../state/progress.ts'

@@ -1,5 +1,5 @@
 // File descriptor tables and pipes.
-import type { ChildProcess } from '../../../simulation/host.ts'
+import type { ChildProcess } from '#workers/simulation/host.ts'
 import { ErrnoError } from '../../fs/errno.ts'
 import { limits } from './errors.ts'
 import { InputBuffer } from './input-buffer.ts'

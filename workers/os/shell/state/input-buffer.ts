@@ -1,6 +1,6 @@
 // What a readable file descriptor has to offer: the content of a pipe, a file or a terminal. All processes that share
 // the descriptor consume the same buffer.
-import type { ChildProcess } from '../../../simulation/host.ts'
+import type { ChildProcess } from '#workers/simulation/host.ts'
 
 export class InputBuffer {
   readonly isTerminal: boolean

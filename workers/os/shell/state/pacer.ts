@@ -1,5 +1,5 @@
 // Commands take virtual time, so that a loop that never waits neither hangs the simulation nor runs for free.
-import type { Host } from '../../../simulation/host.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 /** Shared by a shell and its descendants. */
 export class Pacer {

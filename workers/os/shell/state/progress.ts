@@ -1,6 +1,6 @@
 // Where a shell is in its script: one step for each source text, list, pipeline and command that has begun and not ended.
 // A resumed shell enters the same constructs in the same order. Each then gets its saved step, and skips what was done.
-import type { ChildProcess, ExitStatus } from '../../../simulation/host.ts'
+import type { ChildProcess, ExitStatus } from '#workers/simulation/host.ts'
 import type { Command, Redirect, Statement } from '../syntax/ast.ts'
 import type { InputBuffer } from './input-buffer.ts'
 

@@ -1,6 +1,6 @@
 // The state of one shell process. Every subshell is a process with a copy of it.
-import type { ChildProcess, Host, Signal } from '../../../simulation/host.ts'
-import { recordIfUnsupported } from '../../../simulation/unsupported.ts'
+import type { ChildProcess, Host, Signal } from '#workers/simulation/host.ts'
+import { recordIfUnsupported } from '#workers/simulation/unsupported.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import type { FileSystem } from '../../fs/file-system.ts'
 import type { Command, Dialect, List, Redirect, Statement } from '../syntax/ast.ts'

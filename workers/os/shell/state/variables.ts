@@ -1,5 +1,5 @@
 // Variables in dynamic scopes. A subshell shares arrays with its parent until either changes them.
-import { utf8Bytes } from '../../../apimachinery/utf8.ts'
+import { utf8Bytes } from '#workers/apimachinery/utf8.ts'
 import { limitError, limits } from './errors.ts'
 
 /** What a name or an array element costs besides its text, in characters. */

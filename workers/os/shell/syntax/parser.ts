@@ -1,6 +1,6 @@
 // Parses commands, one line at a time as shells do: an alias or option takes effect on the next line, and the commands
 // before a syntax error still run. Follows the grammar of POSIX and bash's parse.y.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import type {
   Assignment,
   CaseItem,

@@ -1,6 +1,6 @@
 // Writes text as shell words, and decodes $'…'.
-import { joinedBytes } from '../../../apimachinery/bytes-in-text.ts'
-import { fromUtf8 } from '../../../apimachinery/utf8.ts'
+import { joinedBytes } from '#workers/apimachinery/bytes-in-text.ts'
+import { fromUtf8 } from '#workers/apimachinery/utf8.ts'
 
 const escapes: Readonly<Record<string, string>> = {
   a: '\x07',

@@ -1,6 +1,6 @@
 // The scripts of the differential test: those in snippets/, and generated ones.
 import { readdirSync, readFileSync } from 'node:fs'
-import { hashText, hex8, Random } from '../../../simulation/random.ts'
+import { hashText, hex8, Random } from '#workers/simulation/random.ts'
 
 export type Suite = {
   readonly name: string

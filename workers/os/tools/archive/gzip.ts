@@ -1,8 +1,8 @@
 // gzip, gunzip and zcat.
 import { Gunzip, gzipSync } from 'fflate'
-import { byteLength } from '../../../apimachinery/bytes-in-text.ts'
-import { fromUtf8, utf8Bytes } from '../../../apimachinery/utf8.ts'
-import type { Program } from '../../../simulation/host.ts'
+import { byteLength } from '#workers/apimachinery/bytes-in-text.ts'
+import { fromUtf8, utf8Bytes } from '#workers/apimachinery/utf8.ts'
+import type { Program } from '#workers/simulation/host.ts'
 import { type Commands, Failure } from '../../admin/command.ts'
 import { type Context, tool } from '../context.ts'
 import { maxTextBytes } from '../files/devices.ts'

@@ -1,6 +1,6 @@
 // tar, with gzip compression. `kubectl cp` runs the one in the container.
-import { byteLength } from '../../../apimachinery/bytes-in-text.ts'
-import { readTar, type TarEntry, writeTar } from '../../../lib/tar.ts'
+import { byteLength } from '#workers/apimachinery/bytes-in-text.ts'
+import { readTar, type TarEntry, writeTar } from '#workers/lib/tar.ts'
 import { type Commands, Failure } from '../../admin/command.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import type { FileSystem } from '../../fs/file-system.ts'

@@ -1,8 +1,8 @@
 // zip and unzip.
 
 import { zipSync } from 'fflate'
-import { fromUtf8, utf8Bytes } from '../../../apimachinery/utf8.ts'
-import { readZip, ZipError } from '../../../lib/read-zip.ts'
+import { fromUtf8, utf8Bytes } from '#workers/apimachinery/utf8.ts'
+import { readZip, ZipError } from '#workers/lib/read-zip.ts'
 import { type Commands, Failure } from '../../admin/command.ts'
 import { epochMs } from '../../fs/file-system.ts'
 import { type Context, tool } from '../context.ts'

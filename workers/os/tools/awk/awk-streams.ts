@@ -1,6 +1,6 @@
 // The files and commands that an awk program reads and writes by name. A command runs to its end at once when it is read,
 // and when it is closed if it is written to.
-import type { StartOptions } from '../../../simulation/host.ts'
+import type { StartOptions } from '#workers/simulation/host.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import type { Context } from '../context.ts'
 import { LineReader } from '../line-reader.ts'

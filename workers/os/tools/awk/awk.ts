@@ -1,5 +1,5 @@
 // awk: runs a program over lines split into fields. Like gawk, without its extensions other than gensub and strftime.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import type { Commands } from '../../admin/command.ts'
 import { type Context, tool } from '../context.ts'
 import { unescapeText } from '../format/printf.ts'

@@ -1,6 +1,6 @@
 // htpasswd: the file of users and passwords for basic authentication, as an Ingress or a registry reads it.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { apr1 } from '../../../lib/apr1.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { apr1 } from '#workers/lib/apr1.ts'
 import { type Commands, Failure } from '../../admin/command.ts'
 import { type Context, splitLines, tool } from '../context.ts'
 
@@ -22,7 +22,7 @@ async function askPassword(io: Context): Promise<string> {
 
 async function hash(io: Context, password: string): Promise<string> {
   if (!io.options.has('B')) return apr1(password, randomSalt(io))
-  const { bcrypt, maxBcryptCost } = await io.host.load(() => import('../../../lib/bcrypt.ts'))
+  const { bcrypt, maxBcryptCost } = await io.host.load(() => import('#workers/lib/bcrypt.ts'))
   const cost = Number(io.options.get('C') ?? 5)
   if (!Number.isInteger(cost) || cost < 4) throw io.failure('Unable to encode with bcrypt: Invalid argument', 3)
   if (cost > maxBcryptCost) throw io.failure(notSupported(`a cost above ${maxBcryptCost}`), 3)

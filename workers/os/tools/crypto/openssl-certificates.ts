@@ -1,11 +1,11 @@
 // The subcommands of openssl for certificates: req, x509, verify and s_client.
-import { notSupported, notSupportedPlural } from '../../../apimachinery/not-supported.ts'
-import { fromUtf8 } from '../../../apimachinery/utf8.ts'
-import type { Options } from '../../../lib/flags/getopt.ts'
-import { readCertificate } from '../../../lib/x509/certificate.ts'
-import { readCertificateRequest } from '../../../lib/x509/certificate-request.ts'
-import { fromPem, toPem } from '../../../lib/x509/der.ts'
-import { makeCertificate } from '../../../lib/x509/issue.ts'
+import { notSupported, notSupportedPlural } from '#workers/apimachinery/not-supported.ts'
+import { fromUtf8 } from '#workers/apimachinery/utf8.ts'
+import type { Options } from '#workers/lib/flags/getopt.ts'
+import { readCertificate } from '#workers/lib/x509/certificate.ts'
+import { readCertificateRequest } from '#workers/lib/x509/certificate-request.ts'
+import { fromPem, toPem } from '#workers/lib/x509/der.ts'
+import { makeCertificate } from '#workers/lib/x509/issue.ts'
 import {
   type AlternativeName,
   encodeAlternativeName,
@@ -13,10 +13,10 @@ import {
   makeRequest,
   modulusOf,
   type NamePart,
-} from '../../../lib/x509/keys.ts'
-import { oidOf, type Parsed, parse } from '../../../lib/x509/parse.ts'
-import { certificateProblem, readServerCertificate } from '../../../lib/x509/server-certificate.ts'
-import { keyPairError, verifyError } from '../../../lib/x509/verify.ts'
+} from '#workers/lib/x509/keys.ts'
+import { oidOf, type Parsed, parse } from '#workers/lib/x509/parse.ts'
+import { certificateProblem, readServerCertificate } from '#workers/lib/x509/server-certificate.ts'
+import { keyPairError, verifyError } from '#workers/lib/x509/verify.ts'
 import { Failure } from '../../admin/command.ts'
 import type { Context } from '../context.ts'
 import { digests } from '../encoding/digests.ts'

@@ -1,5 +1,5 @@
 // OpenSSL's configuration files, as far as they describe a subject and extensions.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import { Failure } from '../../admin/command.ts'
 
 type Entry = readonly [key: string, value: string]

@@ -1,7 +1,7 @@
 // Input and output that the subcommands of openssl share.
-import { fromUtf8, utf8Bytes } from '../../../apimachinery/utf8.ts'
-import type { OptionSpec, Options } from '../../../lib/flags/getopt.ts'
-import { fromPem, toPem } from '../../../lib/x509/der.ts'
+import { fromUtf8, utf8Bytes } from '#workers/apimachinery/utf8.ts'
+import type { OptionSpec, Options } from '#workers/lib/flags/getopt.ts'
+import { fromPem, toPem } from '#workers/lib/x509/der.ts'
 import { Failure } from '../../admin/command.ts'
 import { attempt } from '../../fs/errno.ts'
 import type { Context } from '../context.ts'

@@ -1,6 +1,6 @@
 // Certificates and requests as openssl prints them. Like OpenSSL 3.0.
-import { type Der, oid, partsOf, readAll, textOf } from '../../../lib/x509/der.ts'
-import type { Parsed } from '../../../lib/x509/parse.ts'
+import { type Der, oid, partsOf, readAll, textOf } from '#workers/lib/x509/der.ts'
+import type { Parsed } from '#workers/lib/x509/parse.ts'
 
 /** What -text shows. */
 export function wholeText(parsed: Parsed): string {

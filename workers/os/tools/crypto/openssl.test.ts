@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { rootCertificate } from '../../../cluster/root-certificate.ts'
-import { readCertificate } from '../../../lib/x509/certificate.ts'
-import { readCertificateRequest } from '../../../lib/x509/certificate-request.ts'
-import { inGoOrder, makeCertificate } from '../../../lib/x509/issue.ts'
-import { verifyError } from '../../../lib/x509/verify.ts'
+import { rootCertificate } from '#workers/cluster/root-certificate.ts'
+import { readCertificate } from '#workers/lib/x509/certificate.ts'
+import { readCertificateRequest } from '#workers/lib/x509/certificate-request.ts'
+import { inGoOrder, makeCertificate } from '#workers/lib/x509/issue.ts'
+import { verifyError } from '#workers/lib/x509/verify.ts'
 import { sandbox } from '../testing/sandbox.ts'
 
 const dave = readFileSync(new URL('../../../lib/x509/testdata/dave.csr', import.meta.url), 'utf8')

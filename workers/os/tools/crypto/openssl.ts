@@ -1,10 +1,10 @@
 // openssl, for keys, requests, certificates and digests. Like OpenSSL 3.0.
 
-import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { fromUtf8 } from '../../../apimachinery/utf8.ts'
-import { apr1 } from '../../../lib/apr1.ts'
-import { getopt, OptionError, type Options } from '../../../lib/flags/getopt.ts'
+import { decodeBase64, encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { fromUtf8 } from '#workers/apimachinery/utf8.ts'
+import { apr1 } from '#workers/lib/apr1.ts'
+import { getopt, OptionError, type Options } from '#workers/lib/flags/getopt.ts'
 import { type Commands, choose, Failure } from '../../admin/command.ts'
 import { type Context, splitLines, tool } from '../context.ts'
 import { digests, wrapLines } from '../encoding/digests.ts'

@@ -1,6 +1,6 @@
 // vi and nano in a terminal that has an editor pane. The file goes to the pane in a private escape sequence; the pane's
 // commands come back as lines of JSON on standard input.
-import type { ChildProcess } from '../../../simulation/host.ts'
+import type { ChildProcess } from '#workers/simulation/host.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import type { Context } from '../context.ts'
 import { startChild } from '../process/child.ts'

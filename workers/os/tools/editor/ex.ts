@@ -1,7 +1,7 @@
 // vi's line mode, ex: an editor for terminals that send whole lines. Edits one file by commands such as 3d or :%s/a/b/.
 // Like vim -e, the commands that its help names.
-import { isUtf8 } from '../../../apimachinery/bytes-in-text.ts'
-import type { Program } from '../../../simulation/host.ts'
+import { isUtf8 } from '#workers/apimachinery/bytes-in-text.ts'
+import type { Program } from '#workers/simulation/host.ts'
 import type { Commands } from '../../admin/command.ts'
 import { attempt } from '../../fs/errno.ts'
 import { type Context, tool } from '../context.ts'

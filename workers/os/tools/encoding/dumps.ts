@@ -1,5 +1,5 @@
 // od, xxd, hexdump and strings: show the bytes of a file.
-import { fromUtf8, utf8Bytes } from '../../../apimachinery/utf8.ts'
+import { fromUtf8, utf8Bytes } from '#workers/apimachinery/utf8.ts'
 import { type Commands, unsupported } from '../../admin/command.ts'
 import { type Context, tool } from '../context.ts'
 import { isEndless, readEndless } from '../files/devices.ts'

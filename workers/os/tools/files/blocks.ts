@@ -1,5 +1,5 @@
 // dd and split: copy parts of files.
-import { byteLength, sliceBytes } from '../../../apimachinery/bytes-in-text.ts'
+import { byteLength, sliceBytes } from '#workers/apimachinery/bytes-in-text.ts'
 import { type Commands, unsupported } from '../../admin/command.ts'
 import { type Context, tool } from '../context.ts'
 import { parseSize } from '../format/units.ts'

@@ -1,5 +1,5 @@
 // file and tree: describe files and directories to a person.
-import { isUtf8 } from '../../../apimachinery/bytes-in-text.ts'
+import { isUtf8 } from '#workers/apimachinery/bytes-in-text.ts'
 import type { Commands } from '../../admin/command.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import { type Context, tool } from '../context.ts'

@@ -1,6 +1,6 @@
 // The devices that never end. Tools that read a given number of bytes get all of them here.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import { fromUtf8 } from '../../../apimachinery/utf8.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { fromUtf8 } from '#workers/apimachinery/utf8.ts'
 import type { Context } from '../context.ts'
 
 export const maxTextBytes = 32 * 1024 ** 2

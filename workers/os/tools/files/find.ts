@@ -1,5 +1,5 @@
 // find. Its expression is a language of its own, so getopt does not parse it.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import type { Commands } from '../../admin/command.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'
 import type { Stat } from '../../fs/file-system.ts'

@@ -1,5 +1,5 @@
 // stat and du: what the file system knows about files.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import type { Commands } from '../../admin/command.ts'
 import { humanSize } from '../../admin/format.ts'
 import type { Stat } from '../../fs/file-system.ts'

@@ -1,6 +1,6 @@
 // The formats of printf(1) and the escapes of echo(1). The shell's builtins and awk share them.
-import { byteLength, joinedBytes } from '../../../apimachinery/bytes-in-text.ts'
-import { fromUtf8 } from '../../../apimachinery/utf8.ts'
+import { byteLength, joinedBytes } from '#workers/apimachinery/bytes-in-text.ts'
+import { fromUtf8 } from '#workers/apimachinery/utf8.ts'
 import { strftime } from './strftime.ts'
 
 export type Conversion = {

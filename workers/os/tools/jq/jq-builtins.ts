@@ -1,5 +1,5 @@
 // jq's built-in functions: those that take filters, those that take values, and those defined in jq itself.
-import { byteLength } from '../../../apimachinery/bytes-in-text.ts'
+import { byteLength } from '#workers/apimachinery/bytes-in-text.ts'
 import { strftime } from '../format/strftime.ts'
 import { Regex, type RegexMatch, RegexProblem } from '../regex/regex.ts'
 import { ToolError } from '../tool-error.ts'

@@ -1,6 +1,6 @@
 // Runs jq's filters: every filter makes any number of values of one, and paths to what it found where these are asked for.
 
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import { ToolError } from '../tool-error.ts'
 import type { Filter, Pattern } from './jq-syntax.ts'
 import { formatted } from './jq-texts.ts'

@@ -1,5 +1,5 @@
 // What a jq filter is made of, and how it is read.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import { ToolError } from '../tool-error.ts'
 
 export type Filter =

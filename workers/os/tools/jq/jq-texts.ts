@@ -1,6 +1,6 @@
 // jq's formats of values as texts: @csv, @base64 and their like.
-import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
-import { shownText } from '../../../apimachinery/bytes-in-text.ts'
+import { decodeBase64, encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { shownText } from '#workers/apimachinery/bytes-in-text.ts'
 import { described, isList, JqError, type Json, toJson } from './jq-values.ts'
 
 export function formatted(format: string, value: Json): string {

@@ -1,5 +1,5 @@
 // jq: filters JSON. The language of jq 1.7 without modules, --stream, `?//` and labels. Numbers are doubles.
-import { shownText } from '../../../apimachinery/bytes-in-text.ts'
+import { shownText } from '#workers/apimachinery/bytes-in-text.ts'
 import type { Commands } from '../../admin/command.ts'
 import { type Context, tool } from '../context.ts'
 import { ToolError } from '../tool-error.ts'

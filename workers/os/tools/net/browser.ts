@@ -1,9 +1,9 @@
 // One fetch of the Browser panel, with its redirects. It never reaches the simulated internet, which could start a real download.
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import type { BrowserFailure, BrowserResult } from '../../../contract/browser.ts'
-import type { OutsideRequest } from '../../../contract/recording.ts'
-import { webAddress } from '../../../protocols/internet.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import type { BrowserFailure, BrowserResult } from '#workers/contract/browser.ts'
+import type { OutsideRequest } from '#workers/contract/recording.ts'
+import { webAddress } from '#workers/protocols/internet.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { lookUp } from '../../net/name-lookup.ts'
 import { connectionErrorText, parseUrl, redirectTarget, systemAuthorities, transfer } from './http-client.ts'
 

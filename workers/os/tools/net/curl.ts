@@ -1,11 +1,11 @@
 // curl, for HTTP and HTTPS. It shows no progress meter, and header lines end without a carriage return.
 
-import { byteLength } from '../../../apimachinery/bytes-in-text.ts'
-import { notSupported, notSupportedPlural } from '../../../apimachinery/not-supported.ts'
-import { utf8Bytes } from '../../../apimachinery/utf8.ts'
-import { readServerCertificate } from '../../../lib/x509/server-certificate.ts'
-import { keyPairError } from '../../../lib/x509/verify.ts'
-import type { HttpResponse } from '../../../protocols/http.ts'
+import { byteLength } from '#workers/apimachinery/bytes-in-text.ts'
+import { notSupported, notSupportedPlural } from '#workers/apimachinery/not-supported.ts'
+import { utf8Bytes } from '#workers/apimachinery/utf8.ts'
+import { readServerCertificate } from '#workers/lib/x509/server-certificate.ts'
+import { keyPairError } from '#workers/lib/x509/verify.ts'
+import type { HttpResponse } from '#workers/protocols/http.ts'
 import type { Commands } from '../../admin/command.ts'
 import { attempt } from '../../fs/errno.ts'
 import { viewOf } from '../../net/commands/ip-view.ts'

@@ -1,5 +1,5 @@
 // nslookup, dig and host.
-import type { DnsAnswer, DnsRequest, DnsResponse } from '../../../protocols/dns.ts'
+import type { DnsAnswer, DnsRequest, DnsResponse } from '#workers/protocols/dns.ts'
 import { type Commands, choose } from '../../admin/command.ts'
 import { binary } from '../../fs/executable.ts'
 import { askServer, candidates, dnsOf, isAddress, lookUp } from '../../net/name-lookup.ts'

@@ -1,18 +1,18 @@
 // One HTTP exchange, for curl and wget.
-import { encodeBase64 } from '../../../apimachinery/base64.ts'
-import { askOverHttps } from '../../../client-go/https-text.ts'
-import { certificateProblem } from '../../../lib/x509/server-certificate.ts'
-import { type Http, type HttpRequest, type HttpResponse, standInHeader } from '../../../protocols/http.ts'
-import { nginxStatusText } from '../../../protocols/http-status.ts'
+import { encodeBase64 } from '#workers/apimachinery/base64.ts'
+import { askOverHttps } from '#workers/client-go/https-text.ts'
+import { certificateProblem } from '#workers/lib/x509/server-certificate.ts'
+import { type Http, type HttpRequest, type HttpResponse, standInHeader } from '#workers/protocols/http.ts'
+import { nginxStatusText } from '#workers/protocols/http-status.ts'
 import {
   failureHeader,
   noticeHeader,
   savedCopyHeader,
   unknownHostNotice,
   webAddress,
-} from '../../../protocols/internet.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+} from '#workers/protocols/internet.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import { clientHeaders, mayBeRealSite, realNetworkError } from '../../net/internet-client.ts'
 import { lookUp } from '../../net/name-lookup.ts'
 

@@ -1,7 +1,7 @@
 // nc: tests a TCP or UDP port, sends its input as one message, or listens. telnet: connects and sends lines.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import type { Http, Tcp, Udp } from '../../../protocols/http.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import type { Http, Tcp, Udp } from '#workers/protocols/http.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import type { Commands } from '../../admin/command.ts'
 import { lookUp } from '../../net/name-lookup.ts'
 import { type Context, tool } from '../context.ts'

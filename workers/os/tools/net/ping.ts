@@ -1,6 +1,6 @@
 // ping, with the output of iputils or of busybox.
-import type { Icmp } from '../../../protocols/http.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import type { Icmp } from '#workers/protocols/http.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import type { Commands } from '../../admin/command.ts'
 import { lookUp } from '../../net/name-lookup.ts'
 import { type Context, tool } from '../context.ts'

@@ -1,5 +1,5 @@
 // Notices of curl and wget about the simulation. They are for a person, so they reach no file, variable or container log.
-import type { Host } from '../../../simulation/host.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { isInContainer } from '../../admin/is-in-container.ts'
 import type { Context } from '../context.ts'
 import type { Outcome, Url } from './http-client.ts'

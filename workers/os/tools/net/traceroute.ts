@@ -1,10 +1,10 @@
 // traceroute. Packets have no TTL here, so it finds the routers by taking a packet through the machines' network stacks,
 // and times each with an echo request. The destination gets real probes.
-import type { Icmp, Udp } from '../../../protocols/http.ts'
-import type { Host } from '../../../simulation/host.ts'
-import type { Flow, NetworkStack } from '../../../simulation/net/network-stack.ts'
-import { Packet } from '../../../simulation/net/packet.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import type { Icmp, Udp } from '#workers/protocols/http.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import type { Flow, NetworkStack } from '#workers/simulation/net/network-stack.ts'
+import { Packet } from '#workers/simulation/net/packet.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import type { Commands } from '../../admin/command.ts'
 import { lookUp } from '../../net/name-lookup.ts'
 import { type Context, tool } from '../context.ts'

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import type { Dns } from '../../../protocols/dns.ts'
-import type { Http, HttpResponse } from '../../../protocols/http.ts'
-import { noticeHeader } from '../../../protocols/internet.ts'
+import type { Dns } from '#workers/protocols/dns.ts'
+import type { Http, HttpResponse } from '#workers/protocols/http.ts'
+import { noticeHeader } from '#workers/protocols/internet.ts'
 import { sandbox } from '../testing/sandbox.ts'
 
 const binary = '\x7fELF\0\udcff\n'

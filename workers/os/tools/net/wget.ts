@@ -1,8 +1,8 @@
 // wget, with the messages of GNU wget or, in a busybox image, of busybox.
 
-import { byteLength } from '../../../apimachinery/bytes-in-text.ts'
-import type { HttpResponse } from '../../../protocols/http.ts'
-import { nginxStatusText } from '../../../protocols/http-status.ts'
+import { byteLength } from '#workers/apimachinery/bytes-in-text.ts'
+import type { HttpResponse } from '#workers/protocols/http.ts'
+import { nginxStatusText } from '#workers/protocols/http-status.ts'
 import { type Commands, Failure } from '../../admin/command.ts'
 import { proxyError } from '../../net/proxy-variable.ts'
 import { type Context, tool } from '../context.ts'

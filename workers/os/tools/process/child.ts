@@ -1,5 +1,5 @@
 // Runs another program as a child of a tool.
-import type { ChildProcess, StartOptions } from '../../../simulation/host.ts'
+import type { ChildProcess, StartOptions } from '#workers/simulation/host.ts'
 import type { Failure } from '../../admin/command.ts'
 import { reportMissingCommand } from '../../admin/missing-command.ts'
 import { attempt, ErrnoError } from '../../fs/errno.ts'

@@ -1,4 +1,4 @@
-import type { Host } from '../../../simulation/host.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { containerOf } from '../../admin/is-in-container.ts'
 
 const bytesPerStep = 50 * 1024 ** 2

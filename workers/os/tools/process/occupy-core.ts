@@ -1,4 +1,4 @@
-import type { Host } from '../../../simulation/host.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 /** Makes the container's CPU use one core, until a signal ends the process. */
 export function occupyCore(host: Host): void {

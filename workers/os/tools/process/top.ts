@@ -1,6 +1,6 @@
 // top, in the formats of procps and BusyBox. Load averages, priorities and shared memory are not tracked, and are left out.
-import type { ProcessInfo } from '../../../simulation/host.ts'
-import { commandName } from '../../../simulation/process-table.ts'
+import type { ProcessInfo } from '#workers/simulation/host.ts'
+import { commandName } from '#workers/simulation/process-table.ts'
 import { type Commands, choose } from '../../admin/command.ts'
 import { table } from '../../admin/format.ts'
 import { minutesAndSeconds, processUsage, type Usage } from '../../admin/process-usage.ts'

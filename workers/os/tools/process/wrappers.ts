@@ -1,5 +1,5 @@
 // Programs that run another one: env, nohup, time, timeout and watch.
-import { parseSignal } from '../../../simulation/signals.ts'
+import { parseSignal } from '#workers/simulation/signals.ts'
 import { type Commands, execute } from '../../admin/command.ts'
 import { ErrnoError } from '../../fs/errno.ts'
 import { type Context, tool } from '../context.ts'

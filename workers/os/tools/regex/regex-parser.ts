@@ -1,5 +1,5 @@
 // Reads regular expressions: POSIX basic and extended with GNU's additions, and the common part of Perl's.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 
 export type Syntax = 'basic' | 'extended' | 'perl'
 

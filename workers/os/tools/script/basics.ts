@@ -1,5 +1,5 @@
 // The programs behind the shell's simplest builtins, and sleep, yes and seq.
-import type { Program } from '../../../simulation/host.ts'
+import type { Program } from '#workers/simulation/host.ts'
 import type { Commands } from '../../admin/command.ts'
 import { basename } from '../../fs/path.ts'
 import { tool } from '../context.ts'

@@ -1,5 +1,5 @@
 // bc: decimal arithmetic with variables, `if` and `print`. It has no loops or functions other than sqrt.
-import { notSupported, notSupportedPlural } from '../../../apimachinery/not-supported.ts'
+import { notSupported, notSupportedPlural } from '#workers/apimachinery/not-supported.ts'
 import type { Commands } from '../../admin/command.ts'
 import { type Context, tool } from '../context.ts'
 import { ToolError } from '../tool-error.ts'

@@ -1,5 +1,5 @@
 // Reads sed's scripts.
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import { Regex, RegexProblem } from '../regex/regex.ts'
 import { ToolError } from '../tool-error.ts'
 

@@ -1,6 +1,6 @@
 // Runs programs on one simulated machine, as an unprivileged user. Each sandbox has a directory of its own.
-import { machineWorld } from '../../../cluster/testing/machine-world.ts'
-import type { Program } from '../../../simulation/host.ts'
+import { machineWorld } from '#workers/cluster/testing/machine-world.ts'
+import type { Program } from '#workers/simulation/host.ts'
 import { defaultPath } from '../../fs/executable.ts'
 import type { FileSystem } from '../../fs/file-system.ts'
 import { dirname } from '../../fs/path.ts'

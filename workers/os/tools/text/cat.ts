@@ -1,5 +1,5 @@
 // Tools that copy their input, whole or line by line: cat, tac, rev, nl, tee and the pagers.
-import { utf8Bytes } from '../../../apimachinery/utf8.ts'
+import { utf8Bytes } from '#workers/apimachinery/utf8.ts'
 import type { Commands } from '../../admin/command.ts'
 import { type Context, tool } from '../context.ts'
 import { Regex } from '../regex/regex.ts'

@@ -1,5 +1,5 @@
 // Tools that cut lines into columns or lay them out: cut, paste, column, fold and expand.
-import { fromUtf8, utf8Bytes } from '../../../apimachinery/utf8.ts'
+import { fromUtf8, utf8Bytes } from '#workers/apimachinery/utf8.ts'
 import { type Commands, unsupported } from '../../admin/command.ts'
 import { type Context, splitLines, tool } from '../context.ts'
 import { unescapeText } from '../format/printf.ts'

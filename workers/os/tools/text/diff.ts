@@ -1,6 +1,6 @@
 // diff and cmp.
 import { diffArrays } from 'diff'
-import { utf8Bytes } from '../../../apimachinery/utf8.ts'
+import { utf8Bytes } from '#workers/apimachinery/utf8.ts'
 import type { Commands } from '../../admin/command.ts'
 import { type Context, isStandardInput, tool } from '../context.ts'
 import { joinPath, lastComponent, maxTreeDepth, readDirectory } from '../files/tree-walk.ts'

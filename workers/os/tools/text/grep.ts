@@ -1,6 +1,6 @@
 // grep, with basic, extended, fixed and Perl patterns.
-import { byteLength } from '../../../apimachinery/bytes-in-text.ts'
-import type { Program } from '../../../simulation/host.ts'
+import { byteLength } from '#workers/apimachinery/bytes-in-text.ts'
+import type { Program } from '#workers/simulation/host.ts'
 import type { Commands } from '../../admin/command.ts'
 import { ErrnoError } from '../../fs/errno.ts'
 import { type Context, isStandardInput, splitLines, tool } from '../context.ts'

@@ -1,5 +1,5 @@
 // head and tail.
-import { byteLength, sliceBytes } from '../../../apimachinery/bytes-in-text.ts'
+import { byteLength, sliceBytes } from '#workers/apimachinery/bytes-in-text.ts'
 import type { Commands } from '../../admin/command.ts'
 import { type Context, isStandardInput, tool } from '../context.ts'
 import { isEndless, readEndless } from '../files/devices.ts'

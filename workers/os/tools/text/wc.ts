@@ -1,5 +1,5 @@
 // wc.
-import { byteLength } from '../../../apimachinery/bytes-in-text.ts'
+import { byteLength } from '#workers/apimachinery/bytes-in-text.ts'
 import type { Commands } from '../../admin/command.ts'
 import { splitLines, tool } from '../context.ts'
 

@@ -1,7 +1,7 @@
 // Evaluates yq expressions. Each takes a list of matches and gives another, and assignments change documents in place.
 
 import { isMap, isScalar, isSeq, type Node, Scalar } from 'yaml'
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import type { Context } from '../context.ts'
 import { ToolError } from '../tool-error.ts'
 import { functions } from './yq-functions.ts'

@@ -1,6 +1,6 @@
 // The named operators of yq.
 import { isMap, isScalar, isSeq, type Node } from 'yaml'
-import { decodeBase64, encodeBase64 } from '../../../apimachinery/base64.ts'
+import { decodeBase64, encodeBase64 } from '#workers/apimachinery/base64.ts'
 import type { Context } from '../context.ts'
 import { compareText } from '../format/compare.ts'
 import { Regex } from '../regex/regex.ts'

@@ -1,7 +1,7 @@
 // yq: queries and edits YAML and JSON. Like mikefarah/yq 4.
 
 import { isScalar, visit } from 'yaml'
-import { notSupported } from '../../../apimachinery/not-supported.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import { type Commands, Failure } from '../../admin/command.ts'
 import { attempt } from '../../fs/errno.ts'
 import { type Context, tool } from '../context.ts'

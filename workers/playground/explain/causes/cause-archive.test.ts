@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { TraceRecord } from '../../../simulation/trace.ts'
+import type { TraceRecord } from '#workers/simulation/trace.ts'
 import { CauseArchive } from './cause-archive.ts'
 
 it('the newest of what people set off is found after the trace has forgotten it', () => {

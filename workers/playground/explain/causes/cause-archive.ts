@@ -1,5 +1,5 @@
 // Keeps the records that a user or a fault caused after background activity has evicted them from the trace. A ring buffer.
-import type { Trace, TraceRecord } from '../../../simulation/trace.ts'
+import type { Trace, TraceRecord } from '#workers/simulation/trace.ts'
 
 export class CauseArchive {
   readonly #trace: Pick<Trace, 'find'>

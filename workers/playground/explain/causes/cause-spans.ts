@@ -1,6 +1,6 @@
 // Lays out a chain of causes as spans on a time axis, for the waterfall.
-import type { CauseSpan } from '../../../contract/causes.ts'
-import type { MessageRecord, TraceRecord } from '../../../simulation/trace.ts'
+import type { CauseSpan } from '#workers/contract/causes.ts'
+import type { MessageRecord, TraceRecord } from '#workers/simulation/trace.ts'
 import { labelOf } from '../../projection/message-view.ts'
 import type { Projector } from '../../projection/projector.ts'
 

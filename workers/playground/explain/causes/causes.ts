@@ -1,10 +1,10 @@
 // Why?: follows a record's causes back through the trace, and returns the chain as facts and as spans on a time axis.
 
-import type { CauseStep, Why } from '../../../contract/causes.ts'
-import type { Fault } from '../../../contract/fault.ts'
-import type { Target } from '../../../contract/target.ts'
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
-import type { MessageRecord, TraceRecord } from '../../../simulation/trace.ts'
+import type { CauseStep, Why } from '#workers/contract/causes.ts'
+import type { Fault } from '#workers/contract/fault.ts'
+import type { Target } from '#workers/contract/target.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
+import type { MessageRecord, TraceRecord } from '#workers/simulation/trace.ts'
 import { isHarmless } from '../../harmless.ts'
 import type { Projector } from '../../projection/projector.ts'
 import type { Input } from '../../recorder.ts'

@@ -1,6 +1,6 @@
 // Infers the causes that no message carries. A failed machine sends nothing, so a timer, not the fault, wakes the node
 // controller. Its decisions are attributed to that fault.
-import type { TraceRecord } from '../../../simulation/trace.ts'
+import type { TraceRecord } from '#workers/simulation/trace.ts'
 
 const maxEntries = 10_000
 

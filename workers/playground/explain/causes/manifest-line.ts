@@ -1,8 +1,8 @@
 // Finds the manifest line behind a causal chain: the document that a request came from and, if known, the field that
 // the chain's last record concerns.
-import { readManifests } from '../../../clients/kubectl/resource/manifest-reader.ts'
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
-import type { TraceRecord } from '../../../simulation/trace.ts'
+import { readManifests } from '#workers/clients/kubectl/resource/manifest-reader.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
+import type { TraceRecord } from '#workers/simulation/trace.ts'
 import { parseRequestPath } from '../../request-path.ts'
 
 export function findInManifest(

@@ -1,5 +1,5 @@
 // Maps each trace record to the user's input that caused it. Older records are evicted, and map to 0.
-import type { TraceRecord } from '../../../simulation/trace.ts'
+import type { TraceRecord } from '#workers/simulation/trace.ts'
 
 export class RecordRoots {
   readonly #ids: Int32Array

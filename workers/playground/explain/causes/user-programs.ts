@@ -1,7 +1,7 @@
 // The user's own controllers, schedulers and webhooks, and which change a polling one has reacted to.
-import { listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
-import type { End, MessageRecord, TraceRecord } from '../../../simulation/trace.ts'
+import { listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
+import type { End, MessageRecord, TraceRecord } from '#workers/simulation/trace.ts'
 import { isInfrastructureNamespace } from '../../infrastructure-namespaces.ts'
 import type { Projector } from '../../projection/projector.ts'
 import { parseRequestPath } from '../../request-path.ts'

@@ -1,6 +1,6 @@
 // Lists the fields that the API server added to a new object, each with its source: an admission plugin, the defaults, an
 // allocator or the registry strategy.
-import { isObject } from '../../../apimachinery/json-value.ts'
+import { isObject } from '#workers/apimachinery/json-value.ts'
 export type AddedField = { readonly path: string; readonly value: string; readonly by: string }
 
 const maxFields = 60

@@ -1,6 +1,6 @@
-import { parseImageReference } from '../../../apimachinery/image-reference.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import type { Simulation } from '../../../simulation/simulation.ts'
+import { parseImageReference } from '#workers/apimachinery/image-reference.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { Simulation } from '#workers/simulation/simulation.ts'
 import { storedImages } from '../../stored-images.ts'
 
 /** The images of a pod, as it names them, that its node has pulled as stand-ins. */

@@ -1,4 +1,4 @@
-import type { ObjectKey } from '../../../contract/problems.ts'
+import type { ObjectKey } from '#workers/contract/problems.ts'
 import { defineCause } from './cause.ts'
 import { code, koreanKind } from './wording.ts'
 

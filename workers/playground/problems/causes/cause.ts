@@ -1,4 +1,4 @@
-import type { Basis, Sentence } from '../../../contract/problems.ts'
+import type { Basis, Sentence } from '#workers/contract/problems.ts'
 
 /** One row of the table of causes. `Parameters` is what a detector has found out, as typed values. */
 export type Cause<Parameters> = {

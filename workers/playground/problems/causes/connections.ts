@@ -1,4 +1,4 @@
-import type { Basis } from '../../../contract/problems.ts'
+import type { Basis } from '#workers/contract/problems.ts'
 import { defineCause } from './cause.ts'
 import { code, codeList } from './wording.ts'
 

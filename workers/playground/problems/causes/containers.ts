@@ -1,4 +1,4 @@
-import type { Basis, Sentence } from '../../../contract/problems.ts'
+import type { Basis, Sentence } from '#workers/contract/problems.ts'
 import { defineCause } from './cause.ts'
 import { type ContainerName, code, containerName } from './wording.ts'
 

@@ -1,4 +1,4 @@
-import type { Sentence } from '../../../contract/problems.ts'
+import type { Sentence } from '#workers/contract/problems.ts'
 import { defineCause } from './cause.ts'
 import { code, codeList, didYouMean, koreanKind } from './wording.ts'
 

@@ -1,5 +1,5 @@
 // The sentences for what a cause leads to.
-import type { ObjectKey, Sentence } from '../../../contract/problems.ts'
+import type { ObjectKey, Sentence } from '#workers/contract/problems.ts'
 import { code, codeList, koreanKind } from './wording.ts'
 
 function inParentheses(statuses: readonly string[], space = ''): string {

@@ -1,4 +1,4 @@
-import type { Basis, Sentence } from '../../../contract/problems.ts'
+import type { Basis, Sentence } from '#workers/contract/problems.ts'
 import { type Cause, defineCause } from './cause.ts'
 import { availablePorts, type ContainerName, code, codeList, containerName } from './wording.ts'
 

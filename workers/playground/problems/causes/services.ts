@@ -1,4 +1,4 @@
-import type { Basis, ObjectKey } from '../../../contract/problems.ts'
+import type { Basis, ObjectKey } from '#workers/contract/problems.ts'
 import { defineCause } from './cause.ts'
 import { effectText } from './effect-text.ts'
 import { availablePorts, code, codeList, didYouMean, koreanKind } from './wording.ts'

@@ -1,5 +1,5 @@
-import type { Sentence } from '../../../contract/problems.ts'
-import type { VolumeMismatch } from '../../../contract/view-models/storage.ts'
+import type { Sentence } from '#workers/contract/problems.ts'
+import type { VolumeMismatch } from '#workers/contract/view-models/storage.ts'
 import { defineCause } from './cause.ts'
 import { code, codeList, didYouMean } from './wording.ts'
 

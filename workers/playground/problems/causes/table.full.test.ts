@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { Recording } from '../../../contract/recording.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 import { TestRun } from '../../saved/testing/test-run.ts'
 import { causes } from './table.ts'
 import { type Found, findingsAfter, findingsIn, reproduce } from './testing/reproduce.ts'

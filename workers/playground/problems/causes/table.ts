@@ -1,6 +1,6 @@
 // The table of causes. Its keys are public: the SDK, `check --json` and a lesson's `expect` use them, so none is renamed.
 // In Korean a noun follows each name, so that no particle depends on its last sound.
-import type { Basis, Sentence } from '../../../contract/problems.ts'
+import type { Basis, Sentence } from '#workers/contract/problems.ts'
 import { admissionCauses } from './admission.ts'
 import { autoscalerCauses } from './autoscalers.ts'
 import type { Cause } from './cause.ts'

@@ -1,5 +1,5 @@
 // The parts that the sentences of several causes share.
-import type { Sentence } from '../../../contract/problems.ts'
+import type { Sentence } from '#workers/contract/problems.ts'
 
 /** Marks a name or a value in a sentence. */
 export function code(value: string | number): string {

@@ -1,11 +1,11 @@
 // Service accounts that lack a permission: those whose requests are denied, and bindings that cannot grant what they seem to.
 
-import { stringAt } from '../../../apimachinery/json-value.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { isPodReady } from '../../../apis/core/pod/conditions.ts'
-import { kinds } from '../../../apis/kinds.ts'
-import type { Role, RoleBinding } from '../../../apis/rbac/types.ts'
-import { allowedBy } from '../../../cluster/allowed-by.ts'
+import { stringAt } from '#workers/apimachinery/json-value.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
+import { kinds } from '#workers/apis/kinds.ts'
+import type { Role, RoleBinding } from '#workers/apis/rbac/types.ts'
+import { allowedBy } from '#workers/cluster/allowed-by.ts'
 import { effectText } from '../causes/effect-text.ts'
 import { because } from '../causes/table.ts'
 import { describeCommand, type Finding, keyFor, keyText } from '../finding.ts'

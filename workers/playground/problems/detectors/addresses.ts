@@ -1,9 +1,9 @@
 // A variable with the wrong address of a Service. An unknown host may well exist outside the cluster, so only a near miss counts.
 // A stand-in never uses its variables, so no failed connection can show a wrong suffix, namespace or port: they are checked here.
 
-import { isPodReady } from '../../../apis/core/pod/conditions.ts'
-import type { Service } from '../../../apis/core/types.ts'
-import { isModeledAddOn } from '../../../cluster/modeled-add-ons.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
+import type { Service } from '#workers/apis/core/types.ts'
+import { isModeledAddOn } from '#workers/cluster/modeled-add-ons.ts'
 import { type ConfigMap, environmentOf, hostsInVariable } from '../../views/app/named-hosts.ts'
 import { type App, containersOf } from '../apps.ts'
 import { effectText } from '../causes/effect-text.ts'

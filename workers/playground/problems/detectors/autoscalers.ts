@@ -1,5 +1,5 @@
 // Autoscalers that cannot work: no target, no metrics, or no requests to take a percentage of.
-import { stringAt } from '../../../apimachinery/json-value.ts'
+import { stringAt } from '#workers/apimachinery/json-value.ts'
 import { effectText } from '../causes/effect-text.ts'
 import { because } from '../causes/table.ts'
 import { describeCommand, type Finding, keyFor, keyText } from '../finding.ts'

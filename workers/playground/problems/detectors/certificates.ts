@@ -1,8 +1,8 @@
 // TLS Secrets that an Ingress or a Gateway names and the cluster lacks.
 
-import { listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { ObjectKey } from '../../../contract/problems.ts'
+import { listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { ObjectKey } from '#workers/contract/problems.ts'
 import { effectText } from '../causes/effect-text.ts'
 import { type Finding, keyFor, keyText } from '../finding.ts'
 import { missingObject } from '../missing-object.ts'

@@ -1,9 +1,9 @@
 // Claims that get no volume. The storage view's query knows the state of a claim; this words the states that never resolve.
 
-import { stringAt } from '../../../apimachinery/json-value.ts'
-import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
-import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../apis/core/types.ts'
-import type { StorageModel, VolumeMismatch } from '../../../contract/view-models/storage.ts'
+import { stringAt } from '#workers/apimachinery/json-value.ts'
+import { claimsOf } from '#workers/apis/core/pod/volume-claims.ts'
+import type { PersistentVolume, PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
+import type { StorageModel, VolumeMismatch } from '#workers/contract/view-models/storage.ts'
 import { queryStorage } from '../../views/storage/query-storage.ts'
 import type { App } from '../apps.ts'
 import { effectText } from '../causes/effect-text.ts'

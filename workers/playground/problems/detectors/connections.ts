@@ -1,7 +1,7 @@
 // Faults that show only in use: requests keep failing, and every object looks healthy.
 
-import { isPodReady } from '../../../apis/core/pod/conditions.ts'
-import type { Pod, Service } from '../../../apis/core/types.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
+import type { Pod, Service } from '#workers/apis/core/types.ts'
 import { because } from '../causes/table.ts'
 import { failureBasis } from '../failure-basis.ts'
 import { describeCommand, type Finding, keyFor, kubectl } from '../finding.ts'

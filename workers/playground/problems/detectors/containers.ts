@@ -1,8 +1,8 @@
 // Containers that do not start or do not stay up. One finding covers the pods of a workload that fail in the same way.
 
-import { parseNotSupported } from '../../../apimachinery/not-supported.ts'
-import { isPodReady } from '../../../apis/core/pod/conditions.ts'
-import type { ContainerStatus, Pod } from '../../../apis/core/types.ts'
+import { parseNotSupported } from '#workers/apimachinery/not-supported.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
+import type { ContainerStatus, Pod } from '#workers/apis/core/types.ts'
 import { containersOf } from '../apps.ts'
 import type { PullFault } from '../causes/containers.ts'
 import { effectText } from '../causes/effect-text.ts'

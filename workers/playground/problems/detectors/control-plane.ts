@@ -1,5 +1,5 @@
 // Components of the control plane that are down, and clients that look for the API server in the wrong place.
-import type { Pod } from '../../../apis/core/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { because } from '../causes/table.ts'
 import type { Finding } from '../finding.ts'
 import { latestFailures, splitAddress } from '../recent-routes.ts'

@@ -1,5 +1,5 @@
 // Workloads whose pods the API server rejects because of a quota, an admission rule or a webhook.
-import type { KubeObject } from '../../../apimachinery/object.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
 import type { Workload } from '../../views/workload/workload.ts'
 import type { App } from '../apps.ts'
 import { because, type Diagnosis } from '../causes/table.ts'

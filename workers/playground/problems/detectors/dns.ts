@@ -1,9 +1,9 @@
 // Cluster DNS that does not respond, and names that an application keeps failing to resolve.
 
-import { stringAt } from '../../../apimachinery/json-value.ts'
-import { isPodReady } from '../../../apis/core/pod/conditions.ts'
-import type { Service } from '../../../apis/core/types.ts'
-import type { DnsRequest, DnsResponse } from '../../../protocols/dns.ts'
+import { stringAt } from '#workers/apimachinery/json-value.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
+import type { Service } from '#workers/apis/core/types.ts'
+import type { DnsRequest, DnsResponse } from '#workers/protocols/dns.ts'
 import { type App, containersOf } from '../apps.ts'
 import { effectText } from '../causes/effect-text.ts'
 import { because } from '../causes/table.ts'

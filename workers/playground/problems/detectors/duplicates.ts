@@ -1,8 +1,8 @@
 // Two documents for one object. kubectl applies the second as an update of the first, or fails on an immutable field.
-import { stringAt } from '../../../apimachinery/json-value.ts'
-import { parseApiVersion } from '../../../apimachinery/object.ts'
-import type { ManifestDocument } from '../../../clients/kubectl/resource/manifest-reader.ts'
-import type { ManifestReport } from '../../../protocols/manifest-report.ts'
+import { stringAt } from '#workers/apimachinery/json-value.ts'
+import { parseApiVersion } from '#workers/apimachinery/object.ts'
+import type { ManifestDocument } from '#workers/clients/kubectl/resource/manifest-reader.ts'
+import type { ManifestReport } from '#workers/protocols/manifest-report.ts'
 import { because } from '../causes/table.ts'
 import { type Finding, keyText, kubectl } from '../finding.ts'
 import { documentKey, documentsOf } from '../manifest-lines.ts'

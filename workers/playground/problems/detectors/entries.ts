@@ -1,10 +1,10 @@
 // Ingresses, Gateways and routes that nothing serves, or that name a backend or a certificate that does not exist.
 
-import { listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Service } from '../../../apis/core/types.ts'
-import type { Ingress } from '../../../apis/networking/types.ts'
-import type { ObjectKey } from '../../../contract/problems.ts'
+import { listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Service } from '#workers/apis/core/types.ts'
+import type { Ingress } from '#workers/apis/networking/types.ts'
+import type { ObjectKey } from '#workers/contract/problems.ts'
 import { viewGatewayObject } from '../../projection/gateway-view.ts'
 import { effectText } from '../causes/effect-text.ts'
 import { because } from '../causes/table.ts'

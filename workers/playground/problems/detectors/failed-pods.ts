@@ -1,5 +1,5 @@
 // Work that has ended in failure: Jobs that gave up, single pods, and evictions. A Job that is still retrying is no problem.
-import type { Pod } from '../../../apis/core/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { type App, containersOf } from '../apps.ts'
 import { because } from '../causes/table.ts'
 import { failureBasis } from '../failure-basis.ts'

@@ -1,6 +1,6 @@
 // Nodes that cannot run pods, and why. Their pods are effects.
-import type { Node, Pod } from '../../../apis/core/types.ts'
-import type { ProblemEffect } from '../../../contract/problems.ts'
+import type { Node, Pod } from '#workers/apis/core/types.ts'
+import type { ProblemEffect } from '#workers/contract/problems.ts'
 import { because, type Diagnosis } from '../causes/table.ts'
 import { describeCommand, type Finding, keyFor } from '../finding.ts'
 import { conditionOf, type Survey } from '../survey.ts'

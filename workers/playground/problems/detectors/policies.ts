@@ -1,11 +1,11 @@
 // NetworkPolicies that drop what an application needs. Blocking is a policy's job, so one denied attempt is not enough,
 // unless it was a name lookup or a rule names pods that do not exist.
 
-import { formatLabelSelector, matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
-import type { Pod, Service } from '../../../apis/core/types.ts'
-import { type Cluster, type Decision, policyDecisions } from '../../../apis/networking/network-policy/evaluate.ts'
-import type { NetworkPolicy } from '../../../apis/networking/types.ts'
-import { resolveTargetPort } from '../../../cluster/explain/service-trouble.ts'
+import { formatLabelSelector, matchesLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import type { Pod, Service } from '#workers/apis/core/types.ts'
+import { type Cluster, type Decision, policyDecisions } from '#workers/apis/networking/network-policy/evaluate.ts'
+import type { NetworkPolicy } from '#workers/apis/networking/types.ts'
+import { resolveTargetPort } from '#workers/cluster/explain/service-trouble.ts'
 import type { App } from '../apps.ts'
 import { because } from '../causes/table.ts'
 import { describeCommand, type Finding, keyFor } from '../finding.ts'

@@ -1,7 +1,7 @@
 // Probes that fail for good. A server that is still starting fails them too, so each rule asks for more than a failure.
 
-import type { Probe } from '../../../apis/core/types.ts'
-import { isModeledAddOn } from '../../../cluster/modeled-add-ons.ts'
+import type { Probe } from '#workers/apis/core/types.ts'
+import { isModeledAddOn } from '#workers/cluster/modeled-add-ons.ts'
 import type { ProbeType } from '../causes/probes.ts'
 import { because } from '../causes/table.ts'
 import { type ContainerCause, failureOfSubject, type Subject, subjectName } from '../container-subject.ts'

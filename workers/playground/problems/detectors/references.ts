@@ -1,9 +1,9 @@
 // What a pod template needs and the cluster lacks. It is read from the template, so it is found before any pod gets that far.
 
-import { stringAt } from '../../../apimachinery/json-value.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { ConfigMap, Pod } from '../../../apis/core/types.ts'
-import type { ObjectKey } from '../../../contract/problems.ts'
+import { stringAt } from '#workers/apimachinery/json-value.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { ConfigMap, Pod } from '#workers/apis/core/types.ts'
+import type { ObjectKey } from '#workers/contract/problems.ts'
 import type { App } from '../apps.ts'
 import { because } from '../causes/table.ts'
 import { describeCommand, type Finding, keyFor, keyText } from '../finding.ts'

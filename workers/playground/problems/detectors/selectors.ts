@@ -1,10 +1,10 @@
 // Services that select no pods, or those of the wrong workload.
 
-import { stringAt } from '../../../apimachinery/json-value.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Pod, Service } from '../../../apis/core/types.ts'
-import { troubleOf } from '../../../cluster/explain/service-trouble.ts'
-import type { Basis } from '../../../contract/problems.ts'
+import { stringAt } from '#workers/apimachinery/json-value.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Pod, Service } from '#workers/apis/core/types.ts'
+import { troubleOf } from '#workers/cluster/explain/service-trouble.ts'
+import type { Basis } from '#workers/contract/problems.ts'
 import type { App } from '../apps.ts'
 import { because, type Diagnosis } from '../causes/table.ts'
 import type { Finding } from '../finding.ts'

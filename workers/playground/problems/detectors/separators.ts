@@ -1,9 +1,9 @@
 // Two objects without `---` between them. kubectl keeps the last value of each key, so the first is lost without an error.
 
-import { normalizeLines } from '../../../apimachinery/yaml-lines.ts'
-import { readManifests } from '../../../clients/kubectl/resource/manifest-reader.ts'
-import type { ObjectKey } from '../../../contract/problems.ts'
-import type { ManifestReport } from '../../../protocols/manifest-report.ts'
+import { normalizeLines } from '#workers/apimachinery/yaml-lines.ts'
+import { readManifests } from '#workers/clients/kubectl/resource/manifest-reader.ts'
+import type { ObjectKey } from '#workers/contract/problems.ts'
+import type { ManifestReport } from '#workers/protocols/manifest-report.ts'
 import { because } from '../causes/table.ts'
 import { type Finding, keyText, kubectl } from '../finding.ts'
 import { documentKey } from '../manifest-lines.ts'

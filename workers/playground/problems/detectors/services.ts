@@ -1,9 +1,9 @@
 // Services that lead nowhere although their pods are fine, and load balancers without an address.
 
-import { isPodReady } from '../../../apis/core/pod/conditions.ts'
-import type { Pod, Service, ServicePort } from '../../../apis/core/types.ts'
-import { resolveTargetPort } from '../../../cluster/explain/service-trouble.ts'
-import { isModeledAddOn } from '../../../cluster/modeled-add-ons.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
+import type { Pod, Service, ServicePort } from '#workers/apis/core/types.ts'
+import { resolveTargetPort } from '#workers/cluster/explain/service-trouble.ts'
+import { isModeledAddOn } from '#workers/cluster/modeled-add-ons.ts'
 import { containersOf } from '../apps.ts'
 import { effectText } from '../causes/effect-text.ts'
 import { because, type Diagnosis } from '../causes/table.ts'

@@ -1,10 +1,10 @@
 // What is usually a mistake, but also occurs in applications that work. All of these findings are warnings.
 
-import { decodeBase64 } from '../../../apimachinery/base64.ts'
-import { stringAt } from '../../../apimachinery/json-value.ts'
-import { formatLabelSelector, matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { NetworkPolicy } from '../../../apis/networking/types.ts'
+import { decodeBase64 } from '#workers/apimachinery/base64.ts'
+import { stringAt } from '#workers/apimachinery/json-value.ts'
+import { formatLabelSelector, matchesLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { NetworkPolicy } from '#workers/apis/networking/types.ts'
 import { isInfrastructureNamespace } from '../../infrastructure-namespaces.ts'
 import { type App, containersOf, type PlacedContainer } from '../apps.ts'
 import { because, type Diagnosis } from '../causes/table.ts'

@@ -1,5 +1,5 @@
 // Mistakes in a pod template that leave the pod running here: a stand-in forgives them, or Kubernetes does not object.
-import type { Pod } from '../../../apis/core/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { type App, containersOf, type PlacedContainer } from '../apps.ts'
 import { because } from '../causes/table.ts'
 import { type ContainerCause, nonRootField, subjectName } from '../container-subject.ts'

@@ -1,8 +1,8 @@
 // A format 1 disk was a flat map of paths. Owners, modes and packages are added when it is restored (legacy-disk.ts).
-import { extractEtcd } from '../../../cluster/checkpoint/etcd-files.ts'
-import { isStaticPodManifest, type MachineState } from '../../../cluster/checkpoint/machine-state.ts'
-import type { DiskEntry } from '../../../os/fs/disk-entries.ts'
-import { podCidrFile } from '../../../os/net/cni-config.ts'
+import { extractEtcd } from '#workers/cluster/checkpoint/etcd-files.ts'
+import { isStaticPodManifest, type MachineState } from '#workers/cluster/checkpoint/machine-state.ts'
+import type { DiskEntry } from '#workers/os/fs/disk-entries.ts'
+import { podCidrFile } from '#workers/os/net/cni-config.ts'
 import type { Format1Machine } from './engine.js'
 
 /** Caches, and what the kernel, systemd or an image now provides. */

@@ -1,5 +1,5 @@
 // Converts a format 1 recording by replaying it on the engine that wrote it.
-import type { Recording } from '../../../contract/recording.ts'
+import type { Recording } from '#workers/contract/recording.ts'
 import { withResult } from '../../recorder.ts'
 import { encodeCapture } from '../capture.ts'
 import { NeededChoices } from '../needed-choices.ts'

@@ -1,6 +1,6 @@
 // The frozen engine of release 0.1.0. engine.js is unpacked from engine.js.gz during set-up; see scripts/format-1.
-import type { RecordedChoice, RecordedInput, Recording } from '../../../contract/recording.ts'
-import type { GiveWay } from '../../../simulation/agenda.ts'
+import type { RecordedChoice, RecordedInput, Recording } from '#workers/contract/recording.ts'
+import type { GiveWay } from '#workers/simulation/agenda.ts'
 
 export type Format1Simulation = {
   readonly agenda: { readonly nowMs: number }

@@ -1,9 +1,9 @@
 // A Playground for tests of saving and reopening.
-import { settle } from '../../../../cli/settle.ts'
-import { readRecording } from '../../../../recording/read-recording.ts'
-import { type TopologyKind, topologyOf } from '../../../cluster/topology.ts'
-import type { Frame } from '../../../contract/frame.ts'
-import type { Recording, Replayed } from '../../../contract/recording.ts'
+import { settle } from '#cli/settle.ts'
+import { readRecording } from '#recording/read-recording.ts'
+import { type TopologyKind, topologyOf } from '#workers/cluster/topology.ts'
+import type { Frame } from '#workers/contract/frame.ts'
+import type { Recording, Replayed } from '#workers/contract/recording.ts'
 import { Playground } from '../../playground.ts'
 
 export class TestRun {

@@ -1,5 +1,5 @@
 // Commands that are meant to change an object, and the errors with which their client ends by itself.
-import type { ClientReport } from '../../../client-go/report-exit.ts'
+import type { ClientReport } from '#workers/client-go/report-exit.ts'
 import type { Story } from '../story.ts'
 import type { RecordOf } from '../trace-context.ts'
 import { shortReason } from './refusals.ts'

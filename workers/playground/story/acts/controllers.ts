@@ -1,7 +1,7 @@
 // What controllers do to the objects between a workload and its pods, and to the dependents of a deleted object.
-import { stringAt } from '../../../apimachinery/json-value.ts'
-import { controllerOf, type KubeObject } from '../../../apimachinery/object.ts'
-import type { Fact } from '../../../contract/causes.ts'
+import { stringAt } from '#workers/apimachinery/json-value.ts'
+import { controllerOf, type KubeObject } from '#workers/apimachinery/object.ts'
+import type { Fact } from '#workers/contract/causes.ts'
 import { isTerminating, nameOf, numberAt, replicasOf, shortList } from '../object-facts.ts'
 import type { Story } from '../story.ts'
 import type { Change, TraceContext } from '../trace-context.ts'

@@ -1,8 +1,8 @@
 // Machines and components that fail or return, and the node controller's reaction.
-import type { Node } from '../../../apis/core/types.ts'
-import type { Fault } from '../../../contract/fault.ts'
-import type { NodeOutage } from '../../../contract/walkthrough.ts'
-import type { TraceRecord } from '../../../simulation/trace.ts'
+import type { Node } from '#workers/apis/core/types.ts'
+import type { Fault } from '#workers/contract/fault.ts'
+import type { NodeOutage } from '#workers/contract/walkthrough.ts'
+import type { TraceRecord } from '#workers/simulation/trace.ts'
 import { isComponent, isOneShot } from '../../projection/end-names.ts'
 import { isReady } from '../object-facts.ts'
 import { movablePods } from '../results/nodes.ts'

@@ -1,15 +1,15 @@
 // A pod's life in the API: who creates, schedules and deletes it, and what its kubelet reports.
 
-import { stringAt } from '../../../apimachinery/json-value.ts'
-import { fromLabels, matchesSelector } from '../../../apimachinery/label-selector.ts'
-import { controllerOf } from '../../../apimachinery/object.ts'
-import type { DaemonSet } from '../../../apis/apps/types.ts'
-import { isPodTerminal } from '../../../apis/core/pod/conditions.ts'
-import { claimsOf } from '../../../apis/core/pod/volume-claims.ts'
-import type { Node, Pod } from '../../../apis/core/types.ts'
-import { untoleratedTaints } from '../../../cluster/explain/untolerated-taints.ts'
-import type { SchedulingView } from '../../../contract/scheduling.ts'
-import type { WalkthroughStepKey } from '../../../contract/walkthrough.ts'
+import { stringAt } from '#workers/apimachinery/json-value.ts'
+import { fromLabels, matchesSelector } from '#workers/apimachinery/label-selector.ts'
+import { controllerOf } from '#workers/apimachinery/object.ts'
+import type { DaemonSet } from '#workers/apis/apps/types.ts'
+import { isPodTerminal } from '#workers/apis/core/pod/conditions.ts'
+import { claimsOf } from '#workers/apis/core/pod/volume-claims.ts'
+import type { Node, Pod } from '#workers/apis/core/types.ts'
+import { untoleratedTaints } from '#workers/cluster/explain/untolerated-taints.ts'
+import type { SchedulingView } from '#workers/contract/scheduling.ts'
+import type { WalkthroughStepKey } from '#workers/contract/walkthrough.ts'
 import { isInfrastructureNamespace } from '../../infrastructure-namespaces.ts'
 import {
   condition,

@@ -1,11 +1,11 @@
 // The action's requests that change nothing: refused, unanswered, or dry runs.
 
-import { listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import type { PodDisruptionBudget } from '../../../apis/policy/types.ts'
-import type { WalkthroughStepKey } from '../../../contract/walkthrough.ts'
-import type { KubeApiRequest, KubeApiResponse } from '../../../protocols/kube-api.ts'
+import { listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { matchesLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { PodDisruptionBudget } from '#workers/apis/policy/types.ts'
+import type { WalkthroughStepKey } from '#workers/contract/walkthrough.ts'
+import type { KubeApiRequest, KubeApiResponse } from '#workers/protocols/kube-api.ts'
 import { userProgramAt } from '../../explain/causes/user-programs.ts'
 import { parseRequestPath } from '../../request-path.ts'
 import { isBlockedEviction } from '../../views/blocked-eviction.ts'

@@ -1,10 +1,10 @@
 // Traces a request to a Service or a pod: the name lookup, each kernel's rules and routes, and the container or the hop
 // that drops it.
-import type { Pod, Service } from '../../../apis/core/types.ts'
-import type { DnsRequest, DnsResponse } from '../../../protocols/dns.ts'
-import type { HttpResponse } from '../../../protocols/http.ts'
-import type { Hop } from '../../../simulation/net/packet.ts'
-import type { End, TraceRecord } from '../../../simulation/trace.ts'
+import type { Pod, Service } from '#workers/apis/core/types.ts'
+import type { DnsRequest, DnsResponse } from '#workers/protocols/dns.ts'
+import type { HttpResponse } from '#workers/protocols/http.ts'
+import type { Hop } from '#workers/simulation/net/packet.ts'
+import type { End, TraceRecord } from '#workers/simulation/trace.ts'
 import type { Story } from '../story.ts'
 import type { Message, TraceContext } from '../trace-context.ts'
 

@@ -1,8 +1,8 @@
 // A Service's endpoints, and the rules that kube-proxy writes from them.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { at, stringAt } from '../../../apimachinery/json-value.ts'
-import { fromLabels, matchesSelector } from '../../../apimachinery/label-selector.ts'
-import type { Service } from '../../../apis/core/types.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { at, stringAt } from '#workers/apimachinery/json-value.ts'
+import { fromLabels, matchesSelector } from '#workers/apimachinery/label-selector.ts'
+import type { Service } from '#workers/apis/core/types.ts'
 import { builtInKind, labelPairs, readyEndpoints, shortList } from '../object-facts.ts'
 import type { Story } from '../story.ts'
 import type { Change, Message, TraceContext } from '../trace-context.ts'

@@ -1,5 +1,5 @@
 // Claims and volumes: provisioning, binding and reclaiming.
-import { at, stringAt } from '../../../apimachinery/json-value.ts'
+import { at, stringAt } from '#workers/apimachinery/json-value.ts'
 import type { Story } from '../story.ts'
 import type { Change, TraceContext } from '../trace-context.ts'
 import { startsDeletion } from './writes.ts'

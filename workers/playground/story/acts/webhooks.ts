@@ -1,5 +1,5 @@
 // The answer of an admission webhook in a user's pod.
-import { at, parseJson, stringAt } from '../../../apimachinery/json-value.ts'
+import { at, parseJson, stringAt } from '#workers/apimachinery/json-value.ts'
 import { userProgramAt } from '../../explain/causes/user-programs.ts'
 import type { Story } from '../story.ts'
 import type { Message, TraceContext } from '../trace-context.ts'

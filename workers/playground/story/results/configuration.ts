@@ -1,8 +1,8 @@
 // How a ConfigMap or a Secret reaches the pods that use it.
-import { deepEqual } from '../../../apimachinery/deep-equal.ts'
-import { at, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Pod } from '../../../apis/core/types.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { at, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { containersOf, isActive, nameOf } from '../object-facts.ts'
 import type { Story } from '../story.ts'
 import type { TraceContext } from '../trace-context.ts'

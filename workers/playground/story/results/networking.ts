@@ -5,10 +5,10 @@ import {
   fromLabels,
   matchesLabelSelector,
   matchesSelector,
-} from '../../../apimachinery/label-selector.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Pod, Service } from '../../../apis/core/types.ts'
-import type { Ingress, NetworkPolicy, NetworkPolicyPeer } from '../../../apis/networking/types.ts'
+} from '#workers/apimachinery/label-selector.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Pod, Service } from '#workers/apis/core/types.ts'
+import type { Ingress, NetworkPolicy, NetworkPolicyPeer } from '#workers/apis/networking/types.ts'
 import { externalAddressOf } from '../acts/services.ts'
 import { isActive, isReady, labelPairs, nameOf, shortList } from '../object-facts.ts'
 import type { TraceContext } from '../trace-context.ts'

@@ -1,5 +1,5 @@
 // What a cordon, a drain, a taint or a failure has left on a node.
-import type { Node, Pod } from '../../../apis/core/types.ts'
+import type { Node, Pod } from '#workers/apis/core/types.ts'
 import { taintsOf } from '../acts/writes.ts'
 import { isActive, isNodeAgent, isReady } from '../object-facts.ts'
 import type { Story } from '../story.ts'

@@ -1,7 +1,7 @@
 // Objects that change no pod by themselves, but decide what later requests and controllers may do.
-import { at, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { RoleBinding } from '../../../apis/rbac/types.ts'
+import { at, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { RoleBinding } from '#workers/apis/rbac/types.ts'
 import { condition, nameOf, numberAt, shortList } from '../object-facts.ts'
 import type { TraceContext } from '../trace-context.ts'
 import { patience, type Result } from './result.ts'

@@ -1,5 +1,5 @@
-import type { Fact } from '../../../contract/causes.ts'
-import type { WalkthroughStepKey } from '../../../contract/walkthrough.ts'
+import type { Fact } from '#workers/contract/causes.ts'
+import type { WalkthroughStepKey } from '#workers/contract/walkthrough.ts'
 import type { Focus } from '../story.ts'
 
 /** What is true of an object now. It is a pure function of the cluster's state, so it can be asked again later. */

@@ -1,8 +1,8 @@
 // The results of a story: where the objects that it is about stand now.
 
-import { at, listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { NetworkPolicy } from '../../../apis/networking/types.ts'
+import { at, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { NetworkPolicy } from '#workers/apis/networking/types.ts'
 import { builtInKind, isTerminating, nameOf, shortList } from '../object-facts.ts'
 import type { Story } from '../story.ts'
 import type { TraceContext } from '../trace-context.ts'

@@ -1,9 +1,9 @@
 // Finds the request that best stands for the user's latest command. One kubectl command sends several: discovery, a read
 // to see whether the object exists, the write, and then reads or a watch to wait for the result.
 
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
-import type { RequestStep, StepReport } from '../../../protocols/request-step.ts'
-import type { TraceRecord } from '../../../simulation/trace.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
+import type { RequestStep, StepReport } from '#workers/protocols/request-step.ts'
+import type { TraceRecord } from '#workers/simulation/trace.ts'
 import { parseRequestPath } from '../../request-path.ts'
 import type { ViewContext } from '../view-context.ts'
 

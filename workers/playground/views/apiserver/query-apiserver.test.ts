@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest'
-import type { ApiRequest, ApiServerModel } from '../../../contract/view-models/apiserver.ts'
+import type { ApiRequest, ApiServerModel } from '#workers/contract/view-models/apiserver.ts'
 import { TestRun } from '../../saved/testing/test-run.ts'
 
 let run: TestRun

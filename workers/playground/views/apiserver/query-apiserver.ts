@@ -1,11 +1,11 @@
 // The model of the apiserver view: the stages of the user's latest request.
 
-import type { Status } from '../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { allowedBy } from '../../../cluster/allowed-by.ts'
-import type { ApiRequest, ApiServerModel, Permission } from '../../../contract/view-models/apiserver.ts'
-import type { ViewContent } from '../../../contract/view-models/view-result.ts'
-import type { RequestStep } from '../../../protocols/request-step.ts'
+import type { Status } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { allowedBy } from '#workers/cluster/allowed-by.ts'
+import type { ApiRequest, ApiServerModel, Permission } from '#workers/contract/view-models/apiserver.ts'
+import type { ViewContent } from '#workers/contract/view-models/view-result.ts'
+import type { RequestStep } from '#workers/protocols/request-step.ts'
 import type { Projector } from '../../projection/projector.ts'
 import { parseRequestPath } from '../../request-path.ts'
 import type { ViewContext } from '../view-context.ts'

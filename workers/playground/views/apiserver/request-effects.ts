@@ -1,7 +1,7 @@
 // What a request wrote to etcd, and who was sent a watch event for that write.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { ApiRequest } from '../../../contract/view-models/apiserver.ts'
-import type { EtcdRequest, EtcdResponse } from '../../../protocols/etcd.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { ApiRequest } from '#workers/contract/view-models/apiserver.ts'
+import type { EtcdRequest, EtcdResponse } from '#workers/protocols/etcd.ts'
 import type { ViewContext } from '../view-context.ts'
 import type { ReportedRequest } from './choose-request.ts'
 

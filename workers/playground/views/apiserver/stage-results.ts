@@ -1,6 +1,6 @@
 // Which stages a request passed, and where it stopped, from the steps that the server reported.
-import type { RequestStage, StageResult } from '../../../contract/view-models/apiserver.ts'
-import type { RequestStep } from '../../../protocols/request-step.ts'
+import type { RequestStage, StageResult } from '#workers/contract/view-models/apiserver.ts'
+import type { RequestStep } from '#workers/protocols/request-step.ts'
 
 type Outcome = {
   /** It wrote to etcd, or read stored objects. */

@@ -1,6 +1,6 @@
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { AppCard } from '../../../contract/view-models/app.ts'
-import type { ObjectName } from '../../../contract/view-models/object-name.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { AppCard } from '#workers/contract/view-models/app.ts'
+import type { ObjectName } from '#workers/contract/view-models/object-name.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 
 export function idOf(object: KubeObject | ObjectName): string {

@@ -1,8 +1,8 @@
 // The cards of Ingresses and Gateways, and the Services that their rules name.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Ingress } from '../../../apis/networking/types.ts'
-import type { AppCard, AppRow } from '../../../contract/view-models/app.ts'
-import type { ObjectName } from '../../../contract/view-models/object-name.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Ingress } from '#workers/apis/networking/types.ts'
+import type { AppCard, AppRow } from '#workers/contract/view-models/app.ts'
+import type { ObjectName } from '#workers/contract/view-models/object-name.ts'
 import { viewGatewayObject } from '../../projection/gateway-view.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 import { idOf, lookUp, plainCard } from './card.ts'

@@ -1,9 +1,9 @@
 // Finds the host names in a pod's configuration. A bare word counts only where a host is expected, because Services have
 // names such as `user` and `cart` that also occur as database names and in prose.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Container, PodSpec } from '../../../apis/core/types.ts'
-import { parseCallTarget } from '../../../well-known/call-target.ts'
-import { readBehavior } from '../../../well-known/stand-in-behavior.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Container, PodSpec } from '#workers/apis/core/types.ts'
+import { parseCallTarget } from '#workers/well-known/call-target.ts'
+import { readBehavior } from '#workers/well-known/stand-in-behavior.ts'
 
 export type ConfigMap = KubeObject & { readonly data?: Readonly<Record<string, string>> }
 

@@ -1,10 +1,10 @@
 // The model of `app` and `app:NAMESPACE`: what does my application consist of? Cards and arrows follow from specs and image
 // descriptions, never from pods or endpoints, so they stay the same while pods come and go.
-import { fromLabels, matchesSelector } from '../../../apimachinery/label-selector.ts'
-import { controllerOf, type KubeObject, keyOf } from '../../../apimachinery/object.ts'
-import type { Pod, Service } from '../../../apis/core/types.ts'
-import type { AppArrow, AppCard, AppModel, AppService } from '../../../contract/view-models/app.ts'
-import type { ViewContent } from '../../../contract/view-models/view-result.ts'
+import { fromLabels, matchesSelector } from '#workers/apimachinery/label-selector.ts'
+import { controllerOf, type KubeObject, keyOf } from '#workers/apimachinery/object.ts'
+import type { Pod, Service } from '#workers/apis/core/types.ts'
+import type { AppArrow, AppCard, AppModel, AppService } from '#workers/contract/view-models/app.ts'
+import type { ViewContent } from '#workers/contract/view-models/view-result.ts'
 import { isInfrastructureNamespace } from '../../infrastructure-namespaces.ts'
 
 import { nameOf, type ViewContext } from '../view-context.ts'

@@ -1,6 +1,6 @@
 // The requests that pods on the map have just made to each other, read from the trace.
-import type { AppCall } from '../../../contract/view-models/app.ts'
-import type { TraceRecord } from '../../../simulation/trace.ts'
+import type { AppCall } from '#workers/contract/view-models/app.ts'
+import type { TraceRecord } from '#workers/simulation/trace.ts'
 import type { ViewContext } from '../view-context.ts'
 
 /** Longer than a request's timeout plus the time that it is drawn for. */

@@ -1,10 +1,10 @@
 // The card of a workload or a bare pod, with what it mounts and what governs it.
 
-import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { isPodReady } from '../../../apis/core/pod/conditions.ts'
-import type { PersistentVolumeClaim, Pod, PodSpec, PodTemplateSpec } from '../../../apis/core/types.ts'
-import { type AppBadge, type AppCard, type AppRow, maxPodsPerCard } from '../../../contract/view-models/app.ts'
+import { matchesLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
+import type { PersistentVolumeClaim, Pod, PodSpec, PodTemplateSpec } from '#workers/apis/core/types.ts'
+import { type AppBadge, type AppCard, type AppRow, maxPodsPerCard } from '#workers/contract/view-models/app.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 import { desiredOf, templateOf, type Workload } from '../workload/workload.ts'
 import { idOf, lookUp, plainCard } from './card.ts'

@@ -1,7 +1,7 @@
 // An index of the apply requests in the history. It reads each record once, so that a query does not search the whole trace.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { KubeApiRequest, KubeApiResponse } from '../../../protocols/kube-api.ts'
-import type { MessageRecord, TraceRecord } from '../../../simulation/trace.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { KubeApiRequest, KubeApiResponse } from '#workers/protocols/kube-api.ts'
+import type { MessageRecord, TraceRecord } from '#workers/simulation/trace.ts'
 import type { Projector } from '../../projection/projector.ts'
 import { parseRequestPath } from '../../request-path.ts'
 import { isApplyRequest } from './apply-request.ts'

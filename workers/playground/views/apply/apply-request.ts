@@ -1,6 +1,6 @@
 // Recognizes the writes of `kubectl apply`.
-import { clientSideManager } from '../../../cluster/explain/merge.ts'
-import type { KubeApiRequest } from '../../../protocols/kube-api.ts'
+import { clientSideManager } from '#workers/cluster/explain/merge.ts'
+import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
 import { parseRequestPath } from '../../request-path.ts'
 
 export function isApplyRequest(request: KubeApiRequest): boolean {

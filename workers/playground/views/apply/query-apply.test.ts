@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest'
-import type { MergeView } from '../../../contract/merge.ts'
-import type { ApplyModel } from '../../../contract/view-models/apply.ts'
+import type { MergeView } from '#workers/contract/merge.ts'
+import type { ApplyModel } from '#workers/contract/view-models/apply.ts'
 import { TestRun } from '../../saved/testing/test-run.ts'
 
 let run: TestRun

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest'
-import type { EtcdModel } from '../../../contract/view-models/etcd.ts'
+import type { EtcdModel } from '#workers/contract/view-models/etcd.ts'
 import { TestRun } from '../../saved/testing/test-run.ts'
 
 let run: TestRun

@@ -1,10 +1,10 @@
 // The model of the etcd view: the members, their logs and their recent messages.
 
-import type { EtcdModel, RaftMember, RaftMessageView, RaftRole } from '../../../contract/view-models/etcd.ts'
-import type { ViewContent } from '../../../contract/view-models/view-result.ts'
-import type { ComponentView } from '../../../contract/views.ts'
-import type { EtcdRequest } from '../../../protocols/etcd.ts'
-import type { RaftMessage } from '../../../protocols/raft.ts'
+import type { EtcdModel, RaftMember, RaftMessageView, RaftRole } from '#workers/contract/view-models/etcd.ts'
+import type { ViewContent } from '#workers/contract/view-models/view-result.ts'
+import type { ComponentView } from '#workers/contract/views.ts'
+import type { EtcdRequest } from '#workers/protocols/etcd.ts'
+import type { RaftMessage } from '#workers/protocols/raft.ts'
 import type { ViewContext } from '../view-context.ts'
 import { registryTree } from './registry-tree.ts'
 

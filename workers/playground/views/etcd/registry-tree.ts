@@ -1,6 +1,6 @@
 // The keys under /registry, derived from the projection's objects, which do not include Leases.
-import { kinds } from '../../../apis/kinds.ts'
-import type { Registry } from '../../../contract/view-models/etcd.ts'
+import { kinds } from '#workers/apis/kinds.ts'
+import type { Registry } from '#workers/contract/view-models/etcd.ts'
 import type { KnownObject } from '../../known-object.ts'
 import type { ViewContext } from '../view-context.ts'
 

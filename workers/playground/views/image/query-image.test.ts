@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ImageModel } from '../../../contract/view-models/image.ts'
+import type { ImageModel } from '#workers/contract/view-models/image.ts'
 import { TestRun } from '../../saved/testing/test-run.ts'
 
 const repository = 'registry.example.com/team/menu'

@@ -1,10 +1,10 @@
 // image:REPOSITORY. The copies of a repository's images on the laptop, in its registry and on the nodes, with the pods that run each.
-import { parseImageReference } from '../../../apimachinery/image-reference.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import type { ImageCopy, ImageMachine, ImageModel } from '../../../contract/view-models/image.ts'
-import type { ViewContent } from '../../../contract/view-models/view-result.ts'
-import { pushedStore, type ReportedImage } from '../../../protocols/image-report.ts'
-import { isPrivateRegistry } from '../../../well-known/private-registry.ts'
+import { parseImageReference } from '#workers/apimachinery/image-reference.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { ImageCopy, ImageMachine, ImageModel } from '#workers/contract/view-models/image.ts'
+import type { ViewContent } from '#workers/contract/view-models/view-result.ts'
+import { pushedStore, type ReportedImage } from '#workers/protocols/image-report.ts'
+import { isPrivateRegistry } from '#workers/well-known/private-registry.ts'
 import type { ViewContext } from '../view-context.ts'
 
 const maxNodes = 12

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest'
-import type { NodeModel } from '../../../contract/view-models/node.ts'
+import type { NodeModel } from '#workers/contract/view-models/node.ts'
 import { TestRun } from '../../saved/testing/test-run.ts'
 
 let run: TestRun

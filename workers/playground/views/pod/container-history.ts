@@ -1,8 +1,8 @@
 // Folds the records of one pod into what happened to one of its containers.
-import type { ContainerStatus, Pod } from '../../../apis/core/types.ts'
-import type { ContainerExit, ContainerSpan, ContainerStop, SpanPhase } from '../../../contract/view-models/pod.ts'
-import type { ContainerEvent } from '../../../protocols/container-report.ts'
-import type { TraceRecord } from '../../../simulation/trace.ts'
+import type { ContainerStatus, Pod } from '#workers/apis/core/types.ts'
+import type { ContainerExit, ContainerSpan, ContainerStop, SpanPhase } from '#workers/contract/view-models/pod.ts'
+import type { ContainerEvent } from '#workers/protocols/container-report.ts'
+import type { TraceRecord } from '#workers/simulation/trace.ts'
 import { containerReportOf } from './pod-records.ts'
 
 type ProbeEvent = Extract<ContainerEvent, { type: 'probe' }>

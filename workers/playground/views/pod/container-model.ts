@@ -1,12 +1,12 @@
 // The model of one container in the pod view, from its API status and its history on the machine.
 
-import { listAt, stringAt } from '../../../apimachinery/json-value.ts'
-import { integerValue, milliValue } from '../../../apimachinery/quantity.ts'
-import type { Container, ContainerStatus, Pod, Probe } from '../../../apis/core/types.ts'
-import type { ContainerProcess } from '../../../contract/view-models/node.ts'
-import type { ContainerExit, ContainerModel, ProbeModel } from '../../../contract/view-models/pod.ts'
-import { epochMs } from '../../../simulation/process-host.ts'
-import type { TraceRecord } from '../../../simulation/trace.ts'
+import { listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { integerValue, milliValue } from '#workers/apimachinery/quantity.ts'
+import type { Container, ContainerStatus, Pod, Probe } from '#workers/apis/core/types.ts'
+import type { ContainerProcess } from '#workers/contract/view-models/node.ts'
+import type { ContainerExit, ContainerModel, ProbeModel } from '#workers/contract/view-models/pod.ts'
+import { epochMs } from '#workers/simulation/process-host.ts'
+import type { TraceRecord } from '#workers/simulation/trace.ts'
 import { ContainerHistory, statusOf } from './container-history.ts'
 
 export type PodFacts = {

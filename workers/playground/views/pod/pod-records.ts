@@ -1,6 +1,6 @@
 // The trace records about the pods of one name. The history is scanned once, and afterward only what is new.
-import type { ContainerReport } from '../../../protocols/container-report.ts'
-import type { TraceRecord } from '../../../simulation/trace.ts'
+import type { ContainerReport } from '#workers/protocols/container-report.ts'
+import type { TraceRecord } from '#workers/simulation/trace.ts'
 import type { History } from '../../playback/history.ts'
 
 type Index = { readonly name: string; records: readonly TraceRecord[]; untilMs: number }

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest'
-import type { PodModel } from '../../../contract/view-models/pod.ts'
+import type { PodModel } from '#workers/contract/view-models/pod.ts'
 import { TestRun } from '../../saved/testing/test-run.ts'
 
 let run: TestRun

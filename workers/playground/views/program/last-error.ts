@@ -1,4 +1,4 @@
-import type { ProgramError } from '../../../contract/program-status.ts'
+import type { ProgramError } from '#workers/contract/program-status.ts'
 
 const frame = /^\s+at /
 const place = /\/([^/:]+):(\d+)(?::(\d+))?\)?( \{)?$/

@@ -1,12 +1,12 @@
 // Finds the Deployment that runs the editor's program. Only pods of exactly the editor's text count, so that an error of an
 // earlier version never marks a line. Logs have no history, so unlike a view it describes the present.
-import { controllerOf, type KubeObject } from '../../../apimachinery/object.ts'
-import type { Deployment } from '../../../apis/apps/types.ts'
-import { isPodReady } from '../../../apis/core/pod/conditions.ts'
-import type { ConfigMap, Node, Pod, Service } from '../../../apis/core/types.ts'
-import type { ProgramQuery, ProgramStatus } from '../../../contract/program-status.ts'
-import type { Machine } from '../../../simulation/machine.ts'
-import { containerLogPath } from '../../../well-known/container-log-path.ts'
+import { controllerOf, type KubeObject } from '#workers/apimachinery/object.ts'
+import type { Deployment } from '#workers/apis/apps/types.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
+import type { ConfigMap, Node, Pod, Service } from '#workers/apis/core/types.ts'
+import type { ProgramQuery, ProgramStatus } from '#workers/contract/program-status.ts'
+import type { Machine } from '#workers/simulation/machine.ts'
+import { containerLogPath } from '#workers/well-known/container-log-path.ts'
 import { lastError } from './last-error.ts'
 
 type List = <T extends KubeObject>(kind: string, namespace?: string) => T[]

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest'
-import type { SchedulerModel } from '../../../contract/view-models/scheduler.ts'
+import type { SchedulerModel } from '#workers/contract/view-models/scheduler.ts'
 import { TestRun } from '../../saved/testing/test-run.ts'
 
 let run: TestRun

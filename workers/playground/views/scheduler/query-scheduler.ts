@@ -1,11 +1,11 @@
 // scheduler:POD. Filter results and scores are those of the pod's latest scheduling attempt. Capacity, taints and labels are
 // those of the time shown, so that a cordon or a taint appears at once.
-import type { Event, Node, Pod } from '../../../apis/core/types.ts'
-import { holdsResources, nodeFits, requestsOf } from '../../../cluster/explain/node-fit.ts'
-import { schedulingFixes } from '../../../cluster/scheduling-fixes.ts'
-import type { SchedulingFix, SchedulingView } from '../../../contract/scheduling.ts'
-import type { NodeFit, SchedulerModel, SchedulerNode, SchedulerState } from '../../../contract/view-models/scheduler.ts'
-import type { ViewContent } from '../../../contract/view-models/view-result.ts'
+import type { Event, Node, Pod } from '#workers/apis/core/types.ts'
+import { holdsResources, nodeFits, requestsOf } from '#workers/cluster/explain/node-fit.ts'
+import { schedulingFixes } from '#workers/cluster/scheduling-fixes.ts'
+import type { SchedulingFix, SchedulingView } from '#workers/contract/scheduling.ts'
+import type { NodeFit, SchedulerModel, SchedulerNode, SchedulerState } from '#workers/contract/view-models/scheduler.ts'
+import type { ViewContent } from '#workers/contract/view-models/view-result.ts'
 import { newestPodOf } from '../newest-pod.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 

@@ -1,9 +1,9 @@
 // The Ingresses and Gateways in front of a Service, with all of their rules.
-import { keyOf } from '../../../apimachinery/object.ts'
-import type { Ingress, IngressBackend } from '../../../apis/networking/types.ts'
-import type { RouteView } from '../../../contract/gateway.ts'
-import type { ObjectName } from '../../../contract/view-models/object-name.ts'
-import type { EntryRoute, ServiceEntry } from '../../../contract/view-models/service.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import type { Ingress, IngressBackend } from '#workers/apis/networking/types.ts'
+import type { RouteView } from '#workers/contract/gateway.ts'
+import type { ObjectName } from '#workers/contract/view-models/object-name.ts'
+import type { EntryRoute, ServiceEntry } from '#workers/contract/view-models/service.ts'
 import { viewGatewayObject } from '../../projection/gateway-view.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Pod } from '../../../apis/core/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { nearMissesOf } from './near-misses.ts'
 
 it('lists the pods that are named after the Service first while nothing matches', () => {

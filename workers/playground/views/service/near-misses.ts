@@ -1,7 +1,7 @@
 // Pods that a selector misses narrowly, and the label that makes the difference.
-import type { Pod } from '../../../apis/core/types.ts'
-import { isSimilar } from '../../../cluster/explain/service-trouble.ts'
-import type { Label, ServicePod } from '../../../contract/view-models/service.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { isSimilar } from '#workers/cluster/explain/service-trouble.ts'
+import type { Label, ServicePod } from '#workers/contract/view-models/service.ts'
 
 const maxNearMisses = 4
 

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest'
-import type { ServiceModel, ServicePod } from '../../../contract/view-models/service.ts'
+import type { ServiceModel, ServicePod } from '#workers/contract/view-models/service.ts'
 import { TestRun } from '../../saved/testing/test-run.ts'
 
 let run: TestRun

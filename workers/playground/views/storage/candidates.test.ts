@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { PersistentVolume, PersistentVolumeClaim } from '../../../apis/core/types.ts'
+import type { PersistentVolume, PersistentVolumeClaim } from '#workers/apis/core/types.ts'
 import { candidatesFor } from './candidates.ts'
 
 it.each<[string | undefined, PersistentVolumeClaim['spec'], PersistentVolume['spec']]>([

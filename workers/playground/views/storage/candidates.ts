@@ -1,8 +1,8 @@
 // Why existing volumes do not suit a claim. The checks are those of FindMatchingVolume in component-helpers/storage/volume.
-import { matchesLabelSelector } from '../../../apimachinery/label-selector.ts'
-import { integerValue } from '../../../apimachinery/quantity.ts'
-import type { PersistentVolume, PersistentVolumeClaim } from '../../../apis/core/types.ts'
-import type { StorageModel, VolumeMismatch } from '../../../contract/view-models/storage.ts'
+import { matchesLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import { integerValue } from '#workers/apimachinery/quantity.ts'
+import type { PersistentVolume, PersistentVolumeClaim } from '#workers/apis/core/types.ts'
+import type { StorageModel, VolumeMismatch } from '#workers/contract/view-models/storage.ts'
 import { nameOf } from '../view-context.ts'
 
 const maxCandidates = 3

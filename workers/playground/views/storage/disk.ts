@@ -1,9 +1,9 @@
 // Where the files of a PersistentVolume are.
-import { matchesTerm, nodeTerm } from '../../../apis/core/node-selector.ts'
-import { sourceNames } from '../../../apis/core/persistent-volume/sources.ts'
-import type { Node, PersistentVolume, Pod } from '../../../apis/core/types.ts'
-import type { VolumeAttachment } from '../../../apis/storage/types.ts'
-import type { Disk } from '../../../contract/view-models/storage.ts'
+import { matchesTerm, nodeTerm } from '#workers/apis/core/node-selector.ts'
+import { sourceNames } from '#workers/apis/core/persistent-volume/sources.ts'
+import type { Node, PersistentVolume, Pod } from '#workers/apis/core/types.ts'
+import type { VolumeAttachment } from '#workers/apis/storage/types.ts'
+import type { Disk } from '#workers/contract/view-models/storage.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 
 export function diskOf(context: ViewContext, { metadata, spec }: PersistentVolume, pods: readonly Pod[]): Disk {

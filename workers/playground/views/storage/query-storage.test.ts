@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest'
-import type { StorageModel } from '../../../contract/view-models/storage.ts'
+import type { StorageModel } from '#workers/contract/view-models/storage.ts'
 import { TestRun } from '../../saved/testing/test-run.ts'
 
 let run: TestRun

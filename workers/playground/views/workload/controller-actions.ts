@@ -1,4 +1,4 @@
-import type { ControllerAction, PodGroup } from '../../../contract/view-models/workload.ts'
+import type { ControllerAction, PodGroup } from '#workers/contract/view-models/workload.ts'
 import type { ViewContext } from '../view-context.ts'
 
 const spanMs = 4000

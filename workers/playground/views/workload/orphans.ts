@@ -1,8 +1,8 @@
 // Pods that have left a workload, because their labels changed or an owner was deleted with `--cascade=orphan`. They
 // keep running, so the view keeps them until they are deleted or adopted.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { Pod } from '../../../apis/core/types.ts'
-import type { PodGroup } from '../../../contract/view-models/workload.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { PodGroup } from '#workers/contract/view-models/workload.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 import { groupOf, maxSlots } from './pod-groups.ts'
 import { type Workload, workloadKinds } from './workload.ts'

@@ -1,9 +1,9 @@
 // Arranges a workload's pods as its controller sees them: by ReplicaSet, by Job, by ordinal or by node.
 
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import { isPodReady } from '../../../apis/core/pod/conditions.ts'
-import type { Node, Pod, PodSpec } from '../../../apis/core/types.ts'
-import type { PodGroup, PodSlot } from '../../../contract/view-models/workload.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
+import type { Node, Pod, PodSpec } from '#workers/apis/core/types.ts'
+import type { PodGroup, PodSlot } from '#workers/contract/view-models/workload.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 import { desiredOf, podSpecOf, type Workload } from './workload.ts'
 

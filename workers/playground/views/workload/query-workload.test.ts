@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest'
-import type { WorkloadModel } from '../../../contract/view-models/workload.ts'
+import type { WorkloadModel } from '#workers/contract/view-models/workload.ts'
 import { TestRun } from '../../saved/testing/test-run.ts'
 
 let run: TestRun

@@ -1,6 +1,6 @@
 // The fields that the workload view reads from any of the seven workload kinds.
-import type { KubeObject } from '../../../apimachinery/object.ts'
-import type { PodSpec, PodTemplateSpec } from '../../../apis/core/types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { PodSpec, PodTemplateSpec } from '#workers/apis/core/types.ts'
 
 export const workloadKinds: readonly string[] = [
   'Deployment',

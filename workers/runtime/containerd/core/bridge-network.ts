@@ -6,9 +6,9 @@ import {
   mapPorts,
   masquerade,
   unmapPorts,
-} from '../../../os/net/bridge.ts'
-import type { PortBinding } from '../../../protocols/containerd.ts'
-import type { Host } from '../../../simulation/host.ts'
+} from '#workers/os/net/bridge.ts'
+import type { PortBinding } from '#workers/protocols/containerd.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 export type Attachment = {
   /** `docker0`, `podman0`, `nerdctl0` or `br-ID`. Empty: the container has only a loopback interface, and `ip` only tells it apart. */

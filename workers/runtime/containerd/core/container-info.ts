@@ -1,9 +1,9 @@
 // Describes containers for containerd's API.
 
-import type { ContainerInfo, StoredImage } from '../../../protocols/containerd.ts'
-import { hasBridge } from '../../../protocols/containerd.ts'
-import type { ContainerConfig, PodSandbox } from '../../../protocols/cri.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { ContainerInfo, StoredImage } from '#workers/protocols/containerd.ts'
+import { hasBridge } from '#workers/protocols/containerd.ts'
+import type { ContainerConfig, PodSandbox } from '#workers/protocols/cri.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { argvOf } from '../runc/container-program.ts'
 import type { RunningContainer } from './container.ts'
 import type { Standalone } from './standalone-containers.ts'

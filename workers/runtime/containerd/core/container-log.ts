@@ -1,10 +1,10 @@
 // What a container has written, on the machine's disk where the kubelet's log files lie. Only so much is kept.
 
-import { attempt } from '../../../os/fs/errno.ts'
-import { dirname } from '../../../os/fs/path.ts'
-import type { Container, LogLine, PodSandbox } from '../../../protocols/cri.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { containerLogPath } from '../../../well-known/container-log-path.ts'
+import { attempt } from '#workers/os/fs/errno.ts'
+import { dirname } from '#workers/os/fs/path.ts'
+import type { Container, LogLine, PodSandbox } from '#workers/protocols/cri.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { containerLogPath } from '#workers/well-known/container-log-path.ts'
 
 /** One write of a container: a piece of text, not a line. */
 type Chunk = { readonly atMs: number; readonly stream: 'stdout' | 'stderr'; readonly text: string }

@@ -1,16 +1,16 @@
 // One container: its process, its record on disk, and those who wait for its end.
 
-import type { ImageContents } from '../../../images/image-contents.ts'
-import { basename } from '../../../os/fs/path.ts'
-import type { StoredImage } from '../../../protocols/containerd.ts'
+import type { ImageContents } from '#workers/images/image-contents.ts'
+import { basename } from '#workers/os/fs/path.ts'
+import type { StoredImage } from '#workers/protocols/containerd.ts'
 import {
   type Container,
   type ExecOverrides,
   type PodSandbox,
   standInWarningsDirectory,
-} from '../../../protocols/cri.ts'
-import type { ChildProcess, ExitStatus, Host, StartOptions } from '../../../simulation/host.ts'
-import { parseSignal } from '../../../simulation/signals.ts'
+} from '#workers/protocols/cri.ts'
+import type { ChildProcess, ExitStatus, Host, StartOptions } from '#workers/simulation/host.ts'
+import { parseSignal } from '#workers/simulation/signals.ts'
 import { argvOf } from '../runc/container-program.ts'
 import { InitError } from '../runc/root-fs.ts'
 import { type Output, Shim, writableLayerPath } from '../runc/shim.ts'

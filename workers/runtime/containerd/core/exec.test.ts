@@ -1,6 +1,6 @@
 // Exec probes and lifecycle hooks that need something the simulation lacks. All tests share one cluster.
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { createCluster } from '../../../../cli/node-sdk.ts'
+import { createCluster } from '#cli/node-sdk.ts'
 
 const reported: string[] = []
 const cluster = await createCluster({ nodes: 2, onNoEffect: ({ subject }) => reported.push(subject) })

@@ -1,8 +1,8 @@
 // Commands that are run in a container that runs already.
-import type { Cri, CriRequest } from '../../../protocols/cri.ts'
-import type { Host, ServerExchange } from '../../../simulation/host.ts'
-import { Random } from '../../../simulation/random.ts'
-import { reportNoEffect } from '../../../simulation/unsupported.ts'
+import type { Cri, CriRequest } from '#workers/protocols/cri.ts'
+import type { Host, ServerExchange } from '#workers/simulation/host.ts'
+import { Random } from '#workers/simulation/random.ts'
+import { reportNoEffect } from '#workers/simulation/unsupported.ts'
 import type { RunningContainer } from './container.ts'
 
 type ExecSyncRequest = Extract<CriRequest, { type: 'ExecSync' }>

@@ -1,7 +1,7 @@
 // The contents of images that are not cluster components. Loaded when the first such container starts.
 
-import { memoize } from '../../../apimachinery/memoize.ts'
-import type { ImageBehavior } from '../../../images/behavior.ts'
+import { memoize } from '#workers/apimachinery/memoize.ts'
+import type { ImageBehavior } from '#workers/images/behavior.ts'
 import {
   busybox,
   cachedContents,
@@ -10,17 +10,17 @@ import {
   type ImageContents,
   ownProgram,
   userlands,
-} from '../../../images/image-contents.ts'
-import { behaviorOf } from '../../../images/images.ts'
-import { alpine } from '../../../images/operating-systems/image.ts'
-import { assumedFiles, watchForMissingFiles } from '../../../images/stand-in/assumed-files.ts'
-import { standIn } from '../../../images/stand-in/server.ts'
-import { binaries } from '../../../os/fs/executable.ts'
-import { buildImage } from '../../../os/fs/image.ts'
-import { debian } from '../../../os/packages/system-image.ts'
-import { toolNames } from '../../../os/tools/catalog.ts'
-import type { StoredImage } from '../../../protocols/containerd.ts'
-import { hasStandInLayer, registeredLabel, standInProgram, versionLabel } from '../../../protocols/registry.ts'
+} from '#workers/images/image-contents.ts'
+import { behaviorOf } from '#workers/images/images.ts'
+import { alpine } from '#workers/images/operating-systems/image.ts'
+import { assumedFiles, watchForMissingFiles } from '#workers/images/stand-in/assumed-files.ts'
+import { standIn } from '#workers/images/stand-in/server.ts'
+import { binaries } from '#workers/os/fs/executable.ts'
+import { buildImage } from '#workers/os/fs/image.ts'
+import { debian } from '#workers/os/packages/system-image.ts'
+import { toolNames } from '#workers/os/tools/catalog.ts'
+import type { StoredImage } from '#workers/protocols/containerd.ts'
+import { hasStandInLayer, registeredLabel, standInProgram, versionLabel } from '#workers/protocols/registry.ts'
 import { applyLayers } from '../layers/layer-files.ts'
 
 export { withMachineParts } from '../runc/confinement.ts'

@@ -1,14 +1,14 @@
 // Pulls images: resolves the name to a digest, fetches manifest, configuration and layers (three at a time, as
 // containerd does), and unpacks them. Errors read as containerd 2's.
 
-import { formatImageReference, parseImageReference } from '../../../apimachinery/image-reference.ts'
-import { parseJson } from '../../../apimachinery/json-value.ts'
-import { notSupported } from '../../../apimachinery/not-supported.ts'
-import type { ImageConfig, ImageLayer, RegistryOptions, StoredImage } from '../../../protocols/containerd.ts'
-import type { HttpResponse } from '../../../protocols/http.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
-import { isPrivateRegistry } from '../../../well-known/private-registry.ts'
+import { formatImageReference, parseImageReference } from '#workers/apimachinery/image-reference.ts'
+import { parseJson } from '#workers/apimachinery/json-value.ts'
+import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import type { ImageConfig, ImageLayer, RegistryOptions, StoredImage } from '#workers/protocols/containerd.ts'
+import type { HttpResponse } from '#workers/protocols/http.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
+import { isPrivateRegistry } from '#workers/well-known/private-registry.ts'
 import { publicRegistry, type Registry } from '../registry/registry.ts'
 
 /** A gRPC error with containerd's text. */
@@ -74,7 +74,7 @@ export async function pullImage(
   const pulled: StoredImage | undefined =
     config && !wheelhouse && !registry.isPrivate
       ? { id, repository, ...names, sizeBytes, layers, config }
-      : (await host.load(() => import('../../../oci/image-format.ts'))).parseImage(id, blob, layers)
+      : (await host.load(() => import('#workers/oci/image-format.ts'))).parseImage(id, blob, layers)
   if (!pulled) throw damaged()
   return { ...pulled, ...names, ...userOf(pulled.config) }
 }

@@ -1,9 +1,9 @@
 // The images of one namespace. They stay on the disk until they are removed.
 
-import { formatImageReference, parseImageReference } from '../../../apimachinery/image-reference.ts'
-import type { StoredImage } from '../../../protocols/containerd.ts'
-import { type ImageReport, imagesTopic } from '../../../protocols/image-report.ts'
-import type { Host } from '../../../simulation/host.ts'
+import { formatImageReference, parseImageReference } from '#workers/apimachinery/image-reference.ts'
+import type { StoredImage } from '#workers/protocols/containerd.ts'
+import { type ImageReport, imagesTopic } from '#workers/protocols/image-report.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 export const namespacesDirectory = '/var/lib/containerd/namespaces/'
 

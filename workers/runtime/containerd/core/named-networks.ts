@@ -1,11 +1,11 @@
 // User-defined networks: a bridge each, isolated from the others, with a name server for its containers.
 // Unlike Docker, and like Podman: the name server listens on the gateway's address, not on 127.0.0.11.
-import { gatewayOf } from '../../../os/net/bridge.ts'
-import { askServer, dnsOf } from '../../../os/net/name-lookup.ts'
-import type { NamedNetwork } from '../../../protocols/containerd.ts'
-import type { Dns, DnsRequest, DnsResponse } from '../../../protocols/dns.ts'
-import type { Host, Listener } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import { gatewayOf } from '#workers/os/net/bridge.ts'
+import { askServer, dnsOf } from '#workers/os/net/name-lookup.ts'
+import type { NamedNetwork } from '#workers/protocols/containerd.ts'
+import type { Dns, DnsRequest, DnsResponse } from '#workers/protocols/dns.ts'
+import type { Host, Listener } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 import { ContainerError } from './container.ts'
 
 type Stored = NamedNetwork & { readonly namespace: string }

@@ -1,6 +1,6 @@
 // What a container has written, as a stream of lines: all or the last few, and then on as it goes.
-import type { Cri, CriRequest } from '../../../protocols/cri.ts'
-import type { Host, ServerExchange } from '../../../simulation/host.ts'
+import type { Cri, CriRequest } from '#workers/protocols/cri.ts'
+import type { Host, ServerExchange } from '#workers/simulation/host.ts'
 import type { RunningContainer } from './container.ts'
 
 export function readLogs(

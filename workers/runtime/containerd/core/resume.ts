@@ -1,6 +1,6 @@
 // Unlike containerd: when a run is restored from a checkpoint, its running containers start again in place. They keep their
 // ID, address and files, so the kubelet sees no restart.
-import type { HostDisk } from '../../../simulation/host.ts'
+import type { HostDisk } from '#workers/simulation/host.ts'
 import { RunningContainer, type SavedContainer, sandboxFolder } from './container.ts'
 
 /** Returns the IDs of the containers. */

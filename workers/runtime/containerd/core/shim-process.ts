@@ -1,11 +1,11 @@
 // The processes around containers: a shim for each pod or standalone container, and a pod's pause process.
 
-import { newMountNamespace } from '../../../os/fs/mounts.ts'
-import { skeleton } from '../../../os/fs/skeleton.ts'
-import type { ContainerIsolation } from '../../../os/kernel/namespaces.ts'
-import type { PodSandbox } from '../../../protocols/cri.ts'
-import type { ChildProcess, ContainerScope, Host, PidNamespace } from '../../../simulation/host.ts'
-import { idleProgram } from '../../../simulation/idle-program.ts'
+import { newMountNamespace } from '#workers/os/fs/mounts.ts'
+import { skeleton } from '#workers/os/fs/skeleton.ts'
+import type { ContainerIsolation } from '#workers/os/kernel/namespaces.ts'
+import type { PodSandbox } from '#workers/protocols/cri.ts'
+import type { ChildProcess, ContainerScope, Host, PidNamespace } from '#workers/simulation/host.ts'
+import { idleProgram } from '#workers/simulation/idle-program.ts'
 
 export type CgroupDriver = 'systemd' | 'cgroupfs'
 

@@ -1,16 +1,16 @@
 // The containers of ctr, nerdctl and docker, which belong to no pod, with their addresses, ports and restart policies.
 
-import { componentContents } from '../../../images/image-contents.ts'
-import { ipv4Range, numberToIpv4 } from '../../../lib/ip.ts'
-import { configLines } from '../../../os/kernel/config-files.ts'
+import { componentContents } from '#workers/images/image-contents.ts'
+import { ipv4Range, numberToIpv4 } from '#workers/lib/ip.ts'
+import { configLines } from '#workers/os/kernel/config-files.ts'
 import {
   type ContainerSpec,
   isPredefinedNetwork,
   type PortBinding,
   type StoredImage,
-} from '../../../protocols/containerd.ts'
-import type { Container, PodSandbox } from '../../../protocols/cri.ts'
-import type { Host } from '../../../simulation/host.ts'
+} from '#workers/protocols/containerd.ts'
+import type { Container, PodSandbox } from '#workers/protocols/cri.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { argvOf } from '../runc/container-program.ts'
 import { type Attachment, attach, detach } from './bridge-network.ts'
 import { ContainerError, RunningContainer, type SavedContainer } from './container.ts'

@@ -1,6 +1,6 @@
 // What the containers of a machine use. Loaded on the first request.
-import type { ContainerStats, Cri } from '../../../protocols/cri.ts'
-import type { Host, ServerExchange } from '../../../simulation/host.ts'
+import type { ContainerStats, Cri } from '#workers/protocols/cri.ts'
+import type { Host, ServerExchange } from '#workers/simulation/host.ts'
 import type { RunningContainer } from '../core/container.ts'
 import { writableLayerPath } from '../runc/shim.ts'
 

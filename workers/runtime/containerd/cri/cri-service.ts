@@ -1,9 +1,9 @@
 // The CRI plugin: pod sandboxes and their containers on top of a containerd namespace. Each call takes about its real time.
 
-import { logLine } from '../../../component-base/logrus.ts'
-import type { ImageContents } from '../../../images/image-contents.ts'
-import { attempt } from '../../../os/fs/errno.ts'
-import type { StoredImage } from '../../../protocols/containerd.ts'
+import { logLine } from '#workers/component-base/logrus.ts'
+import type { ImageContents } from '#workers/images/image-contents.ts'
+import { attempt } from '#workers/os/fs/errno.ts'
+import type { StoredImage } from '#workers/protocols/containerd.ts'
 import type {
   Container,
   ContainerConfig,
@@ -13,9 +13,9 @@ import type {
   CriResponse,
   PodSandbox,
   PodSandboxConfig,
-} from '../../../protocols/cri.ts'
-import type { Host, ServerExchange } from '../../../simulation/host.ts'
-import { Lazy } from '../../../simulation/lazy.ts'
+} from '#workers/protocols/cri.ts'
+import type { Host, ServerExchange } from '#workers/simulation/host.ts'
+import { Lazy } from '#workers/simulation/lazy.ts'
 import { ContainerError, RunningContainer, sandboxFolder } from '../core/container.ts'
 import { PullError } from '../core/image-puller.ts'
 import type { ImageStore } from '../core/image-store.ts'

@@ -1,6 +1,6 @@
-import { parseImageReference } from '../../../apimachinery/image-reference.ts'
-import type { StoredImage } from '../../../protocols/containerd.ts'
-import { Random } from '../../../simulation/random.ts'
+import { parseImageReference } from '#workers/apimachinery/image-reference.ts'
+import type { StoredImage } from '#workers/protocols/containerd.ts'
+import { Random } from '#workers/simulation/random.ts'
 
 /** Unlike containerd: an official pause image is built in, so that no pod waits for it. Any other has to be pulled. */
 export function isBuiltInPause(name: string): boolean {

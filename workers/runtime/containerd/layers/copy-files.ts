@@ -1,11 +1,11 @@
 // Writes the files of a COPY, ADD or WORKDIR instruction. Like BuildKit's file operation.
 
-import { ErrnoError } from '../../../os/fs/errno.ts'
-import type { FileSystem } from '../../../os/fs/file-system.ts'
-import { dirname } from '../../../os/fs/path.ts'
-import { applyMode } from '../../../os/tools/files/mode.ts'
-import { findGroup, findUser } from '../../../os/users/accounts.ts'
-import type { CopyOperation, ImageFile } from '../../../protocols/containerd.ts'
+import { ErrnoError } from '#workers/os/fs/errno.ts'
+import type { FileSystem } from '#workers/os/fs/file-system.ts'
+import { dirname } from '#workers/os/fs/path.ts'
+import { applyMode } from '#workers/os/tools/files/mode.ts'
+import { findGroup, findUser } from '#workers/os/users/accounts.ts'
+import type { CopyOperation, ImageFile } from '#workers/protocols/containerd.ts'
 import { ContainerError } from '../core/container.ts'
 
 type Owner = { readonly uid: number; readonly gid: number }

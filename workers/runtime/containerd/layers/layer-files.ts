@@ -1,12 +1,12 @@
 // Applies layers to an image's files, and finds the changes that make a new layer.
-import { unpackLayer } from '../../../oci/layer.ts'
-import { describeFile } from '../../../oci/select-files.ts'
-import { Disk } from '../../../os/fs/disk.ts'
-import { diffTree, restoreEntry } from '../../../os/fs/disk-entries.ts'
-import { attempt } from '../../../os/fs/errno.ts'
-import type { FileSystem } from '../../../os/fs/file-system.ts'
-import type { Inode } from '../../../os/fs/inode.ts'
-import type { ImageFile, ImageLayer } from '../../../protocols/containerd.ts'
+import { unpackLayer } from '#workers/oci/layer.ts'
+import { describeFile } from '#workers/oci/select-files.ts'
+import { Disk } from '#workers/os/fs/disk.ts'
+import { diffTree, restoreEntry } from '#workers/os/fs/disk-entries.ts'
+import { attempt } from '#workers/os/fs/errno.ts'
+import type { FileSystem } from '#workers/os/fs/file-system.ts'
+import type { Inode } from '#workers/os/fs/inode.ts'
+import type { ImageFile, ImageLayer } from '#workers/protocols/containerd.ts'
 
 /** The runtime mounts these into every container. */
 const runtimePath = /^\/(dev|proc|sys|etc\/(hostname|hosts|resolv\.conf))$/

@@ -1,13 +1,13 @@
 // Finds a registry on the network, and the credentials that it accepts.
 
-import { serverCertificateError } from '../../../lib/x509/verify.ts'
-import { lookUp } from '../../../os/net/name-lookup.ts'
-import type { RegistryHost, RegistryOptions } from '../../../protocols/containerd.ts'
-import type { Http } from '../../../protocols/http.ts'
-import { registeredOnlyHeader } from '../../../protocols/registry.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
-import { isClusterRegistry, isPrivateRegistry } from '../../../well-known/private-registry.ts'
+import { serverCertificateError } from '#workers/lib/x509/verify.ts'
+import { lookUp } from '#workers/os/net/name-lookup.ts'
+import type { RegistryHost, RegistryOptions } from '#workers/protocols/containerd.ts'
+import type { Http } from '#workers/protocols/http.ts'
+import { registeredOnlyHeader } from '#workers/protocols/registry.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
+import { isClusterRegistry, isPrivateRegistry } from '#workers/well-known/private-registry.ts'
 import { publicRegistry, type Registry } from './registry.ts'
 import { registryHosts } from './registry-hosts.ts'
 

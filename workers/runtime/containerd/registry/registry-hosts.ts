@@ -1,10 +1,10 @@
 // The addresses at which a private registry is tried, and whom each connection trusts. Like containerd's remotes/docker/config.
 import { parse, TomlError } from 'smol-toml'
-import { at, isObject, stringAt } from '../../../apimachinery/json-value.ts'
-import { ipv4Range } from '../../../lib/ip.ts'
-import type { FileSystem } from '../../../os/fs/file-system.ts'
-import { absolutePath } from '../../../os/fs/path.ts'
-import type { RegistryHost, RegistryOptions } from '../../../protocols/containerd.ts'
+import { at, isObject, stringAt } from '#workers/apimachinery/json-value.ts'
+import { ipv4Range } from '#workers/lib/ip.ts'
+import type { FileSystem } from '#workers/os/fs/file-system.ts'
+import { absolutePath } from '#workers/os/fs/path.ts'
+import type { RegistryHost, RegistryOptions } from '#workers/protocols/containerd.ts'
 
 /** In the order to try them. `address` is what the name resolves to, if anything. */
 export function registryHosts(

@@ -1,8 +1,8 @@
 // A connection to an image registry.
-import type { Http, HttpResponse } from '../../../protocols/http.ts'
-import { registryAddress } from '../../../protocols/internet.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { NetworkError } from '../../../simulation/network-error.ts'
+import type { Http, HttpResponse } from '#workers/protocols/http.ts'
+import { registryAddress } from '#workers/protocols/internet.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { NetworkError } from '#workers/simulation/network-error.ts'
 
 export type Registry = {
   /** `https://registry-1.docker.io`. */

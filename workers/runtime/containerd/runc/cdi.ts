@@ -1,7 +1,7 @@
 // The Container Device Interface: drivers leave files that say what a container needs so that it can use a device. Of that,
 // environment variables make a difference here. Like containerd's WithCDIDevices.
-import type { ContainerConfig } from '../../../protocols/cri.ts'
-import type { HostDisk } from '../../../simulation/host.ts'
+import type { ContainerConfig } from '#workers/protocols/cri.ts'
+import type { HostDisk } from '#workers/simulation/host.ts'
 
 type Spec = {
   /** `vendor/class` */

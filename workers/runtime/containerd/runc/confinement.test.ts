@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { ContainerConfig } from '../../../protocols/cri.ts'
-import type { Host } from '../../../simulation/host.ts'
+import type { ContainerConfig } from '#workers/protocols/cri.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { withMachineParts } from './confinement.ts'
 
 const config = { profiles: { seccomp: 'mine.json' } } as ContainerConfig

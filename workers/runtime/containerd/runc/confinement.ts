@@ -1,10 +1,10 @@
 // Profiles of AppArmor and seccomp that a node has: what of them can be felt here is whether a container starts, which
 // files it may not write, and which file operations fail.
-import { logLine } from '../../../component-base/logrus.ts'
-import { appArmorDirectory } from '../../../os/kernel/sysfs.ts'
-import type { ContainerConfig } from '../../../protocols/cri.ts'
-import type { Host } from '../../../simulation/host.ts'
-import { reportNoEffect } from '../../../simulation/unsupported.ts'
+import { logLine } from '#workers/component-base/logrus.ts'
+import { appArmorDirectory } from '#workers/os/kernel/sysfs.ts'
+import type { ContainerConfig } from '#workers/protocols/cri.ts'
+import type { Host } from '#workers/simulation/host.ts'
+import { reportNoEffect } from '#workers/simulation/unsupported.ts'
 import { withDevices } from './cdi.ts'
 
 const seccompFolder = '/var/lib/kubelet/seccomp'

@@ -1,13 +1,13 @@
 // The user and capabilities of a container's processes.
 
-import { interned } from '../../../apimachinery/interned.ts'
-import type { Credentials } from '../../../os/fs/credentials.ts'
-import type { FileSystem } from '../../../os/fs/file-system.ts'
-import { capabilityNames } from '../../../os/kernel/capabilities.ts'
-import { findGroup, findUser, readGroups } from '../../../os/users/accounts.ts'
-import type { StoredImage } from '../../../protocols/containerd.ts'
-import type { ContainerConfig, ContainerUser } from '../../../protocols/cri.ts'
-import { hasStandInLayer, unknownAccountId } from '../../../protocols/registry.ts'
+import { interned } from '#workers/apimachinery/interned.ts'
+import type { Credentials } from '#workers/os/fs/credentials.ts'
+import type { FileSystem } from '#workers/os/fs/file-system.ts'
+import { capabilityNames } from '#workers/os/kernel/capabilities.ts'
+import { findGroup, findUser, readGroups } from '#workers/os/users/accounts.ts'
+import type { StoredImage } from '#workers/protocols/containerd.ts'
+import type { ContainerConfig, ContainerUser } from '#workers/protocols/cri.ts'
+import { hasStandInLayer, unknownAccountId } from '#workers/protocols/registry.ts'
 import { InitError } from './root-fs.ts'
 
 const defaultCapabilities =

@@ -1,11 +1,11 @@
 // A container's command line, and the files that the runtime adds to its image.
 
-import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
-import { findInPath } from '../../../os/fs/executable.ts'
-import type { FileSystem } from '../../../os/fs/file-system.ts'
-import type { ImageFiles } from '../../../os/fs/image.ts'
-import type { StoredImage } from '../../../protocols/containerd.ts'
-import type { ContainerConfig, PodSandbox, PodSandboxConfig } from '../../../protocols/cri.ts'
+import { attempt, ErrnoError } from '#workers/os/fs/errno.ts'
+import { findInPath } from '#workers/os/fs/executable.ts'
+import type { FileSystem } from '#workers/os/fs/file-system.ts'
+import type { ImageFiles } from '#workers/os/fs/image.ts'
+import type { StoredImage } from '#workers/protocols/containerd.ts'
+import type { ContainerConfig, PodSandbox, PodSandboxConfig } from '#workers/protocols/cri.ts'
 
 /** Kubernetes' `command` replaces the entrypoint and drops the image's `Cmd`; `args` replaces only `Cmd`. */
 export function argvOf(config: ContainerConfig, image: StoredImage): readonly string[] {

@@ -1,7 +1,7 @@
 // How much processor time a container has used: what its programs say they take, and what it costs to serve requests.
 // A container with a limit gets no more than that; what it could not do in time it does later.
 
-import type { Meter } from '../../../simulation/host.ts'
+import type { Meter } from '#workers/simulation/host.ts'
 
 /** Work that waits longer than this is not done at all. */
 const maxOwedMs = 60_000

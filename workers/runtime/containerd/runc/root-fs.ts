@@ -1,13 +1,13 @@
 // Assembles a container's root file system: a writable layer over the image, /dev, /proc, /sys and the volumes.
-import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
-import type { FileSystem } from '../../../os/fs/file-system.ts'
-import { underlay } from '../../../os/fs/image.ts'
-import type { Inode } from '../../../os/fs/inode.ts'
-import { bindOf, mount, newMountNamespace, tmpfs } from '../../../os/fs/mounts.ts'
-import { dirname } from '../../../os/fs/path.ts'
-import { devices } from '../../../os/fs/skeleton.ts'
-import type { Mount } from '../../../protocols/cri.ts'
-import type { HostDisk } from '../../../simulation/host.ts'
+import { attempt, ErrnoError } from '#workers/os/fs/errno.ts'
+import type { FileSystem } from '#workers/os/fs/file-system.ts'
+import { underlay } from '#workers/os/fs/image.ts'
+import type { Inode } from '#workers/os/fs/inode.ts'
+import { bindOf, mount, newMountNamespace, tmpfs } from '#workers/os/fs/mounts.ts'
+import { dirname } from '#workers/os/fs/path.ts'
+import { devices } from '#workers/os/fs/skeleton.ts'
+import type { Mount } from '#workers/protocols/cri.ts'
+import type { HostDisk } from '#workers/simulation/host.ts'
 
 /** A failure to set up the container's first process, in runc's words. */
 export class InitError extends Error {}

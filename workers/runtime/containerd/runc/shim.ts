@@ -1,19 +1,19 @@
 // The running side of a container: its namespaces, root file system, cgroup and processes. Like containerd-shim with runc,
 // it outlives containerd.
 
-import type { ContainerContext } from '../../../images/behavior.ts'
-import type { ImageContents } from '../../../images/image-contents.ts'
-import type { Credentials } from '../../../os/fs/credentials.ts'
-import { attempt, ErrnoError } from '../../../os/fs/errno.ts'
-import { defaultPath, resolveCommand } from '../../../os/fs/executable.ts'
-import type { FileSystem } from '../../../os/fs/file-system.ts'
-import { buildImage } from '../../../os/fs/image.ts'
-import { newMountNamespace } from '../../../os/fs/mounts.ts'
-import type { ContainerIsolation } from '../../../os/kernel/namespaces.ts'
-import { mountProc, type ProcView } from '../../../os/kernel/procfs.ts'
-import { mountSys } from '../../../os/kernel/sysfs.ts'
-import { findUser } from '../../../os/users/accounts.ts'
-import type { StoredImage } from '../../../protocols/containerd.ts'
+import type { ContainerContext } from '#workers/images/behavior.ts'
+import type { ImageContents } from '#workers/images/image-contents.ts'
+import type { Credentials } from '#workers/os/fs/credentials.ts'
+import { attempt, ErrnoError } from '#workers/os/fs/errno.ts'
+import { defaultPath, resolveCommand } from '#workers/os/fs/executable.ts'
+import type { FileSystem } from '#workers/os/fs/file-system.ts'
+import { buildImage } from '#workers/os/fs/image.ts'
+import { newMountNamespace } from '#workers/os/fs/mounts.ts'
+import type { ContainerIsolation } from '#workers/os/kernel/namespaces.ts'
+import { mountProc, type ProcView } from '#workers/os/kernel/procfs.ts'
+import { mountSys } from '#workers/os/kernel/sysfs.ts'
+import { findUser } from '#workers/os/users/accounts.ts'
+import type { StoredImage } from '#workers/protocols/containerd.ts'
 import {
   type ContainerConfig,
   type ContainerUser,
@@ -21,8 +21,8 @@ import {
   type PodSandbox,
   type StandInWarning,
   standInWarningsDirectory,
-} from '../../../protocols/cri.ts'
-import { buildStepLabel } from '../../../protocols/registry.ts'
+} from '#workers/protocols/cri.ts'
+import { buildStepLabel } from '#workers/protocols/registry.ts'
 import type {
   ChildProcess,
   ContainerScope,
@@ -30,7 +30,7 @@ import type {
   PidNamespace,
   Program,
   StartOptions,
-} from '../../../simulation/host.ts'
+} from '#workers/simulation/host.ts'
 import { cgroupPath, type Placement } from '../core/shim-process.ts'
 import { containerCredentials, defaultCredentials, reportedUser, withSeccomp } from './container-credentials.ts'
 import { execProblem, runtimeFiles } from './container-program.ts'

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef } from 'react'
-import { useColouring } from '../../../../state/preferences.ts'
+import { useColouring } from '#src/state/preferences.ts'
 import type { Layout, PlacedMachine } from '../../layout/model.ts'
 import { isLarge } from '../../viewport/detail.ts'
 import { onViewport, viewport } from '../../viewport/viewport.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
-import { currentCluster } from '../../../../state/cluster/cluster-store.ts'
-import { useColouring } from '../../../../state/preferences.ts'
+import { currentCluster } from '#src/state/cluster/cluster-store.ts'
+import { useColouring } from '#src/state/preferences.ts'
 import type { Layout } from '../../layout/model.ts'
 import { serviceColor } from '../../layout/pods/groups.ts'
 import { bandOf } from '../../layout/wires/bands.ts'

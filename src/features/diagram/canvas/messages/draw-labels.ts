@@ -1,5 +1,5 @@
 // The words on the message canvas: what messages say, how many flow, whose pod flies.
-import type { ShownMessage } from '../../../../state/cluster/mirror.ts'
+import type { ShownMessage } from '#src/state/cluster/mirror.ts'
 import type { Point } from '../../layout/geometry.ts'
 import { pointAt, type WirePath } from '../../layout/wires/wire-path.ts'
 import type { Palette } from '../palette.ts'

@@ -1,7 +1,8 @@
 // Draws what is in flight at a virtual time: messages as typed shapes on their wires, streams where they are many, pods
 // on their flight. The picture is a function of the mirror and that time alone.
-import type { MessageShape } from '../../../../../workers/contract/views.ts'
-import type { Flight, ShownMessage } from '../../../../state/cluster/mirror.ts'
+
+import type { Flight, ShownMessage } from '#src/state/cluster/mirror.ts'
+import type { MessageShape } from '#workers/contract/views.ts'
 import { center, overlaps, type Point, type Rect, rect } from '../../layout/geometry.ts'
 import type { Layout, SceneSource } from '../../layout/model.ts'
 import { colorOf } from '../../layout/pods/groups.ts'

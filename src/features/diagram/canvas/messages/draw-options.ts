@@ -1,4 +1,4 @@
-import type { Messages } from '../../../../i18n/text.ts'
+import type { Messages } from '#src/i18n/text.ts'
 import type { Rect } from '../../layout/geometry.ts'
 import type { Palette } from '../palette.ts'
 import type { Sprites } from './sprites.ts'

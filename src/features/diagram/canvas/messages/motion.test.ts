@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { ShownMessage } from '../../../../state/cluster/mirror.ts'
-import { routeOf } from '../../../../state/cluster/route.ts'
+import type { ShownMessage } from '#src/state/cluster/mirror.ts'
+import { routeOf } from '#src/state/cluster/route.ts'
 import { rect } from '../../layout/geometry.ts'
 import { flightBox, inFlight, progressOf } from './motion.ts'
 

@@ -1,6 +1,6 @@
 // Where messages and flying pods are at a virtual time: pure functions of what they are and of that time, so that
 // pausing, slow motion and going back need nothing more.
-import type { Flight, ShownMessage } from '../../../../state/cluster/mirror.ts'
+import type { Flight, ShownMessage } from '#src/state/cluster/mirror.ts'
 import type { Point, Rect } from '../../layout/geometry.ts'
 
 /** The part of its way that a message has gone: below 0 not sent yet, above 1 arrived. */

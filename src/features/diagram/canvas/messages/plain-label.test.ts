@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { diagram as en } from '../../../../i18n/en/diagram.ts'
-import { diagram as ko } from '../../../../i18n/ko/diagram.ts'
+import { diagram as en } from '#src/i18n/en/diagram.ts'
+import { diagram as ko } from '#src/i18n/ko/diagram.ts'
 import { plainLabel } from './plain-label.ts'
 
 it.each([

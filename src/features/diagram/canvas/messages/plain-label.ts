@@ -1,7 +1,8 @@
 // Turns a message's protocol line (`POST /api/v1/namespaces/default/pods`) into a few plain words ("create Pod").
 // The Inspector and the trace show the line itself.
-import type { MessageView } from '../../../../../workers/contract/views.ts'
-import type { Messages } from '../../../../i18n/text.ts'
+
+import type { Messages } from '#src/i18n/text.ts'
+import type { MessageView } from '#workers/contract/views.ts'
 
 type Text = Messages['diagram']
 type Phrase = keyof Text['labels']

@@ -1,5 +1,5 @@
 // The typed shapes of messages on a canvas: each kind has a form and a color of its own. Drawn around (0, 0).
-import type { MessageShape } from '../../../../../workers/contract/views.ts'
+import type { MessageShape } from '#workers/contract/views.ts'
 
 export const messageShapes: readonly MessageShape[] = [
   'write',

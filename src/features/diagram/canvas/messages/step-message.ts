@@ -1,8 +1,8 @@
 // Time stands still at a story's step, after its message has arrived. So that message alone moves in wall-clock time.
-import type { ShownMessage } from '../../../../state/cluster/mirror.ts'
-import { routeOf } from '../../../../state/cluster/route.ts'
-import { useWalkthrough } from '../../../../state/narration/walkthrough.ts'
-import { usePictureMode } from '../../../../state/views/picture-mode.ts'
+import type { ShownMessage } from '#src/state/cluster/mirror.ts'
+import { routeOf } from '#src/state/cluster/route.ts'
+import { useWalkthrough } from '#src/state/narration/walkthrough.ts'
+import { usePictureMode } from '#src/state/views/picture-mode.ts'
 
 const travelMs = 1400
 

@@ -1,6 +1,6 @@
 // Draws the workers when zoomed out: an outline, a name where it fits, and a ring around the selection.
 
-import type { MachineView, NodeView } from '../../../../../workers/contract/views.ts'
+import type { MachineView, NodeView } from '#workers/contract/views.ts'
 import type { Rect } from '../../layout/geometry.ts'
 import { hullPath, overviewShape } from '../../layout/machines/worker-shape.ts'
 import type { PlacedMachine } from '../../layout/model.ts'

@@ -1,7 +1,7 @@
 // Pods as bare cells of color, painted straight into pixels: a hundred thousand of them in a frame. The same places as the
 // cards have; only what is drawn there is less. Pure.
 
-import type { PodLook } from '../../../../../workers/contract/views.ts'
+import type { PodLook } from '#workers/contract/views.ts'
 import { bottom, clamp, move, type Rect, rect, right } from '../../layout/geometry.ts'
 import { overviewShape } from '../../layout/machines/worker-shape.ts'
 import type { PlacedMachine } from '../../layout/model.ts'

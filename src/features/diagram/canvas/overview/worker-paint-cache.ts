@@ -1,4 +1,4 @@
-import type { ReadonlyMirror } from '../../../../state/cluster/cluster-store.ts'
+import type { ReadonlyMirror } from '#src/state/cluster/cluster-store.ts'
 import type { PlacedMachine } from '../../layout/model.ts'
 import { colorOf, type PodList, podListOf } from '../../layout/pods/groups.ts'
 import { isDimmed, type PodFilter } from '../../layout/pods/pod-filter.ts'

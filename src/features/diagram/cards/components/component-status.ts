@@ -1,6 +1,7 @@
 // The status lines on a component's card.
-import type { ComponentView } from '../../../../../workers/contract/views.ts'
-import type { Messages } from '../../../../i18n/text.ts'
+
+import type { Messages } from '#src/i18n/text.ts'
+import type { ComponentView } from '#workers/contract/views.ts'
 
 type Text = Messages['diagram']
 

@@ -1,5 +1,5 @@
-import { useText } from '../../../../i18n/text.ts'
-import { useComponent } from '../../../../state/cluster/cluster-store.ts'
+import { useText } from '#src/i18n/text.ts'
+import { useComponent } from '#src/state/cluster/cluster-store.ts'
 import type { Rect } from '../../layout/geometry.ts'
 import './controller-list.css'
 

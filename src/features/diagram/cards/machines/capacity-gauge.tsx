@@ -1,7 +1,7 @@
-import { useText } from '../../../../i18n/text.ts'
-import { currentCluster, type ReadonlyMirror, useCluster } from '../../../../state/cluster/cluster-store.ts'
-import { cpuText, memoryText } from '../../../../state/views/quantity-text.ts'
-import { type Grouping, useWorkspace } from '../../../../state/workspace.ts'
+import { useText } from '#src/i18n/text.ts'
+import { currentCluster, type ReadonlyMirror, useCluster } from '#src/state/cluster/cluster-store.ts'
+import { cpuText, memoryText } from '#src/state/views/quantity-text.ts'
+import { type Grouping, useWorkspace } from '#src/state/workspace.ts'
 import { colorOf } from '../../layout/pods/groups.ts'
 import './capacity-gauge.css'
 

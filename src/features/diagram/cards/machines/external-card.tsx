@@ -1,4 +1,4 @@
-import { useText } from '../../../../i18n/text.ts'
+import { useText } from '#src/i18n/text.ts'
 import { boxStyle } from '../../layout/geometry.ts'
 import type { PlacedMachine } from '../../layout/model.ts'
 import { ComponentCard } from '../components/component-card.tsx'

@@ -1,4 +1,4 @@
-import { useSpotlight } from '../../../../state/narration/spotlight.ts'
+import { useSpotlight } from '#src/state/narration/spotlight.ts'
 import type { MachineParts } from '../../layout/model.ts'
 
 /** Whether one of the machine's closed components is in the spotlight. */

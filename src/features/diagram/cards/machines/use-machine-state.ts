@@ -1,8 +1,8 @@
-import type { NodeOutage } from '../../../../../workers/contract/walkthrough.ts'
-import { useText } from '../../../../i18n/text.ts'
-import { useMachine, useNode } from '../../../../state/cluster/cluster-store.ts'
-import { useIsOpening } from '../../../../state/cluster/connection.ts'
-import { useNodeOutage } from '../../../../state/cluster/node-outages.ts'
+import { useText } from '#src/i18n/text.ts'
+import { useMachine, useNode } from '#src/state/cluster/cluster-store.ts'
+import { useIsOpening } from '#src/state/cluster/connection.ts'
+import { useNodeOutage } from '#src/state/cluster/node-outages.ts'
+import type { NodeOutage } from '#workers/contract/walkthrough.ts'
 
 type MachineState = {
   readonly tone: 'good' | 'bad' | 'off' | 'plain'

@@ -1,5 +1,5 @@
-import { useText } from '../../../../i18n/text.ts'
-import { classNames } from '../../../../ui/class-names.ts'
+import { useText } from '#src/i18n/text.ts'
+import { classNames } from '#src/ui/class-names.ts'
 import { boxStyle, type Rect, rect, right, type Size } from '../../layout/geometry.ts'
 import { waterHeight } from '../../layout/machines/machine-parts.ts'
 import { hullPath, overviewShape } from '../../layout/machines/worker-shape.ts'

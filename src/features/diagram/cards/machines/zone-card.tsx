@@ -1,4 +1,4 @@
-import { useText } from '../../../../i18n/text.ts'
+import { useText } from '#src/i18n/text.ts'
 import type { Zone } from '../../layout/model.ts'
 import './zone-card.css'
 

@@ -1,5 +1,5 @@
-import { useText } from '../../../../i18n/text.ts'
-import { showPanel } from '../../../../state/workspace.ts'
+import { useText } from '#src/i18n/text.ts'
+import { showPanel } from '#src/state/workspace.ts'
 import { boxStyle } from '../../layout/geometry.ts'
 import type { ObjectPanel } from '../../layout/objects/service-rows.ts'
 import './objects.css'

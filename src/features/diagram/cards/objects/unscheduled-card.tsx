@@ -1,5 +1,5 @@
-import { useText } from '../../../../i18n/text.ts'
-import { useCluster } from '../../../../state/cluster/cluster-store.ts'
+import { useText } from '#src/i18n/text.ts'
+import { useCluster } from '#src/state/cluster/cluster-store.ts'
 import { boxStyle, type Rect } from '../../layout/geometry.ts'
 import { useCard } from '../card-frame.tsx'
 import { PodArea } from '../pods/pod-area.tsx'

@@ -1,16 +1,10 @@
 import { useMemo } from 'react'
-import { isDrawn } from '../../../../../lesson/parts.ts'
-import { useText } from '../../../../i18n/text.ts'
-import {
-  currentCluster,
-  useCluster,
-  useMachine,
-  useObject,
-  useObjectsOf,
-} from '../../../../state/cluster/cluster-store.ts'
-import { useSpotlight } from '../../../../state/narration/spotlight.ts'
-import { inspectTarget } from '../../../../state/views/selection.ts'
-import { classNames } from '../../../../ui/class-names.ts'
+import { isDrawn } from '#lesson/parts.ts'
+import { useText } from '#src/i18n/text.ts'
+import { currentCluster, useCluster, useMachine, useObject, useObjectsOf } from '#src/state/cluster/cluster-store.ts'
+import { useSpotlight } from '#src/state/narration/spotlight.ts'
+import { inspectTarget } from '#src/state/views/selection.ts'
+import { classNames } from '#src/ui/class-names.ts'
 import { boxStyle, center } from '../../layout/geometry.ts'
 import type { Layout } from '../../layout/model.ts'
 import { type ObjectRow, panelPadding, titleHeight } from '../../layout/objects/service-rows.ts'

@@ -1,8 +1,8 @@
-import { currentCluster, useCluster } from '../../../../state/cluster/cluster-store.ts'
-import { podSigns } from '../../../../state/views/pod-signs.ts'
-import { useSelection } from '../../../../state/views/selection.ts'
-import type { Grouping } from '../../../../state/workspace.ts'
-import { classNames } from '../../../../ui/class-names.ts'
+import { currentCluster, useCluster } from '#src/state/cluster/cluster-store.ts'
+import { podSigns } from '#src/state/views/pod-signs.ts'
+import { useSelection } from '#src/state/views/selection.ts'
+import type { Grouping } from '#src/state/workspace.ts'
+import { classNames } from '#src/ui/class-names.ts'
 import { center, type Rect } from '../../layout/geometry.ts'
 import { isDimmed } from '../../layout/pods/pod-filter.ts'
 

@@ -1,6 +1,6 @@
 // The inside of each kind of machine card, for the size that the card is given.
-import { nodeComponents } from '../../../../../lesson/parts.ts'
-import type { MachineRole } from '../../../../../workers/contract/topology.ts'
+import { nodeComponents } from '#lesson/parts.ts'
+import type { MachineRole } from '#workers/contract/topology.ts'
 import { bottom, clamp, type Rect, rect, type Size } from '../geometry.ts'
 import type { MachineParts } from '../model.ts'
 import { textWidth } from '../text-width.ts'

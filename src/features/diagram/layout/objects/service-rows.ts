@@ -1,6 +1,6 @@
 // Places the Gateways and Services on the objects card. Names are never shortened: chips wrap, and those that do not fit are counted.
-import { isDrawn } from '../../../../../lesson/parts.ts'
-import { gatewaysPlural } from '../../../../state/cluster/gateways.ts'
+import { isDrawn } from '#lesson/parts.ts'
+import { gatewaysPlural } from '#src/state/cluster/gateways.ts'
 import { bottom, type Rect, rect, right } from '../geometry.ts'
 import type { Layout, SceneSource } from '../model.ts'
 import { isSystemObject } from '../pods/groups.ts'

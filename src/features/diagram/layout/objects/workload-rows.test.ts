@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { ObjectView } from '../../../../../workers/contract/views.ts'
+import type { ObjectView } from '#workers/contract/views.ts'
 import { bottom } from '../geometry.ts'
 import { workloadRows } from './workload-rows.ts'
 

@@ -1,5 +1,5 @@
 // Places the ownership trees (Deployment → ReplicaSet → pods) on the objects card, in as much detail as fits.
-import { isDrawn } from '../../../../../lesson/parts.ts'
+import { isDrawn } from '#lesson/parts.ts'
 import { bottom, rect } from '../geometry.ts'
 import type { Layout, SceneSource } from '../model.ts'
 import { isSystemObject } from '../pods/groups.ts'

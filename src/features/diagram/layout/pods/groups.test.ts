@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { ObjectView } from '../../../../../workers/contract/views.ts'
+import type { ObjectView } from '#workers/contract/views.ts'
 import { rect } from '../geometry.ts'
 import { arrangePods, isOutdated, podListOf } from './groups.ts'
 

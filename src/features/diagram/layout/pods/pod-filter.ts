@@ -1,5 +1,5 @@
-import type { ReadonlyMirror } from '../../../../state/cluster/cluster-store.ts'
-import type { Grouping } from '../../../../state/workspace.ts'
+import type { ReadonlyMirror } from '#src/state/cluster/cluster-store.ts'
+import type { Grouping } from '#src/state/workspace.ts'
 import { groupOf } from './groups.ts'
 import { matches } from './search.ts'
 

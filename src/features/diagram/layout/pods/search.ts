@@ -1,4 +1,4 @@
-import type { ObjectView } from '../../../../../workers/contract/views.ts'
+import type { ObjectView } from '#workers/contract/views.ts'
 
 /** Whether an object answers to what was typed: each word is in its name, namespace, kind, status, node or a label. */
 export function matches(object: ObjectView, search: string): boolean {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { ServiceView } from '../../../../../workers/contract/views.ts'
+import type { ServiceView } from '#workers/contract/views.ts'
 import { center } from '../geometry.ts'
 import { layOut } from '../layout.ts'
 import type { SceneSource } from '../model.ts'

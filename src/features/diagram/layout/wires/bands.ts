@@ -1,5 +1,5 @@
 // Routes the band from a Service to each machine, and from there to its endpoints.
-import type { ServiceView } from '../../../../../workers/contract/views.ts'
+import type { ServiceView } from '#workers/contract/views.ts'
 import { center, type Point, type Rect } from '../geometry.ts'
 import type { Layout, PlacedMachine, SceneSource } from '../model.ts'
 import { podBox, serviceBox } from '../scene.ts'

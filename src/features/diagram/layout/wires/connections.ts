@@ -1,6 +1,6 @@
 // The permanent connections between components. Each points from the client to the server, except between etcd members.
 
-import type { MachineRole } from '../../../../../workers/contract/topology.ts'
+import type { MachineRole } from '#workers/contract/topology.ts'
 import { componentEnd } from '../machines/closed-parts.ts'
 import type { End, Layout, PlacedMachine } from '../model.ts'
 import type { WirePath } from './wire-path.ts'

@@ -1,6 +1,6 @@
 // The optional plugins, in the order in which they run. Like plugin/pkg/admission.
-import { isExtendedResourceName } from '../../../../apis/core/quota-resources.ts'
-import type { Pod, Service } from '../../../../apis/core/types.ts'
+import { isExtendedResourceName } from '#workers/apis/core/quota-resources.ts'
+import type { Pod, Service } from '#workers/apis/core/types.ts'
 import { eventRateLimit } from './event-rate-limit.ts'
 import { imagePolicyWebhook } from './image-policy-webhook.ts'
 import { forbid, type OptionalPlugin, writes } from './optional-plugin.ts'

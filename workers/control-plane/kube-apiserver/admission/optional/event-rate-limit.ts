@@ -1,7 +1,7 @@
 // Limits how fast Events are written, with one token bucket for each key. Like plugin/pkg/admission/eventratelimit.
-import { at, listAt, stringAt } from '../../../../apimachinery/json-value.ts'
-import { plainErrorStatus } from '../../../../apimachinery/status-error.ts'
-import { failConfig } from '../../../../component-base/run.ts'
+import { at, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { plainErrorStatus } from '#workers/apimachinery/status-error.ts'
+import { failConfig } from '#workers/component-base/run.ts'
 import { checkType } from '../../options/config-file.ts'
 import { reject } from '../../status-error.ts'
 import type { Attributes } from '../admission.ts'

@@ -1,7 +1,7 @@
 // A plugin that runs only if --enable-admission-plugins names it.
-import type { JsonObject } from '../../../../apimachinery/json-value.ts'
-import { forbiddenStatus } from '../../../../apimachinery/status-error.ts'
-import type { Host } from '../../../../simulation/host.ts'
+import type { JsonObject } from '#workers/apimachinery/json-value.ts'
+import { forbiddenStatus } from '#workers/apimachinery/status-error.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { reject } from '../../status-error.ts'
 import type { AdmissionPlugin, Attributes } from '../admission.ts'
 

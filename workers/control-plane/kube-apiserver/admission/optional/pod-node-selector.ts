@@ -1,7 +1,7 @@
 // Gives the pods of a namespace its node selector. Like plugin/pkg/admission/podnodeselector.
-import { stringAt } from '../../../../apimachinery/json-value.ts'
-import type { Labels } from '../../../../apimachinery/label-selector.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
+import { stringAt } from '#workers/apimachinery/json-value.ts'
+import type { Labels } from '#workers/apimachinery/label-selector.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { forbid, type OptionalPlugin, writes } from './optional-plugin.ts'
 
 const annotation = 'scheduler.alpha.kubernetes.io/node-selector'

@@ -1,6 +1,6 @@
 // The checks of the Pod Security Standards, in the order in which upstream reports violations: `baseline` by ID, then
 // `restricted`. Like pod-security-admission/policy.
-import type { Container, Pod } from '../../../../apis/core/types.ts'
+import type { Container, Pod } from '#workers/apis/core/types.ts'
 
 export type Level = 'privileged' | 'baseline' | 'restricted'
 export type Violation = { readonly reason: string; readonly detail: string }

@@ -1,6 +1,6 @@
 // Pod Security with the cluster-wide defaults and the exemptions of a PodSecurityConfiguration.
-import { at, type JsonObject, listAt } from '../../../../apimachinery/json-value.ts'
-import { failConfig } from '../../../../component-base/run.ts'
+import { at, type JsonObject, listAt } from '#workers/apimachinery/json-value.ts'
+import { failConfig } from '#workers/component-base/run.ts'
 import { checkFields, checkType } from '../../options/config-file.ts'
 import type { AdmissionPlugin } from '../admission.ts'
 import { concernsPodSecurity } from '../concerns.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { CronJob, Job } from '../../../../apis/batch/types.ts'
-import { cronJobs, jobs } from '../../../../apis/resources.ts'
+import type { CronJob, Job } from '#workers/apis/batch/types.ts'
+import { cronJobs, jobs } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../../testing/manager-world.ts'
 import { job } from '../../testing/workloads.ts'
 

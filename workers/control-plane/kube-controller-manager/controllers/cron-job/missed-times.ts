@@ -1,6 +1,6 @@
 // Which start of a CronJob is due, and when to look again. Like pkg/controller/cronjob/utils.go.
-import type { CronSchedule } from '../../../../apis/batch/cron-job/schedule.ts'
-import type { CronJob } from '../../../../apis/batch/types.ts'
+import type { CronSchedule } from '#workers/apis/batch/cron-job/schedule.ts'
+import type { CronJob } from '#workers/apis/batch/types.ts'
 import { parseTime } from '../../pod-state.ts'
 import { nextTime } from './next-time.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseSchedule } from '../../../../apis/batch/cron-job/schedule.ts'
+import { parseSchedule } from '#workers/apis/batch/cron-job/schedule.ts'
 import { nextTime } from './next-time.ts'
 import { formatRfc1123, formatRfc3339 } from './time-texts.ts'
 

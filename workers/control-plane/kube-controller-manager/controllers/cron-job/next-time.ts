@@ -1,6 +1,6 @@
 // When a schedule fires next, in a time zone. Like SpecSchedule.Next of github.com/robfig/cron: an hour that the clock
 // leaps over has no times, one that it repeats has them twice.
-import type { CronSchedule } from '../../../../apis/batch/cron-job/schedule.ts'
+import type { CronSchedule } from '#workers/apis/batch/cron-job/schedule.ts'
 
 type FieldSchedule = Extract<CronSchedule, { type: 'fields' }>
 

@@ -1,8 +1,8 @@
 // On which nodes a DaemonSet's pods run, and what such a pod looks like. Like pkg/controller/daemon/daemon_controller.go
 // NodeShouldRunDaemonPod and pkg/controller/daemon/util.
 
-import type { DaemonSet } from '../../../../apis/apps/types.ts'
-import { matchesRequired, requiredNodeAffinity } from '../../../../apis/core/node-selector.ts'
+import type { DaemonSet } from '#workers/apis/apps/types.ts'
+import { matchesRequired, requiredNodeAffinity } from '#workers/apis/core/node-selector.ts'
 import type {
   Affinity,
   Node,
@@ -10,7 +10,7 @@ import type {
   PodSpec,
   PodTemplateSpec,
   Toleration,
-} from '../../../../apis/core/types.ts'
+} from '#workers/apis/core/types.ts'
 import { tolerates } from '../../node-taints.ts'
 
 export const hashLabel = 'controller-revision-hash'

@@ -1,9 +1,9 @@
 // Which pods a DaemonSet creates and deletes: plans without effects. Like pkg/controller/daemon/daemon_controller.go
 // podsShouldBeOnNode and pkg/controller/daemon/update.go.
 
-import type { DaemonSet, DaemonSetStatus } from '../../../../apis/apps/types.ts'
-import { isPodReady, isPodTerminal } from '../../../../apis/core/pod/conditions.ts'
-import type { Node, Pod } from '../../../../apis/core/types.ts'
+import type { DaemonSet, DaemonSetStatus } from '#workers/apis/apps/types.ts'
+import { isPodReady, isPodTerminal } from '#workers/apis/core/pod/conditions.ts'
+import type { Node, Pod } from '#workers/apis/core/types.ts'
 import { scaledValue } from '../../int-or-percent.ts'
 import { isPodAvailable, parseTime } from '../../pod-state.ts'
 import { generationLabel, hashLabel, judgeNode, targetNode, templateGenerationAnnotation } from './daemon-nodes.ts'

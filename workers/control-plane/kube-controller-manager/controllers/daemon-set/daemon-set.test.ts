@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../../apimachinery/object.ts'
-import type { ControllerRevision, DaemonSet } from '../../../../apis/apps/types.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import { controllerRevisions, daemonSets, nodes, pods, resourceQuotas } from '../../../../apis/resources.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { ControllerRevision, DaemonSet } from '#workers/apis/apps/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { controllerRevisions, daemonSets, nodes, pods, resourceQuotas } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../../testing/manager-world.ts'
 import { daemonSet } from '../../testing/workloads.ts'
 

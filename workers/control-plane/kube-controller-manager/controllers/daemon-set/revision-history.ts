@@ -1,13 +1,13 @@
 // The revisions of a DaemonSet's template, kept as ControllerRevisions. Like pkg/controller/daemon/update.go
 // constructHistory.
 
-import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
-import type { ControllerRevision, DaemonSet } from '../../../../apis/apps/types.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import { podTemplateHash } from '../../../../apis/pod-template-hash.ts'
-import { controllerRevisions, daemonSets } from '../../../../apis/resources.ts'
-import { RetryLater } from '../../../../client-go/controller.ts'
-import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { ControllerRevision, DaemonSet } from '#workers/apis/apps/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { podTemplateHash } from '#workers/apis/pod-template-hash.ts'
+import { controllerRevisions, daemonSets } from '#workers/apis/resources.ts'
+import { RetryLater } from '#workers/client-go/controller.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
 import { byRevision, deleteRevision, newRevision, revisionData } from '../../controller-history.ts'
 import { hashLabel } from './daemon-nodes.ts'
 

@@ -3,16 +3,16 @@
 //
 // A sync takes one step, derived from the observed ReplicaSets alone. Their changes trigger the next sync.
 
-import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
-import { findCondition } from '../../../../apimachinery/find-condition.ts'
-import type { Deployment, DeploymentStatus, ReplicaSet } from '../../../../apis/apps/types.ts'
-import { isPodTerminal } from '../../../../apis/core/pod/conditions.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import { podTemplateHash } from '../../../../apis/pod-template-hash.ts'
-import { deployments, replicaSets } from '../../../../apis/resources.ts'
-import type { EventRecorder } from '../../../../client-go/event-recorder.ts'
-import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
-import type { Host } from '../../../../simulation/host.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { findCondition } from '#workers/apimachinery/find-condition.ts'
+import type { Deployment, DeploymentStatus, ReplicaSet } from '#workers/apis/apps/types.ts'
+import { isPodTerminal } from '#workers/apis/core/pod/conditions.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { podTemplateHash } from '#workers/apis/pod-template-hash.ts'
+import { deployments, replicaSets } from '#workers/apis/resources.ts'
+import type { EventRecorder } from '#workers/client-go/event-recorder.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { traceRef } from '../../controller-context.ts'
 import { controllerReference, isNamespaceTerminating, isRejection } from '../../pod-control.ts'
 import {

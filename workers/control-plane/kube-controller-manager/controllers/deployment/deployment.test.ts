@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { Deployment, ReplicaSet } from '../../../../apis/apps/types.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import { deployments, pods, replicaSets } from '../../../../apis/resources.ts'
+import type { Deployment, ReplicaSet } from '#workers/apis/apps/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { deployments, pods, replicaSets } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../../testing/manager-world.ts'
 import { deployment } from '../../testing/workloads.ts'
 

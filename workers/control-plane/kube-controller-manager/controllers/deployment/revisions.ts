@@ -1,7 +1,7 @@
 // Revisions of a Deployment, kept in annotations of its ReplicaSets. Like pkg/controller/deployment/util/deployment_util.go.
-import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
-import type { Deployment, ReplicaSet } from '../../../../apis/apps/types.ts'
-import type { PodTemplateSpec } from '../../../../apis/core/types.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { Deployment, ReplicaSet } from '#workers/apis/apps/types.ts'
+import type { PodTemplateSpec } from '#workers/apis/core/types.ts'
 
 export const revisionAnnotation = 'deployment.kubernetes.io/revision'
 export const revisionHistoryAnnotation = 'deployment.kubernetes.io/revision-history'

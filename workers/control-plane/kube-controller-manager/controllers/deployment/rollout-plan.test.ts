@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Deployment, ReplicaSet } from '../../../../apis/apps/types.ts'
+import type { Deployment, ReplicaSet } from '#workers/apis/apps/types.ts'
 import { deployment } from '../../testing/workloads.ts'
 import { fenceposts, newReplicaSetSize } from './rollout-plan.ts'
 import { planScaleDown, planScaling } from './scaling-plan.ts'

@@ -1,6 +1,6 @@
 // Pure functions that size a Deployment's new ReplicaSet. Scaling up never takes the total of all ReplicaSets above
 // replicas + maxSurge. scaling-plan.ts sizes the old ones. Like pkg/controller/deployment/rolling.go and util.
-import type { Deployment, ReplicaSet } from '../../../../apis/apps/types.ts'
+import type { Deployment, ReplicaSet } from '#workers/apis/apps/types.ts'
 import { scaledValue } from '../../int-or-percent.ts'
 import { parseTime } from '../../pod-state.ts'
 

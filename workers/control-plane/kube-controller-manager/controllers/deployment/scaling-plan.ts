@@ -1,7 +1,7 @@
 // Pure functions that plan the scaling of a Deployment's existing ReplicaSets. A rolling update never scales down so
 // far that fewer than replicas - maxUnavailable pods stay available. Loaded lazily, on the first update or change of
 // scale. Like pkg/controller/deployment/rolling.go and sync.go.
-import type { Deployment, ReplicaSet } from '../../../../apis/apps/types.ts'
+import type { Deployment, ReplicaSet } from '#workers/apis/apps/types.ts'
 import { annotationNumber, desiredReplicasAnnotation, maxReplicasAnnotation } from './revisions.ts'
 import { byAge, fenceposts, isRollingUpdate, replicasOf, type Scale, sumReplicas } from './rollout-plan.ts'
 

@@ -1,7 +1,7 @@
 // The status and conditions of a Deployment. Like pkg/controller/deployment/progress.go and sync.go calculateStatus.
 
-import { findCondition } from '../../../../apimachinery/find-condition.ts'
-import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet } from '../../../../apis/apps/types.ts'
+import { findCondition } from '#workers/apimachinery/find-condition.ts'
+import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet } from '#workers/apis/apps/types.ts'
 import { parseTime } from '../../pod-state.ts'
 import { fenceposts, replicasOf, sumReplicas } from './rollout-plan.ts'
 

@@ -1,10 +1,10 @@
 // How many pods the controllers of some pods want in all.
-import { controllerOf, type KubeObject } from '../../../../apimachinery/object.ts'
-import type { Resource } from '../../../../apimachinery/resource.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import { deployments, replicaSets, replicationControllers, statefulSets } from '../../../../apis/resources.ts'
-import type { Informer } from '../../../../client-go/informer.ts'
-import type { InformerFactory } from '../../../../client-go/informer-factory.ts'
+import { controllerOf, type KubeObject } from '#workers/apimachinery/object.ts'
+import type { Resource } from '#workers/apimachinery/resource.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { deployments, replicaSets, replicationControllers, statefulSets } from '#workers/apis/resources.ts'
+import type { Informer } from '#workers/client-go/informer.ts'
+import type { InformerFactory } from '#workers/client-go/informer-factory.ts'
 
 type Scaled = KubeObject & { readonly spec: { readonly replicas?: number } }
 type Owner = NonNullable<ReturnType<typeof controllerOf>>

@@ -1,11 +1,11 @@
 // Which EndpointSlices a Service needs, and the least changes that lead there: a plan without effects. Like
 // k8s.io/endpointslice/reconciler.go.
 
-import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
-import { memoize } from '../../../../apimachinery/memoize.ts'
-import { isPodReady } from '../../../../apis/core/pod/conditions.ts'
-import type { Node, Pod, Service } from '../../../../apis/core/types.ts'
-import type { Endpoint, EndpointHints, EndpointPort, EndpointSlice } from '../../../../apis/discovery/types.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { memoize } from '#workers/apimachinery/memoize.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
+import type { Node, Pod, Service } from '#workers/apis/core/types.ts'
+import type { Endpoint, EndpointHints, EndpointPort, EndpointSlice } from '#workers/apis/discovery/types.ts'
 import { controllerReference } from '../../pod-control.ts'
 import {
   hostnameBehind,

@@ -1,9 +1,9 @@
 // Says for which zone each endpoint is, for Services with the annotation `service.kubernetes.io/topology-mode: Auto`, and
 // looks again when nodes change. Fetched with the first such Service. Like AddHints in k8s.io/endpointslice/topologycache.
-import type { Node } from '../../../../apis/core/types.ts'
-import type { Endpoint, EndpointSlice } from '../../../../apis/discovery/types.ts'
-import type { Informer } from '../../../../client-go/informer.ts'
-import type { WorkQueue } from '../../../../client-go/work-queue.ts'
+import type { Node } from '#workers/apis/core/types.ts'
+import type { Endpoint, EndpointSlice } from '#workers/apis/discovery/types.ts'
+import type { Informer } from '#workers/client-go/informer.ts'
+import type { WorkQueue } from '#workers/client-go/work-queue.ts'
 import type { SlicePlan } from './slice-plan.ts'
 import { exchanges, isOverloaded, type Share, sharesOf, zoneRatios } from './zone-shares.ts'
 

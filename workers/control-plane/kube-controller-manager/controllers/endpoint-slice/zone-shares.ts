@@ -1,7 +1,7 @@
 // How many endpoints each zone should have, by the processors of its nodes, and which zones give some to others. Pure. Like
 // k8s.io/endpointslice/topologycache.
-import { milliValue } from '../../../../apimachinery/quantity.ts'
-import type { Node } from '../../../../apis/core/types.ts'
+import { milliValue } from '#workers/apimachinery/quantity.ts'
+import type { Node } from '#workers/apis/core/types.ts'
 
 /** How much of the load an endpoint may get beyond its part. */
 const overload = 0.2

@@ -1,11 +1,11 @@
 // What the garbage collector does about an object that may have lost its owners: deletes it, in the background or before its
 // owner goes, or cuts it loose. Fetched for the first such object. Like attemptToDeleteItem and orphanDependents in
 // pkg/controller/garbagecollector/garbagecollector.go.
-import type { OwnerReference } from '../../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../../apimachinery/object.ts'
-import { RetryLater } from '../../../../client-go/controller.ts'
-import { type DeleteRequest, isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
-import type { Host } from '../../../../simulation/host.ts'
+import type { OwnerReference } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { RetryLater } from '#workers/client-go/controller.ts'
+import { type DeleteRequest, isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import type { ApiResource } from '../../api-resources.ts'
 import { foregroundFinalizer, type GraphNode, type OwnerGraph, orphanFinalizer } from './graph.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../../apimachinery/object.ts'
-import type { Resource } from '../../../../apimachinery/resource.ts'
-import { configMaps } from '../../../../apis/resources.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Resource } from '#workers/apimachinery/resource.ts'
+import { configMaps } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../../testing/manager-world.ts'
 
 const definitions: Resource = {

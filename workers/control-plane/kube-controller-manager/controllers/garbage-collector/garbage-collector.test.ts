@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { OwnerReference } from '../../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../../apimachinery/object.ts'
-import type { ConfigMap } from '../../../../apis/core/types.ts'
-import { configMaps, deployments, pods, replicaSets } from '../../../../apis/resources.ts'
+import type { OwnerReference } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { ConfigMap } from '#workers/apis/core/types.ts'
+import { configMaps, deployments, pods, replicaSets } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../../testing/manager-world.ts'
 import { deployment } from '../../testing/workloads.ts'
 

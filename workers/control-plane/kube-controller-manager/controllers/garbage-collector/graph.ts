@@ -1,8 +1,8 @@
 // Who owns whom: the graph of all objects by uid, built from watch events. Like
 // pkg/controller/garbagecollector/graph_builder.go. It decides nothing; it says which objects to look at.
-import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
-import type { OwnerReference } from '../../../../apimachinery/meta-types.ts'
-import type { KubeObject } from '../../../../apimachinery/object.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { OwnerReference } from '#workers/apimachinery/meta-types.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
 
 export const foregroundFinalizer = 'foregroundDeletion'
 export const orphanFinalizer = 'orphan'

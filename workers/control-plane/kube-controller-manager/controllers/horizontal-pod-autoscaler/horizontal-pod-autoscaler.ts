@@ -1,26 +1,26 @@
 // The horizontal pod autoscaler: keeps what it scales within its bounds, and by what the pods use, as far as a metrics API
 // tells. Like pkg/controller/podautoscaler/horizontal.go.
-import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
-import { keyOf, parseApiVersion } from '../../../../apimachinery/object.ts'
-import type { Resource } from '../../../../apimachinery/resource.ts'
-import type { Scale } from '../../../../apis/autoscaling/types.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { keyOf, parseApiVersion } from '#workers/apimachinery/object.ts'
+import type { Resource } from '#workers/apimachinery/resource.ts'
+import type { Scale } from '#workers/apis/autoscaling/types.ts'
 import type {
   HorizontalPodAutoscaler,
   HorizontalPodAutoscalerCondition,
   HorizontalPodAutoscalerStatus,
-} from '../../../../apis/autoscaling/v2-types.ts'
+} from '#workers/apis/autoscaling/v2-types.ts'
 import {
   deployments,
   horizontalPodAutoscalers,
   replicaSets,
   replicationControllers,
   statefulSets,
-} from '../../../../apis/resources.ts'
-import type { EventRecorder } from '../../../../client-go/event-recorder.ts'
-import type { Informer } from '../../../../client-go/informer.ts'
-import { ApiError, pathOf, type RestClient } from '../../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../../client-go/work-queue.ts'
-import type { Host } from '../../../../simulation/host.ts'
+} from '#workers/apis/resources.ts'
+import type { EventRecorder } from '#workers/client-go/event-recorder.ts'
+import type { Informer } from '#workers/client-go/informer.ts'
+import { ApiError, pathOf, type RestClient } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { discoverResources } from '../../api-resources.ts'
 import { type ControllerContext, traceRef } from '../../controller-context.ts'
 import { podInformer } from '../../pod-indexes.ts'

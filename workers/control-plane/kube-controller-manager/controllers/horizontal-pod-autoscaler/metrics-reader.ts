@@ -1,17 +1,13 @@
 // What pods use, as the metrics API tells, and how many pods that asks for. Where no metrics API is served, upstream's
 // words for that. Like pkg/controller/podautoscaler/horizontal.go computeReplicasForMetric and metrics/client.go.
-import { matchesSelector, parseSelector } from '../../../../apimachinery/label-selector.ts'
-import { formatQuantity, milliValue, quantityOfMillis } from '../../../../apimachinery/quantity.ts'
-import type {
-  HorizontalPodAutoscalerBehavior,
-  MetricSpec,
-  MetricStatus,
-} from '../../../../apis/autoscaling/v2-types.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import type { Informer } from '../../../../client-go/informer.ts'
-import type { InformerFactory } from '../../../../client-go/informer-factory.ts'
-import { ApiError, type RestClient } from '../../../../client-go/rest-client.ts'
-import type { Host } from '../../../../simulation/host.ts'
+import { matchesSelector, parseSelector } from '#workers/apimachinery/label-selector.ts'
+import { formatQuantity, milliValue, quantityOfMillis } from '#workers/apimachinery/quantity.ts'
+import type { HorizontalPodAutoscalerBehavior, MetricSpec, MetricStatus } from '#workers/apis/autoscaling/v2-types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { Informer } from '#workers/client-go/informer.ts'
+import type { InformerFactory } from '#workers/client-go/informer-factory.ts'
+import { ApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { podInformer } from '../../pod-indexes.ts'
 import {
   CalculationError,

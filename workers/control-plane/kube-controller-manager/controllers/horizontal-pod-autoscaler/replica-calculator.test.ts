@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Pod } from '../../../../apis/core/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { type Question, replicasByAverage, replicasByUtilization } from './replica-calculator.ts'
 
 const longAgo = '2026-01-01T00:00:00Z'

@@ -1,9 +1,9 @@
 // How many replicas what pods use asks for. Pure. Like pkg/controller/podautoscaler/replica_calculator.go.
 
-import { formatQuantity, milliValue } from '../../../../apimachinery/quantity.ts'
-import { podCondition } from '../../../../apis/core/pod/conditions.ts'
-import { podAmounts } from '../../../../apis/core/pod/pod-amounts.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
+import { formatQuantity, milliValue } from '#workers/apimachinery/quantity.ts'
+import { podCondition } from '#workers/apis/core/pod/conditions.ts'
+import { podAmounts } from '#workers/apis/core/pod/pod-amounts.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 
 /** What a pod, or one container of it, uses: in thousandths. */
 export type PodMetric = { readonly value: number; readonly timestampMs: number; readonly windowMs: number }

@@ -1,7 +1,7 @@
 // How fast and how late an autoscaler may follow what was recommended: stabilisation windows, rates, bounds.
 // Like pkg/controller/podautoscaler/horizontal.go normalizeDesiredReplicas and its relatives. What was recommended and done
 // lately is remembered here and nowhere else.
-import type { HorizontalPodAutoscalerBehavior, HPAScalingRules } from '../../../../apis/autoscaling/v2-types.ts'
+import type { HorizontalPodAutoscalerBehavior, HPAScalingRules } from '#workers/apis/autoscaling/v2-types.ts'
 
 type Recommendation = { readonly atMs: number; readonly replicas: number }
 type ScaleEvent = { readonly atMs: number; readonly change: number }

@@ -1,10 +1,10 @@
 // Which autoscalers scale the same pods: as long as two do, neither goes by metrics.
 // Like pkg/controller/podautoscaler/horizontal.go validateAndParseSelector.
-import { matchesSelector, parseSelector } from '../../../../apimachinery/label-selector.ts'
-import { keyOf } from '../../../../apimachinery/object.ts'
-import type { HorizontalPodAutoscaler } from '../../../../apis/autoscaling/v2-types.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import type { Informer } from '../../../../client-go/informer.ts'
+import { matchesSelector, parseSelector } from '#workers/apimachinery/label-selector.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import type { HorizontalPodAutoscaler } from '#workers/apis/autoscaling/v2-types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { Informer } from '#workers/client-go/informer.ts'
 
 type Known = { readonly name: string; readonly namespace: string; readonly matches: (pod: Pod) => boolean }
 /** Why the selector of a scale is of no use: the event's reason and text, and the condition's, if they differ. */

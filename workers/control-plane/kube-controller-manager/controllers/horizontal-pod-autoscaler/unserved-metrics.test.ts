@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { MetricSpec } from '../../../../apis/autoscaling/v2-types.ts'
+import type { MetricSpec } from '#workers/apis/autoscaling/v2-types.ts'
 import { unservedMetric } from './unserved-metrics.ts'
 
 const none = 'unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered'

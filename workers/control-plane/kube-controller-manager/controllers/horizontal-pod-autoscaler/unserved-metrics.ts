@@ -1,6 +1,6 @@
 // Metrics that only adapters serve, which this cluster does not have: upstream's words for that.
 // Like pkg/controller/podautoscaler/horizontal.go computeReplicasForMetric and replica_calculator.go.
-import type { MetricSpec } from '../../../../apis/autoscaling/v2-types.ts'
+import type { MetricSpec } from '#workers/apis/autoscaling/v2-types.ts'
 import { labelSelectorText } from '../../label-selector-text.ts'
 
 /** Why a metric tells nothing: the event's reason and text, and the words for the whole. */

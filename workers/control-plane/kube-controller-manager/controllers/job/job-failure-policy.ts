@@ -1,7 +1,7 @@
 // What a Job's own rules say of a pod that has failed, and of what has succeeded: pure. Like
 // pkg/controller/job/pod_failure_policy.go and success_policy.go.
-import type { Job, PodFailurePolicyOnExitCodesRequirement } from '../../../../apis/batch/types.ts'
-import type { ContainerStatus, Pod } from '../../../../apis/core/types.ts'
+import type { Job, PodFailurePolicyOnExitCodesRequirement } from '#workers/apis/batch/types.ts'
+import type { ContainerStatus, Pod } from '#workers/apis/core/types.ts'
 import { parseIndexes } from './job-indexes.ts'
 
 type Judgement = {

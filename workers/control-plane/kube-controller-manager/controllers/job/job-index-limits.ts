@@ -1,8 +1,8 @@
 // Jobs whose indexes fail each for itself (backoffLimitPerIndex): which have, how often each may be tried, and when. The
 // last failed pod of an index keeps its finalizer until another takes its place, for it tells how often the index has failed.
 // Pure. Like pkg/controller/job/backoff_utils.go and indexed_job_utils.go.
-import type { Job } from '../../../../apis/batch/types.ts'
-import type { Pod, PodTemplateSpec } from '../../../../apis/core/types.ts'
+import type { Job } from '#workers/apis/batch/types.ts'
+import type { Pod, PodTemplateSpec } from '#workers/apis/core/types.ts'
 import { judgeFailure } from './job-failure-policy.ts'
 import { indexOf, parseIndexes } from './job-indexes.ts'
 

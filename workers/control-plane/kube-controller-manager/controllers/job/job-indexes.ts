@@ -1,6 +1,6 @@
 // Completion indexes of an Indexed Job: `0-2,5`. Like pkg/controller/job/indexed_job_utils.go.
-import type { Job } from '../../../../apis/batch/types.ts'
-import type { Pod, PodTemplateSpec } from '../../../../apis/core/types.ts'
+import type { Job } from '#workers/apis/batch/types.ts'
+import type { Pod, PodTemplateSpec } from '#workers/apis/core/types.ts'
 import { parseTime } from '../../pod-state.ts'
 
 const indexAnnotation = 'batch.kubernetes.io/job-completion-index'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Job } from '../../../../apis/batch/types.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
+import type { Job } from '#workers/apis/batch/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { job } from '../../testing/workloads.ts'
 import { countedTemplate } from './job-index-limits.ts'
 import { formatIndexes, parseIndexes, pendingIndexes } from './job-indexes.ts'

@@ -1,9 +1,9 @@
 // What a Job has reached, whether it is over, and how many pods it wants: pure. Like pkg/controller/job/job_controller.go
 // and backoff_utils.go.
 
-import type { Job, JobCondition } from '../../../../apis/batch/types.ts'
-import { isPodReady } from '../../../../apis/core/pod/conditions.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
+import type { Job, JobCondition } from '#workers/apis/batch/types.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { isPodActive, isPodTerminating, parseTime } from '../../pod-state.ts'
 import { judgeFailure, successMessage } from './job-failure-policy.ts'
 import { failedIndexes, failuresAfter, hasLimitPerIndex, lastFailures } from './job-index-limits.ts'

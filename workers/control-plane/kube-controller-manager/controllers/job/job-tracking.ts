@@ -1,7 +1,7 @@
 // How ended pods get into a Job's status exactly once: their uids are written down first, then their finalizers go, then
 // they are counted. Like trackJobStatusAndRemoveFinalizers in pkg/controller/job/job_controller.go. Pure.
-import type { Job, JobCondition, JobStatus } from '../../../../apis/batch/types.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
+import type { Job, JobCondition, JobStatus } from '#workers/apis/batch/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { judgeFailure } from './job-failure-policy.ts'
 import { hasLimitPerIndex } from './job-index-limits.ts'
 import { formatIndexes, indexOf, isIndexed } from './job-indexes.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { Job } from '../../../../apis/batch/types.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import { jobs, pods } from '../../../../apis/resources.ts'
+import type { Job } from '#workers/apis/batch/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { jobs, pods } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../../testing/manager-world.ts'
 import { job } from '../../testing/workloads.ts'
 

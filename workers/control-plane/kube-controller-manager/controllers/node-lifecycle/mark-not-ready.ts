@@ -1,10 +1,10 @@
 // Pods of a node that is not ready are no endpoints of Services. Like MarkPodsNotReady in pkg/util/node.
-import { podCondition } from '../../../../apis/core/pod/conditions.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import { pods } from '../../../../apis/resources.ts'
-import type { EventRecorder } from '../../../../client-go/event-recorder.ts'
-import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
-import type { Host } from '../../../../simulation/host.ts'
+import { podCondition } from '#workers/apis/core/pod/conditions.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { pods } from '#workers/apis/resources.ts'
+import type { EventRecorder } from '#workers/client-go/event-recorder.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 /** Throws when the API server refuses one: the rest is for the next try. */
 export async function markNotReady(

@@ -1,7 +1,7 @@
 // Whether a node is alive, judged by its Lease and its status: pure. Like tryUpdateNodeHealth in
 // pkg/controller/nodelifecycle/node_lifecycle_controller.go.
-import type { Lease } from '../../../../apis/coordination/types.ts'
-import type { Node, NodeCondition } from '../../../../apis/core/types.ts'
+import type { Lease } from '#workers/apis/coordination/types.ts'
+import type { Node, NodeCondition } from '#workers/apis/core/types.ts'
 import { parseTime } from '../../pod-state.ts'
 
 /** What was last seen of a node, and when by this controller's own clock. */

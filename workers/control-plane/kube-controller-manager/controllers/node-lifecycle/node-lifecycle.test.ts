@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Node, Pod } from '../../../../apis/core/types.ts'
-import { deployments, nodes, pods } from '../../../../apis/resources.ts'
+import type { Node, Pod } from '#workers/apis/core/types.ts'
+import { deployments, nodes, pods } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../../testing/manager-world.ts'
 import { deployment } from '../../testing/workloads.ts'
 import { zoneState } from './node-health.ts'

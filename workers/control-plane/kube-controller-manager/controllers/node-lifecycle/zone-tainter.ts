@@ -1,7 +1,7 @@
 // Nodes of one zone that wait for their NoExecute taint: one now, the next ten seconds later. Like RateLimitedTimedQueue
 // in pkg/controller/nodelifecycle/scheduler.
-import type { Timer } from '../../../../simulation/agenda.ts'
-import type { Host } from '../../../../simulation/host.ts'
+import type { Timer } from '#workers/simulation/agenda.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { isRejection } from '../../pod-control.ts'
 
 /** How often the line is looked at: by then a node's new condition has come round. Like NodeEvictionPeriod. */

@@ -1,17 +1,12 @@
 // Creates a VolumeAttachment for each CSI volume on each node where a pod needs it, and deletes it once the kubelet has
 // unmounted the volume. Like pkg/controller/volume/attachdetach.
-import { claimOf } from '../../../../apis/core/pod/volume-claims.ts'
-import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../../../apis/core/types.ts'
-import { nodes, persistentVolumeClaims, persistentVolumes, pods } from '../../../../apis/resources.ts'
-import {
-  attachmentName,
-  csiDrivers,
-  uniqueVolumeName,
-  volumeAttachments,
-} from '../../../../apis/storage/csi-objects.ts'
-import type { CSIDriver, VolumeAttachment } from '../../../../apis/storage/types.ts'
-import { isApiError } from '../../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../../client-go/work-queue.ts'
+import { claimOf } from '#workers/apis/core/pod/volume-claims.ts'
+import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
+import { nodes, persistentVolumeClaims, persistentVolumes, pods } from '#workers/apis/resources.ts'
+import { attachmentName, csiDrivers, uniqueVolumeName, volumeAttachments } from '#workers/apis/storage/csi-objects.ts'
+import type { CSIDriver, VolumeAttachment } from '#workers/apis/storage/types.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
 import type { ControllerContext } from '../../controller-context.ts'
 
 /** How long a volume that no pod needs may stay mounted before it is detached anyway. */

@@ -1,11 +1,11 @@
 // Makes a claim for each ephemeral volume of a pod. The pod owns it: taking it away is the garbage collector's business.
 // Like pkg/controller/volume/ephemeral.
-import { keyOf } from '../../../../apimachinery/object.ts'
-import { ephemeralClaimsOf, foreignClaimProblem } from '../../../../apis/core/pod/ephemeral-volumes.ts'
-import type { PersistentVolumeClaim, Pod, Volume } from '../../../../apis/core/types.ts'
-import { persistentVolumeClaims } from '../../../../apis/resources.ts'
-import { isApiError } from '../../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../../client-go/work-queue.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import { ephemeralClaimsOf, foreignClaimProblem } from '#workers/apis/core/pod/ephemeral-volumes.ts'
+import type { PersistentVolumeClaim, Pod, Volume } from '#workers/apis/core/types.ts'
+import { persistentVolumeClaims } from '#workers/apis/resources.ts'
+import { isApiError } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
 import type { ControllerContext } from '../../controller-context.ts'
 import { podInformer } from '../../pod-indexes.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Event, PersistentVolume, PersistentVolumeClaim, Pod } from '../../../../apis/core/types.ts'
+import type { Event, PersistentVolume, PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
 import {
   events,
   persistentVolumeClaims,
@@ -7,8 +7,8 @@ import {
   pods,
   storageClasses,
   volumeAttributesClasses,
-} from '../../../../apis/resources.ts'
-import type { StorageClass, VolumeAttributesClass } from '../../../../apis/storage/types.ts'
+} from '#workers/apis/resources.ts'
+import type { StorageClass, VolumeAttributesClass } from '#workers/apis/storage/types.ts'
 import { ManagerWorld } from '../../testing/manager-world.ts'
 
 const claim = (name = 'c', spec: Partial<PersistentVolumeClaim['spec']> = {}): PersistentVolumeClaim => ({

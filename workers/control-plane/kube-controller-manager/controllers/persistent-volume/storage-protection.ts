@@ -1,14 +1,14 @@
 // Holds claims back while pods use them, volumes while they are bound, and VolumeAttributesClasses while either names them.
 // Like pkg/controller/volume/pvcprotection, pvprotection and vacprotection.
-import { isControlledBy, type KubeObject, keyOf } from '../../../../apimachinery/object.ts'
-import type { Resource } from '../../../../apimachinery/resource.ts'
-import { ephemeralClaimsOf } from '../../../../apis/core/pod/ephemeral-volumes.ts'
-import { claimsOf } from '../../../../apis/core/pod/volume-claims.ts'
-import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../../../apis/core/types.ts'
-import { persistentVolumeClaims, persistentVolumes, volumeAttributesClasses } from '../../../../apis/resources.ts'
-import type { VolumeAttributesClass } from '../../../../apis/storage/types.ts'
-import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../../client-go/work-queue.ts'
+import { isControlledBy, type KubeObject, keyOf } from '#workers/apimachinery/object.ts'
+import type { Resource } from '#workers/apimachinery/resource.ts'
+import { ephemeralClaimsOf } from '#workers/apis/core/pod/ephemeral-volumes.ts'
+import { claimsOf } from '#workers/apis/core/pod/volume-claims.ts'
+import type { PersistentVolume, PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
+import { persistentVolumeClaims, persistentVolumes, volumeAttributesClasses } from '#workers/apis/resources.ts'
+import type { VolumeAttributesClass } from '#workers/apis/storage/types.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
 import type { ControllerContext } from '../../controller-context.ts'
 import { podInformer } from '../../pod-indexes.ts'
 

@@ -1,6 +1,6 @@
 // Who deletes what a volume stands for, once its claim is gone and its reclaim policy is Delete. Like
 // findDeletablePlugin in pkg/controller/volume/persistentvolume/pv_controller.go and the plugins that it finds.
-import type { PersistentVolume } from '../../../../apis/core/types.ts'
+import type { PersistentVolume } from '#workers/apis/core/types.ts'
 import { provisionedBy } from './annotations.ts'
 
 /** Whoever provisioned it does, and the drivers of CSI do. */

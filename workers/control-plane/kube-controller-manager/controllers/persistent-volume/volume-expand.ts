@@ -1,10 +1,10 @@
 // Tells claims that ask for more than they have who is to give it to them. Like pkg/controller/volume/expand.
 // Unlike Kubernetes: no volume of this simulation is one that the controller could make bigger itself.
-import { keyOf } from '../../../../apimachinery/object.ts'
-import { integerValue } from '../../../../apimachinery/quantity.ts'
-import type { PersistentVolumeClaim } from '../../../../apis/core/types.ts'
-import { persistentVolumeClaims } from '../../../../apis/resources.ts'
-import { WorkQueue } from '../../../../client-go/work-queue.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import { integerValue } from '#workers/apimachinery/quantity.ts'
+import type { PersistentVolumeClaim } from '#workers/apis/core/types.ts'
+import { persistentVolumeClaims } from '#workers/apis/resources.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
 import type { ControllerContext } from '../../controller-context.ts'
 
 export function startVolumeExpandController(context: ControllerContext): void {

@@ -1,7 +1,7 @@
 // Which volume suits a claim best. Like component-helpers/storage/volume FindMatchingVolume.
-import { matchesLabelSelector } from '../../../../apimachinery/label-selector.ts'
-import { integerValue } from '../../../../apimachinery/quantity.ts'
-import type { PersistentVolume, PersistentVolumeClaim } from '../../../../apis/core/types.ts'
+import { matchesLabelSelector } from '#workers/apimachinery/label-selector.ts'
+import { integerValue } from '#workers/apimachinery/quantity.ts'
+import type { PersistentVolume, PersistentVolumeClaim } from '#workers/apis/core/types.ts'
 
 const betaClass = 'volume.beta.kubernetes.io/storage-class'
 

@@ -1,11 +1,11 @@
 // Empties a released volume whose reclaim policy is Recycle: a pod in the namespace default deletes all that is in it.
 // Like recycleVolumeOperation in pkg/controller/volume/persistentvolume/pv_controller.go, and recycler_client.go.
-import { integerValue } from '../../../../apimachinery/quantity.ts'
-import type { Event, PersistentVolume, Pod, Volume } from '../../../../apis/core/types.ts'
-import { events, pods } from '../../../../apis/resources.ts'
-import type { EventRecorder } from '../../../../client-go/event-recorder.ts'
-import { ApiError, isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
-import type { Host } from '../../../../simulation/host.ts'
+import { integerValue } from '#workers/apimachinery/quantity.ts'
+import type { Event, PersistentVolume, Pod, Volume } from '#workers/apis/core/types.ts'
+import { events, pods } from '#workers/apis/resources.ts'
+import type { EventRecorder } from '#workers/client-go/event-recorder.ts'
+import { ApiError, isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
 
 const namespace = 'default'
 const giBytes = 2 ** 30

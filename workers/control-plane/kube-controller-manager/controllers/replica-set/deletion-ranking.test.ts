@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Pod } from '../../../../apis/core/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { podsToDelete } from './deletion-ranking.ts'
 
 const nowMs = Date.UTC(2026, 0, 1, 1)

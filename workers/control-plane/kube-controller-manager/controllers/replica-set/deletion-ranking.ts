@@ -1,9 +1,9 @@
 // Ranks a ReplicaSet's pods for deletion when it scales down. Like ActivePodsWithRanks in
 // pkg/controller/controller_utils.go.
 
-import { isPodReady } from '../../../../apis/core/pod/conditions.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import type { Host } from '../../../../simulation/host.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { isPodActive, parseTime, readySinceMs } from '../../pod-state.ts'
 
 const deletionCost = 'controller.kubernetes.io/pod-deletion-cost'

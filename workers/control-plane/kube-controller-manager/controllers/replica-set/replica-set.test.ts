@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { ReplicaSet } from '../../../../apis/apps/types.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import { pods, replicaSets } from '../../../../apis/resources.ts'
+import type { ReplicaSet } from '#workers/apis/apps/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { pods, replicaSets } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../../testing/manager-world.ts'
 import { replicaSet, template } from '../../testing/workloads.ts'
 

@@ -1,9 +1,9 @@
 // The status of a ReplicaSet, counted from its pods. Like pkg/controller/replicaset/replica_set_utils.go.
 
-import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
-import type { ReplicaSet, ReplicaSetCondition, ReplicaSetStatus } from '../../../../apis/apps/types.ts'
-import { isPodReady } from '../../../../apis/core/pod/conditions.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import type { ReplicaSet, ReplicaSetCondition, ReplicaSetStatus } from '#workers/apis/apps/types.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
 import { isPodAvailable } from '../../pod-state.ts'
 
 export type ReplicaSetFacts = {

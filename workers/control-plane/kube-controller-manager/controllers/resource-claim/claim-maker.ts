@@ -1,13 +1,13 @@
 // Makes the ResourceClaims that pods ask for by a template, and writes their names into the pods. Like handleClaim in
 // pkg/controller/resourceclaim.
-import { isControlledBy } from '../../../../apimachinery/object.ts'
-import type { Pod, PodResourceClaim } from '../../../../apis/core/types.ts'
-import { claimNameOf, whyNotFor } from '../../../../apis/resource/pod-claims.ts'
-import type { ResourceClaim, ResourceClaimTemplate } from '../../../../apis/resource/types.ts'
-import { pods, resourceClaims } from '../../../../apis/resources.ts'
-import { RetryLater } from '../../../../client-go/controller.ts'
-import type { EventRecorder } from '../../../../client-go/event-recorder.ts'
-import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
+import { isControlledBy } from '#workers/apimachinery/object.ts'
+import type { Pod, PodResourceClaim } from '#workers/apis/core/types.ts'
+import { claimNameOf, whyNotFor } from '#workers/apis/resource/pod-claims.ts'
+import type { ResourceClaim, ResourceClaimTemplate } from '#workers/apis/resource/types.ts'
+import { pods, resourceClaims } from '#workers/apis/resources.ts'
+import { RetryLater } from '#workers/client-go/controller.ts'
+import type { EventRecorder } from '#workers/client-go/event-recorder.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
 import { controllerReference } from '../../pod-control.ts'
 
 /** For which of the pod's claims one was made. */

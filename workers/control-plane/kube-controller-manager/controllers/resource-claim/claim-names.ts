@@ -1,5 +1,5 @@
-import type { Pod } from '../../../../apis/core/types.ts'
-import { claimNameOf, PodClaimError } from '../../../../apis/resource/pod-claims.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { claimNameOf, PodClaimError } from '#workers/apis/resource/pod-claims.ts'
 
 /** Of the claims that there are, or were. */
 export function claimNamesOf(pod: Pod): string[] {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../../apimachinery/object.ts'
-import { resourceSlices } from '../../../../apis/resource/resources.ts'
-import type { DeviceTaint, DeviceToleration, ResourceSlice } from '../../../../apis/resource/types.ts'
-import { pods, resourceClaims } from '../../../../apis/resources.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { resourceSlices } from '#workers/apis/resource/resources.ts'
+import type { DeviceTaint, DeviceToleration, ResourceSlice } from '#workers/apis/resource/types.ts'
+import { pods, resourceClaims } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../../testing/manager-world.ts'
 
 const [driver, pool, device] = ['gpu.example.com', 'worker-1', 'gpu-0']

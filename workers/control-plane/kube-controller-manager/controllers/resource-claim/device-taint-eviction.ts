@@ -1,23 +1,23 @@
 // Deletes pods that have a device with a NoExecute taint which their claim does not tolerate, or not for long. Like
 // pkg/controller/devicetainteviction.
-import { keyOf } from '../../../../apimachinery/object.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import { toleratesDeviceTaint } from '../../../../apis/resource/device-taints.ts'
-import { isReservedFor } from '../../../../apis/resource/pod-claims.ts'
-import { resourceSlices } from '../../../../apis/resource/resources.ts'
+import { keyOf } from '#workers/apimachinery/object.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { toleratesDeviceTaint } from '#workers/apis/resource/device-taints.ts'
+import { isReservedFor } from '#workers/apis/resource/pod-claims.ts'
+import { resourceSlices } from '#workers/apis/resource/resources.ts'
 import type {
   DeviceRequestAllocationResult,
   DeviceTaint,
   ResourceClaim,
   ResourceSlice,
-} from '../../../../apis/resource/types.ts'
-import { pods, resourceClaims } from '../../../../apis/resources.ts'
-import type { EventRecorder } from '../../../../client-go/event-recorder.ts'
-import type { Informer } from '../../../../client-go/informer.ts'
-import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../../client-go/work-queue.ts'
-import type { Timer } from '../../../../simulation/agenda.ts'
-import type { Host } from '../../../../simulation/host.ts'
+} from '#workers/apis/resource/types.ts'
+import { pods, resourceClaims } from '#workers/apis/resources.ts'
+import type { EventRecorder } from '#workers/client-go/event-recorder.ts'
+import type { Informer } from '#workers/client-go/informer.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
+import type { Timer } from '#workers/simulation/agenda.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { type ControllerContext, traceRef } from '../../controller-context.ts'
 import { podInformer } from '../../pod-indexes.ts'
 import { claimNamesOf } from './claim-names.ts'

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../../apimachinery/object.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import { resourceClaimTemplates } from '../../../../apis/resource/resources.ts'
-import type { ResourceClaim } from '../../../../apis/resource/types.ts'
-import { pods, resourceClaims } from '../../../../apis/resources.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { resourceClaimTemplates } from '#workers/apis/resource/resources.ts'
+import type { ResourceClaim } from '#workers/apis/resource/types.ts'
+import { pods, resourceClaims } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../../testing/manager-world.ts'
 
 const spec = { devices: { requests: [{ name: 'gpu', exactly: { deviceClassName: 'gpu.example.com' } }] } }

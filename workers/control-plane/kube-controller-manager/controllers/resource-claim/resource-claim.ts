@@ -1,20 +1,20 @@
 // ResourceClaims: makes those that pods ask for by a template, and takes claims back from pods that are done with them. Finding
 // devices for them is the scheduler's business. Like pkg/controller/resourceclaim.
 
-import { controllerOf, keyOf } from '../../../../apimachinery/object.ts'
-import { isPodTerminal } from '../../../../apis/core/pod/conditions.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import { deleteProtection, isReservedFor } from '../../../../apis/resource/pod-claims.ts'
-import { resourceClaimTemplates } from '../../../../apis/resource/resources.ts'
+import { controllerOf, keyOf } from '#workers/apimachinery/object.ts'
+import { isPodTerminal } from '#workers/apis/core/pod/conditions.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { deleteProtection, isReservedFor } from '#workers/apis/resource/pod-claims.ts'
+import { resourceClaimTemplates } from '#workers/apis/resource/resources.ts'
 import type {
   ResourceClaim,
   ResourceClaimConsumerReference,
   ResourceClaimTemplate,
-} from '../../../../apis/resource/types.ts'
-import { pods, resourceClaims } from '../../../../apis/resources.ts'
-import type { Informer } from '../../../../client-go/informer.ts'
-import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
-import { WorkQueue } from '../../../../client-go/work-queue.ts'
+} from '#workers/apis/resource/types.ts'
+import { pods, resourceClaims } from '#workers/apis/resources.ts'
+import type { Informer } from '#workers/client-go/informer.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import { WorkQueue } from '#workers/client-go/work-queue.ts'
 import type { ControllerContext } from '../../controller-context.ts'
 import { podInformer } from '../../pod-indexes.ts'
 import { ClaimMaker } from './claim-maker.ts'

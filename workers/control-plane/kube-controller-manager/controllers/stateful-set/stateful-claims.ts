@@ -1,13 +1,13 @@
 // Creates the claims of a StatefulSet's pods, and says who takes them along when it goes.
 // Like pkg/controller/statefulset/stateful_pod_control.go and stateful_set_utils.go updateClaimOwnerRefForSetAndPod.
-import type { OwnerReference } from '../../../../apimachinery/meta-types.ts'
-import type { StatefulSet } from '../../../../apis/apps/types.ts'
-import type { PersistentVolumeClaim, Pod } from '../../../../apis/core/types.ts'
-import { persistentVolumeClaims } from '../../../../apis/resources.ts'
-import { RetryLater } from '../../../../client-go/controller.ts'
-import type { EventRecorder } from '../../../../client-go/event-recorder.ts'
-import type { Informer } from '../../../../client-go/informer.ts'
-import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
+import type { OwnerReference } from '#workers/apimachinery/meta-types.ts'
+import type { StatefulSet } from '#workers/apis/apps/types.ts'
+import type { PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
+import { persistentVolumeClaims } from '#workers/apis/resources.ts'
+import { RetryLater } from '#workers/client-go/controller.ts'
+import type { EventRecorder } from '#workers/client-go/event-recorder.ts'
+import type { Informer } from '#workers/client-go/informer.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
 import { controllerReference, isRejection } from '../../pod-control.ts'
 import { claimsOf, ordinalOf, podNameOf } from './stateful-pods.ts'
 

@@ -1,8 +1,8 @@
 // What the pods and claims of a StatefulSet look like. Like pkg/controller/statefulset/stateful_set_utils.go.
 
-import type { StatefulSet } from '../../../../apis/apps/types.ts'
-import { isPodReady } from '../../../../apis/core/pod/conditions.ts'
-import type { PersistentVolumeClaim, Pod, Volume } from '../../../../apis/core/types.ts'
+import type { StatefulSet } from '#workers/apis/apps/types.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
+import type { PersistentVolumeClaim, Pod, Volume } from '#workers/apis/core/types.ts'
 import { controllerReference } from '../../pod-control.ts'
 
 export const revisionLabel = 'controller-revision-hash'

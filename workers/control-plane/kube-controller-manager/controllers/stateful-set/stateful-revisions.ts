@@ -1,14 +1,14 @@
 // The revisions of a StatefulSet's template, kept as ControllerRevisions.
 // Like pkg/controller/statefulset/stateful_set_control.go getStatefulSetRevisions and pkg/controller/history.
 
-import { deepEqual } from '../../../../apimachinery/deep-equal.ts'
-import { fnv32 } from '../../../../apimachinery/fnv.ts'
-import { goJson } from '../../../../apimachinery/go-json.ts'
-import type { ControllerRevision, StatefulSet } from '../../../../apis/apps/types.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import { safeEncode } from '../../../../apis/pod-template-hash.ts'
-import { controllerRevisions } from '../../../../apis/resources.ts'
-import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
+import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
+import { fnv32 } from '#workers/apimachinery/fnv.ts'
+import { goJson } from '#workers/apimachinery/go-json.ts'
+import type { ControllerRevision, StatefulSet } from '#workers/apis/apps/types.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { safeEncode } from '#workers/apis/pod-template-hash.ts'
+import { controllerRevisions } from '#workers/apis/resources.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
 import { byRevision, deleteRevision, newRevision, revisionData } from '../../controller-history.ts'
 import { revisionLabel } from './stateful-pods.ts'
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../../apimachinery/object.ts'
-import type { ControllerRevision, StatefulSet } from '../../../../apis/apps/types.ts'
-import type { PersistentVolumeClaim, Pod } from '../../../../apis/core/types.ts'
-import { controllerRevisions, persistentVolumeClaims, pods, statefulSets } from '../../../../apis/resources.ts'
+import type { KubeObject } from '#workers/apimachinery/object.ts'
+import type { ControllerRevision, StatefulSet } from '#workers/apis/apps/types.ts'
+import type { PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
+import { controllerRevisions, persistentVolumeClaims, pods, statefulSets } from '#workers/apis/resources.ts'
 import { ManagerWorld } from '../../testing/manager-world.ts'
 
 const database = (spec: Partial<StatefulSet['spec']> = {}): StatefulSet => ({

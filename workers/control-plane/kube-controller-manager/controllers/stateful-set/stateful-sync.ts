@@ -1,14 +1,14 @@
 // One look at a StatefulSet: its pods are created, replaced and deleted, one after the other or all at once, and counted.
 // Like pkg/controller/statefulset/stateful_set_control.go.
 
-import type { StatefulSet, StatefulSetStatus } from '../../../../apis/apps/types.ts'
-import { isPodTerminal } from '../../../../apis/core/pod/conditions.ts'
-import type { Pod } from '../../../../apis/core/types.ts'
-import { pods } from '../../../../apis/resources.ts'
-import { isRetriable } from '../../../../client-go/controller.ts'
-import type { EventRecorder } from '../../../../client-go/event-recorder.ts'
-import { isApiError, type RestClient } from '../../../../client-go/rest-client.ts'
-import type { Host } from '../../../../simulation/host.ts'
+import type { StatefulSet, StatefulSetStatus } from '#workers/apis/apps/types.ts'
+import { isPodTerminal } from '#workers/apis/core/pod/conditions.ts'
+import type { Pod } from '#workers/apis/core/types.ts'
+import { pods } from '#workers/apis/resources.ts'
+import { isRetriable } from '#workers/client-go/controller.ts'
+import type { EventRecorder } from '#workers/client-go/event-recorder.ts'
+import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import type { Host } from '#workers/simulation/host.ts'
 import { traceRef } from '../../controller-context.ts'
 import { isRejection } from '../../pod-control.ts'
 import { isPodAvailable } from '../../pod-state.ts'

@@ -1,8 +1,8 @@
 // Runs many faulty manifests in one cluster, each in its own namespace. The builders take fragments of flow-style YAML.
-import type { TopologyKind } from '../../../../cluster/topology.ts'
-import type { Fault } from '../../../../contract/fault.ts'
-import type { Problem } from '../../../../contract/problems.ts'
-import type { TestRun } from '../../../saved/testing/test-run.ts'
+import type { TopologyKind } from '#workers/cluster/topology.ts'
+import type { Fault } from '#workers/contract/fault.ts'
+import type { Problem } from '#workers/contract/problems.ts'
+import type { TestRun } from '#workers/playground/saved/testing/test-run.ts'
 import { findWarnings } from '../../find-problems.ts'
 
 export type Reproduction = {
