@@ -44,6 +44,7 @@ it('sets up and verifies a scenario that uses the downloads and images of public
     problems: [],
     warnings: [],
     mistakes: [],
+    effects: expect.arrayContaining(['step 1: request api:8080 200 / from default/web/web']),
     setupOk: true,
     failsBefore: true,
     passesAfter: true,
@@ -52,7 +53,7 @@ it('sets up and verifies a scenario that uses the downloads and images of public
   expect(transcript).toContain('1c1\n< a\n---\n> b\n')
 })
 
-it('has Docker and Podman on each machine of a scenario that builds, and reports a step that needs a compiler', async () => {
+it('has Docker and Podman on each machine of a scenario that builds, also if a step needs a compiler', async () => {
   const answer = `printf 'FROM alpine\\nRUN touch /built\\n' > Dockerfile
 podman build -t local-registry:5000/app . && podman push local-registry:5000/app`
   const directory = temporaryDirectory({
@@ -64,11 +65,11 @@ podman build -t local-registry:5000/app . && podman push local-registry:5000/app
     'setup.sh': `docker run -d -p 5000:5000 registry:2
 echo '172.30.1.2 local-registry' | tee -a /etc/hosts | ssh node01 'cat >> /etc/hosts'
 printf '[[registry]]\\nlocation="local-registry:5000"\\ninsecure=true\\n' >> /etc/containers/registries.conf
-printf 'FROM golang\\nRUN go version\\n' | docker build - >/dev/null 2>&1`,
+printf 'FROM golang\\nRUN go version\\n' | docker build - 2>&1 | grep 'stand-in layer'`,
     'step.md': `<details><summary>Solution</summary>\n\n\`\`\`bash\n${answer}\n\`\`\`\n\n</details>`,
     'verify.sh': 'ssh node01 podman run --tls-verify=false local-registry:5000/app ls /built',
   })
   const { problems, failsBefore, passesAfter } = await testDirectory({ id: 'builds', directory }, 1)
   expect([failsBefore, passesAfter]).toEqual([true, true])
-  expect(problems).toEqual([expect.stringContaining('go is not supported in this simulation')])
+  expect(problems).toEqual([])
 })
