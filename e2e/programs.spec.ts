@@ -37,4 +37,11 @@ test('a server is deployed and used, and its error leads to the line', async ({ 
   await button('Open in Browser').click()
   await site.getByRole('button', { name: 'Dogs: 1' }).click()
   await expect(site.getByRole('button', { name: 'Dogs: 2' })).toBeVisible()
+
+  // A page that is opened during the rollout ends on the new version.
+  await replaceText(page, example.replace('Dogs', 'Owls'))
+  await button('Deploy').click()
+  await expect(bar).not.toContainText('Changes not deployed')
+  await button('Open in Browser').click()
+  await expect(site.getByRole('button', { name: 'Owls: 0' })).toBeVisible()
 })

@@ -26,7 +26,6 @@ import { sshd } from '../os/net/sshd.ts'
 import { shellPrograms } from '../os/shell/catalog.ts'
 import { toolPrograms } from '../os/tools/catalog.ts'
 import type { Host, Program } from '../simulation/host.ts'
-import { nodeCommands } from '../well-known/node-commands.ts'
 import { addOnPrograms } from './add-on-programs.ts'
 import { networkPrograms } from './network-programs.ts'
 import { lazy, runtimePrograms } from './runtime-programs.ts'
@@ -77,7 +76,7 @@ const programs: Readonly<Record<string, Program>> = {
   ...networkPrograms,
   ...runtimePrograms,
   ...Object.fromEntries(
-    [...nodeCommands, 'tini'].map((name) => [
+    ['node', 'npm', 'npx', 'tini'].map((name) => [
       name,
       lazy(async () => (await import('../programs/main.ts')).nodeCommand(name)),
     ]),

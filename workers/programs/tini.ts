@@ -11,7 +11,7 @@ export const tini: Program = async (host) => {
       ? args.indexOf('--') + 1
       : args.findIndex((word) => !word.startsWith('-'))
   if (args[start] === undefined) {
-    stdio.error(`Usage: ${calledAs} [OPTIONS] -- PROGRAM [ARGS]\n`)
+    stdio.error(`${[calledAs, ...args].join(' ')}: no program to run\nUsage: ${calledAs} [OPTIONS] -- PROGRAM [ARGS]\n`)
     return 1
   }
   for (const option of args.slice(0, start)) if (/^--?\w/.test(option)) reportNoEffect(host, `${calledAs} ${option}`)

@@ -40,6 +40,7 @@ const replacements: Partial<Record<Part, readonly (readonly [RegExp, string])[]>
   containerd: [
     [/has containerd (\w+)/g, '$1s'],
     [/^containerd on /g, ''],
+    [/so containerd /g, 'so the node '],
     [/^containerd(?= |$)/g, 'the node'],
   ],
   'kube-proxy': [

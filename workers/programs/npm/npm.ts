@@ -23,11 +23,11 @@ const knownOptions = new Set(`help ${spec.flags} ${spec.harmless}`.split(/[ |=?]
 
 export function npm(context: ProgramContext, isYarn: boolean): Program {
   return (host) => {
-    // npm takes any setting as an option.
+    // npm takes any setting as an option, and so does yarn.
     const rewrite = (args: readonly string[]): string[] =>
       args.filter((word, at) => {
         const name = args.slice(0, at).includes('--') ? undefined : /^--?([^-=][^=]*)/.exec(word)?.[1]
-        if (name && !knownOptions.has(name)) reportNoEffect(host, `npm ${word}`)
+        if (name && !knownOptions.has(name)) reportNoEffect(host, `${isYarn ? 'yarn' : 'npm'} ${word}`)
         return !name || knownOptions.has(name)
       })
     return command({ ...spec, rewrite }, (invocation) => dispatch(invocation, context, isYarn))(host)

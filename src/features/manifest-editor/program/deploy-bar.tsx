@@ -6,13 +6,13 @@ import { programStatus } from '#src/bridge/commands.ts'
 import { useFrameQuery } from '#src/bridge/use-frame-query.ts'
 import { deployText } from '#src/i18n/bundled/deploy.ts'
 import { useText } from '#src/i18n/text.ts'
-import { openInBrowser } from '#src/state/input/browser-request.ts'
 import { runInTerminal } from '#src/state/input/command-request.ts'
 import { clearProgramError, reportProgramError, showSource, useOpenFiles } from '#src/state/input/open-files.ts'
 import { useLesson } from '#src/state/lessons/lesson.ts'
 import { Button } from '#src/ui/button.tsx'
 import { keyNames } from '#src/ui/key-names.ts'
 import type { ProgramStatus } from '#workers/contract/program-status.ts'
+import { openProgram } from './running-deploy.ts'
 import './deploy-bar.css'
 
 // One lazy chunk serves the bar and the keyboard shortcut.
@@ -42,7 +42,7 @@ export function DeployBar(props: Props): ReactNode {
         </Button>
       )}
       {hasWorkspace && url && (
-        <Button size="small" onClick={() => openInBrowser(url)}>
+        <Button size="small" onClick={() => openProgram(url)}>
           {text.open}
         </Button>
       )}

@@ -4,6 +4,7 @@ import { runInTerminal } from '#src/state/input/command-request.ts'
 import { useOpenFiles } from '#src/state/input/open-files.ts'
 import { manifestFiles } from '../manifest-files.ts'
 import type { ManifestFile } from '../saved-files.ts'
+import { beginDeploy } from './running-deploy.ts'
 
 /** Saves the program's files on the laptop, and runs the commands that deploy them. */
 export async function deployFile(file: ManifestFile): Promise<void> {
@@ -13,6 +14,7 @@ export async function deployFile(file: ManifestFile): Promise<void> {
   try {
     for (const { name, text } of plan.files) await putFile(name, base64Of(new TextEncoder().encode(text)))
     await play()
+    await beginDeploy(scriptWithWait(plan))
     // A widget may have no terminal.
     if (useOpenFiles.getState().hasWorkspace) runInTerminal(scriptWithWait(plan))
     else await exec(scriptWithWait(plan))
