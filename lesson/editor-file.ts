@@ -9,12 +9,22 @@ export function applyCommand(file: LessonFile, text = file.solution ?? file.text
   return deploy ?? (isProgram(name) ? planDeploy({ name, text }).script : `kubectl apply -f ${name}`)
 }
 
+/** Prefers a match that does not begin inside a word, so that `data:` skips `metadata:`. */
+function findMark(text: string, mark: string): number {
+  const first = text.indexOf(mark)
+  if (!/^\w/.test(mark)) return first
+  for (let offset = first; offset >= 0; offset = text.indexOf(mark, offset + 1)) {
+    if (!/\w/.test(text.charAt(offset - 1))) return offset
+  }
+  return first
+}
+
 /** The numbers, from 1, of the first line that contains each mark and of the YAML nested below that line. */
 export function markedLines(text: string, marks: readonly string[]): number[] {
   const lines = text.split('\n')
   const indentOf = (line: string): number => line.search(/\S|$/)
   const numbers = marks.flatMap((mark) => {
-    const offset = text.indexOf(mark)
+    const offset = findMark(text, mark)
     if (offset < 0) return []
     const first = text.slice(0, offset).split('\n').length - 1
     const indent = indentOf(lines[first] ?? '')

@@ -94,6 +94,11 @@ it.each([
   expect(markedLines(yaml, marks)).toEqual(lines)
 })
 
+it('prefers a mark at the start of a word', () => {
+  expect(markedLines('metadata: {}\ndata: {}', ['data:'])).toEqual([2])
+  expect(markedLines('kind: Pod\nreadinessProbe: {}', ['Probe:'])).toEqual([2])
+})
+
 it('splits each language at its own marker', () => {
   const [before, after] = splitAtPrediction({ en: 'A\n<!-- predict -->\nB', ko: '가', directory: '' })
   expect([before.en, before.ko, after.en, after.ko]).toEqual(['A\n', '', '<!-- predict -->\nB', '가'])
