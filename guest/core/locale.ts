@@ -6,7 +6,7 @@ const time = (date: Date): string =>
   `${date.getHours() % 12 || 12}${date.toISOString().slice(-11, -5)} ${date.getHours() < 12 ? 'AM' : 'PM'}`
 
 function localized<T>(format: (value: T) => string): (this: T, locale?: string, options?: object) => string {
-  return function (locale = 'en', options = undefined) {
+  return function (locale = 'en', options?: object) {
     if (options || !/^en(-US)?$/.test(locale)) call('noEffect', 'A locale or an option of toLocaleString')
     return Number.isNaN(Number(this)) ? `${this}` : format(this)
   }
