@@ -72,6 +72,8 @@ export default defineConfig({
       preserveEntrySignatures: 'strict',
       input: { main: 'index.html', embed: 'embed/index.html' },
       output: {
+        // The first load lists some 300 lazy files, and their hashes do not compress. The bundler allows no shorter one.
+        chunkFileNames: 'assets/[name]-[hash:7].js',
         codeSplitting: { groups: pageGroups },
       },
     },

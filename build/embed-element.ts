@@ -1,6 +1,6 @@
 // Builds the custom element beside the widget's page, as an ES module and as a classic script, and the script that it loads.
 // Their names have no hash, so that other sites' tags keep working.
-import { copyFileSync } from 'node:fs'
+import { copyFileSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build, type Plugin, type ResolvedConfig } from 'vite'
@@ -58,6 +58,8 @@ export function embedElement(site: string | undefined): Plugin {
         this.emitFile({ type: 'asset', fileName: 'embed/oembed.json', source: JSON.stringify(oembedOf(site)) })
     },
     async closeBundle() {
+      // The build has failed, and an error here would hide why.
+      if (!existsSync(join(config.build.outDir, 'embed/index.html'))) return
       // For hosts that serve no HTML: see host/load-frame.ts.
       copyFileSync(join(config.build.outDir, 'embed/index.html'), join(config.build.outDir, 'embed/frame.txt'))
       for (const { source, format, file } of scripts)

@@ -5,7 +5,9 @@ import { resumeCluster } from '../../bridge/walkthrough.ts'
 import { objectsOf } from '../../explain/cluster-queries.ts'
 import { GlossaryText } from '../../explain/glossary-text.tsx'
 import { startScenario } from '../../explain/scenarios.ts'
+import { tourStopsText } from '../../i18n/bundled/tour-stops.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
+import { useText } from '../../i18n/text.ts'
 import { currentCluster, useCluster } from '../../state/cluster/cluster-store.ts'
 import { setSpotlight } from '../../state/narration/spotlight.ts'
 import { endTour, expectTourEnd, goToTourStop, useTour } from '../../state/narration/tour.ts'
@@ -20,6 +22,7 @@ type Props = { readonly onDeploy: () => Promise<void>; readonly onFirstLesson: (
 /** Introduces each component in the caption bar, so that nothing covers the diagram. */
 export function Tour({ onDeploy, onFirstLesson }: Props): ReactNode {
   const text = useLazyText('tour')
+  const stopsText = useText(tourStopsText)
   const index = useTour((tour) => tour.stop)
   const stop = stops[index] ?? 'finish'
   useEffect(() => {
@@ -39,7 +42,7 @@ export function Tour({ onDeploy, onFirstLesson }: Props): ReactNode {
     objectsOf(cluster, 'deployments').find(({ name, namespace }) => name === 'shop' && namespace === 'default'),
   )
   if (!text) return null
-  const { name, text: sentence } = stop === 'finish' && shop ? text.finishWithShop : text.stops[stop]
+  const { name, text: sentence } = stop === 'finish' && shop ? text.finishWithShop : stopsText[stop]
   const move = (by: number): void => goToTourStop(Math.max(0, Math.min(stops.length - 1, index + by)))
   const deploy = (): void => {
     endTour()

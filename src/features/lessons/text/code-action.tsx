@@ -36,12 +36,13 @@ export function CodeAction({ block, isQuiet = false, outputId }: Props): ReactNo
   const { code, action, isInline } = block
   const copy = (): void => void copyText(code).then(() => setIsCopied(true), reportError)
   const run = (): void => {
-    follow()
+    const ready = follow()
     const staysInText = outputId !== undefined && captureOutput(outputId, code)
     // The command may read the file that the learner has just edited.
     void useLessonFile
       .getState()
       .save()
+      .then(() => ready)
       .then(() => typeInTerminal(code, action?.includes('interrupt'), staysInText))
   }
   const copyIcon = isCopied ? <Check /> : <Copy />

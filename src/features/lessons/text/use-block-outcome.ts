@@ -7,23 +7,31 @@ import { usePlayer } from '../player/player-store.ts'
 
 const throttleMs = 300
 
-/** How the latest run of a code block has ended. Call `follow` just before the block is typed. */
-export function useBlockOutcome(code: string): { readonly outcome: BlockOutcome; readonly follow: () => void } {
+/** How the latest run of a code block has ended. Await `follow` before the block is typed. */
+export function useBlockOutcome(code: string): {
+  readonly outcome: BlockOutcome
+  readonly follow: () => Promise<unknown>
+} {
   const [outcome, setOutcome] = useState<BlockOutcome>('unfinished')
   const stop = useRef<() => void>(undefined)
   useEffect(() => () => stop.current?.(), [])
-  const follow = (): void => {
+  const follow = (): Promise<unknown> => {
     stop.current?.()
     setOutcome('unfinished')
-    stop.current = onBlockEnd(code, setOutcome)
+    const watch = onBlockEnd(code, setOutcome)
+    stop.current = watch.stop
+    return watch.ready
   }
   // Behind an obstacle, a command may fail for another reason than the intended one.
   const isBlocked = usePlayer(({ attempt, obstacles }) => obstacles[attempt?.page ?? -1] !== undefined)
   return { outcome: outcome === 'failed-as-intended' && isBlocked ? 'failed' : outcome, follow }
 }
 
-/** Returns the function that cancels it. */
-function onBlockEnd(code: string, listener: (outcome: BlockOutcome) => void): () => void {
+/** A command that is typed before `ready` may be counted among the earlier ones. */
+function onBlockEnd(
+  code: string,
+  listener: (outcome: BlockOutcome) => void,
+): { readonly ready: Promise<unknown>; readonly stop: () => void } {
   const { lesson, attempt } = usePlayer.getState()
   let sinceMs = currentCluster().nowMs
   const query = async () => lessonApi().observeCommands(sinceMs)
@@ -52,5 +60,5 @@ function onBlockEnd(code: string, listener: (outcome: BlockOutcome) => void): ()
     clearTimeout(timer)
     unsubscribe()
   }
-  return stop
+  return { ready: earlier, stop }
 }
