@@ -1,4 +1,5 @@
 import { lazy, type ReactNode, useEffect, useState } from 'react'
+import { onInput } from '../bridge/commands.ts'
 import { followWalkthrough } from '../bridge/walkthrough.ts'
 import { useLesson } from '../state/lessons/lesson.ts'
 import { useTour } from '../state/narration/tour.ts'
@@ -8,7 +9,8 @@ import { useStepKind } from '../state/time/step-goal.ts'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import './caption.css'
 
-const StepCaption = lazy(async () => ({ default: (await import('./step-caption.tsx')).StepCaption }))
+const loadStepCaption = () => import('./step-caption.tsx')
+const StepCaption = lazy(async () => ({ default: (await loadStepCaption()).StepCaption }))
 const MomentCaption = lazy(async () => ({ default: (await import('./moment-caption.tsx')).MomentCaption }))
 const TourEnd = lazy(async () => ({ default: (await import('./tour-end.tsx')).TourEnd }))
 
@@ -36,6 +38,8 @@ export function Caption({
   sinceMs = 0,
   onFirstLesson,
 }: Props): ReactNode {
+  // The first step is held only briefly unless its caption is there. A failure shows when it is rendered.
+  useEffect(() => onInput(() => void loadStepCaption().catch(() => undefined)), [])
   useEffect(followWalkthrough, [])
   const isPlaying = usePlayback(({ playing }) => playing)
   const { current, isStarting, outages } = useWalkthrough(({ view }) => view)
