@@ -26,9 +26,9 @@ const ApplicationViewSwitch = lazy(async () => ({
 /** The ships or a focused view, above one bar with the caption. */
 export function MainPane(props: { readonly caption?: ReactNode; readonly controls?: ReactNode }): ReactNode {
   const wanted = useShownView((shown) => shown.name)
-  const isLesson = useLesson(({ mode }) => mode !== 'none')
+  const isLesson = useLesson(({ mode, isTalk }) => mode !== 'none' && !isTalk)
   const [missing, setMissing] = useState('')
-  // A lesson shows the diagram until the subject of its view exists.
+  // A lesson shows the diagram until the subject of its view exists. A talk gives that room to its text.
   const name = isLesson && wanted === missing ? homeView : wanted
   const hasTraffic = usePlayback((playback) => playback.hasTraffic)
   const hasWalkthrough = useWalkthrough(({ view }) => view.current !== undefined)
