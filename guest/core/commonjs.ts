@@ -1,4 +1,5 @@
 // `require`.
+import { withAbsentExports } from './absent-api.ts'
 import { evaluate } from './natives.ts'
 import { declaredType, path, readSource, resolve } from './resolve.ts'
 import { codedError, unsupported } from './system.ts'
@@ -51,7 +52,7 @@ export function isEsModule(id: string): boolean {
 
 /** The module without a parent is the main one. */
 export function load(id: string, parent?: string): unknown {
-  if (!id.startsWith('/')) return loadUnit(id)
+  if (!id.startsWith('/')) return withAbsentExports(id, loadUnit(id))
   if (cache[id]) return cache[id].exports
   if (isEsModule(id)) return requireEsModule(id)
   const module: Module = {

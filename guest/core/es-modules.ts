@@ -1,4 +1,5 @@
 // The sources that the engine's own module loader asks for.
+import { absentFunctions } from './absent-api.ts'
 import { isEsModule, load } from './commonjs.ts'
 import { path, readSource, resolve } from './resolve.ts'
 
@@ -21,7 +22,7 @@ export function resolveImport(specifier: string, parent: string): string {
 export function moduleSource(id: string): string {
   if (id === '') throw unresolved
   if (isEsModule(id)) return withImportMeta(readSource(id), id)
-  const names = Object.keys(Object(load(id, 'import'))).filter(
+  const names = [...new Set([...Object.keys(Object(load(id, 'import'))), ...absentFunctions(id)])].filter(
     (name) => name !== 'default' && /^[A-Za-z_$][\w$]*$/.test(name),
   )
   return `const all = globalThis[Symbol.for('${loadKey}')](${JSON.stringify(id)}); export default all;

@@ -54,7 +54,10 @@ function exit(code?: number | string): never {
 
 export const process = Object.assign(
   new Emitter(),
-  missingMembers('process', 'binding dlopen loadEnvFile setgid setuid umask'),
+  missingMembers(
+    'process',
+    'availableMemory binding constrainedMemory dlopen getActiveResourcesInfo getgroups loadEnvFile openStdin resourceUsage setegid seteuid setgid setgroups setuid umask',
+  ),
   {
     [Symbol.toStringTag]: 'process',
     title: 'node',
@@ -95,6 +98,7 @@ export const process = Object.assign(
   },
 )
 defineLazily(process, 'stdin', input)
+Object.assign(process.memoryUsage, { rss: (): number => call('usage').residentBytes })
 
 const traps = new Map<string, Handle>()
 process.on('removeListener', (name: string) => {

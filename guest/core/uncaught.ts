@@ -1,9 +1,12 @@
 // What Node.js does with an error that nothing catches.
+import { absentGlobalOf } from './absent-api.ts'
 import { console, inspector } from './console.ts'
 import { process } from './process.ts'
 import { call } from './system.ts'
 
 export function onUncaught(error: unknown, origin = 'uncaughtException'): void {
+  const feature = absentGlobalOf(error)
+  if (feature) call('unsupported', feature)
   let [fatal, code] = [error, 1]
   try {
     if (process.emit('uncaughtException', error, origin)) return

@@ -37,9 +37,12 @@ function substitute(name: string): unknown {
   if (members) return { ...missingMembers(rest, members), constants: {} }
   if (!/.[:@]/.test(name) && fallback.require) return fallback.require(name)
   if (prefix !== 'omitted') return unsupported(`The module ${name}`)
-  const stub = missing(`The package ${rest}`)
-  return Object.setPrototypeOf(
-    stub,
-    new Proxy({}, { get: (_, key) => (/^([A-Z]|pack|extract)/.test(String(key)) ? stub : undefined) }),
-  )
+  return omittedPackage(rest)
+}
+
+/** Importing it succeeds. Calling it, one of its classes, or tar-fs's functions reports that it is not supported. */
+function omittedPackage(name: string): unknown {
+  const refuse = missing(`The package ${name}`)
+  const members = new Proxy({}, { get: (_, key) => (/^([A-Z]|pack|extract)/.test(String(key)) ? refuse : undefined) })
+  return Object.setPrototypeOf(refuse, members)
 }

@@ -29,7 +29,10 @@ function cpus(): object[] {
   return Array.from({ length: facts.cpus }, () => ({
     model,
     speed: 0,
-    times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 },
+    get times(): object {
+      call('noEffect', 'Counting CPU time in os.cpus()')
+      return { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 }
+    },
   }))
 }
 

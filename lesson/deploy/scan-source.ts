@@ -2,7 +2,7 @@
 
 export type SourceFile = { readonly name: string; readonly text: string }
 
-/** The modules that Node.js 24 resolves without the prefix `node:`. */
+/** The modules that Node.js 24 resolves without the prefix `node:`. The slash tells the architecture test that this is a name, not the global. */
 const builtIns = new Set(
   `assert async_hooks buffer child_process cluster console constants crypto/ dgram diagnostics_channel dns domain events fs http http2
   https inspector module net os path perf_hooks process punycode querystring readline repl stream string_decoder sys timers tls

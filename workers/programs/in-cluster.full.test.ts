@@ -141,11 +141,27 @@ describe('a limit ends or slows a program with a message', () => {
   })
 })
 
+// Release 0.4.0 ran each of these as a stand-in.
+describe('a valid program that needs what is missing keeps running, and names it', () => {
+  it.each([
+    ['option', ['node', '--single-threaded', '-e'], '', 'node --single-threaded has no effect'],
+    ['zone', ['env', 'TZ=Asia/Seoul', 'node', '-e'], '', 'TZ=Asia/Seoul has no effect'],
+    ['global', ['node', '-e'], 'new ReadableStream()', 'ReadableStream is not simulated'],
+    ['value', ['node', '-e'], "require('os').constants.signals", 'os.constants is not simulated'],
+    ['import', ['node', '-e'], "import { on } from 'events'; on(process, 'x')", 'events.on is not simulated'],
+  ])('%s', async (name, command, code, message) => {
+    await start(name, [...command, `${code}; ${server('')}`])
+    expect(await run.sh(`kubectl logs ${name}`)).toContain(message)
+    expect([await status(name, 'ready'), await status(name, 'restartCount')]).toEqual(['true', '0'])
+  })
+})
+
 describe('npm', () => {
   it.each([
     ['{"dependencies":{"express":"~4.16.1"}}', 'npm install', /^added express@4\.\d+\.\d+ from the bundled/],
     ['{"dependencies":{"express":"3.x"}}', 'npm install', /Not bundled: express@3\.x/],
     ['{"devDependencies":{"cors":"*"}}', 'npm i --omit=dev; ls node_modules', /^added 0 packages$/],
+    ['{"optionalDependencies":{"cors":"*"}}', 'npm i --omit=optional --omit=dev', /^added 0 packages$/],
     ['{}', 'npm ci', /only install with an existing package-lock\.json/],
     ['{}', 'npm i -s cors; npm ci -s; cat package.json', /"cors": "\^2\./],
     ['{}', 'npm start', /Missing script: "start"/],

@@ -3,17 +3,13 @@ import type { Invocation } from './system-calls.ts'
 
 export type NodeOptions = Omit<Invocation, 'version' | 'mayLackFiles'> & {
   readonly envFiles: readonly string[]
-  /** Valid options that change nothing here. */
+  /** Options that change nothing here. V8 has hundreds, so an unknown one may be valid. */
   readonly skipped: readonly string[]
 }
 
 const takesValue =
   /^(-e|--eval|-p|-pe|--print|-r|--require|--import|--input-type|--env-file|--watch-path|--title|-C|--conditions|--loader)$/
 const harmless = /^--(no-warnings|no-deprecation|experimental-(modules|fetch|json-modules)|unhandled-rejections=throw)$/
-
-/** The families of the options of Node.js and V8. */
-const knownOption =
-  /^(-[Cihv]$|--(no-?)?(abort|addons|allow|async|conditions|cpu|debug|deprecation|diagnostic|disable|disallow|dns|enable|env|es|experimental|expose|force|frozen|gc|global|harmony|heap|help|http|icu|insecure|inspect|interactive|jitless|lazy|loader|max|network|openssl|opt|pending|perf|permission|preserve|prof|redirect|report|run|secure|stack|test|throw|title|tls|trace|unhandled|use|v8|version|warnings|watch|zero))/
 
 /** Returns the message of a usage error as a string. */
 export function parseNodeOptions(words: readonly string[]): NodeOptions | string {
@@ -35,7 +31,7 @@ export function parseNodeOptions(words: readonly string[]): NodeOptions | string
     else if (/^(-r|--require|--import)$/.test(name)) imports.push(value)
     else if (name === '--input-type') isModule = value === 'module'
     else if (name === '--env-file') envFiles.push(value)
-    else if (!knownOption.test(name)) return `bad option: ${name}`
+    else if (!/^(--|-[Cihv]$)/.test(name)) return `bad option: ${name}`
     else if (!harmless.test(word)) skipped.push(name)
   }
   const options = words.slice(0, words.length - rest.length)

@@ -46,10 +46,14 @@ export function node(context: ProgramContext): Program {
     if (skipped.some((one) => /^(-h|--help)$/.test(one))) return stdio.stdout(usage)
     const otherMode = skipped.find((one) => /^--(test|run|loader)$/.test(one))
     if (otherMode) return context.withoutFeature(host, `node ${otherMode}`)
+    const [unapplied] = skipped.filter((one) => host.args.includes(one) && !/^(-i|--interactive)$/.test(one))
+    if (unapplied && invocation.script === undefined && invocation.code === undefined)
+      return context.withoutFeature(host, `node ${unapplied} without a script`)
     for (const option of skipped) reportNoEffect(host, `node ${option}`)
     const missing = envFiles.find((path) => !fs.access(path))
     if (missing) return reject(`${missing}: not found`)
     const env = { ...parseEnvFile(envFiles.map((path) => fs.tryRead(path)).join('\n')), ...host.env }
+    if (!/^((Etc\/)?(UTC|GMT))?$/.test(env['TZ'] ?? '')) reportNoEffect(host, `TZ=${env['TZ']}`)
     const id = context.id ?? `${host.hostname}@${host.clock.nowMs()}`
     const ending = await run(host, id, env, {
       ...invocation,

@@ -44,12 +44,13 @@ export function install(
   const isProduction = options.has('production')
     ? options.get('production') !== 'false'
     : /^prod/.test(options.get('only') ?? host.env['NODE_ENV'] ?? '')
-  const omitsDev = options.get('include') !== 'dev' && (isProduction || options.get('omit') === 'dev')
+  const omitsDev = options.get('include') !== 'dev' && (isProduction || options.all('omit').includes('dev'))
+  const omitsOptional = options.has('no-optional') || options.all('omit').includes('optional')
   const { name, version, dependencies, devDependencies, optionalDependencies, workspaces } = manifest
   const modules = `${directory}/node_modules`
   provide(invocation, modules, `${modules}/.bin`, {
     ...(omitsDev ? {} : devDependencies),
-    ...optionalDependencies,
+    ...(omitsOptional ? {} : optionalDependencies),
     ...dependencies,
   })
   if (workspaces) fs.writeFile(`${modules}/${incompleteMarker}`, '')

@@ -13,10 +13,10 @@ import { runScripts } from './run-script.ts'
 const spec = {
   usage: 'init | install [PACKAGE]... | ci | start | test | run SCRIPT',
   flags:
-    'g|global D|save-dev|dev E|save-exact no-save no-package-lock production|prod=? only= omit= include= prefix|cwd= s|silent if-present ignore-scripts v|version',
+    'g|global D|save-dev|dev E|save-exact no-save no-optional no-package-lock production|prod=? only= omit= include= prefix|cwd= s|silent if-present ignore-scripts v|version',
   // These concern downloads, prompts and progress, of which there are none.
   harmless:
-    'S|save y|yes q|quiet f|force no-audit no-fund no-progress no-optional no-cache verbose legacy-peer-deps prefer-offline frozen-lockfile pure-lockfile unsafe-perm=? loglevel= registry= cache= network-timeout=',
+    'S|save y|yes q|quiet f|force no-audit no-fund no-progress no-cache verbose legacy-peer-deps prefer-offline pure-lockfile unsafe-perm=? loglevel= registry= cache= network-timeout=',
 } satisfies Spec
 
 const knownOptions = new Set(`help ${spec.flags} ${spec.harmless}`.split(/[ |=?]+/))

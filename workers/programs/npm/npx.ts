@@ -10,6 +10,10 @@ export function npx(context: ProgramContext): Program {
     const hasOtherOptions = host.args.some((word) => /^-(?!L$|y$|-legacy-watch$|-inspect)/.test(word))
     if (name !== 'nodemon' || hasOtherOptions) return context.withoutFeature(host, `The command ${name}`)
     reportNoEffect(host, 'Watching files with nodemon')
-    return host.processes.replace(['node', ...(operands.length > 0 ? operands : ['.'])])
+    return host.processes.replace([
+      'node',
+      ...host.args.filter((word) => word.startsWith('--inspect')),
+      ...(operands.length > 0 ? operands : ['.']),
+    ])
   }
 }

@@ -24,4 +24,4 @@ setImmediate(async () => {
   process.once('SIGTERM', (name) => { console.log(name); clearTimeout(alive); process.exitCode = 3 })
   process.kill(process.pid)
 })
-console.log('main')
+console.log('main', new (class extends require('events') {})() instanceof EventEmitter)
