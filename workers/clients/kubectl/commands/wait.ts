@@ -14,7 +14,7 @@ import { categoriesOf, gather, type Info, selectObjects } from '../resource/sele
  * The real kubectl takes about this long to start, and controllers meanwhile create the objects of the previous command. This one
  * starts at once, so it spends the time only if it finds nothing, and only in a terminal's session.
  */
-const startUpMs = 100
+const startUpMs = 50
 
 export const wait: Command = {
   name: 'wait',
