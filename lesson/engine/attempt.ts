@@ -44,8 +44,8 @@ export type Attempt = {
   readonly predictions?: Readonly<Record<number, number>>
   /** The first submission of each quiz. Absent before 0.4.0, like the four fields that follow. */
   readonly firstAnswers?: Readonly<Record<string, readonly number[]>>
-  /** Where the run was when a page's check passed. */
-  readonly passedAt?: Readonly<Record<number, Mark>>
+  /** Where the run was when a page's check passed, and whether it had departed from the lesson's solutions by then. */
+  readonly passedAt?: Readonly<Record<number, Mark & { readonly hasDeparted?: boolean }>>
   /** The pages on which Show me was used. */
   readonly shown?: readonly number[]
   /** How often the learner started a page again. */

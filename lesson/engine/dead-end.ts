@@ -1,9 +1,9 @@
 // Finds the mistakes that break nothing in the cluster, but keep the step's own commands from working.
-// Invariant: a learner who has typed only the lesson's commands is never at a dead end, because many of those fail on purpose.
+// Invariant: a learner who has typed only the lesson's commands, in order, is never at a dead end, because many of those fail on purpose.
 import type { CheckResult, Lesson, LessonPage, ObservedCommand } from '../../workers/contract/lesson.ts'
 import { mayChange } from '../command-effect.ts'
 import type { DeadEnd } from './protocol.ts'
-import { hasCommand, isIntendedFailure, isMatchedBy } from './step-commands.ts'
+import { hasCommand, isIntendedFailure, isMatchedBy, linesOf } from './step-commands.ts'
 
 type Situation = {
   /** The objects that the page needs and began with. */
@@ -13,18 +13,20 @@ type Situation = {
   /** The last change is old enough that the learner is not in the middle of replacing an object. */
   readonly isIdle: boolean
   readonly isWaiting: boolean
+  /** The last command has had the time that it needs. */
+  readonly hasWaited: boolean
 }
 
 // A program reports its errors only as text.
 const notFound = /\(NotFound\)/
-const alreadyExists = /\(AlreadyExists\)|" already exists/
+const alreadyExists = /\(AlreadyExists\)|" already exists|already has a value/
 const missingPath = /no such file or directory|path .* (does not exist|not found)/i
 
 export function findDeadEnd(
   { pages }: Lesson,
   index: number,
   { observed, conditions }: CheckResult,
-  { subjects, hasDeviated, isIdle, isWaiting }: Situation,
+  { subjects, hasDeviated, isIdle, isWaiting, hasWaited }: Situation,
 ): DeadEnd | undefined {
   const page = pages[index]
   if (!page || !observed) return undefined
@@ -44,7 +46,7 @@ export function findDeadEnd(
 
   const directory = commands.findLast(({ outcome }) => outcome !== 'unfinished')?.directory ?? '~'
   if (directory !== '~' && !pages.slice(0, index + 1).some(leavesHome)) {
-    const local = failuresFrom(0).filter((one) => one.directory === directory && !/\b(exec|ssh)\b/.test(one.line))
+    const local = failuresFrom(0).filter((one) => one.directory === directory && isLocal(one))
     const failure = unexpectedFailure(page, local, missingPath)
     if (failure) return { type: 'directory', directory, ...failure }
   }
@@ -54,8 +56,21 @@ export function findDeadEnd(
   const recent = failuresFrom(lastChange + 1)
   const failure =
     unexpectedFailure(page, recent, notFound) ??
+    unexpectedFailure(page, recent.filter(isLocal), missingPath) ??
     (conditions.some(({ isMet }) => isMet) ? undefined : unexpectedFailure(page, recent, alreadyExists))
-  return failure && { type: 'command', ...failure }
+  if (failure) return { type: 'command', ...failure }
+  return hasWaited && hasRunAll(page, commands) ? { type: 'goal' } : undefined
+}
+
+function isLocal({ line }: ObservedCommand): boolean {
+  return !/\b(exec|ssh)\b/.test(line)
+}
+
+/** Whether the page's commands and its solution's changes have all ended. A task also needs what its text does not give. */
+function hasRunAll({ commands = '', solution = '', file }: LessonPage, observed: readonly ObservedCommand[]): boolean {
+  const changes = linesOf(solution).filter(mayChange)
+  const typed = observed.flatMap(({ line, outcome }) => (outcome === 'unfinished' ? [] : line)).join('\n')
+  return file?.solution === undefined && changes.length > 0 && hasCommand(typed, [commands, ...changes].join('\n'))
 }
 
 function leavesHome({ foreground, commands, solution, text }: LessonPage): boolean {

@@ -3,6 +3,7 @@
 import type { CheckResult, Lesson } from '../../workers/contract/lesson.ts'
 import { isTeaching } from '../lesson-kind.ts'
 import { type Attempt, changeEntry, type Entry, forgetFrom } from './attempt.ts'
+import { hasDeparted } from './departure.ts'
 import { branchPoint, isOwnChange } from './learner-inputs.ts'
 import { findObstacle } from './obstacle.ts'
 import {
@@ -192,10 +193,11 @@ function record(lesson: Lesson, state: LessonState, run: Run, page: number, resu
     })
   }
   const isLastCheck = !lesson.pages.slice(page + 1).some(({ verify }) => verify)
+  const departure = hasDeparted(lesson, attempt, run.inputs, page) && { hasDeparted: true }
   return step(
     {
       passed: [...attempt.passed, page],
-      passedAt: { ...attempt.passedAt, [page]: { inputCount: run.inputs.length, atMs: run.nowMs } },
+      passedAt: { ...attempt.passedAt, [page]: { inputCount: run.inputs.length, atMs: run.nowMs, ...departure } },
       ...(result.isPassed && isLastCheck && attempt.exam !== 'running' && { isConcealed: false }),
     },
     [{ type: 'passed', page }],

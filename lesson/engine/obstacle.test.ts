@@ -96,6 +96,11 @@ it.each<[string, ObservedCommand[], Options, string | undefined]>([
   ['another directory', [noFile, ok(create, '/tmp')], {}, 'directory'],
   ['a return to the home directory', [noFile, ok('cd')], {}, undefined],
   ["the lesson's own directory", [noFile], { page: { commands: 'cd /tmp' } }, undefined],
+  ['a deleted file', [ok('rm a.yaml'), { ...noFile, directory: '~' }], {}, 'command'],
+  ['an open goal after the commands', [ok(create), ok(apply)], { seconds: 60 }, undefined],
+  ['an open goal after another order', [ok(apply), ok(create)], { seconds: 20 }, 'goal'],
+  ['an open goal right after another order', [ok(apply), ok(create)], { seconds: 19 }, undefined],
+  ['an open goal with a command to go', [ok('touch a'), ok(create)], { seconds: 60 }, undefined],
 ])('judges %s', (_, commands, options, expected) => {
   const obstacle = obstacleAfter(commands, options)
   expect(obstacle?.deadEnd?.type ?? obstacle?.type).toBe(expected)

@@ -5,7 +5,8 @@ import { isDiagnosis } from '../lesson-kind.ts'
 import type { Attempt } from './attempt.ts'
 import { waitsForCluster } from './condition-states.ts'
 import { findDeadEnd } from './dead-end.ts'
-import { hasActed, isChange, isOwnChange, isOwnEdit } from './learner-inputs.ts'
+import { departsFrom, earlierDepartures, hasOwnChange, typedText } from './departure.ts'
+import { hasActed, isChange } from './learner-inputs.ts'
 import type { Obstacle, Run } from './protocol.ts'
 import { hasCommand } from './step-commands.ts'
 
@@ -43,7 +44,8 @@ export function findObstacle(
   const isWaiting = waitsForCluster(result, hasActed(inputs, start.inputCount))
   const isOverdue = waitedMs >= (page.expectation?.waitMs ?? defaultWaitMs)
   const caused = unexpectedProblems(page, result, start.knownProblems ?? [])
-  const suspect = pageToRepeat(lesson, attempt, inputs, index)
+  const departures = earlierDepartures(lesson, attempt, inputs, index)
+  const suspect = departures.at(-1)
   // Trying this page again cannot undo a typo in the file of an earlier one.
   const file = suspect === undefined ? undefined : lesson.pages[suspect]?.file?.name
   const isInherited =
@@ -51,23 +53,21 @@ export function findObstacle(
     file !== page.file?.name &&
     !isDiagnosis(lesson, index) &&
     unexpectedProblems(page, result, []).some(({ source }) => source?.file === file)
-  const hasOwnChange = inputs
-    .slice(start.inputCount)
-    .some((input) => isOwnChange(input, page) || isOwnEdit(input, page))
+  const isChanged = hasOwnChange(inputs.slice(start.inputCount), page)
+  const last = own.at(-1)
   const deadEnd = findDeadEnd(lesson, index, result, {
     subjects: start.subjects ?? [],
-    hasDeviated: hasOwnChange || suspect !== undefined,
+    hasDeviated: departsFrom(page, inputs.slice(start.inputCount)) || suspect !== undefined,
     isIdle: waitedMs >= repairMs || shown?.deadEnd?.type === 'missing',
     isWaiting,
+    hasWaited: nowMs - (last?.atMs ?? nowMs) >= (page.expectation?.waitMs ?? repairMs),
   })
   // If the page's own commands do not solve it, neither would Show me.
-  const typed = own.map((input) => (input.type === 'exec' ? input.line : input.type === 'stdin' ? input.text : ''))
   const solution = page.file?.solution === undefined && (page.solution ?? page.commands)
   const hasRunSolution =
-    attempt.shown?.includes(index) || (!hasOwnChange && solution && hasCommand(typed.join('\n'), solution))
-  const earlierPage =
-    isInherited || (deadEnd?.type === 'command' && !hasOwnChange) || hasRunSolution ? suspect : undefined
-  const last = own.at(-1)
+    attempt.shown?.includes(index) || (!isChanged && solution && hasCommand(typedText(own), solution))
+  const haveCommandsFailed = deadEnd?.type === 'command' || deadEnd?.type === 'goal'
+  const earlierPage = isInherited || (haveCommandsFailed && !isChanged) || hasRunSolution ? suspect : undefined
   const hasSolutionFailed =
     last?.type === 'exec' && (last.result ?? 0) !== 0 && page.solution?.trim().endsWith(last.line.trim()) === true
   const isStuck = isWaiting
@@ -79,6 +79,7 @@ export function findObstacle(
     type,
     problems,
     earlierPage,
+    ...(earlierPage !== undefined && departures.length > 1 && { firstDeparture: departures[0] }),
     problemIds,
     inputCount,
     maySkip: isWaiting && (type === 'overdue' || inputs.slice(inputCount).some(isChange)),
@@ -92,18 +93,4 @@ export function findObstacle(
   }
   if (caused.length > 0) return { ...obstacle('problem', caused), ...(deadEnd && { deadEnd }) }
   return isStuck ? obstacle('overdue', unexpectedProblems(page, result, [])) : undefined
-}
-
-/** The latest page that was skipped, passed only after the next one had opened, or changed in another way than by its solution. */
-function pageToRepeat({ pages }: Lesson, attempt: Attempt, inputs: Run['inputs'], before: number): number | undefined {
-  const { entries, passed, passedAt } = attempt
-  const found = entries.slice(0, before).findLastIndex(({ from, branch }, index) => {
-    const page = pages[index]
-    // A comparison has replaced that page's run.
-    if (!page || branch !== undefined) return false
-    const until = entries[index + 1]?.from.inputCount ?? 0
-    if (page.verify && (!passed.includes(index) || (passedAt?.[index]?.inputCount ?? 0) > until)) return true
-    return inputs.slice(from.inputCount, until).some((input) => isOwnChange(input, page) || isOwnEdit(input, page))
-  })
-  return found < 0 ? undefined : found
 }

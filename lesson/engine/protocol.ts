@@ -14,6 +14,8 @@ export type DeadEnd =
   | { readonly type: 'missing'; readonly object: string }
   | { readonly type: 'command'; readonly line: string; readonly error: string }
   | { readonly type: 'directory'; readonly line: string; readonly error: string; readonly directory: string }
+  /** All of them have run, and a goal is still open. */
+  | { readonly type: 'goal' }
 
 export type Obstacle = {
   /** `problem`: the learner has caused one that the page does not expect. `overdue`: the check has waited for too long. */
@@ -24,6 +26,8 @@ export type Obstacle = {
   readonly problems: readonly Problem[]
   /** If Show me has not helped: the page to repeat, because this one may lack what that should have left. */
   readonly earlierPage: number | undefined
+  /** The cause may be older than `earlierPage`, but not older than this page. */
+  readonly firstDeparture?: number | undefined
   /** The learner's problems, including those that a diagnosis does not name. */
   readonly problemIds: readonly string[]
   /** The run's number of inputs when they were first reported. */

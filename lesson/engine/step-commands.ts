@@ -3,7 +3,7 @@ import type { Condition, LessonPage, TypedCommand } from '../../workers/contract
 import { didCalls, occurInOrder } from '../effect-patterns.ts'
 import { noCommand } from '../shell-lines.ts'
 
-function linesOf(script: string): string[] {
+export function linesOf(script: string): string[] {
   return script
     .replaceAll('\\\n', '')
     .split('\n')

@@ -85,6 +85,7 @@ export const lessons = {
     objectIsGone: (object: string) =>
       `This step needs ${object}, which no longer exists. Create it again, or start the step over.`,
     commandFailed: 'One of this step’s commands failed.',
+    goalStaysOpen: 'You have run this step’s commands, but a goal is still open. Their order or an earlier change may be the reason.',
     wrongDirectory: (directory: string) =>
       `This command expects the home directory, but the terminal is in ${directory}. Go back, and run the step’s commands again:`,
     expected: 'Expected',
@@ -100,7 +101,7 @@ export const lessons = {
     predictions: (right: number, total: number) => `Your predictions: ${right} of ${total} right`,
     upNext: 'Up next',
     waitingWillNotHelp: 'Waiting longer is unlikely to help.',
-    needsEarlierStep: 'This step builds on an earlier one that was skipped or done differently.',
+    needsEarlierStep: 'The cause may be an earlier step that was skipped or done differently.',
     repeatStep: (number: number) => `Repeat step ${number}`,
     predict: 'Predict',
     predictFirst: 'Make a prediction first',
@@ -108,6 +109,12 @@ export const lessons = {
     asPredicted: 'As you predicted',
     notAsPredicted: 'What happened instead',
     outcome: 'The outcome',
+    departed: {
+      asPredicted: 'As you predicted, with the lesson’s exact commands',
+      notAsPredicted: 'What happens instead with the lesson’s exact commands',
+      outcome: 'The outcome with the lesson’s exact commands',
+      explanation: 'What happens with the lesson’s own solution',
+    },
     whyNot: ['Why not “', '”?'],
     answerFirst: 'Answer the question to go on.',
     changed: 'This lesson has changed since you began it.',

@@ -89,6 +89,7 @@ export const lessons: typeof english = {
     objectIsGone: (object) =>
       `이 단계에 필요한 ${object} 오브젝트가 삭제되었습니다. 다시 만들거나 단계를 처음부터 진행하세요.`,
     commandFailed: '이 단계의 명령이 실패했습니다.',
+    goalStaysOpen: '이 단계의 명령을 모두 실행했지만 목표가 남아 있습니다. 실행 순서나 앞서 바꾼 내용 때문일 수 있습니다.',
     wrongDirectory: (directory) =>
       `이 명령은 홈 디렉터리에서 실행해야 하는데, 터미널이 ${directory} 디렉터리에 있습니다. 돌아간 뒤 이 단계의 명령을 다시 실행하세요.`,
     expected: '필요한 값',
@@ -104,7 +105,7 @@ export const lessons: typeof english = {
     predictions: (right, total) => `나의 예측: ${total}개 중 ${right}개 적중`,
     upNext: '이어지는 레슨',
     waitingWillNotHelp: '더 기다려도 해결되지 않을 것 같습니다.',
-    needsEarlierStep: '이 단계에는 앞 단계의 결과가 필요한데, 그 단계를 건너뛰었거나 다른 방법으로 진행했습니다.',
+    needsEarlierStep: '앞 단계를 건너뛰었거나 다른 방법으로 진행한 것이 원인일 수 있습니다.',
     repeatStep: (number: number) => `${number}단계 다시 하기`,
     predict: '예측',
     predictFirst: '먼저 예측해 보세요',
@@ -112,6 +113,12 @@ export const lessons: typeof english = {
     asPredicted: '예측한 대로입니다',
     notAsPredicted: '실제로 일어난 일',
     outcome: '결과',
+    departed: {
+      asPredicted: '레슨의 명령 그대로라면 예측한 대로입니다',
+      notAsPredicted: '레슨의 명령 그대로라면 일어나는 일',
+      outcome: '레슨의 명령을 그대로 실행한 결과',
+      explanation: '레슨의 풀이를 기준으로 한 해설',
+    },
     whyNot: ['“', '” 예측이 빗나간 이유'],
     answerFirst: '문제를 풀면 다음으로 넘어갑니다.',
     changed: '시작한 뒤에 레슨 내용이 바뀌었습니다.',

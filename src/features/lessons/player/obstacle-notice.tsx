@@ -23,7 +23,7 @@ const maxProblems = 2
 /** Why the step does not pass, and the way back. */
 export function ObstacleNotice({ mistakes, obstacle, skip }: Props): ReactNode {
   const text = useText(lessonText).player
-  const earlier = obstacle?.earlierPage
+  const earlier = [obstacle?.firstDeparture, obstacle?.earlierPage].filter((page) => page !== undefined)
   const problems = obstacle?.problems.slice(0, maxProblems) ?? []
   return (
     <div
@@ -40,16 +40,16 @@ export function ObstacleNotice({ mistakes, obstacle, skip }: Props): ReactNode {
           )}
         </>
       )}
-      {earlier !== undefined && <p>{text.needsEarlierStep}</p>}
+      {earlier.length > 0 && <p>{text.needsEarlierStep}</p>}
       <div className="lesson-row">
         <Button size="small" icon={<RotateCcw />} onClick={() => void tryAgain()}>
           {text.tryAgain}
         </Button>
-        {earlier !== undefined && (
-          <Button size="small" icon={<History />} onClick={() => void resetPage(earlier)}>
-            {text.repeatStep(earlier + 1)}
+        {earlier.map((page) => (
+          <Button key={page} size="small" icon={<History />} onClick={() => void resetPage(page)}>
+            {text.repeatStep(page + 1)}
           </Button>
-        )}
+        ))}
         {obstacle?.maySkip && !mistakes && skip}
       </div>
     </div>
@@ -59,6 +59,7 @@ export function ObstacleNotice({ mistakes, obstacle, skip }: Props): ReactNode {
 function DeadEndReason({ deadEnd }: { readonly deadEnd: DeadEnd }): ReactNode {
   const text = useText(lessonText).player
   if (deadEnd.type === 'missing') return <p>{text.objectIsGone(deadEnd.object)}</p>
+  if (deadEnd.type === 'goal') return <p>{text.goalStaysOpen}</p>
   return (
     <>
       {deadEnd.type === 'command' ? (

@@ -35,6 +35,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
   const [problem, action] = prediction ? splitAtPrediction(page.text) : [page.text]
   const isDone = isSolved(lesson, attempt, index)
   const hasTask = page.verify !== undefined || page.quizzes.length > 0 || prediction !== undefined
+  const hasDeparted = attempt.passedAt?.[index]?.hasDeparted === true
   const isReview = attempt.exam === 'review'
   const hasReview =
     page.verify !== undefined && (isReview || (isDone && (lesson.isTroubleshooting || lesson.domain !== undefined)))
@@ -82,13 +83,13 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
         ))}
       </div>
       <div ref={outcome} className="lesson-stack lesson-outcome" aria-live="polite">
-        {prediction && isChecked && <PredictionResult prediction={prediction} choice={choice} />}
+        {prediction && isChecked && <PredictionResult prediction={prediction} choice={choice} hasDeparted={hasDeparted} />}
         {page.verify && isChecked && isTeaching(lesson) && <SeeItAgain page={index} />}
         {(isChecked || !isTeaching(lesson)) &&
           page.quizzes.map((quiz, at) => <QuizForm key={at} quiz={quiz} id={`${index}.${at}`} />)}
         {page.explanation && hasTask && isDone && !hasReview && (
           <div ref={feedback} className="lesson-box">
-            <strong>{text.explanation}</strong>
+            <strong>{hasDeparted ? text.departed.explanation : text.explanation}</strong>
             <Markdown text={page.explanation} />
           </div>
         )}

@@ -43,19 +43,20 @@ export function PredictionForm({ prediction, choice }: Props): ReactNode {
   )
 }
 
-/** What the cluster did, with the reply to the learner's choice. */
-export function PredictionResult({ prediction, choice }: Props): ReactNode {
+/** The answer, with the reply to the learner's choice. It is known to have happened only if they followed the lesson. */
+export function PredictionResult({ prediction, choice, hasDeparted }: Props & { readonly hasDeparted: boolean }): ReactNode {
   const text = useText(lessonText).player
   const [answer = 0] = prediction.answers
   const isRight = choice === answer
   const [happened, reply] = [prediction.choices[answer], prediction.replies[choice ?? answer]]
   const mistaken = isRight ? undefined : prediction.choices[choice ?? -1]
+  const labels = hasDeparted ? text.departed : text
   return (
     <div className={`lesson-box lesson-reveal ${isRight ? 'is-success' : 'is-warning'}`}>
       <strong>
         {isRight ? <CircleCheck aria-hidden="true" /> : <Lightbulb aria-hidden="true" />}
         <span>
-          <small>{isRight ? text.asPredicted : choice === undefined ? text.outcome : text.notAsPredicted}</small>{' '}
+          <small>{isRight ? labels.asPredicted : choice === undefined ? labels.outcome : labels.notAsPredicted}</small>{' '}
           {happened && <Markdown text={happened} isInline />}
         </span>
       </strong>
