@@ -12,7 +12,7 @@ const cache = resolve('node_modules/.cache/cold')
 export function bundleWheelhouse(name: string, checkout: string): Promise<string> {
   if (!existsSync(join(checkout, 'workers/apis/descriptions.js')))
     throw new Error(`${checkout} is not a checkout that has been set up: run node scripts/setup.mjs there`)
-  const engine = { find: /^(\.\.\/){3}workers\//, replacement: `${resolve(checkout, 'workers')}/` }
+  const engine = { find: /^#workers\//, replacement: `${resolve(checkout, 'workers')}/` }
   return bundle(name, 'wheelhouse-run', engine)
 }
 
