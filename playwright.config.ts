@@ -1,9 +1,9 @@
 import { defineConfig } from '@playwright/test'
-import { chromiumArgs, findChromium } from './scripts/chromium.mjs'
+import { chromiumArgs, findHeadlessChromium } from './scripts/chromium.mjs'
 
 // The tests run on the real build, served as a static host would: below a sub-path, with a strict
 // Content-Security-Policy. `npm run build` comes first.
-const executablePath = findChromium()
+const executablePath = findHeadlessChromium()
 // Below the ephemeral range, where earlier tests may still hold ports.
 const port = Number(process.env['E2E_PORT'] ?? 4187)
 const directory = process.env['E2E_DIST'] ?? 'dist'

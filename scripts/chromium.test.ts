@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { findChromium } from './chromium.mjs'
+import { findChromium, findHeadlessChromium } from './chromium.mjs'
 
 it.each([
   ['linux', {}, '/usr/bin/chromium'],
@@ -16,4 +16,10 @@ it('prefers CHROMIUM_PATH and reports a wrong one', () => {
   const system = { platform: 'linux', env: { CHROMIUM_PATH: '/opt/chrome' } }
   expect(findChromium(system, () => true)).toBe('/opt/chrome')
   expect(() => findChromium(system, () => false)).toThrow('CHROMIUM_PATH does not exist: /opt/chrome')
+})
+
+it('prefers the headless shell, unless CHROMIUM_PATH is set', () => {
+  const find = (env: Record<string, string>) => findHeadlessChromium({ platform: 'linux', env }, () => true)
+  expect(find({})).toBe('/usr/bin/chromium-headless-shell')
+  expect(find({ CHROMIUM_PATH: '/opt/chrome' })).toBe('/opt/chrome')
 })

@@ -1,4 +1,4 @@
-// `npm test [-- STEP…]`: runs the named steps, or the default ones. `npm run test:full` names the rest, except the soak tests.
+// `npm test [-- STEP…]`: runs the named steps, or the default ones. `npm run test:full` names the rest, except those of `test:soak`.
 // The last line is `N passed, N failed`, followed by `, N flaky` when a test needed a retry.
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,7 +12,7 @@ const reports = join(root, 'node_modules', '.cache', 'test-reports')
 /** The simulation allocates many short-lived objects, and spends less time collecting them in a larger young generation. */
 const youngHeap = '--max-semi-space-size=64'
 
-const vitest = (project, flags, env = {}) => ({
+const vitest = (project, flags, env = {}, node = undefined) => ({
   start: (report) =>
     run(
       [
@@ -22,6 +22,7 @@ const vitest = (project, flags, env = {}) => ({
         ...flags,
       ],
       { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} ${youngHeap}`, ...env },
+      node,
     ),
   read: vitestResults,
 })
@@ -55,10 +56,11 @@ const steps = {
   browser: vitest('browser', ['--retry', '1']),
   build: { start: () => run(['node', 'scripts/build.mjs']) },
   e2e: playwright('--grep', core, '--grep-invert', '@soak'),
-  'unit-full': vitest('node', [allCores, slowMark]),
+  'unit-full': vitest('node', [allCores, slowMark], {}, process.env.UNIT_FULL_NODE),
   sandbox: vitest('node', sandboxTests),
   package: { needs: 'build', ...vitest('package', [allCores]) },
-  'e2e-full': playwright('--grep-invert', `${core}|@soak`),
+  'e2e-full': playwright('--grep-invert', `${core}|@long|@soak`),
+  'e2e-long': playwright('--grep', '@long'),
   soak: { needs: 'build', ...vitest('soak', [allCores]) },
   'soak-e2e': playwright('--grep', '@soak'),
 }

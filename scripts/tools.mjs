@@ -12,12 +12,13 @@ const packages = { biome: '@biomejs/biome', tsc: 'typescript', playwright: '@pla
  * Runs `node` or an installed tool in the repository root.
  * @param {readonly string[]} command
  * @param {Record<string, string>} [env]
+ * @param {string} [node] the executable of Node.js
  * @returns {boolean} whether it succeeded
  */
-export function run([tool, ...args], env = {}) {
+export function run([tool, ...args], env = {}, node = process.execPath) {
   const PATH = `${join(root, 'node_modules', '.bin')}${delimiter}${process.env.PATH}`
   const options = { cwd: root, stdio: 'inherit', env: { ...process.env, PATH, ...env } }
-  return spawnSync(process.execPath, tool === 'node' ? args : [executable(tool), ...args], options).status === 0
+  return spawnSync(node, tool === 'node' ? args : [executable(tool), ...args], options).status === 0
 }
 
 /** @param {string} tool */

@@ -19,6 +19,7 @@ jobs:
           - {name: core, setup: --browser, steps: ''}
           - {name: unit-full, setup: --full, steps: unit-full package}
           - {name: e2e-full, setup: --full, steps: e2e-full}
+          - {name: e2e-long, setup: --full, steps: e2e-long}
     runs-on: ubuntu-latest
     # The set-up installs the browsers from Debian's packages. Ubuntu has Chromium and Firefox only as snaps.
     container:

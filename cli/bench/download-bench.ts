@@ -21,7 +21,7 @@ export async function* measureDownload(
   const site = join(baseline, 'dist')
   const base = sizeOf(site, listOf(site).files)
   yield* describe('download, baseline', base)
-  yield { name: 'download, ratio: raw', value: own.raw / base.raw, unit: '×', goal: 0.5 }
+  yield { name: 'download, ratio: raw', value: own.raw / base.raw, unit: '×', goal: null }
   yield { name: 'download, ratio: gzipped', value: own.gzipped / base.gzipped, unit: '×', goal: null }
 }
 

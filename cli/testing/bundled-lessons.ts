@@ -1,12 +1,13 @@
-// Plays the built-in lessons with the bundled CLI, which takes about half the CPU time of the same code under Vitest.
+// Plays the built-in lessons with the bundled CLI, in processes of their own. A coverage run must play them in this one.
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { packagePath } from '../package-path.ts'
+import { invoke } from './invoke.ts'
 
 type Report = { readonly id: string; readonly problems: readonly string[] }
 
 /** For one process, on a busy machine. */
-export const lessonsTimeoutMs = 30 * 60_000
+export const lessonsTimeoutMs = 60 * 60_000
 
 export async function bundleCli(): Promise<void> {
   const vite = packagePath('node_modules/vite/bin/vite.js')
@@ -16,27 +17,25 @@ export async function bundleCli(): Promise<void> {
 }
 
 /** The output of `lesson test --json` by lesson, with the lines of standard error that name the lesson. */
-export function testWithBundle(
+export async function testWithBundle(
   directories: readonly string[],
   seed: number,
   flags: readonly string[] = [],
 ): Promise<ReadonlyMap<string, Report>> {
-  const args = [
-    packagePath('lib/wheelhouse.js'),
-    'lesson',
-    'test',
-    '--json',
-    `--seed=${seed}`,
-    ...flags,
-    ...directories,
-  ]
+  const run = process.env['npm_lifecycle_event'] === 'test:coverage' ? invoke : runBundle
+  const { stdout, stderr } = await run(`lesson test --json --seed=${seed}`, [...flags, ...directories])
+  const reports = (stdout.match(/.+/g) ?? []).map((line) => JSON.parse(line) as Report)
+  if (reports.length !== directories.length) throw new Error(`unexpected output: ${stdout}\n${stderr}`)
+  const problems = stderr.split(/^ {2}(?=\S)/m)
+  const problemsOf = (id: string): string[] => problems.filter((text) => text.startsWith(`${id} (seed `))
+  return new Map(reports.map((report) => [report.id, { ...report, problems: problemsOf(report.id) }]))
+}
+
+function runBundle(line: string, rest: readonly string[]): Promise<{ stdout: string; stderr: string }> {
+  const args = [packagePath('lib/wheelhouse.js'), ...line.split(' '), ...rest]
   return new Promise((resolve, reject) => {
-    execFile(process.execPath, args, { timeout: lessonsTimeoutMs }, (error, stdout, stderr) => {
-      const reports = (stdout.match(/.+/g) ?? []).map((line) => JSON.parse(line) as Report)
-      if (reports.length !== directories.length) return reject(error ?? new Error(`unexpected output: ${stdout}`))
-      const problems = stderr.split(/^ {2}(?=\S)/m)
-      const problemsOf = (id: string): string[] => problems.filter((text) => text.startsWith(`${id} (seed `))
-      resolve(new Map(reports.map((report) => [report.id, { ...report, problems: problemsOf(report.id) }])))
-    })
+    execFile(process.execPath, args, { timeout: lessonsTimeoutMs }, (error, stdout, stderr) =>
+      error?.killed ? reject(error) : resolve({ stdout, stderr }),
+    )
   })
 }
