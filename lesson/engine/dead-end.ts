@@ -13,6 +13,8 @@ type Situation = {
   /** The last change is old enough that the learner is not in the middle of replacing an object. */
   readonly isIdle: boolean
   readonly isWaiting: boolean
+  /** The commands of the whole run. */
+  readonly typed: string
   /** The last command has had the time that it needs. */
   readonly hasWaited: boolean
 }
@@ -26,7 +28,7 @@ export function findDeadEnd(
   { pages }: Lesson,
   index: number,
   { observed, conditions }: CheckResult,
-  { subjects, hasDeviated, isIdle, isWaiting, hasWaited }: Situation,
+  { subjects, hasDeviated, isIdle, isWaiting, hasWaited, typed }: Situation,
 ): DeadEnd | undefined {
   const page = pages[index]
   if (!page || !observed) return undefined
@@ -51,6 +53,10 @@ export function findDeadEnd(
     if (failure) return { type: 'directory', directory, ...failure }
   }
 
+  const given = commands.filter(({ line }) => isGiven(line))
+  const variable = unsetVariable(pages.slice(0, index + 1), given, typed)
+  if (variable) return variable
+
   if (!hasDeviated || isWaiting) return undefined
   // A later change may be the repair, and an existing object that meets a goal may be the right one.
   const recent = failuresFrom(lastChange + 1)
@@ -60,6 +66,22 @@ export function findDeadEnd(
     (conditions.some(({ isMet }) => isMet) ? undefined : unexpectedFailure(page, recent, alreadyExists))
   if (failure) return { type: 'command', ...failure }
   return hasWaited && hasRunAll(page, commands) ? { type: 'goal' } : undefined
+}
+
+/** Finds a variable that a command has used although the learner has left out the line that sets it. */
+function unsetVariable(
+  pages: readonly LessonPage[],
+  commands: readonly ObservedCommand[],
+  typed: string,
+): DeadEnd | undefined {
+  const names = commands.flatMap(({ line }) => [...line.replace(/'[^']*'/g, '').matchAll(/\$\{?([A-Za-z_]\w*)/g)])
+  for (const [, name = ''] of names) {
+    if (new RegExp(`\\b${name}=|\\b(for|read) .*\\b${name}\\b`).test(typed)) continue
+    const assignment = new RegExp(`^(export )?${name}=`)
+    const line = pages.flatMap((page) => linesOf(page.commands ?? '')).findLast((one) => assignment.test(one))
+    if (line) return { type: 'variable', name, line }
+  }
+  return undefined
 }
 
 function isLocal({ line }: ObservedCommand): boolean {

@@ -101,6 +101,9 @@ it.each<[string, ObservedCommand[], Options, string | undefined]>([
   ['an open goal after another order', [ok(apply), ok(create)], { seconds: 20 }, 'goal'],
   ['an open goal right after another order', [ok(apply), ok(create)], { seconds: 19 }, undefined],
   ['an open goal with a command to go', [ok('touch a'), ok(create)], { seconds: 60 }, undefined],
+  ['a variable that was never set', [ok('echo $IP')], { page: { commands: 'IP=1\necho $IP' } }, 'variable'],
+  ['a variable that is set later', [ok('echo $IP'), ok('IP=2')], { page: { commands: 'IP=1\necho $IP' } }, undefined],
+  ["one of the shell's variables", [ok('echo $HOME')], { page: { commands: 'echo $HOME' } }, undefined],
 ])('judges %s', (_, commands, options, expected) => {
   const obstacle = obstacleAfter(commands, options)
   expect(obstacle?.deadEnd?.type ?? obstacle?.type).toBe(expected)

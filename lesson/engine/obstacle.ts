@@ -60,6 +60,7 @@ export function findObstacle(
     hasDeviated: departsFrom(page, inputs.slice(start.inputCount)) || suspect !== undefined,
     isIdle: waitedMs >= repairMs || shown?.deadEnd?.type === 'missing',
     isWaiting,
+    typed: typedText(inputs),
     hasWaited: nowMs - (last?.atMs ?? nowMs) >= (page.expectation?.waitMs ?? repairMs),
   })
   // If the page's own commands do not solve it, neither would Show me.

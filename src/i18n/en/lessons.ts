@@ -85,7 +85,9 @@ export const lessons = {
     objectIsGone: (object: string) =>
       `This step needs ${object}, which no longer exists. Create it again, or start the step over.`,
     commandFailed: 'One of this step’s commands failed.',
-    goalStaysOpen: 'You have run this step’s commands, but a goal is still open. Their order or an earlier change may be the reason.',
+    goalStaysOpen:
+      'You have run this step’s commands, but a goal is still open. Their order or an earlier change may be the reason.',
+    unsetVariable: (name: string) => `The command needs the variable ${name}. Set it, and run the command again:`,
     wrongDirectory: (directory: string) =>
       `This command expects the home directory, but the terminal is in ${directory}. Go back, and run the step’s commands again:`,
     expected: 'Expected',

@@ -60,6 +60,13 @@ function DeadEndReason({ deadEnd }: { readonly deadEnd: DeadEnd }): ReactNode {
   const text = useText(lessonText).player
   if (deadEnd.type === 'missing') return <p>{text.objectIsGone(deadEnd.object)}</p>
   if (deadEnd.type === 'goal') return <p>{text.goalStaysOpen}</p>
+  if (deadEnd.type === 'variable')
+    return (
+      <p className="markdown">
+        {text.unsetVariable(deadEnd.name)}{' '}
+        <CodeAction block={{ code: deadEnd.line, language: '', action: 'exec', isInline: true }} />
+      </p>
+    )
   return (
     <>
       {deadEnd.type === 'command' ? (

@@ -21,8 +21,8 @@ const rejectionAdvice: Partial<Record<RejectedFault, Sentence>> = {
   },
   unquoted: { en: 'It must be a string: put the value in quotes.', ko: '문자열이어야 합니다. 값을 따옴표로 감싸세요.' },
   immutable: {
-    en: 'Restore its previous value. A different value needs a new object.',
-    ko: '이전 값으로 되돌리세요. 다른 값을 쓰려면 오브젝트를 새로 만들어야 합니다.',
+    en: 'Keep its previous value or, if you need the new one, replace the object.',
+    ko: '이전 값을 그대로 쓰거나, 새 값이 필요하면 오브젝트를 다시 만드세요.',
   },
   'too-large': {
     en: 'It is too large for client-side apply, which copies it into an annotation. Use `kubectl apply --server-side`.',
