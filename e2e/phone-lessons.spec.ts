@@ -80,6 +80,7 @@ test('a step is applied from its text, and its check and answer follow the learn
   await page.goto('?lesson=services&seed=1')
   for (const [index, step] of pages.slice(0, fileStep).entries()) {
     await stepIsOpen(page, index)
+    await expectUncut(page.locator('.object-strip button'), [/^Pod client\s+10\.244\./])
     await takeStep(page, step)
     await page.locator('.lesson-footer .is-primary').tap()
   }
@@ -115,6 +116,8 @@ test('a step is applied from its text, and its check and answer follow the learn
   for (const phone of phones) {
     await page.setViewportSize(phone)
     await expectUncut(page.locator('.view-header h2'), [/^Service shop$/])
+    await expect(page.locator('.view-headline')).toBeHidden()
+    await expect(page.getByRole('tab', { name: 'service.yaml' })).toBeVisible()
     await expectUncut(page.locator('.service-dns > p'), [/^→ 10\.96\.\d+\.\d+$/])
     await expectUncut(page.locator('.service-selected .view-pod-note'), thrice(/^10\.244\.\d+\.\d+$/))
     await expectUncut(page.locator('.service-selected .service-label-text'), thrice(/^app=shop$/))

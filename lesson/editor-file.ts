@@ -1,5 +1,5 @@
 // The manifest or program that a step shows in the editor.
-import type { LessonFile } from '../workers/contract/lesson.ts'
+import type { LessonFile, LessonPage } from '../workers/contract/lesson.ts'
 import { planDeploy } from './deploy/plan-deploy.ts'
 import { isProgram } from './file-language.ts'
 
@@ -7,6 +7,13 @@ import { isProgram } from './file-language.ts'
 export function applyCommand(file: LessonFile, text = file.solution ?? file.text): string {
   const { name, deploy } = file
   return deploy ?? (isProgram(name) ? planDeploy({ name, text }).script : `kubectl apply -f ${name}`)
+}
+
+/** A page's own file, or else the previous one without its marks, if a later page returns to it. */
+export function fileOfPage(pages: readonly LessonPage[], index: number): LessonFile | undefined {
+  const file = pages.slice(0, index + 1).findLast((page) => page.file)?.file
+  if (!file || pages[index]?.file) return file
+  return pages.slice(index).some((page) => page.file?.name === file.name) ? { ...file, marks: [] } : undefined
 }
 
 /** Prefers a match that does not begin inside a word, so that `data:` skips `metadata:`. */

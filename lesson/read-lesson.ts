@@ -11,7 +11,7 @@ import { decodeText, LessonError, type LessonFiles, lessonLimits, parseJson } fr
 import { LessonReader } from './lesson-reader.ts'
 import { lessonTopology } from './lesson-topology.ts'
 import { solutionIn } from './published-solution.ts'
-import { readCaptions, readMoment, readPane, readParts } from './read-presentation-keys.ts'
+import { readCaptions, readMoment, readPane, readParts, readShownObject } from './read-presentation-keys.ts'
 import {
   readComparison,
   readExpectation,
@@ -29,7 +29,7 @@ import { parseViewName, unknownViewMessage } from './view-name.ts'
 const lessonKeys =
   'title description minutes settle revision introduces topology workers login host user troubleshooting domain exams weight docs allowedEffects variables captions parts intro steps finish'
 const pageKeys =
-  'title fault solution alternatives wrong hints quiz predict proof settle expect goals focus view speed moment captions parts pane traffic editor compare notes explanation'
+  'title fault solution alternatives wrong hints quiz predict proof settle expect goals focus objects view speed moment captions parts pane traffic editor compare notes explanation'
 /** The keys that 0.2.0 rejects. A lesson with one of them was written for checks that repeat. */
 const repeatingKeys =
   'revision host exams weight docs alternatives predict proof view speed traffic editor compare'.split(' ')
@@ -187,6 +187,7 @@ function readPage(
       .oneOrMore()
       .map((one) => reader.label(one).en),
     view,
+    objects: ours.get('objects').optional((list) => list.oneOrMore().map((one) => readShownObject(reader, one))),
     prediction: ours.get('predict').optional((one) => readPrediction(reader, one)),
     traffic: ours.get('traffic').optional((list) => list.oneOrMore().map((one) => readTraffic(reader, one))),
     speed: ours.get('speed').optional(readSpeed),

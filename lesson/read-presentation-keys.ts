@@ -1,6 +1,6 @@
-// The keys that decide what the picture dwells on and leaves out: `moment`, `captions`, `parts` and `pane`.
+// The keys that decide what the picture dwells on and leaves out: `moment`, `captions`, `parts`, `objects` and `pane`.
 
-import type { Captions, Pane, Topic } from '../workers/contract/lesson.ts'
+import type { Captions, Pane, ShownObject, Topic } from '../workers/contract/lesson.ts'
 import type { Moment, MomentType } from '../workers/contract/moment.ts'
 import type { JsonField } from './json-field.ts'
 import type { LessonReader } from './lesson-reader.ts'
@@ -53,4 +53,11 @@ export function readPane(field: JsonField, view: string | undefined, hasEditor: 
   if (pane === 'editor' && !hasEditor) field.fail('needs the key editor')
   if (pane === 'problems' && !/^app(:|$)/.test(view ?? '')) field.fail('needs the view app')
   return pane
+}
+
+export function readShownObject(reader: LessonReader, field: JsonField): ShownObject {
+  const [, kind, name = '', labels] =
+    /^([A-Z]\w*)(?:\/((?:[\w-]+\/)?[\w.-]+))?(:labels)?$/.exec(reader.string(field)) ?? []
+  if (!kind) return field.fail('must be a kind or an object, such as Node, Pod/web, Pod/dev/web or Pod:labels')
+  return { kind, name, hasLabels: labels !== undefined }
 }

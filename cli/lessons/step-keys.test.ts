@@ -1,6 +1,6 @@
 import { strToU8 } from 'fflate'
 import { expect, it } from 'vitest'
-import { markedLines } from '../../lesson/editor-file.ts'
+import { fileOfPage, markedLines } from '../../lesson/editor-file.ts'
 import { branchPoint } from '../../lesson/engine/learner-inputs.ts'
 import { isTeaching } from '../../lesson/lesson-kind.ts'
 import { mainPane } from '../../lesson/main-pane.ts'
@@ -44,9 +44,29 @@ it.each([
 it.each([
   [{ pane: 'editor' }, 'pane needs the key editor'],
   [{ pane: 'problems', view: 'apply:deployment/a' }, 'pane needs the view app'],
+  [{ objects: 'pod/web' }, 'objects must be a kind or an object'],
   [{ parts: ['kublet'] }, /parts\[0\].*kubelet/],
 ])('rejects the layout %j', (step, message) => {
   expect(() => read([step])).toThrow(message)
+})
+
+it('reads the objects to draw', () => {
+  expect(read([{ objects: ['Node', 'Pod/dev/web:labels'] }]).pages[0]?.objects).toEqual([
+    { kind: 'Node', name: '', hasLabels: false },
+    { kind: 'Pod', name: 'dev/web', hasLabels: true },
+  ])
+})
+
+it('keeps a file open between two steps that show it', () => {
+  const step = { editor: { file: 'one/a.yaml', mark: 'probe' } }
+  const { pages } = read([{}, step, {}, step, {}])
+  expect(pages.map((_, index) => fileOfPage(pages, index)?.marks)).toEqual([
+    undefined,
+    ['probe'],
+    [],
+    ['probe'],
+    undefined,
+  ])
 })
 
 it('reads a prediction, traffic and a file', () => {

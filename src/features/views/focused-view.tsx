@@ -20,11 +20,13 @@ import { NavigationContext } from './kit/navigation.ts'
 import { useSize } from './kit/use-size.ts'
 import type { ViewDefinition } from './kit/view-definition.ts'
 import { ViewScaleContext } from './kit/view-scale.ts'
+import { ObjectStrip } from './objects/object-strip.tsx'
 import { ProblemsButton } from './problems-button.tsx'
 import { SendTrafficButton } from './traffic/send-traffic-button.tsx'
 import { useDirectAction } from './use-direct-action.ts'
 import { useViewResult } from './use-view-result.ts'
 import { useVisibleProblems } from './use-visible-problems.ts'
+import { ViewActions } from './view-actions.tsx'
 import { ViewPicture } from './view-picture.tsx'
 import './kit/kit.css'
 import './focused-view.css'
@@ -53,6 +55,7 @@ export function FocusedView({ name, hasNavigation = true, onMissing }: FocusedVi
   const pane = useRef<HTMLDivElement>(null)
   const size = useSize(pane)
   const isComparing = useShownView(({ comparedBranch }) => comparedBranch !== '')
+  const isPredicting = useLesson((lesson) => lesson.isPredicting)
   const view = parseViewName(name)
   const fit =
     size &&
@@ -63,7 +66,7 @@ export function FocusedView({ name, hasNavigation = true, onMissing }: FocusedVi
     if (hasNavigation && document.activeElement === document.body) pane.current?.focus({ preventScroll: true })
   }, [hasNavigation])
   return (
-    <div ref={pane} className="view-pane" data-view={name} tabIndex={-1}>
+    <div ref={pane} className="view-pane" data-view={name} data-predicting={isPredicting || undefined} tabIndex={-1}>
       {size && (
         <div className="view" style={{ width: size.width / scale, height: size.height / scale, scale }}>
           {view && view.type !== 'diagram' ? (
@@ -120,7 +123,7 @@ function KnownView(
         <h2 title={label} aria-label={label}>
           <ViewLabel label={label} />
         </h2>
-        <div className="view-actions">
+        <ViewActions>
           {content && Actions && (
             <Actions model={content.model as never} atMs={atMs} traffic={traffic} problems={problems} />
           )}
@@ -139,12 +142,16 @@ function KnownView(
               onClick={() => pinView(!isPinned)}
             />
           )}
-        </div>
+        </ViewActions>
       </div>
       {result && comparedBranch !== '' ? (
         <Comparison key={comparedBranch} branch={comparedBranch} view={view} result={result} {...picture} />
       ) : (
-        result && <ViewPicture result={result} {...picture} />
+        result && (
+          <ViewPicture result={result} {...picture}>
+            <ObjectStrip />
+          </ViewPicture>
+        )
       )}
       <p className="view-command" role="status" hidden={!ran}>
         <span className="sr-only">{ran && text.ran}</span>

@@ -1,6 +1,6 @@
 // What the rest of the page needs to know about the lesson in progress. The player is in src/features/lessons.
 import { create } from 'zustand'
-import type { Captions, Pane, Topic } from '#workers/contract/lesson.ts'
+import type { Captions, Pane, ShownObject, Topic } from '#workers/contract/lesson.ts'
 import type { Moment } from '#workers/contract/moment.ts'
 
 export type LessonFrame = {
@@ -15,6 +15,12 @@ export type LessonFrame = {
   readonly pane: Pane | undefined
   /** What the diagram outlines. */
   readonly focus: readonly string[]
+  /** What is drawn below the view. */
+  readonly objects: readonly ShownObject[] | undefined
+  /** The learner has yet to make the step's prediction. */
+  readonly isPredicting: boolean
+  /** The page asks for an action. One that does not may discuss the result of the page before. */
+  readonly hasCheck: boolean
   /** The event that the step is about. */
   readonly moment: Moment | undefined
   /** The machine that terminal tabs log in to. Undefined until the lesson is set up. */
@@ -38,6 +44,9 @@ export const noLesson: LessonFrame = {
   captions: undefined,
   pane: undefined,
   focus: [],
+  objects: undefined,
+  isPredicting: false,
+  hasCheck: false,
   moment: undefined,
   login: undefined,
   notes: '',

@@ -264,6 +264,9 @@ function publish(): void {
     hidesProblems: attempt.exam === 'running' || !lesson || isDiagnosing || hasOpenQuestion,
     pane: isPassed && pane === 'editor' ? 'view' : pane,
     focus: page?.focus ?? [],
+    objects: page?.objects,
+    isPredicting: lesson !== undefined && !attempt.isTalk && isPredicting(lesson, attempt),
+    hasCheck: page?.verify !== undefined,
     // A task is concealed instead, and whoever reveals it asks for the captions.
     captions: isDiagnosing && isTeaching(lesson) ? { omitted: [], ...page?.captions, isShown: false } : page?.captions,
     moment: page?.moment,

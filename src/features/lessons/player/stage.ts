@@ -1,5 +1,6 @@
 // Arranges the page for a step: its view, its comparison, its file and its check. The lesson's panel may be hidden meanwhile.
 
+import { fileOfPage } from '#lesson/editor-file.ts'
 import { hasActed } from '#lesson/engine/learner-inputs.ts'
 import type { Effect, LessonEvent } from '#lesson/engine/protocol.ts'
 import { snapshot } from '#src/bridge/commands.ts'
@@ -25,12 +26,15 @@ export function enterPage(
   if (!page) return
   const inputCount = usePlayer.getState().attempt?.entries[index]?.result?.inputCount ?? 0
   resetPageActivity(hasActed(snapshot().inputs, inputCount))
+  const isTalk = usePlayer.getState().attempt?.isTalk
   // The closing page keeps the picture of what the learner has built.
-  const keepsView = page.type === 'finish' && !usePlayer.getState().attempt?.isTalk
+  const keepsView = page.type === 'finish' && !isTalk
   showView(page.view ?? (keepsView ? lesson.pages[index - 1]?.view : undefined))
   // The worker may be replaced meanwhile, and the page is then entered again.
   if (lesson.isNative) void pacePage(index).catch(() => undefined)
-  if (page.file) openFile(lesson, page.file)
+  const file = isTalk ? page.file : fileOfPage(lesson.pages, index)
+  if (file) openFile(lesson, file)
+  if (page.file) showPanel('bottom', 'file', true)
   if (page.pane === 'terminal' || page.pane === 'problems') showPanel('bottom', 'terminal', true)
   stopCheck?.()
   stopCheck = page.verify && startLiveCheck(lesson, index, sinceMs, dispatch)

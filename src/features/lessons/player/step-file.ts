@@ -4,7 +4,7 @@ import { lessonApi, machineDetails } from '#src/bridge/commands.ts'
 import { typeOnLessonMachine } from '#src/state/input/command-request.ts'
 import { hideStepFile, showStepFile } from '#src/state/lessons/lesson.ts'
 import { connectLessonFile, loadLessonFile, useLessonFile } from '#src/state/lessons/lesson-file.ts'
-import { changeWorkspace, showPanel, useWorkspace } from '#src/state/workspace.ts'
+import { changeWorkspace, useWorkspace } from '#src/state/workspace.ts'
 import type { Lesson, LessonFile } from '#workers/contract/lesson.ts'
 import { reportFailure, returnToPresent } from './run-control.ts'
 
@@ -39,7 +39,6 @@ export function openFile(lesson: Lesson, file: LessonFile): void {
   connectLessonFile({ reload, save, apply })
   showText(file.text)
   showStepFile(file.name)
-  showPanel('bottom', 'file', true)
   void reload()
 }
 

@@ -3,6 +3,7 @@
 import type { CSSProperties, ReactNode } from 'react'
 import { apiServerText } from '#src/i18n/bundled/views/apiserver.ts'
 import { useText } from '#src/i18n/text.ts'
+import { useLesson } from '#src/state/lessons/lesson.ts'
 import { classNames } from '#src/ui/class-names.ts'
 import type { RequestStage } from '#workers/contract/view-models/apiserver.ts'
 import { Card } from '../kit/card.tsx'
@@ -32,7 +33,10 @@ const lineHeight = 15
 function ApiServerBody({ model, atMs }: ViewProps<'apiserver'>): ReactNode {
   const text = useText(apiServerText)
   const { arrangement, lines, isLow } = layOut(useStage())
-  const { server, isRunning, etcd, request } = model
+  const { server, isRunning, etcd } = model
+  const sinceMs = useLesson(({ hasCheck, stepStartMs }) => (hasCheck ? stepStartMs : 0))
+  // A request of an earlier step is shown only when the user rewinds to that step.
+  const request = model.request && (model.request.atMs >= sinceMs || atMs < sinceMs) ? model.request : undefined
   const stop = stages.find((stage) => /rejected|pending/.test(request?.stages[stage] ?? ''))
   const last = stop ?? stages.findLast((stage) => request?.stages[stage] === 'passed')
   const legs = stages.map((_, index) => linksTo(index, arrangement))

@@ -97,7 +97,8 @@ function Merge({ situation, merge: { way, outcome, fields }, error, children }: 
       style={{ ...shares, '--row': `${rowHeight}px`, '--rows': Math.min(rows, sorted.length) } as CSSProperties}
     >
       <p className={classNames('apply-sentence', error && 'is-refused')} title={error || undefined}>
-        <strong>{sentences[outcome]}</strong> <span>{error || (!isLow && text.way[way])}</span>
+        <strong>{sentences[outcome]}</strong>{' '}
+        <span className={error ? undefined : 'view-rule'}>{error || (!isLow && text.way[way])}</span>
       </p>
       <div className="apply-board">
         <div className="apply-columns" aria-hidden="true">

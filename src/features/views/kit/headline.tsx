@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { classNames } from '#src/ui/class-names.ts'
 import { Status, type Tone } from './status.tsx'
 import './headline.css'
 
@@ -14,7 +15,10 @@ type HeadlineProps = {
 /** What is happening now, in one sentence above the picture. */
 export function Headline({ tone, sentence, lines, children }: HeadlineProps): ReactNode {
   return (
-    <div className={`view-headline is-${tone}`} style={{ minHeight: Math.max(26, lines * 17) }}>
+    <div
+      className={classNames('view-headline', `is-${tone}`, tone !== 'bad' && 'view-rule')}
+      style={{ minHeight: Math.max(26, lines * 17) }}
+    >
       {tone !== 'neutral' && <Status tone={tone} />}
       <p title={sentence} style={{ WebkitLineClamp: lines }}>
         {sentence}

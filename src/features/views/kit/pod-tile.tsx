@@ -27,7 +27,7 @@ type PodTileProps = {
   readonly isAnchored?: boolean
 }
 
-const tones: Readonly<Record<PodLook, Tone>> = {
+export const podTones: Readonly<Record<PodLook, Tone>> = {
   pending: 'waiting',
   creating: 'waiting',
   running: 'waiting',
@@ -50,7 +50,7 @@ function PodTileContent({ pod, size, atMs, hue = 0, detail, problem, isAnchored 
   const text = useText(kitText)
   const run = useRunCommand()
   const look = lookOf(pod)
-  const isExact = tones[look] === 'bad' || pod.status.startsWith('Init:')
+  const isExact = podTones[look] === 'bad' || pod.status.startsWith('Init:')
   const state = isExact ? pod.status : look === 'creating' && pod.isPulling ? text.pod.pulling : text.pod[look]
   const secondsLeft = pod.goneAtMs === undefined ? 0 : Math.ceil((pod.goneAtMs - atMs) / 1000)
   const note =
@@ -77,7 +77,7 @@ function PodTileContent({ pod, size, atMs, hue = 0, detail, problem, isAnchored 
       >
         {size !== 'cell' && <PodName name={name} />}
         <Status
-          tone={problem && !isWorded ? 'bad' : tones[look]}
+          tone={problem && !isWorded ? 'bad' : podTones[look]}
           sign={problem && !isWorded ? podSigns.failed : podSigns[look]}
         >
           {isWorded ? state : undefined}
@@ -116,10 +116,10 @@ export function PodCounts({ pods }: { readonly pods: readonly PodSummary[] }): R
   const looks = pods.map(lookOf)
   return (
     <p className="view-pod-counts">
-      {(Object.keys(tones) as PodLook[])
+      {(Object.keys(podTones) as PodLook[])
         .filter((look) => looks.includes(look))
         .map((look) => (
-          <Status key={look} tone={tones[look]} sign={podSigns[look]}>
+          <Status key={look} tone={podTones[look]} sign={podSigns[look]}>
             {text.pod[look]} {looks.filter((one) => one === look).length}
           </Status>
         ))}

@@ -5,7 +5,7 @@ import { type ReactNode, useState } from 'react'
 import { usePlainSentence } from '#src/explain/problems/sentence-text.ts'
 import { podText } from '#src/i18n/bundled/views/pod.ts'
 import { useText } from '#src/i18n/text.ts'
-import { useIsOmitted, useLesson } from '#src/state/lessons/lesson.ts'
+import { useIsOmitted } from '#src/state/lessons/lesson.ts'
 import { classNames } from '#src/ui/class-names.ts'
 import type { ContainerModel, PodModel, VolumeModel } from '#workers/contract/view-models/pod.ts'
 import { Card } from '../kit/card.tsx'
@@ -14,6 +14,7 @@ import { Status } from '../kit/status.tsx'
 import { useTarget } from '../kit/use-target.ts'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { type Wire, Wires } from '../kit/wires.tsx'
+import { useHidesCause } from '../use-visible-problems.ts'
 import { ContainerCard, mountAnchor } from './container-card.tsx'
 import { isInitial, layOutPod } from './layout.ts'
 import { PodActions } from './pod-actions.tsx'
@@ -32,13 +33,16 @@ function PodBody({ model, atMs, problems }: ViewProps<'pod'>): ReactNode {
   const [chosen, choose] = useState('')
   const { pod, containers, deletedAtMs } = model
   const focus = containers.find(({ name }) => name === chosen) ?? focusOf(model)
-  const layout = layOutPod(stage, model, focus)
+  const hidesCause = useHidesCause()
+  // An unscheduled pod uses nothing, so its gauges would show only the requests that keep it waiting.
+  const layout = { ...layOutPod(stage, model, focus), ...(hidesCause && model.machine === '' && { hasUsage: false }) }
   const { cards, listed, lanes, hasInitColumn, hasVolumes } = layout
   const wording = useIsOmitted('probes') ? { ...text, readyUnprobed: text.started } : text
-  // Where the learner is to find the cause, the view says no more than `kubectl get` does.
-  const hidesCause = useLesson(({ hidesProblems, captions }) => hidesProblems && captions?.isShown === false)
   const { tone, words } = hidesCause
-    ? podSummary({ ...model, problem: '' }, { ...focus, message: '' }, atMs, wording)
+    ? podSummary({ ...model, problem: '' }, { ...focus, message: '' }, atMs, {
+        ...wording,
+        unscheduled: `${pod.name}: ${pod.status}`,
+      })
     : podSummary(model, focus, atMs, wording, plain(problems?.[0]?.title))
   const initial = containers.filter(isInitial)
   const isDeleted = deletedAtMs !== undefined

@@ -18,6 +18,7 @@ import { useStage } from '../kit/stage.tsx'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
 import { Wires } from '../kit/wires.tsx'
 import { podFailures, requestMessages } from '../traffic/requests.ts'
+import { useHidesCause } from '../use-visible-problems.ts'
 import { Backends } from './backends.tsx'
 import { layOutService, type ServiceLayout } from './layout.ts'
 import { anchors, pathsOf } from './paths.ts'
@@ -101,6 +102,7 @@ type ServiceHeadlineProps = {
 /** A fault in the objects comes first, because it explains the failures that follow from it. */
 function ServiceHeadline({ model, layout: { active, headlineLines: lines }, failed, cause }: ServiceHeadlineProps) {
   const plain = usePlainSentence()
+  const hidesCause = useHidesCause()
   const text = useText(serviceText)
   const { why } = useText(trafficText)
   const { service, trouble, externalName, clusterIP, selector, addresses, pods, nearMisses } = model
@@ -115,6 +117,8 @@ function ServiceHeadline({ model, layout: { active, headlineLines: lines }, fail
   )
   const problem = active.type === 'entry' ? active.entry.problem : undefined
   if (service.uid === '') return bad(text.missing(service.name))
+  if (hidesCause && (problem || trouble || failed))
+    return <Headline tone="neutral" lines={lines} sentence={text.endpoints(addresses.length)} />
   if (problem) return bad(text.problems[problem.type](problem.detail))
   if (trouble?.type === 'no-match') {
     const elsewhere = nearMisses.find(({ pod }) => pod.namespace !== service.namespace)

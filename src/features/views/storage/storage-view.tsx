@@ -121,7 +121,7 @@ function DeletionEffects({ onDelete: { pod, claim } }: { readonly onDelete: NonN
     </div>
   )
   return (
-    <dl className="storage-effects">
+    <dl className="storage-effects view-rule">
       {effect(text.ifPodDeleted, takesClaim && isLostWithClaim, text.podEffects[pod])}
       {effect(text.ifClaimDeleted, isLostWithClaim, text.claimEffects[claim])}
     </dl>

@@ -94,7 +94,9 @@ export function GroupCard(props: GroupCardProps): ReactNode {
         name={
           <>
             {isOrphaned ? text.orphaned : images.join(', ')}
-            {isChild && <span className="workload-suffix view-note"> {suffix}</span>}
+            {isChild && (
+              <span className="workload-suffix view-note"> {revision ? text.revision(revision) : suffix}</span>
+            )}
           </>
         }
         {...(isChild && { target: { type: 'object', uid: owner.uid } })}

@@ -1,4 +1,5 @@
 import { josa } from '../../ko/josa.ts'
+import { kindName } from '../../ko/kind-name.ts'
 import type { BundledTexts } from '../../messages.ts'
 
 const en = {
@@ -8,6 +9,10 @@ const en = {
   missingHint: 'It will appear here when it exists.',
   unknown: (name: string) => `There is no view named “${name}”.`,
   known: 'The views are:',
+  moreActions: 'More actions',
+  stepObjects: 'Objects in this step',
+  kind: (kind: string) => kind,
+  noAppPods: 'no app pods',
   details: 'Details',
   pin: 'Keep this view during walkthroughs',
   ran: 'Ran in the terminal',
@@ -40,6 +45,10 @@ export const kitText: BundledTexts<typeof en> = {
     missingHint: '생성되면 여기에 표시됩니다.',
     unknown: (name) => josa`“${name}”는 없는 뷰입니다.`,
     known: '사용할 수 있는 뷰:',
+    moreActions: '작업 더 보기',
+    stepObjects: '이 단계의 오브젝트',
+    kind: kindName,
+    noAppPods: '앱 파드 없음',
     details: '자세히',
     pin: '단계 진행 중에도 이 뷰 유지',
     ran: '터미널에서 실행함',

@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest'
+import type { ObjectView } from '#workers/contract/views.ts'
+import { stripItems } from './strip-items.ts'
+
+const running = { node: 'worker-1', phase: 'Running' }
+const objects = new Map(
+  [
+    { kind: 'Node', name: 'worker-2', namespace: '', node: {} },
+    { kind: 'Node', name: 'worker-1', namespace: '', node: {} },
+    { kind: 'Deployment', name: 'shop' },
+    { name: 'shop-a', root: 'shop', pod: running, labels: { app: 'shop', env: 'test' } },
+    { name: 'shop-b', root: 'shop', pod: running },
+    { name: 'done', namespace: 'dev', pod: { ...running, phase: 'Succeeded' } },
+    { name: 'proxy', namespace: 'kube-system', pod: running },
+  ].map((one) => [one.name, { kind: 'Pod', namespace: 'default', uid: one.name, ...one } as ObjectView]),
+)
+
+it.each([
+  [
+    'Node',
+    '',
+    false,
+    [
+      { name: 'worker-1', pods: ['shop\u00a0×2'] },
+      { name: 'worker-2', pods: [] },
+    ],
+  ],
+  ['Pod', '', false, [{ name: 'dev/done' }, { name: 'shop-a' }, { name: 'shop-b' }]],
+  ['Pod', 'shop-a', true, [{ labels: ['app=shop', 'env=test'] }]],
+  ['Pod', 'kube-system/proxy', false, [{ name: 'kube-system/proxy' }]],
+  ['Pod', 'dev/shop-a', false, []],
+])('lists %s %s once', (kind, name, hasLabels, expected) => {
+  const entry = { kind, name, hasLabels }
+  expect(stripItems([entry, entry], objects)).toMatchObject(expected)
+})

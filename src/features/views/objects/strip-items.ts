@@ -1,0 +1,47 @@
+import { isSystemNamespace } from '#src/state/cluster/namespaces.ts'
+import type { ShownObject } from '#workers/contract/lesson.ts'
+import type { ObjectView } from '#workers/contract/views.ts'
+
+export type StripItem = {
+  readonly object: ObjectView
+  /** With the namespace, unless that is `default`. */
+  readonly name: string
+  /** Each as `key=value`, if the step asks for them. */
+  readonly labels?: readonly string[]
+  /** Of a node: its unfinished application pods by workload, such as `shop ×2`. */
+  readonly pods?: readonly string[]
+}
+
+/** The existing objects that a step lists, in the order of the list and then by name. */
+export function stripItems(listed: readonly ShownObject[], objects: ReadonlyMap<string, ObjectView>): StripItem[] {
+  const all = [...objects.values()]
+  const items = listed.flatMap(({ kind, name, hasLabels }) =>
+    all
+      .filter(
+        (one) =>
+          one.kind === kind && (name ? [one.name, `${one.namespace}/${one.name}`].includes(name) : !isSystem(one)),
+      )
+      .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+      .map((object) => ({
+        object,
+        name: ['', 'default'].includes(object.namespace) ? object.name : `${object.namespace}/${object.name}`,
+        ...(hasLabels && { labels: Object.entries(object.labels).map(([key, value]) => `${key}=${value}`) }),
+        ...(object.node && { pods: podsOn(object.name, objects) }),
+      })),
+  )
+  return [...new Map(items.map((item) => [item.object.uid, item])).values()]
+}
+
+function podsOn(node: string, objects: ReadonlyMap<string, ObjectView>): string[] {
+  const counts = new Map<string, number>()
+  for (const object of objects.values()) {
+    if (object.pod?.node !== node || isSystem(object) || ['Succeeded', 'Failed'].includes(object.pod.phase)) continue
+    const { name } = objects.get(object.root) ?? object
+    counts.set(name, (counts.get(name) ?? 0) + 1)
+  }
+  return [...counts].map(([name, count]) => (count > 1 ? `${name}\u00a0×${count}` : name)).sort()
+}
+
+function isSystem({ namespace }: ObjectView): boolean {
+  return isSystemNamespace(namespace) || namespace === 'local-path-storage'
+}
