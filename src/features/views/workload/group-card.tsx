@@ -82,7 +82,11 @@ export function GroupCard(props: GroupCardProps): ReactNode {
     <div className={`workload-pods is-${podSize}`}>
       {loose.map((slot) => tile(slot, podSize))}
       {hidden > 0 && <span className="view-note">{more(hidden)}</span>}
-      {slots.length === 0 && <p className="view-note">{group.isCurrent ? text.noPods : text.keptForUndo}</p>}
+      {slots.length === 0 && (
+        <p className={group.isCurrent ? 'view-note' : 'view-note view-rule'}>
+          {group.isCurrent ? text.noPods : text.keptForUndo}
+        </p>
+      )}
     </div>
   )
   return (
