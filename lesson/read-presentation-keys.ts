@@ -56,8 +56,9 @@ export function readPane(field: JsonField, view: string | undefined, hasEditor: 
 }
 
 export function readShownObject(reader: LessonReader, field: JsonField): ShownObject {
-  const [, kind, name = '', labels] =
-    /^([A-Z]\w*)(?:\/((?:[\w-]+\/)?[\w.-]+))?(:labels)?$/.exec(reader.string(field)) ?? []
+  const [, kind, name = '', detail] =
+    /^([A-Z]\w*)(?:\/((?:[\w-]+\/)?[\w.-]+))?(?::(labels|taints|cpu))?$/.exec(reader.string(field)) ?? []
   if (!kind) return field.fail('must be a kind or an object, such as Node, Pod/web, Pod/dev/web or Pod:labels')
-  return { kind, name, hasLabels: labels !== undefined }
+  if (detail && detail !== 'labels' && kind !== 'Node') field.fail(`can have :${detail} only after a Node`)
+  return { kind, name, detail: detail as ShownObject['detail'] }
 }

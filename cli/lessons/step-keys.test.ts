@@ -52,8 +52,8 @@ it.each([
 
 it('reads the objects to draw', () => {
   expect(read([{ objects: ['Node', 'Pod/dev/web:labels'] }]).pages[0]?.objects).toEqual([
-    { kind: 'Node', name: '', hasLabels: false },
-    { kind: 'Pod', name: 'dev/web', hasLabels: true },
+    { kind: 'Node', name: '', detail: undefined },
+    { kind: 'Pod', name: 'dev/web', detail: 'labels' },
   ])
 })
 

@@ -38,7 +38,11 @@ export type Part =
 export type Pane = 'view' | 'editor' | 'terminal' | 'problems'
 
 /** `name` may begin with a namespace, and is '' for all of the user's objects of that kind. */
-export type ShownObject = { readonly kind: string; readonly name: string; readonly hasLabels: boolean }
+export type ShownObject = {
+  readonly kind: string
+  readonly name: string
+  readonly detail: 'labels' | 'taints' | 'cpu' | undefined
+}
 
 export type Quiz = {
   readonly question: LessonText

@@ -34,7 +34,7 @@ function ObjectList({ listed }: { readonly listed: readonly ShownObject[] }) {
   )
 }
 
-function ObjectItem({ object, name, labels, pods }: StripItem) {
+function ObjectItem({ object, name, labels, pods, freeCpuMillis }: StripItem) {
   const text = useText(kitText)
   const { uid, kind, pod, node } = object
   const note = pods ? pods.join(', ') || text.noAppPods : pod?.ip
@@ -48,6 +48,7 @@ function ObjectItem({ object, name, labels, pods }: StripItem) {
         <ObjectStatus object={object} />{' '}
         {labels?.map((label) => <code key={label}>{label} </code>) ??
           (note && <span className="view-note">{note}</span>)}
+        {freeCpuMillis !== undefined && <code>{text.freeCpu(freeCpuMillis / 1000)}</code>}
       </button>
     </li>
   )

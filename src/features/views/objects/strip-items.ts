@@ -6,16 +6,18 @@ export type StripItem = {
   readonly object: ObjectView
   /** With the namespace, unless that is `default`. */
   readonly name: string
-  /** Each as `key=value`, if the step asks for them. */
+  /** Its labels or its taints, if the step asks for them. */
   readonly labels?: readonly string[]
   /** Of a node: its unfinished application pods by workload, such as `shop ×2`. */
   readonly pods?: readonly string[]
+  /** Of a node: the CPU that no pod requests, if the step asks for it. */
+  readonly freeCpuMillis?: number
 }
 
 /** The existing objects that a step lists, in the order of the list and then by name. */
 export function stripItems(listed: readonly ShownObject[], objects: ReadonlyMap<string, ObjectView>): StripItem[] {
   const all = [...objects.values()]
-  const items = listed.flatMap(({ kind, name, hasLabels }) =>
+  const items = listed.flatMap(({ kind, name, detail }) =>
     all
       .filter(
         (one) =>
@@ -25,7 +27,9 @@ export function stripItems(listed: readonly ShownObject[], objects: ReadonlyMap<
       .map((object) => ({
         object,
         name: ['', 'default'].includes(object.namespace) ? object.name : `${object.namespace}/${object.name}`,
-        ...(hasLabels && { labels: Object.entries(object.labels).map(([key, value]) => `${key}=${value}`) }),
+        ...(detail === 'taints' && object.node && { labels: object.node.taints }),
+        ...(detail === 'cpu' && { freeCpuMillis: freeCpuMillis(object, all) }),
+        ...(detail === 'labels' && { labels: Object.entries(object.labels).map(([key, value]) => `${key}=${value}`) }),
         ...(object.node && { pods: podsOn(object.name, objects) }),
       })),
   )
@@ -35,11 +39,20 @@ export function stripItems(listed: readonly ShownObject[], objects: ReadonlyMap<
 function podsOn(node: string, objects: ReadonlyMap<string, ObjectView>): string[] {
   const counts = new Map<string, number>()
   for (const object of objects.values()) {
-    if (object.pod?.node !== node || isSystem(object) || ['Succeeded', 'Failed'].includes(object.pod.phase)) continue
+    if (!occupies(object, node) || isSystem(object)) continue
     const { name } = objects.get(object.root) ?? object
     counts.set(name, (counts.get(name) ?? 0) + 1)
   }
   return [...counts].map(([name, count]) => (count > 1 ? `${name}\u00a0×${count}` : name)).sort()
+}
+
+function freeCpuMillis({ name, node }: ObjectView, all: readonly ObjectView[]): number {
+  const pods = all.filter((object) => occupies(object, name))
+  return pods.reduce((free, { pod }) => free - (pod?.cpuMillis ?? 0), node?.allocatableCpuMillis ?? 0)
+}
+
+function occupies({ pod }: ObjectView, node: string): boolean {
+  return pod?.node === node && !['Succeeded', 'Failed'].includes(pod.phase)
 }
 
 function isSystem({ namespace }: ObjectView): boolean {
