@@ -123,6 +123,11 @@ describe('docker build', () => {
       'the package gcc is not supported',
       /^2$/,
     ],
+    [
+      ['FROM acme/runtime:1', 'RUN npm install', 'CMD echo up'],
+      'the base image docker.io/acme/runtime:1 is not simulated, so npm did not run',
+      /^up$/,
+    ],
     [['FROM alpine', 'RUN apk add gcc jq', 'CMD jq -n 1+1'], 'the package gcc is not supported', /^2$/],
     [
       [
@@ -168,6 +173,24 @@ describe('docker build', () => {
       'CMD id -u; stat -c %u /note',
     )
     expect(await builder('docker run --rm user')).toBe(`${uid}\n${uid}`)
+  })
+
+  it.each([
+    ['node:22', /^\/usr\/bin\/wget\ngit version/],
+    ['node:22-slim', /^[^\n]*git: (command )?not found$/],
+  ])('has wget and git only in a full image: %s', async (image, output) => {
+    expect(
+      await builder(`docker pull -q ${image} >/dev/null; docker run --rm ${image} sh -c 'which wget; git --version'`),
+    ).toMatch(output)
+  })
+
+  it('warns of a port of a stand-in only if EXPOSE does not name it', async () => {
+    await build('docker build -t exposed', 'FROM python', 'EXPOSE 7000', 'CMD ["python", "-m", "shop"]')
+    const output = await builder(`docker run -d --name exposed exposed; sleep 1
+      docker exec exposed curl -sS localhost:7000 localhost:8000; docker logs exposed; docker rm -f exposed`)
+    expect(output.match(/curl: .*|Port \d+ is not declared[^.]*/g)).toEqual([
+      'Port 8000 is not declared: the container declares none, and its image exposes 7000',
+    ])
   })
 
   it('commits the files and the command of a container', async () => {

@@ -20,6 +20,8 @@ export type ContainerContext = {
   readonly image: string
   /** Ports that the pod declares for the container. */
   readonly ports: readonly number[]
+  /** The TCP ports of a built image's EXPOSE instructions. */
+  exposedPorts?: readonly number[]
   readonly uid: number
   /** For reading at startup. Unlike `host.fs`, it does not make the runtime build the container's root. */
   readonly readOnlyFiles: FileSystem
@@ -45,6 +47,8 @@ export type ImageBehavior = {
   readonly binDirectory?: string
   /** Programs of the catalog that it has beyond its userland. */
   readonly tools?: readonly string[]
+  /** Those that it also has unless its tag says `slim` or `alpine`. */
+  readonly fullVariantTools?: readonly string[]
   readonly distribution?: Distribution
   readonly files?: ImageFiles
   /** Files that depend on the image's version. */

@@ -11,6 +11,9 @@ import { standIn } from '../stand-in/server.ts'
 import { imageVersion } from '../version.ts'
 import { nodeImageCommands } from './node.ts'
 
+/** From their base image, buildpack-deps. */
+const buildpackTools = ['git', 'gpg', 'openssl', 'pgrep', 'pkill', 'ps', 'top', 'unzip', 'watch', 'wget']
+
 const startsServer = /\b(serve_forever|listen|app\.run|uvicorn\.run)\(/
 
 /** Without a script it reads one from its standard input, which ends at once; a stand-in runs in place of a script. */
@@ -86,6 +89,7 @@ export const runtimeImages: readonly ImageBehavior[] = [
   {
     repositories: ['docker.io/library/node'],
     userland: 'debian',
+    fullVariantTools: buildpackTools,
     commands: nodeImageCommands(interpreter),
     files: {
       '/etc/passwd': `${systemUsers}node:x:1000:1000::/home/node:/bin/sh\n`,
@@ -98,6 +102,7 @@ export const runtimeImages: readonly ImageBehavior[] = [
   {
     repositories: ['docker.io/library/python'],
     userland: 'debian',
+    fullVariantTools: buildpackTools,
     commands: { python: interpreter, python3: interpreter, pip: notInstalled, pip3: notInstalled },
     standIn: 'scripts',
     memoryBytes: 12 << 20,

@@ -1,5 +1,5 @@
-// The ports of a stand-in. Unless they are described, it opens those that its pod expects, and warns about each one that the
-// container does not declare: there the real image might refuse the connection.
+// The ports of a stand-in. Unless they are described, it opens those that its pod expects, and warns about each one that
+// neither the container nor its image declares: there the real image might refuse the connection.
 
 import type { Http } from '../../protocols/http.ts'
 import type { Host, Listener, ServerExchange } from '../../simulation/host.ts'
@@ -48,11 +48,14 @@ export class Listeners {
     for (const { containerPort, protocol } of ports) if (protocol === 'UDP') listenUdp(host, containerPort, () => '')
     if (!mayGuess || this.#open.size + ports.length > 0) return
     this.#isGuessing = true
-    // A guess must not take a port from the node or from another container.
-    if (!expectations?.isOnlyContainer || host.address === host.machine.address)
+    // A guess must not take a port from the node or from another container. A container outside a pod has no expectations.
+    const { exposedPorts = [] } = this.#context
+    const isAlone = expectations ? expectations.isOnlyContainer : exposedPorts.length > 0
+    if (!isAlone || host.address === host.machine.address)
       return host.stdio.stdout('The container declares no port, so the stand-in listens on none.\n')
-    for (const port of commonPorts) this.#listen(port)
-    host.stdio.stdout(`The container declares no port, so the stand-in listens on ${commonPorts.join(', ')}.\n`)
+    const guessed = [...new Set([...exposedPorts, ...commonPorts])]
+    for (const port of guessed) this.#listen(port)
+    host.stdio.stdout(`The container declares no port, so the stand-in listens on ${guessed.join(', ')}.\n`)
   }
 
   /** Opens the ports of probes and Services. They replace the common ones. */
@@ -81,10 +84,13 @@ export class Listeners {
   }
 
   #warn(port: number, guess: string): void {
+    const { exposedPorts = [] } = this.#context
+    if (exposedPorts.includes(port)) return
+    const exposed = exposedPorts.length > 0 ? `, and its image exposes ${exposedPorts.join(', ')}` : ''
     const declared = this.#declared.length > 0 ? `only ${[...new Set(this.#declared)].join(', ')}` : 'none'
     this.#context.warn(
       'StandInUndeclaredPort',
-      `Port ${port} is not declared: the container declares ${declared}. The stand-in ${guess}, but the real image may refuse the connection.`,
+      `Port ${port} is not declared: the container declares ${declared}${exposed}. The stand-in ${guess}, but the real image may refuse the connection.`,
     )
   }
 

@@ -8,7 +8,7 @@ import { stream } from '#workers/runtime-client/streams.ts'
 import type { Client } from '../client.ts'
 import type { Instruction } from './dockerfile.ts'
 import type { Progress } from './progress.ts'
-import { explainFailure } from './stand-in-layer.ts'
+import { explainFailure, explainSkipped } from './stand-in-layer.ts'
 
 export type RunStep = {
   readonly image: StoredImage
@@ -68,7 +68,7 @@ export async function runStep(
     const code = await stream(client, { type: 'Tasks.Start', id, attach: { stdin: false }, namespace }, { onOutput })
     if (isCanceled) throw new ClientError('Canceled: context canceled', 130)
     const { layer, unsupported } = await call(client, { type: 'Containers.Diff', id })
-    const skipped = unsupported && notSupported(unsupported.feature)
+    const skipped = unsupported && explainSkipped(image, unsupported.feature)
     if (code === 0) return { layer, standIn: skipped ?? (hasMounts ? notSupported('RUN --mount') : undefined) }
     const reason = skipped ?? explainFailure(image, lastOutput, hasMounts)
     const alwaysFails = /(&&|;|\n)\s*(exit [1-9]\d*|false)\s*$/.test(command.at(-1) ?? '')

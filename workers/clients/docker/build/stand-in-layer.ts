@@ -22,10 +22,18 @@ export function hasUnknownFiles(image: StoredImage): boolean {
   return image.standIn === 'image' || hasStandInLayer(image.config.Labels)
 }
 
+/** A command that an image without a model lacks, such as npm, may well run in another image. */
+export function explainSkipped(image: StoredImage, feature: string): string {
+  const [base = image.repository] = (image.base ?? image).repoTags
+  return image.standIn === 'image' && !feature.includes(' ')
+    ? `the base image ${base} is not simulated, so ${feature} did not run`
+    : notSupported(feature)
+}
+
 /** Why a RUN that failed with `output` might succeed in the real image. Undefined if it would fail there too. */
 export function explainFailure(image: StoredImage, output: string, hasMounts: boolean): string | undefined {
   const command = [...output.matchAll(/(?:^|\s)([^\s:/]+): (?:command )?not found$/gm)].at(-1)?.[1]
-  if (command && (image.standIn || systemCommand.test(command))) return notSupported(command)
+  if (command && (image.standIn || systemCommand.test(command))) return explainSkipped(image, command)
   return (hasMounts || hasUnknownFiles(image)) && missingInput.test(output)
     ? 'the step needs files that the simulated image lacks'
     : undefined

@@ -1,7 +1,7 @@
 // The contents of images that are not cluster components. Loaded when the first such container starts.
 
 import { memoize } from '#workers/apimachinery/memoize.ts'
-import type { ImageBehavior } from '#workers/images/behavior.ts'
+import type { Behavior, ImageBehavior } from '#workers/images/behavior.ts'
 import {
   busybox,
   cachedContents,
@@ -55,7 +55,7 @@ function withoutLayers({ base, ...image }: StoredImage): StoredImage {
   return { ...image, ...base }
 }
 
-const layeredContents = memoize((image: StoredImage): ImageContents => {
+function layeredContents(image: StoredImage): ImageContents {
   const base = withoutLayers(image)
   const contents = componentContents(base) ?? modelContents(base)
   const root = applyLayers(contents.root, image.layers ?? [])
@@ -69,10 +69,22 @@ const layeredContents = memoize((image: StoredImage): ImageContents => {
     commands: { [standInProgram]: (argv, context) => standIn(argv[0])(argv, context), ...contents.commands },
     assumeProgram: (command) => contents.assumeProgram(command) ?? (mayExist(command) ? standInProgram : undefined),
   }
+}
+
+const builtContents = memoize((image: StoredImage): ImageContents => {
+  const contents = layeredContents(image)
+  const exposedPorts = Object.keys(image.config.ExposedPorts ?? {})
+    .filter((port) => port.endsWith('/tcp'))
+    .map((port) => Number.parseInt(port, 10))
+  const commands = Object.entries(contents.commands).map(([name, behavior]): [string, Behavior] => [
+    name,
+    (argv, context) => behavior(argv, Object.assign(context, { exposedPorts })),
+  ])
+  return { ...contents, commands: Object.fromEntries(commands) }
 })
 
 export function contentsOf(image: StoredImage): ImageContents {
-  return image.base ? layeredContents(image) : modelContents(image)
+  return image.base ? builtContents(image) : modelContents(image)
 }
 
 function modelContents(image: StoredImage): ImageContents {
@@ -81,13 +93,16 @@ function modelContents(image: StoredImage): ImageContents {
   const isStandIn = behavior.standIn === 'image'
   const taggedVersion = /:(\d[\d.]*)[^/:]*$/.exec(image.repoTags[0] ?? '')?.[1]
   const version = (behavior.versionedFiles && (image.config.Labels?.[versionLabel] ?? taggedVersion)) ?? ''
-  return cachedContents(`${behavior === unknownImage ? '' : image.repository} ${isAlpine} ${version}`, () => {
+  const extraTools = /:[^/]*(alpine|slim)[^/]*$/.test(image.repoTags[0] ?? '') ? [] : (behavior.fullVariantTools ?? [])
+  const key = [behavior === unknownImage ? '' : image.repository, isAlpine, version, ...extraTools].join(' ')
+  return cachedContents(key, () => {
     const { userland, commands, tools = isStandIn ? likelyTools : [] } = behavior
     const distribution = behavior.distribution ?? (isAlpine ? alpine : userland === 'busybox' ? busybox : debian)
     const programs = Object.keys(commands)
     const root = buildImage(
       {
         ...binaries('/usr/bin', isAlpine && userland !== 'none' ? [...tools, ...toolNames.busybox] : tools),
+        ...binaries('/usr/bin', extraTools),
         ...binaries(behavior.binDirectory ?? '/usr/local/bin', programs),
         ...entrypointFile(image, programs),
         ...behavior.files,
