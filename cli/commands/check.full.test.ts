@@ -173,11 +173,23 @@ it('drafts a description of the cluster, and then makes up nothing else', async 
 it.each([
   ['--bogus', '', 2, 'unknown flag'],
   ['missing.yaml', '', 2, 'cannot read missing.yaml'],
-  ['--nodes 0', deployment('web', 'image: nginx').replace('spec:', 'spec:\n  replicas: 20000'), 2, 'the limit is 5000'],
   ['--nodes 0 --until 1s', 'services: {}', 1, 'no objects passed to apply'],
 ])('prints JSON when it cannot check anything: %s', async (flags, text, exitCode, error) => {
   const { code, stdout } = await invoke(`check --json ${flags}`, [temporaryDirectory({ 'a.yaml': text })])
   expect([code, JSON.parse(stdout).errors]).toEqual([exitCode, [expect.stringContaining(error)]])
+})
+
+it('checks a very large workload with a few pods, and says what is not known', async () => {
+  const scaled = (name: string, replicas: number) =>
+    deployment(name, 'image: nginx\nenvFrom: [{secretRef: {name: token}}]').replace(
+      'spec:',
+      `spec:\n  replicas: ${replicas}`,
+    )
+  const directory = temporaryDirectory({ 'a.yaml': `${scaled('web', 20_000)}---\n${scaled('api', 11)}` })
+  const { code, stdout } = await invoke('check --nodes 1 --until 60s', [directory])
+  expect(stdout).toMatch(/Deployment\/web is checked with 10 of its 20000 pods.*not known/)
+  expect(stdout.match(/\d+ pods of `\w+`/g)?.sort()).toEqual(['10 pods of `web`', '11 pods of `api`'])
+  expect(code).toBe(1)
 })
 
 it('reads subdirectories into a namespace, and adds stand-ins for all but a typo', async () => {

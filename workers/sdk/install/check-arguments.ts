@@ -1,9 +1,7 @@
 // What `install` refuses before it applies anything.
-import { at, isObject, type JsonObject, stringAt } from '../../apimachinery/json-value.ts'
+import { isObject, stringAt } from '../../apimachinery/json-value.ts'
 import type { InstallOptions, Source } from '../api.ts'
 import { checkKeys, invalid } from '../invalid-argument.ts'
-
-const maxPods = 5000
 
 export function checkArguments(sources: readonly Source[], options: InstallOptions): void {
   checkKeys(options, ['namespace', 'standIns', 'onProgress'])
@@ -31,27 +29,4 @@ function isSource(source: unknown): boolean {
     stringAt(source, 'directory') !== '' &&
     lists.every((list) => Array.isArray(list) && list.every(isContent))
   )
-}
-
-export function checkPodCount(objects: readonly JsonObject[]): void {
-  const total = objects.reduce((sum, object) => sum + podsOf(object), 0)
-  if (total <= maxPods) return
-  const largest = objects.reduce((a, b) => (podsOf(b) > podsOf(a) ? b : a))
-  const name = `${stringAt(largest, 'kind')}/${stringAt(largest, 'metadata', 'name')}`
-  throw new RangeError(
-    `the input asks for ${total} pods, and the limit is ${maxPods}. ${name} has the most: ${podsOf(largest)}. Check it with fewer replicas.`,
-  )
-}
-
-function podsOf(object: JsonObject): number {
-  const kind = stringAt(object, 'kind')
-  const spec = kind === 'CronJob' ? at(object, 'spec', 'jobTemplate', 'spec') : object['spec']
-  const count = (field: string, fallback = 1): number => {
-    const value = at(spec, field)
-    return typeof value === 'number' ? Math.max(0, value) : fallback
-  }
-  if (kind === 'Job' || kind === 'CronJob')
-    return Math.min(count('parallelism'), count('completions', count('parallelism')))
-  if (kind === 'HorizontalPodAutoscaler') return count('minReplicas') - 1
-  return /^(Deployment|StatefulSet|ReplicaSet|ReplicationController|DaemonSet|Pod)$/.test(kind) ? count('replicas') : 0
 }

@@ -30,10 +30,11 @@ import { installPhases } from '../../well-known/install-hooks.ts'
 import { isImageDescription } from '../../well-known/is-image-description.ts'
 import type { InstallOptions, Problem as PlainProblem, Report, Source } from '../api.ts'
 import { plainProblem } from '../plain-problem.ts'
-import { checkArguments, checkPodCount } from './check-arguments.ts'
+import { checkArguments } from './check-arguments.ts'
 import { originalLine } from './original-line.ts'
 import { advance, detectionMs, perform, runOnLaptop } from './perform.ts'
 import { readSource, renderCommand, sourceName } from './read-source.ts'
+import { scaleDown } from './scale-down.ts'
 
 type Manifest = {
   readonly file: string
@@ -70,10 +71,10 @@ export class Installation {
     checkArguments(sources, options)
     const { namespace = 'default', onProgress } = options
     this.#options = options
-    const manifests: Manifest[] = []
-    for (const source of sources) manifests.push(...(await this.#read(source, namespace)))
+    const originals: Manifest[] = []
+    for (const source of sources) originals.push(...(await this.#read(source, namespace)))
+    const manifests = scaleDown(originals, (message) => this.#warnings.push({ image: '', message }))
     const objects = manifests.flatMap(({ parsed }) => objectsIn(parsed))
-    checkPodCount(objects)
     const [description, second] = objects.filter(isClusterDescription)
     if (second)
       throw new RangeError('the input has more than one ClusterDescription. Check against one cluster at a time.')
