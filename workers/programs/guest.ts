@@ -183,9 +183,10 @@ export class Guest {
     const nowMs = this.host.clock.nowMs()
     const burnedMs = this.#turn ? Math.max(0, this.#turn.cpuMs - this.#chargedMs) : 0
     const slowdown = this.cluster.spendCpu(burnedMs, nowMs)
+    if (slowdown > 1) this.cluster.onOverload?.(this.container?.names?.pod || this.host.hostname, burnedMs)
     if (slowdown > 2)
       this.report(
-        'CPU use of programs',
+        `CPU demand beyond ${limits.sustainedCpuMs}m for all programs`,
         `${exceedsLimit('The CPU use of all programs', `${limits.sustainedCpuMs}m`)}, so they run slower`,
       )
     const ms = burnedMs * slowdown + waitedMs
@@ -232,7 +233,7 @@ export class Guest {
   #hang(): void {
     this.#halt()
     this.report(
-      'A long callback',
+      `Code after ${limits.callbackCpuMs / 1000} s of CPU time in one callback (an endless loop)`,
       `${exceedsLimit('The CPU time of a callback', `${limits.callbackCpuMs / 1000} s`)}, so it counts as an endless loop`,
     )
     this.host.chargeCpu(1000)

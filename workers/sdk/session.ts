@@ -13,6 +13,7 @@ import { Playground } from '../playground/playground.ts'
 import { EndNames } from '../playground/projection/end-names.ts'
 import { traceLine } from '../playground/projection/trace-line.ts'
 import type { Input } from '../playground/recorder.ts'
+import { ClusterUsage } from '../programs/cluster-usage.ts'
 import type { Simulation } from '../simulation/simulation.ts'
 import type {
   ApiObject,
@@ -48,6 +49,7 @@ import type { Installation } from './install/installation.ts'
 import { checkKeys, invalid } from './invalid-argument.ts'
 import { additionOf, infoOf, machineNamed, updateOf } from './machine-options.ts'
 import { plainProblem } from './plain-problem.ts'
+import { ProgramBudget } from './program-budget.ts'
 
 /** What differs between Node and a browser. */
 export type Platform = Pick<Surroundings, 'settle' | 'nowMs' | 'pause'> & {
@@ -81,6 +83,8 @@ export class Session implements Cluster {
   #listener: Listener | undefined
   #installation: Installation | undefined
   #queue: Promise<unknown> = Promise.resolve()
+  /** Of the current call. A cluster that listens runs at its own pace, and has none. */
+  #budget: ProgramBudget | undefined
   /** Why no call can succeed any more. */
   #stopReason: unknown
   readonly #stopped = pendingOutcome<void>()
@@ -159,6 +163,7 @@ export class Session implements Cluster {
         return execResult(output, timedOutCode)
       } finally {
         this.#output = undefined
+        if (this.#budget?.error) await this.#playground.closeTerminal(0)
       }
     })
   }
@@ -318,6 +323,7 @@ export class Session implements Cluster {
   #observe(simulation: Simulation, { onTrace, onNoEffect }: ClusterOptions): void {
     this.#simulation = simulation
     this.#objects.clear()
+    ClusterUsage.of(simulation).onOverload = (subject, cpuMs) => this.#budget?.spend(subject, cpuMs)
     const names = new EndNames()
     simulation.trace.subscribe((record) => {
       if (record.type === 'write' && record.verb === 'deleted') this.#objects.delete(record.ref.uid)
@@ -359,12 +365,13 @@ export class Session implements Cluster {
   }
 
   async #run(untilMs: number, isDone: () => boolean): Promise<void> {
-    await this.#playground.runUntil(untilMs, () => isDone() || this.#stopReason !== undefined)
+    await this.#playground.runUntil(untilMs, () => isDone() || this.#isStopped())
     this.#checkRunning()
   }
 
   #enqueue<T>(call: () => Promise<T>): Promise<T> {
     const result = this.#queue.then(() => {
+      this.#budget = this.#listener ? undefined : new ProgramBudget()
       this.#checkRunning()
       return call()
     })
@@ -377,10 +384,11 @@ export class Session implements Cluster {
     this.#stopped.settle()
   }
 
-  readonly #isStopped = (): boolean => this.#stopReason !== undefined
+  readonly #isStopped = (): boolean => this.#stopReason !== undefined || this.#budget?.error !== undefined
 
   #checkRunning(): void {
     if (this.#stopReason !== undefined) throw this.#stopReason
+    if (this.#budget?.error) throw this.#budget.error
   }
 }
 

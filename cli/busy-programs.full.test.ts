@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest'
+import { createCluster } from './node-sdk.ts'
+import { invoke, temporaryDirectory } from './testing/invoke.ts'
+
+/** Each process exceeds a callback's CPU time, as an endless loop does, but in almost no real time. */
+const busy = 'for n in $(seq 80); do timeout 0.1 node -e "crypto.getRandomValues(new Uint8Array(3e6))"; done; sleep 999'
+const stalled = /programs stalled the simulation.*default\/busy/
+
+function pod(script: string): string {
+  const containers = [{ name: 'app', image: 'node:24-alpine', command: ['sh', '-c', script] }]
+  return JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'busy' }, spec: { containers } })
+}
+
+it.each([
+  ['run', 'node -e "while (true) {}"', 0, /Warning: pod default\/busy: .*an endless loop/],
+  ['run --until 24h', busy, 1, stalled],
+  ['check', busy, 1, stalled],
+])('%s ends with a message', async (command, script, code, message) => {
+  const result = await invoke(`${command} --nodes 1`, [temporaryDirectory({ 'a.json': pod(script) })])
+  expect(result).toMatchObject({ code, stderr: expect.stringMatching(message) })
+})
+
+it('an SDK call rejects, and the cluster stays usable', async () => {
+  const cluster = await createCluster({ nodes: 1 })
+  await cluster.apply(pod(busy))
+  await expect(cluster.exec('sleep 3000')).rejects.toThrow(stalled)
+  expect(await cluster.exec('kubectl delete pod busy --now', { timeout: '30s' })).toMatchObject({ exitCode: 0 })
+  await cluster.close()
+})

@@ -1,0 +1,19 @@
+// Ends an SDK call that busy programs would keep going for minutes. It counts simulated CPU time, so it ends at the same point everywhere.
+import { limits } from '../programs/limits.ts'
+
+export class ProgramBudget {
+  /** Set once the budget is used up. */
+  error: Error | undefined
+  readonly #bySubject = new Map<string, number>()
+  #totalMs = 0
+
+  spend(subject: string, cpuMs: number): void {
+    this.#bySubject.set(subject, (this.#bySubject.get(subject) ?? 0) + cpuMs)
+    this.#totalMs += cpuMs
+    if (this.error || this.#totalMs <= limits.overloadCpuMs) return
+    const [busiest] = [...this.#bySubject].reduce((a, b) => (b[1] > a[1] ? b : a))
+    this.error = new Error(
+      `JavaScript programs stalled the simulation: they used ${limits.overloadCpuMs / 1000} s of CPU while over their limit. The busiest runs in ${busiest}. Fix it, run fewer replicas, or simulate less time at once.`,
+    )
+  }
+}
