@@ -1,5 +1,5 @@
 // `require`.
-import { withAbsentExports } from './absent-api.ts'
+import { declareAbsentMethods, withAbsentExports } from './absent-api.ts'
 import { evaluate } from './natives.ts'
 import { declaredType, path, readSource, resolve } from './resolve.ts'
 import { codedError, unsupported } from './system.ts'
@@ -12,6 +12,7 @@ type Module = {
   readonly parent: Module | null
   exports: unknown
   loaded: boolean
+  require(specifier: string): unknown
 }
 type Wrapper = (...args: unknown[]) => void
 
@@ -25,6 +26,7 @@ export function createRequire(parent: string | URL): (specifier: string) => unkn
 }
 
 export function compile(source: string, file: string): Wrapper {
+  if (file) declareAbsentMethods(source)
   return evaluate(`(function(exports,require,module,__filename,__dirname){${source}\n})`, file) as Wrapper
 }
 
@@ -62,6 +64,7 @@ export function load(id: string, parent?: string): unknown {
     parent: cache[parent ?? ''] ?? null,
     exports: {},
     loaded: false,
+    require: (specifier) => load(resolve(specifier, id), id),
   }
   if (!parent) main = module
   cache[id] = module

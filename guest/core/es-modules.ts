@@ -1,5 +1,5 @@
 // The sources that the engine's own module loader asks for.
-import { absentFunctions } from './absent-api.ts'
+import { absentFunctions, declareAbsentMethods } from './absent-api.ts'
 import { isEsModule, load } from './commonjs.ts'
 import { path, readSource, resolve } from './resolve.ts'
 
@@ -21,7 +21,7 @@ export function resolveImport(specifier: string, parent: string): string {
 /** Unlike in Node.js, a CommonJS module runs when it is linked, because that is how its names are found. */
 export function moduleSource(id: string): string {
   if (id === '') throw unresolved
-  if (isEsModule(id)) return withImportMeta(readSource(id), id)
+  if (isEsModule(id)) return prepareModule(readSource(id), id)
   const names = [...new Set([...Object.keys(Object(load(id, 'import'))), ...absentFunctions(id)])].filter(
     (name) => name !== 'default' && /^[A-Za-z_$][\w$]*$/.test(name),
   )
@@ -29,7 +29,8 @@ export function moduleSource(id: string): string {
 ${names.map((name) => `const _${name} = all.${name}; export { _${name} as ${name} };`).join('\n')}`
 }
 
-export function withImportMeta(source: string, file: string): string {
+export function prepareModule(source: string, file: string): string {
+  declareAbsentMethods(source)
   const meta = { url: `file://${encodeURI(file)}`, filename: file, dirname: path.dirname(file) }
   return source.includes('import.meta') ? `Object.assign(import.meta,${JSON.stringify(meta)});${source}` : source
 }

@@ -16,10 +16,6 @@ const globalsByUnit = {
 }
 
 export const performance = {
-  ...missingMembers(
-    'performance',
-    'clearMarks clearMeasures eventLoopUtilization getEntries getEntriesByName getEntriesByType mark measure timerify',
-  ),
   now: (): number => call('now') - facts.startedAtMs,
   get timeOrigin(): number {
     return facts.startedAtMs

@@ -18,6 +18,7 @@ import { onUncaught, onUnhandled } from './uncaught.ts'
 import { loadUnit, provideUnit } from './units.ts'
 
 installGlobals()
+provideUnit('core:globals', globalThis)
 provideUnit('core', {
   ...system,
   awaitEvent,

@@ -1,8 +1,9 @@
 // Runs what the command line names.
 import type { Invocation, ProcessFacts } from '../../workers/programs/system-calls.ts'
+import { declareAbsentMethods } from './absent-api.ts'
 import { compile, createRequire, hasModuleSyntax, isEsModule, load } from './commonjs.ts'
 import { console, inspector } from './console.ts'
-import { withImportMeta } from './es-modules.ts'
+import { prepareModule } from './es-modules.ts'
 import { Handle, rejections } from './event-loop.ts'
 import { evaluate } from './natives.ts'
 import { process } from './process.ts'
@@ -53,6 +54,7 @@ function runFile(file: string, isCheck: boolean): void {
 function runCode(code: string, { isModule, mode }: Invocation): void {
   if (mode === 'check') return void compile(code, '[stdin]')
   if (isModule || hasModuleSyntax(code)) return runModule(code, path.resolve('[eval]'))
+  declareAbsentMethods(code)
   const result = evaluate(code, '[eval]')
   if (mode === 'print') console.log(result)
 }
@@ -65,7 +67,7 @@ function runModule(source: string, file: string): void {
     throwLater(error)
   }
   process.on('beforeExit', unsettled)
-  void (async () => evaluate(withImportMeta(source, file), file, 'module'))()
+  void (async () => evaluate(prepareModule(source, file), file, 'module'))()
     .catch(fail)
     .then(() => process.off('beforeExit', unsettled))
 }

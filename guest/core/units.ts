@@ -12,12 +12,21 @@ const emptyModules: Readonly<Record<string, string>> = {
 }
 
 const loaded = new Map<string, { exports: unknown }>()
+const waiting = new Map<string, ((exports: object) => void)[]>()
 
 /** Express requires a view engine by a name that it gets at run time. */
 export const fallback: { require?: (name: string) => unknown } = {}
 
 export function provideUnit(name: string, exports: unknown): void {
   loaded.set(name, { exports })
+  for (const action of waiting.get(name) ?? []) action(exports as object)
+  waiting.delete(name)
+}
+
+export function whenLoaded(name: string, action: (exports: object) => void): void {
+  const module = loaded.get(name)
+  if (module) action(module.exports as object)
+  else waiting.set(name, [...(waiting.get(name) ?? []), action])
 }
 
 export function loadUnit<Exports = Record<string, unknown>>(name: string): Exports {
@@ -27,6 +36,7 @@ export function loadUnit<Exports = Record<string, unknown>>(name: string): Expor
     module = { exports: run ? {} : substitute(name) }
     loaded.set(name, module)
     run?.(module, module.exports, loadUnit)
+    provideUnit(name, module.exports)
   }
   return module.exports as Exports
 }

@@ -1,6 +1,7 @@
 // Hashes, and random values from the run's seed.
 import { toText } from '../core/natives.ts'
 import { call, codedError, invalidType, missingMembers, unsupported } from '../core/system.ts'
+import { provideUnit } from '../core/units.ts'
 
 type Data = string | Uint8Array
 type Callback<T> = (error: null, value: T) => void
@@ -28,6 +29,8 @@ class Hash {
     return encoding ? Buffer.from(hex, 'hex').toString(encoding) : Buffer.from(hex, 'hex')
   }
 }
+
+provideUnit('crypto:hash', { Hash })
 
 function digester(name: string): (text: string) => string {
   const algorithm = name.toLowerCase().replace('-', '')

@@ -6,6 +6,7 @@ import { IncomingMessage } from '../http/incoming-message.ts'
 import { OutgoingMessage } from '../http/outgoing-message.ts'
 import { Server } from '../http/server.ts'
 import { ServerResponse, STATUS_CODES } from '../http/server-response.ts'
+import { Socket } from '../http/socket.ts'
 
 /** It holds options only: each request opens its own connection. */
 class Agent extends EventEmitter {
@@ -44,6 +45,7 @@ function moduleFor(protocol: 'http:' | 'https:'): object {
 
 // Every snapshot has loaded this unit.
 provideUnit('node:https', moduleFor('https:'))
+provideUnit('http:socket', { Socket })
 
 export default {
   ...moduleFor('http:'),

@@ -79,6 +79,20 @@ describe('in a pod', () => {
     expect((await usedMs()) - before).toBeCloseTo(2000, -2)
   })
 
+  it('load drives the autoscaler', async () => {
+    const code = server('for (const end = Date.now() + 300; Date.now() < end; ); response.end()')
+    const replicas = 'kubectl get deployment load -o jsonpath={.spec.replicas}'
+    await run.sh(`minikube addons enable metrics-server
+      kubectl create deployment load --image=node:22-alpine -- node -e ${shellQuote(code)}
+      kubectl set resources deployment load --requests=cpu=100m; kubectl autoscale deployment load --max=2; sleep 90`)
+    expect(await run.sh(replicas)).toBe('1')
+    await run.sh(
+      `kubectl exec deployment/load -- sh -c 'for n in $(seq 40); do wget -qO- localhost:8080; sleep 1; done'`,
+    )
+    expect(await run.sh(replicas)).toBe('2')
+    await run.sh('kubectl delete deployment,hpa load')
+  })
+
   it('a package that is not bundled gives a stand-in, and one that is not installed an error', async () => {
     await start('shop', withPackages('mongoose@8.1.0', "require('mongoose')"))
     expect(await run.sh('kubectl logs shop')).toContain('The package mongoose@8.1.0 is not simulated. A stand-in runs')
@@ -148,12 +162,32 @@ describe('a valid program that needs what is missing keeps running, and names it
     ['zone', ['env', 'TZ=Asia/Seoul', 'node', '-e'], '', 'TZ=Asia/Seoul has no effect'],
     ['global', ['node', '-e'], 'new ReadableStream()', 'ReadableStream is not simulated'],
     ['value', ['node', '-e'], "require('os').constants.signals", 'os.constants is not simulated'],
+    ['method', ['node', '-e'], "require('crypto').createHash('md5').copy()", 'Hash.prototype.copy is not simulated'],
     ['import', ['node', '-e'], "import { on } from 'events'; on(process, 'x')", 'events.on is not simulated'],
   ])('%s', async (name, command, code, message) => {
     await start(name, [...command, `${code}; ${server('')}`])
     expect(await run.sh(`kubectl logs ${name}`)).toContain(message)
     expect([await status(name, 'ready'), await status(name, 'restartCount')]).toEqual(['true', '0'])
   })
+})
+
+it.each([
+  ['await Array.fromAsync([])', 'Array.fromAsync is not supported'],
+  ['const { json } = Response; json({})', 'Response.json is not supported'],
+  [
+    `${server('request.socket.address()')}; fetch('http://localhost:8080')`,
+    'Socket.prototype.address is not supported',
+  ],
+  ['[].copy()', 'is not a function'],
+  ["Array.fromAsync = () => 'replaced'; console.log(Array.fromAsync().length)", /^8$/],
+  // A library's test for a method must still find it missing.
+  [
+    "const fromAsync = Object.getOwnPropertyDescriptor(Array, 'fromAsync').get; console.log(require('util').deprecate(fromAsync, '')())",
+    /undefined$/,
+  ],
+])('a missing method of Node.js differs from a bug: %s', async (code, output) => {
+  await writeFile(run, 'method.js', code)
+  expect(await run.sh('timeout 60 node method.js')).toMatch(output)
 })
 
 describe('npm', () => {

@@ -84,7 +84,13 @@ export type ProcessCalls = {
   /** Replaces the program with a stand-in. Once it has served a request, this returns an error message instead. */
   unsupported(feature: string): string
   noEffect(feature: string): void
+  /** A name with `=` is not a function. */
+  absentExports(unit: string): readonly string[]
+  absentMethods(source: string): readonly AbsentMethods[]
 }
+
+/** `path` leads from the unit's exports to the object that lacks the methods. */
+export type AbsentMethods = { readonly unit: string; readonly path: string; readonly names: readonly string[] }
 
 export type SystemCalls = FileCalls & NetworkCalls & ProcessCalls
 
@@ -133,6 +139,8 @@ export const signatures: { readonly [Name in keyof SystemCalls]: Signature<Param
   digest: 'ss',
   unsupported: 's',
   noEffect: 's',
+  absentExports: 's',
+  absentMethods: 's',
 }
 
 export type SystemFailure = { readonly code: string; readonly errno?: number; readonly message: string }

@@ -4,6 +4,7 @@ import { bytesToHex } from '@noble/hashes/utils.js'
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { ErrnoError } from '../../os/fs/errno.ts'
 import { parseSignal } from '../../simulation/signals.ts'
+import { absentExportsOf, absentMethodsIn } from '../absent-api.ts'
 import { bytesOf } from '../engine/text-bytes.ts'
 import type { Guest } from '../guest.ts'
 import { exceedsLimit, limits, mebibytes } from '../limits.ts'
@@ -66,6 +67,11 @@ export function processCalls(guest: Guest): ProcessCalls {
       if (!guest.hasServed) guest.end({ lacks: feature })
       guest.report(feature, notSupported(feature))
       return notSupported(feature)
+    },
+    absentExports: absentExportsOf,
+    absentMethods: (source) => {
+      guest.spend(0.1)
+      return absentMethodsIn(source)
     },
     noEffect: (feature) => guest.report(feature, `${feature} has no effect in this simulation`),
   }
