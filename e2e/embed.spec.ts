@@ -233,3 +233,14 @@ test('a poster that cannot be loaded leaves a button that starts the cluster', a
   await expect(frame.getByRole('button')).toBeVisible()
   await expect(frame.locator('img')).toHaveCount(0)
 })
+
+test('the widget says that the host’s policy forbids WebAssembly', { tag: '@soak' }, async ({ page, baseURL }) => {
+  await page.route(/cluster\.worker/, async (route) => {
+    const headers = { 'content-type': 'text/javascript', 'content-security-policy': "script-src 'self'" }
+    await route.fulfill({ response: await route.fetch(), headers })
+  })
+  await read(page, baseURL, 'seed="1" lang="en" speed="10"', 0)
+  await expect.poll(() => heard(page), { timeout: 60_000 }).toContain('ready')
+  await call(page, 'exec', 'kubectl run js --image=node:24-alpine -- node -p 1')
+  await expect(page.frameLocator('iframe').getByText(/need WebAssembly/)).toBeVisible({ timeout: 40_000 })
+})
