@@ -4,7 +4,7 @@ import { invoke, temporaryDirectory } from './testing/invoke.ts'
 
 /** Each process exceeds a callback's CPU time, as an endless loop does, but in almost no real time. */
 const busy = 'for n in $(seq 80); do timeout 0.1 node -e "crypto.getRandomValues(new Uint8Array(3e6))"; done; sleep 999'
-const stalled = /programs stalled the simulation.*default\/busy/
+const stalled = /programs stalled the cluster.*default\/busy/
 
 function pod(script: string): string {
   const containers = [{ name: 'app', image: 'node:24-alpine', command: ['sh', '-c', script] }]

@@ -125,7 +125,7 @@ describe('docker build', () => {
     ],
     [
       ['FROM acme/runtime:1', 'RUN npm install', 'CMD echo up'],
-      'the base image docker.io/acme/runtime:1 is not simulated, so npm did not run',
+      'the base image docker.io/acme/runtime:1 is a stand-in, so npm did not run',
       /^up$/,
     ],
     [['FROM alpine', 'RUN apk add gcc jq', 'CMD jq -n 1+1'], 'the package gcc is not supported', /^2$/],

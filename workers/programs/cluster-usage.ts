@@ -11,16 +11,14 @@ export class ClusterUsage {
   fileBytes = 0
   /** Those that have been reported. */
   readonly interruptions = new Set<string>()
-  /** Lets an observer outside the simulation count the work that is done beyond the CPU limit. */
-  onOverload: ((subject: string, cpuMs: number) => void) | undefined
   readonly #heaps = new Map<Host, number>()
   #creditMs: number = limits.burstCpuMs
   #refilledAtMs = 0
 
-  static of({ choices }: Pick<Host, 'choices'>): ClusterUsage {
+  static of(host: Host): ClusterUsage {
     // A cluster has one set of choices.
-    const usage = byCluster.get(choices) ?? new ClusterUsage()
-    byCluster.set(choices, usage)
+    const usage = byCluster.get(host.choices) ?? new ClusterUsage()
+    byCluster.set(host.choices, usage)
     return usage
   }
 

@@ -183,7 +183,7 @@ export class Guest {
     const nowMs = this.host.clock.nowMs()
     const burnedMs = this.#turn ? Math.max(0, this.#turn.cpuMs - this.#chargedMs) : 0
     const slowdown = this.cluster.spendCpu(burnedMs, nowMs)
-    if (slowdown > 1) this.cluster.onOverload?.(this.container?.names?.pod || this.host.hostname, burnedMs)
+    if (slowdown > 1) this.host.programGate.onOverload?.(this.container?.names?.pod || this.host.hostname, burnedMs)
     if (slowdown > 2)
       this.report(
         `CPU demand beyond ${limits.sustainedCpuMs}m for all programs`,

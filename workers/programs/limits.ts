@@ -15,8 +15,6 @@ export const limits = {
   /** What all programs of a cluster can use in a burst, and then in each second, before their processors slow down. */
   burstCpuMs: 30_000,
   sustainedCpuMs: 500,
-  /** What they can use while slowed down, in one call of the SDK. */
-  overloadCpuMs: 120_000,
   /** A body, a file's content, or any other argument of a system call. */
   messageBytes: 16 * mebibyte,
   /** How much all programs of a cluster can add to files. */

@@ -13,7 +13,6 @@ import { Playground } from '../playground/playground.ts'
 import { EndNames } from '../playground/projection/end-names.ts'
 import { traceLine } from '../playground/projection/trace-line.ts'
 import type { Input } from '../playground/recorder.ts'
-import { ClusterUsage } from '../programs/cluster-usage.ts'
 import type { Simulation } from '../simulation/simulation.ts'
 import type {
   ApiObject,
@@ -323,7 +322,7 @@ export class Session implements Cluster {
   #observe(simulation: Simulation, { onTrace, onNoEffect }: ClusterOptions): void {
     this.#simulation = simulation
     this.#objects.clear()
-    ClusterUsage.of(simulation).onOverload = (subject, cpuMs) => this.#budget?.spend(subject, cpuMs)
+    simulation.programs.onOverload = (subject, cpuMs) => this.#budget?.spend(subject, cpuMs)
     const names = new EndNames()
     simulation.trace.subscribe((record) => {
       if (record.type === 'write' && record.verb === 'deleted') this.#objects.delete(record.ref.uid)

@@ -10,6 +10,8 @@ export class ProgramGate {
   stopped = new Map<string, number>()
   /** Lets an observer outside the simulation attribute a stall. */
   onEnter: ((program: string, atMs: number) => void) | undefined
+  /** Lets it count the work that programs do beyond their CPU limit. */
+  declare onOverload?: (subject: string, cpuMs: number) => void
   readonly #agenda: Agenda
 
   constructor(agenda: Agenda) {

@@ -26,7 +26,7 @@ export function hasUnknownFiles(image: StoredImage): boolean {
 export function explainSkipped(image: StoredImage, feature: string): string {
   const [base = image.repository] = (image.base ?? image).repoTags
   return image.standIn === 'image' && !feature.includes(' ')
-    ? `the base image ${base} is not simulated, so ${feature} did not run`
+    ? `the base image ${base} is a stand-in, so ${feature} did not run`
     : notSupported(feature)
 }
 
