@@ -104,3 +104,11 @@ it.each([
   const isPassed = async (patienceMs: number) => (await checkPage(playground, own, 0, patienceMs, sinceMs)).isPassed
   expect([await isPassed(0), await isPassed(20_000)]).toEqual(expected)
 })
+
+it.each([
+  ['true', false],
+  ['kubectl run first --image=nginx -l app=web', true],
+  ['kubectl run second --image=nginx -l app=web', false],
+])('after `%s`, pods_replaced is %s', async (line, expected) => {
+  expect(await matching([line], 'app=web', ['pods_replaced'])).toEqual(expected ? ['pods_replaced'] : [])
+})

@@ -2,6 +2,7 @@
 import { didCalls, occurInOrder } from '../../lesson/effect-patterns.ts'
 import { shellQuote } from '../../lesson/shell-quote.ts'
 import type { TypedCommand } from '../contract/lesson.ts'
+import { epochMs } from '../os/fs/file-system.ts'
 import type { Playground } from '../playground/playground.ts'
 import { conditionMarker } from '../well-known/condition-marker.ts'
 import { virtualNow } from './hidden-script.ts'
@@ -36,6 +37,7 @@ export async function checkPrelude(playground: Playground, script: string, since
     ran: () => matcher('ran', commandsSince(playground, sinceMs)),
     ran_ok: () => matcher('ran_ok', linesThat('succeeded')),
     ran_failed: () => matcher('ran_failed', linesThat('failed')),
+    pods_replaced: () => replacedFunction(sinceMs),
     SUCCEEDED: () => requestCounts(playground, sinceMs, nowMs, ''),
     FAILED: () => requestCounts(playground, sinceMs, nowMs, ''),
     RECENTLY_: () => requestCounts(playground, nowMs - recentMs, nowMs, 'RECENTLY_'),
@@ -57,6 +59,13 @@ function didFunction(script: string, effects: readonly string[]): string[] {
   const met = calls.filter((patterns) => occurInOrder(patterns, effects))
   const tests = new Set(met.map((patterns) => `[ "$*" = ${shellQuote(patterns.join(';'))} ]`))
   return calls.length > 0 ? [`did() { local IFS=';'; ${[...tests].join(' || ') || 'false'}; }`] : []
+}
+
+/** It compares creation times, which have whole seconds, and so needs no snapshot in the set-up. */
+function replacedFunction(sinceMs: number): string {
+  const opened = new Date(epochMs + sinceMs).toISOString().replace(/\.\d+/, '')
+  const times = `kubectl \${NS:+-n "$NS"} get pods -l "$1" -o jsonpath='{.items[*].metadata.creationTimestamp}'`
+  return `pods_replaced() { local created=; for created in $(${times}); do [[ $created < ${opened} ]] && return 1; done; [ -n "$created" ]; }`
 }
 
 function commandsSince({ inputs }: Playground, sinceMs: number): string {

@@ -1,2 +1,2 @@
-did 'ok \S+ kubectl (.* )?apply' && [ "$(kubectl get deployment shop -o jsonpath='{.spec.replicas}')" != 5 ]
+did 'ok \S+ kubectl (.* )?apply' && replicas=$(field deployment/shop .spec.replicas) && [ "$replicas" != 5 ]
 check 'You apply the file' '파일 적용'

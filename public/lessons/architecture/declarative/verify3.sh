@@ -1,2 +1,2 @@
-! kubectl apply view-last-applied deployment/shop | grep -q sale:
+applied=$(kubectl apply view-last-applied deployment/shop) && [[ $applied != *sale:* ]]
 check 'You apply the file' '파일 적용'

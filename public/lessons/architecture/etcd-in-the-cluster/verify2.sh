@@ -1,4 +1,4 @@
 kubectl get secret db
 check 'You create the Secret db' 'db 시크릿 만들기'
-did 'create secrets default/db' 'ok \S+ etcdctl .*get .*(secrets/default/db|secrets.*--prefix|--prefix.*secrets\S*)'
+did 'create secrets default/db' 'ok \S+ etcdctl .*get .*(/registry/secrets/default/db|secrets.*--prefix|--prefix.*secrets\S*)'
 check 'You read its key' '그 키 읽기'

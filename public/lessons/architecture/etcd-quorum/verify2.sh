@@ -4,5 +4,5 @@ mistake 'The manifest is not in `/root`, where a later step needs it.' '매니�
 check 'You stop a second member' '두 번째 멤버 중지'
 ! ssh control-plane-2 pgrep -x etcd
 eventually 'It is down' '멤버 중지'
-did 'failed \S+ kubectl (.* )?(get|describe)'
+did 'ok control-plane-2 (mv|rm)' 'failed \S+ kubectl (.* )?(get|describe)'
 check 'You try a read' '읽기 시도'

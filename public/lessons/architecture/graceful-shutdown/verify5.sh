@@ -1,7 +1,7 @@
 read -r result seconds deleted signal < ~/.payment
 pod=$(kubectl get pod shop -o jsonpath='{.metadata.deletionTimestamp}' 2>/dev/null || echo gone)
 [ "$result" = FAILED ]
-mistake 'The payment was cut off. The grace period must be longer than the payment.' '결제가 끊겼습니다. 유예 기간이 결제 시간보다 길어야 합니다.'
+mistake 'The payment was cut off. The shop must shut down gracefully, with a grace period longer than the payment. --force and --now shorten that period.' '결제가 끊겼습니다. 쇼핑몰이 요청을 마친 뒤 종료해야 하고, 유예 기간이 결제 시간보다 길어야 합니다. --force와 --now는 유예 기간을 줄입니다.'
 [ "$result" = completed ] && [ "$seconds" -lt 45 ]
 mistake 'The payment must take 45 seconds. Leave RESPONSE_TIME_MS as it was.' '결제는 45초가 걸려야 합니다. RESPONSE_TIME_MS는 그대로 두세요.'
 [ "$result" = completed ] && [ "$signal" = missed ]

@@ -1,4 +1,4 @@
-[ -n "$(kubectl get deployment shop -o jsonpath='{.spec.template.metadata.annotations}')" ]
-check 'A rollout has started' '롤아웃 시작'
-! kubectl get pods -l app=shop -o jsonpath='{range .items[*]}new={.metadata.annotations}{"\n"}{end}' | grep -qv restartedAt && [ "$FAILED" -gt 60 ]
+did 'update deployments default/shop' 'create pods default/shop-\S+' || did 'delete pods default/shop-\S+' || pods_replaced app=shop
+check 'You start to replace the pods' '파드 교체 시작'
+pods_replaced app=shop && [ "$FAILED" -gt 60 ]
 eventually 'Customers see the result' '고객이 받는 결과 확인'

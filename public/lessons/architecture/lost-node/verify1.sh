@@ -1,5 +1,5 @@
 ready=$(kubectl get node worker-1 -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}')
-did 'ok worker-1 .*network-fault start' || [ "$FAILED" -gt 0 ]
+did 'ok worker-1 .*network-fault start' || [ "$ready" = Unknown ]
 check 'worker-1 is cut off' 'worker-1의 연결 끊기'
 [ "$ready" = Unknown ] && [ "$RECENTLY_FAILED" = 0 ]
 eventually 'The control plane reacts' '컨트롤 플레인 대응'

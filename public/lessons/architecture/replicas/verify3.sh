@@ -1,4 +1,4 @@
-[ -n "$(kubectl get pods -l 'app!=shop' -o name)" ]
+kubectl get pods -l 'app!=shop' -o name | grep -q ^pod/shop-
 check 'One pod has another label' '파드 하나의 레이블 변경'
 did 'update pods' 'read pods'
 check 'You have listed the pods' '파드 조회'

@@ -8,11 +8,11 @@ amount() {
     print int(q * scale[kind unit])
   }'
 }
-IFS='|' read -r cpu memory cpuLimit memoryLimit catalog replicas <<<"$(kubectl get deployment shop -o jsonpath='{..requests.cpu}|{..requests.memory}|{..limits.cpu}|{..limits.memory}|{..env[0].value}|{.spec.replicas}')"
+IFS='|' read -r cpu memory cpuLimit memoryLimit catalog replicas <<<"$(kubectl get deployment shop -o jsonpath='{..requests.cpu}|{..requests.memory}|{..limits.cpu}|{..limits.memory}|{..env[?(@.name=="MEMORY_MB")].value}|{.spec.replicas}')"
 pod=$(kubectl get pods -l app=shop -o jsonpath='{..conditions[?(@.type=="PodScheduled")].reason} {..ready} {..restartCount}')
 [[ $pod = *Unschedulable* ]]
 mistake 'No node has that much room, so the pod is Pending. Request what the shop uses, not all that it might.' '그만한 자리가 있는 노드가 없어 파드가 Pending 상태입니다. 실제로 쓰는 만큼만 요청하세요.'
-[ "$catalog $replicas" != '200 1' ]
+[ -n "$replicas" ] && [ "$catalog $replicas" != '200 1' ]
 mistake 'Keep one replica and the whole catalog. Change only the resources.' '레플리카 하나와 카탈로그 크기는 그대로 두고 resources만 바꾸세요.'
 [ "$(amount "$cpuLimit" cpu)" -gt 150 ] && [ "$(amount "$memoryLimit" memory)" -gt 200 ]
 check 'Both limits are above what the shop uses' '두 제한을 사용량보다 높게 잡기'

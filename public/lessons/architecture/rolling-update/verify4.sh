@@ -1,4 +1,4 @@
-[ -n "$(kubectl get deployment shop -o jsonpath='{.spec.template.metadata.annotations}')" ]
+did 'update deployments default/shop' 'create pods default/shop-\S+' || { did 'update deployments default/shop' && pods_replaced app=shop; }
 check 'A new rollout has started' '롤아웃 다시 시작'
-! kubectl get pods -l app=shop -o jsonpath='{range .items[*]}new={.metadata.annotations}{"\n"}{end}' | grep -qv restartedAt
+pods_replaced app=shop
 eventually 'All three pods are replaced' '파드 세 개 모두 교체'

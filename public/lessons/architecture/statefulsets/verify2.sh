@@ -3,5 +3,5 @@ IFS='|' read -r original ready <<<"$(kubectl get pod carts-1 -o jsonpath='{..ann
 check 'Delete carts-1' 'carts-1 삭제'
 [ -z "$original" ] && [ "$ready" = true ]
 eventually 'Its replacement is Ready' '새 파드가 Ready 상태에 도달'
-did 'delete pods default/carts-1|update statefulsets' 'ok \S+ redis-cli( .*(get|GET) cart:42|$)'
+did 'delete pods default/carts-1|update statefulsets' 'ok (default/carts-1/\S+ redis-cli|\S+ redis-cli -h carts-1\S*)( .*(get|GET) cart:42|$)'
 check 'Ask for the cart' '장바구니 조회'

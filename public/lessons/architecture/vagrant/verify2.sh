@@ -1,2 +1,2 @@
-did 'ok \S+ docker (container )?(ps|ls)'
+did 'ok w1-k8s docker (container )?(ps|ls)'
 check "List Docker's containers" '도커의 컨테이너 조회'

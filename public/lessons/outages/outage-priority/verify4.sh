@@ -1,6 +1,9 @@
 audit=$(kubectl get pods -l job-name=audit -o jsonpath='{..priority} {..preemptionPolicy} {..requests.cpu}')
 read -r priority policy cpu <<<"$audit"
-[ "$FAILED" -gt 0 ] || { [ "${priority:-0}" -gt 1000 ] && [ "$policy" != Never ]; }
+preempts() { [ "${priority:-0}" -gt 1000 ] && [ "$policy" != Never ]; }
+[ "$FAILED" -gt 0 ] && ! preempts
+mistake 'Requests to the shop have failed during this step.' '이 단계에서 쇼핑몰로 가는 요청이 실패했습니다.'
+preempts
 mistake 'The audit outranks the shop and may preempt it, so it takes the place of a shop pod.' '감사 잡은 쇼핑몰보다 우선순위가 높고 선점도 할 수 있어서 shop 파드의 자리를 빼앗습니다.'
 [ "${priority:-0}" -gt 100 ] && [ "$cpu" = 3 ]
 check 'The audit has a pod that ranks above the report' '감사 잡의 파드에 보고서보다 높은 우선순위 지정'
