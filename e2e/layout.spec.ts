@@ -15,6 +15,8 @@ test('panels open from the menu and keep their tabs, and stage mode needs no key
   await clusterIsUp(page)
   await page.evaluate(() => window.wheelhouse.pause())
   await expect(page.getByRole('tab')).toHaveText(['Terminal', 'Manifests'])
+  // The closed bottom panel must not give the control plane the layout of a closed box.
+  await expect(page.locator('.control-plane-name')).toHaveCSS('display', 'flex')
   await chooseMenuItem(page, 'Panels', 'Chaos')
   await page.getByRole('tab', { name: 'Manifests' }).click()
   await expect(page.getByRole('tab')).toHaveText(['Terminal', 'Manifests', 'Chaos'])

@@ -34,7 +34,7 @@ export function CompareDialog({ onClose }: { readonly onClose: () => void }) {
   const comparison = compareRuns(here, there)
   return (
     <Dialog title={text.comparison(current, name)} closeLabel={text.close} onClose={onClose} width={820}>
-      <div className="comparison">
+      <div className="compare-dialog">
         <p>{text.comparedAt(timeText(here.nowMs, 1), timeText(there.nowMs, 1))}</p>
         {(here.isCut || there.isCut) && <p>{text.cut}</p>}
         {isSame(comparison) && <p className="comparison-same">{text.same}</p>}
