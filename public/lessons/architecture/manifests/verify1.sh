@@ -1,5 +1,5 @@
 ready=$(kubectl get pod shop -o jsonpath='{..ready}')
-check 'You apply the pod shop' 'shop 파드 적용'
+check 'You create the pod shop' 'shop 파드 만들기'
 [ "$ready" = true ]
 eventually 'The pod runs' '파드 실행'
 did 'read pods default/(shop|\*) (yaml|json|edit)'

@@ -1,5 +1,5 @@
 state=$(kubectl get pod kube-apiserver-control-plane -n kube-system --request-timeout=1s -o jsonpath='{..restartCount}')
 [ "$state" != 0 ]
-check 'The machine is restarted' '머신 재시작'
+check 'The API server goes down' 'API 서버 중단'
 [ "$state" -gt 0 ] && kubectl get --raw /readyz --request-timeout=1s
-eventually 'The machine finishes booting' '부팅 완료'
+eventually 'The control plane settles' '컨트롤 플레인 안정화'
