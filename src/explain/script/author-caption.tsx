@@ -9,7 +9,9 @@ export function AuthorCaption({ text }: { readonly text: string }): ReactNode {
   const outage = useWalkthrough(({ view }) => view.outages[0])
   return (
     <div className="caption is-authored">
-      <p className="caption-text">{text}</p>
+      <p className="caption-text">
+        {text.split(/`([^`]+)`/).map((part, index) => (index % 2 === 0 ? part : <code key={index}>{part}</code>))}
+      </p>
       {outage && <SkipWait outage={outage} />}
     </div>
   )

@@ -143,10 +143,10 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
       ? `The taint keeps pods without a toleration off ${v['node']}. Apart from DaemonSet and static pods, it has ${count(v['pods'], 'pod')} left.`
       : `${v['effect']} moves no running pod. The scheduler ${v['effect'] === 'NoSchedule' ? 'keeps' : 'tries to keep'} new pods off ${v['node']} unless they tolerate it.`,
   ),
-  'no-pod-moves': step(
-    'No pod moves',
-    (v) =>
-      `No running pod moves to or from ${v['node']}: the scheduler places a pod only once.${v['isLabeled'] ? ' Node labels count for the selectors and affinity of later pods.' : ''}`,
+  'no-pod-moves': step('No pod moves', (v) =>
+    v['taint']
+      ? `No running pod moves. Whatever its labels, ${v['node']} takes only new pods that tolerate its taint ${v['taint']}.`
+      : `No running pod moves to or from ${v['node']}: the scheduler places a pod only once.${v['isLabeled'] ? ' Node labels count for the selectors and affinity of later pods.' : ''}`,
   ),
   'node-in-service': step(
     'The node is in service',

@@ -147,10 +147,10 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
       ? `톨러레이션이 없는 파드는 ${v['node']}에 있을 수 없습니다. 데몬셋과 스태틱 파드를 빼면 ${v['pods']}개가 남았습니다.`
       : `실행 중인 파드는 그대로입니다. 스케줄러는 톨러레이션이 없는 새 파드를 ${v['effect'] === 'NoSchedule' ? '' : '되도록 '}${v['node']}에 배치하지 않습니다.`,
   ),
-  'no-pod-moves': step(
-    '파드 이동 없음',
-    (v) =>
-      `${v['node']} 노드로 오거나 떠나는 파드는 없습니다. 스케줄러는 파드를 한 번만 배치합니다.${v['isLabeled'] ? ' 노드 레이블은 이후 파드의 셀렉터와 어피니티에 쓰입니다.' : ''}`,
+  'no-pod-moves': step('파드 이동 없음', (v) =>
+    v['taint']
+      ? `실행 중인 파드는 그대로입니다. 레이블과 상관없이 ${v['node']} 노드는 ${v['taint']} 테인트를 허용하는 새 파드만 받습니다.`
+      : `${v['node']} 노드로 오거나 떠나는 파드는 없습니다. 스케줄러는 파드를 한 번만 배치합니다.${v['isLabeled'] ? ' 노드 레이블은 이후 파드의 셀렉터와 어피니티에 쓰입니다.' : ''}`,
   ),
   'node-in-service': step(
     '노드 정상',
@@ -305,7 +305,8 @@ export const resultSteps: Readonly<Record<ResultKey, Step>> = {
     return v['finalizers'] ? `${start} ${v['finalizers']} 파이널라이저가 제거되어야 합니다.` : start
   }),
   gone: step('삭제 완료', (v) => {
-    const gone = josa`${object(v)}가 ${v['others'] ? josa`${`${v['others']}${v['hasMore'] ? ' 등' : ''}`}과 함께 ` : ''}사라졌습니다.`
+    const others = `${v['others']}`.replace(/([A-Z]\w*) ([^,]+)/g, (_, kind, name) => `${name} ${kindName(kind)}`)
+    const gone = josa`${object(v)}가 ${v['others'] ? josa`${`${others}${v['hasMore'] ? ' 등' : ''}`}과 함께 ` : ''}사라졌습니다.`
     if (v['pods'] !== 0)
       return `${gone} 파드 ${v['pods']}개도 함께 삭제되었습니다.${v['claims'] ? ` 클레임 ${v['claims']}개는 남습니다.` : ''}`
     if (v['isOrphaning']) return `${gone} 종속 오브젝트는 소유자 없이 남습니다.`

@@ -69,6 +69,7 @@ export function GroupCard(props: GroupCardProps): ReactNode {
     const vacancy = owner.kind === 'DaemonSet' ? text.noPodHere : text.vacant
     return (
       <div key={key} className={`workload-vacancy is-${size}`} title={`${label} ${vacancy}`}>
+        {size === 'chip' && <span>{label}</span>}
         {(size === 'tile' || size === 'row') && (
           <>
             <span>{label}</span> <span>{vacancy}</span>

@@ -370,6 +370,12 @@ describe('replace --force', () => {
   })
 })
 
+it('warns of a boolean --cascade', async () => {
+  expect((await laptopWith({}).laptop.run('delete pod p --cascade=false')).stderr).toContain(
+    'warning: --cascade=false is deprecated (boolean value) and can be replaced with --cascade=orphan.\n',
+  )
+})
+
 describe('--template', () => {
   it("is one of Go's when no format is given", async () => {
     const { laptop } = laptopWith({ '/api/v1/namespaces/default/pods/p': pod })

@@ -100,6 +100,11 @@ type DeleteOptions = {
 export function deleteOptions(context: Context): DeleteOptions {
   const { flags } = context
   const propagationPolicy = propagationPolicyOf(context)
+  const cascade = flags.string('cascade')
+  if (cascade === 'true' || cascade === 'false')
+    context.err(
+      `warning: --cascade=${cascade} is deprecated (boolean value) and can be replaced with --cascade=${propagationPolicy.toLowerCase()}.\n`,
+    )
   const dryRun = dryRunOf(context)
   const [force, now] = [flags.bool('force'), flags.bool('now')]
   if (now && flags.int('grace-period') >= 0) fail('--now and --grace-period cannot be specified together')

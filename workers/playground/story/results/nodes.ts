@@ -37,5 +37,8 @@ export function nodeResult(object: Node, context: TraceContext, story: Story): R
   const { before, after } = story.subjects.get(uid) ?? {}
   const added = taintsOf(after).find((taint) => !taintsOf(before).includes(taint) && taintsOf(object).includes(taint))
   if (added) return result('tainted', { effect: added.replace(/.*:/, ''), pods: pods.length })
+  const taint = taintsOf(object).find((one) => one.endsWith(':NoSchedule'))
+  // A label that was meant to attract pods has no effect on a tainted node.
+  if (story.has('label') && taint && story.workloads.size === 0) return result('no-pod-moves', { taint })
   return story.workloads.size > 0 ? undefined : result('no-pod-moves', { isLabeled: +story.has('label') })
 }
