@@ -6,9 +6,9 @@ async function check(page: Page, what: string) {
   expect(await violationsOf(page), what).toEqual([])
 }
 
-/** `npm test` covers each theme and each language once; the soak run has the other two combinations. */
+/** `e2e-full` and `e2e-long` cover each theme and each language once; `soak-e2e` has the other two combinations. */
 const tagsFor = (theme: string, language: string) => ({
-  tag: (theme === 'light') === (language === 'en') ? [] : ['@soak'],
+  tag: (theme === 'light') === (language === 'en') ? (theme === 'light' ? [] : ['@long']) : ['@soak'],
 })
 
 test('the check reports a button without a name', async ({ page }) => {

@@ -90,7 +90,10 @@ test('a typo in the image shows as ErrImagePull, then ImagePullBackOff', async (
   await expect(page.getByRole('tabpanel', { name: 'Inspector' })).toContainText('ngnix')
 })
 
-test('a missing ConfigMap keeps the container from being created, until it is made', async ({ page, troubles: _ }) => {
+test('a missing ConfigMap keeps the container from being created, until it is made @long', async ({
+  page,
+  troubles: _,
+}) => {
   await visit(page)
   await openExample(page, 'A missing ConfigMap')
   await apply(page)

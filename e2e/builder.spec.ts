@@ -40,7 +40,7 @@ test('machines are added and removed during a run, and stay so after a reload', 
   await expect(node(page, 'db-1')).toHaveCount(0)
 })
 
-test('a new cluster starts with the machines that were chosen', async ({ page, troubles: _ }) => {
+test('a new cluster starts with the machines that were chosen @long', async ({ page, troubles: _ }) => {
   await visit(page)
   const builder = await openBuilder(page)
   await builder.getByRole('radio', { name: 'New cluster' }).check()

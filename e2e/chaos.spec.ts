@@ -35,7 +35,7 @@ test('a worker loses its power: its pods are replaced elsewhere, and it comes ba
   await expect(pods(page, 'hello-web-', 'Terminating')).toHaveCount(0)
 })
 
-test('a crashed kubelet is started again, a cordoned node takes no new pods', async ({ page, troubles: _ }) => {
+test('a crashed kubelet is started again, a cordoned node takes no new pods @long', async ({ page, troubles: _ }) => {
   await visit(page)
   await openPanel(page, 'Chaos')
   for (const worker of ['worker-1', 'worker-2']) {

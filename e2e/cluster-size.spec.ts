@@ -1,7 +1,7 @@
 import { violationsOf } from './axe.ts'
 import { clusterIsUp, diagram, exec, expect, pods, test, visit } from './visit.ts'
 
-test('too many pods pause the cluster, and the run reopens and can be undone', async ({ page, troubles: _ }) => {
+test('too many pods pause the cluster, and the run reopens and can be undone @long', async ({ page, troubles: _ }) => {
   await visit(page)
   await exec(page, 'kubectl create deployment web --image=nginx')
   await expect(pods(page, 'web-')).toHaveCount(1)

@@ -6,7 +6,7 @@ import { readLesson } from '../lesson/read-lesson.ts'
 import type { LessonPage } from '../workers/contract/lesson.ts'
 import { diagram, expect, test } from './visit.ts'
 
-const sample = ['rolling-update', 'services', 'etcd-quorum']
+const tags: Record<string, string[]> = { 'etcd-quorum': [], 'rolling-update': ['@long'], services: ['@long'] }
 const lessons = lessonsIn('public/lessons')
   .map(({ id, directory }) => readLesson(id, readLessonDirectory(directory), 1))
   .filter(isTeaching)
@@ -45,7 +45,7 @@ async function takeStep(page: Page, { view, prediction, verify, quizzes }: Lesso
 }
 
 for (const { id, pages } of lessons)
-  test(`${id} shows each step's subject, question and Next`, { tag: sample.includes(id) ? [] : '@soak' }, async ({
+  test(`${id} shows each step's subject, question and Next`, { tag: tags[id] ?? '@soak' }, async ({
     page,
     troubles: _,
   }) => {

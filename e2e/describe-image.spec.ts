@@ -1,7 +1,7 @@
 import { violationsOf } from './axe.ts'
 import { apply, editor, exec, expect, openPanel, pods, replaceText, results, test, visit } from './visit.ts'
 
-test("a stand-in's Inspector starts a description, which the editor completes and applies", async ({
+test("a stand-in's Inspector starts a description, which the editor completes and applies @long", async ({
   page,
   troubles: _,
 }) => {

@@ -59,7 +59,10 @@ test('a real file is downloaded only with consent, and a link replays it offline
   expect(requests).toEqual([])
 })
 
-test('a repository is cloned after one question, and the consent can be withdrawn', async ({ page, troubles: _ }) => {
+test('a repository is cloned after one question, and the consent can be withdrawn @long', async ({
+  page,
+  troubles: _,
+}) => {
   const main = { 'a.txt': 'cloned', 'slides.pdf': new Uint8Array(2e6) }
   const requests: string[] = []
   await page.context().route(/^https:/, async (route) => {

@@ -234,7 +234,9 @@ for (const [name, header, picture] of [
     await expect(frame.locator(picture).first()).toBeVisible()
   })
 
-test('a sleeping figure keeps its picture for print, and one that never ran prints its code', async ({ page }) => {
+test('a sleeping figure keeps its picture for print, and one that never ran prints its code @long', async ({
+  page,
+}) => {
   const gap = '<div style="height: 900px">Text</div>'
   await open(page, [fence(hello), fence('# seed: 1'), fence(hello), fence('# view: etcd')].join(gap))
   const frames = page.locator('iframe')

@@ -120,7 +120,10 @@ test('inline YAML and commands play from the start, beside the editor', async ({
   await expect(frame.locator('.caption')).toHaveCount(0)
 })
 
-test('a manifest URL gives its own poster, stops at the end point, sleeps and loops', async ({ page, troubles: _ }) => {
+test('a manifest URL gives its own poster, stops at the end point, sleeps and loops @long', async ({
+  page,
+  troubles: _,
+}) => {
   const frame = await openArticle(page, 'manifest="pod.yaml" start="click" from="10" to="1:00" speed="30" lang="en"')
   await expect(pod(frame, 'hello', 'Running')).toBeVisible()
   await expect(frame.locator('.poster.is-overlay')).toBeVisible()
@@ -143,7 +146,10 @@ test('a manifest URL gives its own poster, stops at the end point, sleeps and lo
   await expect.poll(() => state(page)).toMatchObject({ playing: true })
 })
 
-test('without a view it follows the steps, and a view has its faults and a way back', async ({ page, troubles: _ }) => {
+test('without a view it follows the steps, and a view has its faults and a way back @long', async ({
+  page,
+  troubles: _,
+}) => {
   const frame = await openArticle(page, 'lang="en" paused="yes"', `<script type="text/yaml">${manifest}</script>`)
   await choose(frame, 'Step forward')
   const node = frame.locator('[data-view^="node:"]')
@@ -200,7 +206,7 @@ test('the examples page explains the architecture, in Korean and by keyboard', a
   await expect(frame.locator('.explanation')).toBeVisible()
 })
 
-test('the Share preview shows the author’s cluster, and the embed opens at its start', async ({
+test('the Share preview shows the author’s cluster, and the embed opens at its start @long', async ({
   page,
   troubles: _,
 }) => {

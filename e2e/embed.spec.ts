@@ -113,7 +113,7 @@ test('in a sandboxed frame without origin and storage it runs as well, and a cli
   await expect(frame.locator('.xterm-rows')).toContainText('worker-3')
 })
 
-test('out of sight for long it sleeps, and wakes as it was when it is seen or wanted', async ({
+test('out of sight for long it sleeps, and wakes as it was when it is seen or wanted @long', async ({
   page,
   baseURL,
   troubles: _,
@@ -136,7 +136,7 @@ test('out of sight for long it sleeps, and wakes as it was when it is seen or wa
   await expect.poll(() => call(page, 'state')).toMatchObject({ playing: true })
 })
 
-test('a run goes from one article to another as a link, and a broken link is said', async ({
+test('a run goes from one article to another as a link, and a broken link is said @long', async ({
   page,
   baseURL,
   troubles: _,

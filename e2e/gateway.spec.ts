@@ -1,6 +1,6 @@
 import { apply, diagram, exec, expect, openExample, test, visit } from './visit.ts'
 
-test('a Gateway shows its routes on the diagram and in the Service view', async ({ page, troubles: _ }) => {
+test('a Gateway shows its routes on the diagram and in the Service view @long', async ({ page, troubles: _ }) => {
   test.slow()
   await visit(page)
   for (const title of ['Gateway API, step 1', 'Gateway API, step 2']) {

@@ -2,7 +2,7 @@ import { chooseMenuItem, diagram, exec, expect, pods, test, visit } from './visi
 
 const zoneLabel = 'topology.kubernetes.io/zone'
 
-test('pods lie by namespace or owner, machines by zone, and a reload keeps it', async ({ page, troubles: _ }) => {
+test('pods lie by namespace or owner, machines by zone, and a reload keeps it @long', async ({ page, troubles: _ }) => {
   await visit(page)
   await exec(page, 'kubectl create namespace shop')
   await exec(page, 'kubectl create deployment cart --image=nginx --replicas=3 -n shop')

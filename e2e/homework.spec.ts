@@ -153,7 +153,12 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => /attempt|progress/.test(key)))).toEqual([])
 })
 
-test('neither a second tab nor a restart lowers what is handed in', async ({ page, context, baseURL, troubles: _ }) => {
+test('neither a second tab nor a restart lowers what is handed in @long', async ({
+  page,
+  context,
+  baseURL,
+  troubles: _,
+}) => {
   test.slow()
   await publishLesson(context)
   const link = `?assignment=A&seed=7&item=${encodeURIComponent(`${baseURL}course.zip#settings`)}`
@@ -263,7 +268,7 @@ test("an assignment's exam is handed in with its partial credit, and verified @s
   await expect(page.locator('.homework-table td')).toHaveText(['0/2', '0/2', '38%', 'Verified', '75%', ''], slow)
 })
 
-test("a teacher's own lesson travels in the assignment, and is verified with the assigned version", async ({
+test("a teacher's own lesson travels in the assignment, and is verified with the assigned version @long", async ({
   page,
   browser,
   troubles: _,

@@ -154,7 +154,7 @@ test('after the first visit the usual things work offline, and the rest says wha
   await expect(notice).toBeVisible()
 })
 
-test('what was used is cached, and a file of a newer build is refused', async ({ page, site }) => {
+test('what was used is cached, and a file of a newer build is refused @long', async ({ page, site }) => {
   // The editor loads before the service worker controls the page, and the API descriptions after.
   await visit(page)
   await openExample(page, 'Hello, web')
@@ -180,7 +180,7 @@ test('what was used is cached, and a file of a newer build is refused', async ({
   expect(await download('etcd-quorum')).toMatch(/Failed to fetch/)
 })
 
-test('Make available offline can be canceled and retried, and holds after an update', async ({ page, site }) => {
+test('Make available offline can be canceled and retried, and holds after an update @long', async ({ page, site }) => {
   await visit(page)
   await page.evaluate(() => window.wheelhouse.pause())
   await chooseMenuItem(page, 'Menu', 'Make available offline')

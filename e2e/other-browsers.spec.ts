@@ -43,7 +43,7 @@ for (const browser of [firefox, webKit])
       )
     })
 
-    test('runs a widget and replays its run', async () => {
+    test('runs a widget and replays its run @long', async () => {
       expect(await runJourney(browser, 'article.html', driveWidget)).toEqual(report(['apply', 'exec', 'replay']))
     })
 
@@ -57,7 +57,7 @@ for (const browser of [firefox, webKit])
       )
     })
 
-    test('draws every focused view', async () => {
+    test('draws every focused view @long', async () => {
       expect(await runJourney(browser, '?seed=1', showViews)).toEqual(
         report('set-up app workload service pod storage scheduler node apiserver etcd apply requests'.split(' ')),
       )

@@ -68,7 +68,7 @@ test('a class: a link opens the scenario, the teacher steps back and forth, and 
   await expect(pods(projector, 'web-', '')).toHaveCount(0, { timeout: 60_000 })
 })
 
-test('the cards of an earlier release become a talk, whose link has no notes and can be edited again', async ({
+test('the cards of an earlier release become a talk, whose link has no notes and can be edited again @long', async ({
   page,
   troubles: _,
 }) => {

@@ -63,7 +63,7 @@ test('files that are dropped together are applied together, the namespace first'
   await expect(problems.getByRole('button', { name: 'Line 2 of typo.yaml' })).toBeVisible()
 })
 
-test('a description of the cluster sets up nodes, limits stand-ins and accepts a finding', async ({
+test('a description of the cluster sets up nodes, limits stand-ins and accepts a finding @long', async ({
   page,
   troubles: _,
 }) => {

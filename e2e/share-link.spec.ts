@@ -50,7 +50,7 @@ test('a link opens the very same run in another browser, with the file and the v
   await other.close()
 })
 
-test('a link opened over a run of one’s own takes nothing away', async ({ page, troubles: _ }) => {
+test('a link opened over a run of one’s own takes nothing away @long', async ({ page, troubles: _ }) => {
   await visit(page, { seed: 12 })
   await replaceText(page, 'kind: Namespace\napiVersion: v1\nmetadata:\n  name: mine\n')
   await apply(page)

@@ -58,7 +58,7 @@ test('Next and Back follow one pod from Apply to Ready, with a spotlight on each
   expect(await violationsOf(page)).toEqual([])
 })
 
-test('the first walkthrough waits for Next, and later ones advance on a timer until they are held', async ({
+test('the first walkthrough waits for Next, and later ones advance on a timer until they are held @long', async ({
   page,
   troubles: _,
 }) => {

@@ -153,7 +153,7 @@ test('a link presents a Killercoda scenario from another site, and runs its comm
   await expect(talk(page).locator('.command-rows > .is-output')).toHaveText('42', { timeout: 60_000 })
 })
 
-test('a talk jumps to a step, runs one command at a time, keeps its own position and holds keys for the terminal', async ({
+test('a talk jumps to a step, runs one command at a time, keeps its own position and holds keys for the terminal @long', async ({
   page,
   context,
   troubles: _,

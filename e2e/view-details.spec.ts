@@ -56,7 +56,7 @@ test('a Service that nobody answers: what is wrong, repaired with what it offers
   await expect(service.locator('.rule-lines')).toContainText('--probability 0.50000000000 -j KUBE-SEP-')
 })
 
-test('a machine without power: when it counts as lost, which pods leave when, and which stay', async ({
+test('a machine without power: when it counts as lost, which pods leave when, and which stay @long', async ({
   page,
   troubles: _,
 }) => {
@@ -78,7 +78,7 @@ test('a machine without power: when it counts as lost, which pods leave when, an
   await expect(diagram(page)).toBeVisible()
 })
 
-test('what Apply makes of each field: tried first, then done, and what was changed by hand taken back', async ({
+test('what Apply makes of each field: tried first, then done, and what was changed by hand taken back @long', async ({
   page,
   troubles: _,
 }) => {
