@@ -288,7 +288,7 @@ const cases: Readonly<Record<string, Case>> = {
   'changed-selector': {
     documents: [deployment('web', nginx)],
     script: 'sleep 2; sed -i "s/app: web/app: site/" $NS.yaml; kubectl apply -n $NS -f $NS.yaml',
-    says: /`spec.selector` of `Deployment\/web` cannot be changed.*Restore.*@ selector/,
+    says: /`spec.selector` of `Deployment\/web` cannot be changed.*Keep its previous value.*@ selector/,
   },
 }
 
