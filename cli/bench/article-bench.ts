@@ -1,4 +1,5 @@
 // Peak memory of reading "How Kubernetes works", against that of the main page. Linux only.
+// It presses each figure's button and watches for 3 s, and reads the proportional set size of the renderer processes.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { chromium, type Page } from 'playwright'
 import { launchOptions, serveBuild, viewport } from './in-browser.ts'

@@ -1,4 +1,6 @@
 // What the first screen costs while nobody touches it, and how long Auto speed takes to show a pasted application.
+// `hidden-tab` starts 45 s after another tab has covered the page. `auto-speed` applies the 12-service demo, and waits until
+// 30 virtual seconds have been shown.
 import { join } from 'node:path'
 import { type Browser, chromium, type Page } from 'playwright'
 import { demoManifest } from './demo-bench.ts'

@@ -1,4 +1,5 @@
 // The cost of Class results for 30 and for 300 hand-ins of one lesson: reading them into the table, and verifying them by replay.
+// The files repeat the hand-ins of ten simulated students.
 import { stuckSteps, tallies } from '../../lesson/homework/class-statistics.ts'
 import { classTable, type Submission } from '../../lesson/homework/class-table.ts'
 import { Duplicates } from '../../lesson/homework/duplicates.ts'

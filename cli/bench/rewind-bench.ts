@@ -1,5 +1,6 @@
 // The wait after Undo, an action in the past and the reset of a lesson's step, 30 virtual minutes into a run, and what the idle
 // page costs at that point. With a baseline build the two take turns, and the ratios have goals.
+// Each action is timed until the new run has answered a command. Median of three.
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { strToU8, zipSync } from 'fflate'

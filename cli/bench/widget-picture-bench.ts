@@ -1,4 +1,5 @@
 // The time from scrolling a widget into view until it shows its cluster, on a first visit.
+// It is the median of three visits, and includes the 250 ms that a widget waits before it starts.
 import { existsSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
