@@ -83,7 +83,9 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
         ))}
       </div>
       <div ref={outcome} className="lesson-stack lesson-outcome" aria-live="polite">
-        {prediction && isChecked && <PredictionResult prediction={prediction} choice={choice} hasDeparted={hasDeparted} />}
+        {prediction && isChecked && (
+          <PredictionResult prediction={prediction} choice={choice} hasDeparted={hasDeparted} />
+        )}
         {page.verify && isChecked && isTeaching(lesson) && <SeeItAgain page={index} />}
         {(isChecked || !isTeaching(lesson)) &&
           page.quizzes.map((quiz, at) => <QuizForm key={at} quiz={quiz} id={`${index}.${at}`} />)}

@@ -44,7 +44,11 @@ export function PredictionForm({ prediction, choice }: Props): ReactNode {
 }
 
 /** The answer, with the reply to the learner's choice. It is known to have happened only if they followed the lesson. */
-export function PredictionResult({ prediction, choice, hasDeparted }: Props & { readonly hasDeparted: boolean }): ReactNode {
+export function PredictionResult({
+  prediction,
+  choice,
+  hasDeparted,
+}: Props & { readonly hasDeparted: boolean }): ReactNode {
   const text = useText(lessonText).player
   const [answer = 0] = prediction.answers
   const isRight = choice === answer
