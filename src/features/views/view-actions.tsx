@@ -11,10 +11,11 @@ export function ViewActions({ children }: { readonly children: ReactNode }): Rea
   const row = useRef<HTMLDivElement>(null)
   const [overflows, setOverflows] = useState(false)
   const [isExpanded, setIsExpanded] = useState(false)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: other children can have another size
   useLayoutEffect(() => {
     const element = row.current
     if (element && !isExpanded) setOverflows(element.scrollHeight > 1.5 * element.clientHeight)
-  })
+  }, [children, isExpanded])
   return (
     <>
       <div ref={row} className={classNames('view-actions', isExpanded && 'is-expanded')}>

@@ -12,7 +12,7 @@ const objects = new Map(
     { name: 'shop-b', root: 'shop', pod: running },
     { name: 'done', namespace: 'dev', pod: { ...running, phase: 'Succeeded' } },
     { name: 'proxy', namespace: 'kube-system', pod: running },
-  ].map((one) => [one.name, { kind: 'Pod', namespace: 'default', uid: one.name, ...one } as ObjectView]),
+  ].map((one) => [one.name, { kind: 'Pod', namespace: 'default', uid: one.name, ...one } as unknown as ObjectView]),
 )
 
 it.each([
