@@ -1,4 +1,4 @@
-[[ $(field deployment/shop '..image') = example/shop:3 ]]
+[[ $(field deployment/shop '..image') != example/shop:[12] ]] && rolled_out shop
 mistake 'This step updates to `example/shop:2`.' '이 단계에서는 `example/shop:2` 이미지로 업데이트합니다.'
 [ "$(kubectl get deployment shop -o jsonpath='{..image}')" = example/shop:2 ]
 check 'The Deployment asks for version 2' '디플로이먼트에 버전 2 적용'
