@@ -38,10 +38,6 @@ describe('sed', () => {
 it.each([
   ['jq', '"ab" | test("a b"; "x")'],
   ['yq', '{"x": 2, "y": 1} | sort_by(.)'],
-  ['yq', '[{"a": 1}] | @csv'],
-  ['yq', `"\${NONE:-default}" | envsubst`],
-  ['yq', '"$NONE" | envsubst(nu)'],
-  ['yq', '{"a": 1} | .a | parent(-1)'],
 ])('%s reports that the valid filter %s is not supported', async (tool, filter) => {
   expect(await run(tool, ['-n', filter])).toMatch(/is not supported in this simulation\n\[\d\]$/)
 })

@@ -132,8 +132,7 @@ export class Evaluator {
         if (!found) throw new ToolError(notSupported(`'${name}' is not an operator, or`))
         if (found.needsArgument && args.length === 0) throw new ToolError(`'${name}' expects an argument`)
         const arg = (index: number, on = match): Match[] => (args[index] ? run(args[index], [on]) : [])
-        const options = args.flatMap((one) => (one.type === 'call' ? one.name : []))
-        const result = found.run({ io: this.#io, match, node: match.node, options, arg })
+        const result = found.run({ io: this.#io, match, node: match.node, options: args.flatMap(bareWords), arg })
         return Array.isArray(result) ? result : [made(result)]
       }
       case 'binary':
@@ -197,4 +196,10 @@ function setAttribute({ node, origin, parent }: Match, attribute: string, text: 
     node.commentBefore = null
     if (!parent && origin.document) Object.assign(origin.document, { comment: null, commentBefore: null })
   }
+}
+
+function bareWords(expression: Expression): string[] {
+  if (expression.type === 'call') return [expression.name]
+  const isList = expression.type === 'binary' && expression.operator === ','
+  return isList ? [expression.left, expression.right].flatMap(bareWords) : []
 }

@@ -6,6 +6,7 @@ import type { Context } from '../context.ts'
 import { compareText } from '../format/compare.ts'
 import { Regex } from '../regex/regex.ts'
 import { ToolError } from '../tool-error.ts'
+import { toCsv } from './yq-csv.ts'
 import { assign, child, children, descendants, type Match, remove } from './yq-match.ts'
 import {
   childrenOf,
@@ -130,29 +131,26 @@ function contains(a: Node, b: Node): boolean {
   )
 }
 
-/** Quotes fields like Go's encoding/csv. */
-function separated({ node }: Call, separator: string): Node {
-  if (isScalar(node)) return stringNode(textOf(node))
-  const field = (value: Node): string => {
-    if (!isScalar(value)) throw new ToolError(notSupported('CSV or TSV of anything but scalars or arrays of scalars'))
-    const text = textOf(value)
-    return text.includes(separator) || /^\s|["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
-  }
-  const row = (value: Node): string => (isSeq(value) ? valuesOf(value).map(field).join(separator) : field(value))
-  return stringNode((isSeq(node) && isSeq(valuesOf(node)[0]) ? valuesOf(node) : [node]).map(row).join('\n'))
-}
-
+/** Like a8m/envsubst. The option `nu` rejects unset variables, `ne` rejects empty ones, and `ff` reports only the first. */
 function substituteVariables(call: Call): Node {
-  const replace = (text: string, braced?: string, operation?: string, bare?: string): string => {
-    if (text === '$$') return '$'
-    if (operation) throw new ToolError(notSupported(`${text} in envsubst`))
-    const value = call.io.host.env[braced ?? bare ?? '']
-    // `nu` makes an unset variable an error, and `ne` an empty one.
-    if (!value && call.options.includes(value === undefined ? 'nu' : 'ne'))
-      throw new ToolError(notSupported('an option of envsubst with an unset or empty variable'))
-    return value ?? ''
+  const { env } = call.io.host
+  const errors: string[] = []
+  const read = (name: string): string => {
+    if (env[name] === undefined && call.options.includes('nu')) errors.push(`variable \${${name}} not set`)
+    if (env[name] === '' && call.options.includes('ne')) errors.push(`variable \${${name}} set but empty`)
+    return env[name] ?? ''
   }
-  return stringNode(stringOf(call).replace(/\$\$|\$\{(\w+)(:?[-=+][^}]*)?\}|\$(\w+)/g, replace))
+  const replace = (text: string, name = '', operator = '', word = '', bare = name): string => {
+    if (text === '$$') return '$'
+    if (!operator) return read(bare)
+    const other = (): string => (/^\$\w+$/.test(word) ? read(word.slice(1)) : word)
+    // Unlike in a shell, `:+` treats an empty variable as set.
+    if (operator.endsWith('+')) return env[name] === undefined ? '' : other()
+    return env[name] === undefined || (env[name] === '' && operator.startsWith(':')) ? other() : read(name)
+  }
+  const result = stringOf(call).replace(/\$\$|\$\{(\w+)(?:(:?[-=+])([^}]*))?\}|\$(\w+)/g, replace)
+  if (errors.length > 0) throw new ToolError(errors.slice(0, call.options.includes('ff') ? 1 : undefined).join('\n'))
+  return stringNode(result)
 }
 
 function substitute(call: Call): Node {
@@ -298,8 +296,9 @@ const definitions: Readonly<Record<string, YqFunction>> = {
   key: ({ match }) => (match.key === undefined ? [] : keyNode(match.key)),
   path: ({ match }) => sequence(pathOf(match)),
   parent: (call) => {
-    const levels = Number(texts(call)[0] ?? 1)
-    if (levels < 0) throw new ToolError(notSupported('parent with a negative level'))
+    const given = Number(texts(call)[0] ?? 1)
+    // A negative level counts from the root, which is -1.
+    const levels = given < 0 ? pathOf(call.match).length + 1 + given : given
     let found: Match | undefined = call.match
     for (let level = 0; found && level < levels; level++) found = found.parent
     return found ? [found] : []
@@ -308,8 +307,8 @@ const definitions: Readonly<Record<string, YqFunction>> = {
   'fi|fileIndex|file_index': ({ match }) => scalar(match.origin.fileIndex),
   'filename|fileName': ({ match }) => stringNode(match.origin.file),
   'join(': (call) => joined(call, texts(call)[0] ?? ''),
-  '@csv|to_csv': (call) => separated(call, ','),
-  '@tsv|to_tsv': (call) => separated(call, '\t'),
+  '@csv|to_csv': ({ node }) => stringNode(toCsv(node, ',')),
+  '@tsv|to_tsv': ({ node }) => stringNode(toCsv(node, '\t')),
   'split(': (call) =>
     isNull(call.node)
       ? []
