@@ -1,4 +1,4 @@
-// The expected behavior is from nft(8).
+// The expected behavior is that of nftables 1.0.6.
 import { beforeAll, beforeEach, expect, it } from 'vitest'
 import { machineWorld } from '#workers/cluster/testing/machine-world.ts'
 
@@ -45,12 +45,22 @@ it.each([
   ['create chain inet f ssh', 'File exists'],
   ['delete rule inet f ssh handle 99', 'No such file or directory'],
   ['add rule inet f other accept', 'No such file or directory'],
-  ['add table inet g { chain c { }; }', 'not supported'],
+  ['add table inet g; add rule inet g other accept', 'No such file or directory'],
+  ['add table inet f { set s { type ipv4_addr; }; }', 'set s has no effect'],
   ['add chain inet f input { type filter hook input priority 0; }', /^$/],
   ['flush ruleset ip', /^$/],
 ])('%s changes nothing', async (command, output) => {
   expect(await nft(command)).toMatch(output)
   expect(await nft('list ruleset')).toBe(firewall)
+})
+
+it.each(['add table', 'table'])('reads the block of "%s" from one line', async (head) => {
+  const rules = ['tcp dport { 22, 80 } accept', 'ip saddr 10.0.0.1 jump d comment "a; {b}"']
+  const base = 'type filter hook input priority filter; policy drop;'
+  expect(await nft(`${head} inet g { chain c { ${base} ${rules.join('; ')}; }; chain d { drop; }; }`)).toBe('')
+  expect(await nft('list table inet g')).toBe(
+    `table inet g {\n\tchain c {\n\t\t${[base, ...rules].join('\n\t\t')}\n\t}\n\n\tchain d {\n\t\tdrop\n\t}\n}\n`,
+  )
 })
 
 it('inserts, appends and deletes rules', async () => {

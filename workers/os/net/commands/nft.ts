@@ -1,6 +1,7 @@
 // nft: lists and changes nftables.
 
 import { type Chain, type ChainBase, iptablesTables, Netfilter, type Table } from '#workers/simulation/net/netfilter.ts'
+import { reportNoEffect } from '#workers/simulation/unsupported.ts'
 import { type Commands, command, Failure, unsupported } from '../../admin/command.ts'
 import { readInput } from '../../read-input.ts'
 import {
@@ -13,6 +14,7 @@ import {
   setsOf,
 } from '../nftables.ts'
 import { adminStack, noteEdit } from './access.ts'
+import { parseNftScript } from './nft-script.ts'
 
 const missing = () => new NftError('No such file or directory')
 
@@ -94,8 +96,6 @@ function run(netfilter: Netfilter, line: string, hasHandles: boolean): string[] 
       'the inet family',
       'iptables',
     ])
-  if (action === 'add table' && /[{;]\s*(chain|set|map|flags)\b/.test(rest))
-    throw unsupported('nft', 'the contents of a table on one line')
   if (verb === 'create' && (kind === 'table' ? tables.has(tableName) : tables.get(tableName)?.has(name)))
     throw new NftError('Could not process rule: File exists')
   const table = action === 'add table' ? netfilter.table(tableName) : tables.get(tableName)
@@ -138,30 +138,6 @@ function run(netfilter: Netfilter, line: string, hasHandles: boolean): string[] 
   return undefined
 }
 
-/** Turns the blocks of a file into commands. Chains come before rules, which may jump to later ones. */
-function commandsIn(text: string): string[] {
-  const lines: string[] = []
-  let rules: string[] = []
-  let [table, chain] = ['', '']
-  for (const line of text.split('\n').map((one) => one.replace(/("[^"]*")|(?:^|\s)#.*/g, '$1').trim())) {
-    const [, kind, name = ''] = /^(table|chain) +(.+?) *\{$/.exec(line) ?? []
-    if (kind === 'table') table = name
-    if (kind === 'chain') chain = `${table} ${name}`
-    if (kind) lines.push(`add ${kind} ${chain || table}`)
-    else if (line === '}' && chain) chain = ''
-    else if (line === '}') {
-      lines.push(...rules)
-      rules = []
-      table = ''
-    } else if (chain && line.startsWith('type ')) lines.splice(-1, 1, `add chain ${chain} { ${line} }`)
-    else if (chain && line.startsWith('policy ')) lines.push(`add chain ${chain} { ${line} }`)
-    else if (chain && line) rules.push(`add rule ${chain} ${line.replace(/;$/, '')}`)
-    else if (line) lines.push(line.replace(/;$/, ''))
-  }
-  if (table) throw new Failure('Error: syntax error, unexpected end of file')
-  return lines
-}
-
 function copyOf(netfilter: Netfilter): Netfilter {
   const copy = new Netfilter()
   for (const [tableName, table] of netfilter.tables) {
@@ -192,14 +168,16 @@ const nft = command(
   async (invocation) => {
     const { host, fs, options, operands, print } = invocation
     const file = options.get('f')
-    const lines =
-      file === undefined ? [operands.join(' ')] : commandsIn(file === '-' ? await readInput(host) : fs.readFile(file))
+    const text = file === undefined ? operands.join(' ') : file === '-' ? await readInput(host) : fs.readFile(file)
+    if (file === undefined && operands.length === 0) throw new Failure('nft: no command specified')
+    const { commands: lines, skipped } = parseNftScript(text)
     const stack = adminStack(invocation, 'Error: Could not process rule: Operation not permitted')
-    // A file is one transaction. Try it on a copy, so that an error cannot leave a drop policy without its rules.
-    if (file !== undefined) {
+    // The input is one transaction. Try it on a copy, so that an error cannot leave a drop policy without its rules.
+    if (lines.length > 1) {
       const copy = copyOf(stack.netfilter)
       for (const line of lines) runOrFail(copy, line, false)
     }
+    for (const declaration of skipped) reportNoEffect(host, `nft: ${declaration}`)
     for (const line of lines) {
       const output = runOrFail(stack.netfilter, line, options.has('a'))
       if (output) print(...output)
