@@ -55,7 +55,7 @@ function isServedByStandIn(survey: Survey, service: Service): boolean {
 export function webhookConfiguration(
   survey: Survey,
   name: string,
-): { object: KubeObject; isStandIn: boolean } | undefined {
+): { object: KubeObject; service: Service | undefined; isStandIn: boolean } | undefined {
   for (const object of ['Mutating', 'Validating'].flatMap((type) =>
     survey.context.list(`${type}WebhookConfiguration`),
   )) {
@@ -63,7 +63,7 @@ export function webhookConfiguration(
     if (!webhook) continue
     const target = (key: string): string => stringAt(webhook, 'clientConfig', 'service', key)
     const service = survey.get<Service>('Service', target('namespace'), target('name'))
-    return { object, isStandIn: service !== undefined && isServedByStandIn(survey, service) }
+    return { object, service, isStandIn: service !== undefined && isServedByStandIn(survey, service) }
   }
   return undefined
 }

@@ -391,3 +391,28 @@ it('lists an undeclared probe port once as a warning, and not as a problem', asy
     warnings: [{ image: 'acme/api:1', text: { en: expect.stringContaining('Port 81 is not declared') } }],
   })
 })
+
+it('points at the workload of a webhook whose pods are not ready, and at its configuration if it has none', async () => {
+  const server = deployment('policy', 'image: nginx', { pod: 'nodeSelector: {disk: ssd}' })
+  const run = await applied(file(server, service('policy', 'ports: [{port: 443}]')), 5)
+  const text = `apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: policy}
+webhooks:
+  - name: policy.example.com
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    clientConfig: {service: {name: policy, namespace: default}}
+    rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]`
+  await run.api.submit({ type: 'apply', text, file: 'webhook.yaml', dryRun: false })
+  const problemAfter = async (script: string) => {
+    await run.sh(`sleep 2; ${script}; sleep 30`)
+    return (await run.api.problems()).find(({ cause }) => cause === 'webhook-unreachable')
+  }
+  const pending = await problemAfter('kubectl create deployment shop --image=nginx')
+  expect(pending).toMatchObject({ object: { kind: 'Deployment', name: 'policy' }, source: { file: 'app.yaml' } })
+  expect(pending?.advice?.en).toContain('no ready pod')
+  const deadlock = await problemAfter('kubectl delete pod -l app=policy')
+  expect(deadlock).toMatchObject({ id: pending?.id, source: { file: 'webhook.yaml' } })
+  expect(deadlock?.advice).toBeUndefined()
+})

@@ -27,13 +27,20 @@ export const admissionCauses = {
       ko: `${code(workload)}의 파드가 네임스페이스의 ${code(level)} 파드 보안 수준을 충족하지 않습니다.`,
     }),
   }),
-  'webhook-unreachable': defineCause<{ webhook: string; isStandIn: boolean }>({
+  'webhook-unreachable': defineCause<{ webhook: string; isStandIn: boolean; unreadyWorkload: string | undefined }>({
     summary: 'An admission webhook for pods cannot be called.',
     basis: ({ isStandIn }) => (isStandIn ? 'simulation' : 'manifest'),
     title: ({ webhook }) => ({
       en: `The webhook ${code(webhook)} cannot be called, so the API server rejects new pods.`,
       ko: `${code(webhook)} 웹훅을 호출할 수 없어 API 서버가 새 파드를 거부합니다.`,
     }),
+    advice: ({ unreadyWorkload }) =>
+      unreadyWorkload === undefined
+        ? undefined
+        : {
+            en: `It is served by ${code(unreadyWorkload)}, which has no ready pod.`,
+            ko: `이 웹훅을 실행하는 ${code(unreadyWorkload)}에 준비된 파드가 없습니다.`,
+          },
   }),
   'pods-rejected': defineCause<{ workload: string }>({
     summary: "The API server rejects a workload's pods for another reason, such as a LimitRange.",

@@ -1,10 +1,11 @@
 // Workloads whose pods the API server rejects because of a quota, an admission rule or a webhook.
 import type { KubeObject } from '#workers/apimachinery/object.ts'
+import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
 import type { Workload } from '../../views/workload/workload.ts'
 import type { App } from '../apps.ts'
 import { because, type Diagnosis } from '../causes/table.ts'
 import { webhookConfiguration } from '../failure-basis.ts'
-import { describeCommand, type Finding, keyFor, kubectl } from '../finding.ts'
+import { describeCommand, type Finding, keyFor, keyText, kubectl } from '../finding.ts'
 import { conditionOf, type Survey } from '../survey.ts'
 
 type Cause = Diagnosis & Partial<Finding>
@@ -77,12 +78,18 @@ function causeOf(survey: Survey, app: App, message: string): Cause | undefined {
   if (action) {
     const configuration = webhookConfiguration(survey, webhook)
     if (!configuration) return undefined
-    if (action === 'failed calling')
+    if (action === 'failed calling') {
+      const { object, service, isStandIn } = configuration
+      // Pods that exist have passed admission, so the configuration is not what keeps them from being ready.
+      const servers = service ? survey.selectedBy(service).filter(({ pods }) => pods.length > 0) : []
+      const unready = servers.some(({ pods }) => pods.some(isPodReady)) ? undefined : servers[0]
       return {
-        ...because('webhook-unreachable', { webhook, isStandIn: configuration.isStandIn }),
-        object: keyFor(configuration.object),
-        field: 'webhooks',
+        ...because('webhook-unreachable', { webhook, isStandIn, unreadyWorkload: unready?.name }),
+        subject: keyText(keyFor(object)),
+        object: keyFor(unready?.object ?? object),
+        field: unready?.specField ?? 'webhooks',
       }
+    }
   }
   return {
     ...because('pods-rejected', { workload: app.name }),
