@@ -1,14 +1,13 @@
 // Writes api-facts.json and go-facts.json from upstream's Go sources:
 //   node --import tsx scripts/gen-api-facts.ts DIR
-// DIR has api, apimachinery, apiextensions-apiserver and kube-aggregator at the simulated release, as staging/src/k8s.io in
-// kubernetes/kubernetes does.
-import { existsSync, readdirSync, writeFileSync } from 'node:fs'
+// DIR has the checkouts that CONTRIBUTING.md lists, as staging/src/k8s.io in kubernetes/kubernetes does.
+import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { simulatedRelease } from '../recording/kubernetes-version.ts'
 import { Facts } from './api-facts/derive-facts.ts'
 import { type GoPackage, readGoPackage } from './api-facts/go-package.ts'
+import { upstreamDirectory } from './api-facts/upstream-checkouts.ts'
 
-const modules = ['api', 'apimachinery', 'apiextensions-apiserver', 'kube-aggregator']
 /** Groups and kinds that are not resources of the API server. */
 const unserved = ['admission', 'apidiscovery', 'List', 'PodStatusResult', 'RangeAllocation']
 const metaKinds = [
@@ -21,13 +20,7 @@ const metaKinds = [
   'WatchEvent',
 ]
 
-const [root = ''] = process.argv.slice(2)
-const missing = modules.filter((name) => !existsSync(join(root, name)))
-if (missing.length > 0) {
-  console.error(`error: "${root}" lacks ${missing.join(', ')}\nusage: node --import tsx scripts/gen-api-facts.ts DIR`)
-  process.exit(2)
-}
-
+const root = upstreamDirectory('scripts/gen-api-facts.ts')
 const packages = new Map<string, GoPackage>()
 const facts = new Facts(read)
 for (const path of stablePackages())

@@ -31,10 +31,12 @@ function write(describe) {
   }
   numberOf('')
   const types = {}
+  let undescribed = 0
   for (const [name, { properties }] of Object.entries(definitions)) {
     if (!properties) continue
     const { text, fields } = describe(shortName(name))
     const said = Object.keys(properties).filter((field) => fields.get(field))
+    undescribed += Object.keys(properties).length - said.length
     if (text === '' && said.length === 0) continue
     types[shortName(name)] = {
       '': numberOf(text),
@@ -44,4 +46,5 @@ function write(describe) {
   const json = JSON.stringify(JSON.stringify({ texts: [...texts.keys()], types }))
   writeFileSync(outFile, `${head}export const descriptions = JSON.parse(${json})\n`)
   console.log(`[descriptions] ${Object.keys(types).length} types -> ${outFile}`)
+  console.log(`[descriptions] ${undescribed} fields have no description in the sources`)
 }

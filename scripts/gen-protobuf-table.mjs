@@ -1,18 +1,32 @@
 // Makes cli/bridge/protobuf-table.json: which field of which Kubernetes type has which protobuf number, and how its JSON
 // looks. Facts only, read from the published sources of k8s.io/api and its neighbours of one version:
-//   node scripts/gen-protobuf-table.mjs DIR
+//   node --import tsx scripts/gen-protobuf-table.mjs DIR
 // where DIR holds checkouts named api, apimachinery, apiextensions-apiserver, kube-aggregator and metrics.
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join, relative } from 'node:path'
+import { upstreamDirectory, upstreamModules } from './api-facts/upstream-checkouts.ts'
 
-const [folder] = process.argv.slice(2)
-if (!folder) throw new Error('usage: node scripts/gen-protobuf-table.mjs DIR')
+const folder = upstreamDirectory('scripts/gen-protobuf-table.mjs')
+const scalar = /^(string|bytes|bool|double|u?int(32|64))$/
+const unserved = /v\d+(alpha|beta)\d+|testapigroup|imagepolicy/
 
+const messages = new Map()
+const wanted = new Set()
+for (const file of upstreamModules.flatMap((name) => protoFiles(join(folder, name)))) {
+  const path = relative(folder, file)
+  const isServed = !unserved.test(path) || /resource\/v1beta|apis\/metrics\/v1beta1/.test(path)
+  for (const [name, fields] of readProto(readFileSync(file, 'utf8'), goTags(dirname(file)))) {
+    messages.set(name, fields)
+    if (isServed) wanted.add(name)
+  }
+}
+
+// A stable type can have a field whose type is in an alpha package. The loop also visits the names that it adds.
 const table = {}
-const old = /v\d+(alpha|beta)\d+|testapigroup|imagepolicy|extensions\/v1beta1/
-for (const file of protoFiles(folder)) {
-  if (old.test(file) && !/resource\/v1beta|apis\/metrics\/v1beta1/.test(file)) continue
-  readProto(readFileSync(file, 'utf8'), goTags(dirname(file)))
+for (const name of wanted) {
+  table[name] = messages.get(name)
+  if (!table[name]) throw new Error(`no checkout in ${folder} defines ${name}`)
+  for (const type of table[name].map((field) => field.split(' ').at(-1))) if (!scalar.test(type)) wanted.add(type)
 }
 const sorted = Object.fromEntries(Object.entries(table).sort(([a], [b]) => (a < b ? -1 : 1)))
 writeFileSync(new URL('../cli/bridge/protobuf-table.json', import.meta.url), `${JSON.stringify(sorted, null, 1)}\n`)
@@ -49,7 +63,7 @@ function goTags(path) {
 }
 
 /** A field reads `number name flags type`: `*` a list, `%` a map, `^` inlined, `?` omitempty, `0` omitzero, `&` a pointer. */
-function readProto(text, tags) {
+function* readProto(text, tags) {
   const source = /^package (.*);/m.exec(text)?.[1] ?? ''
   for (const [, message, body] of text.matchAll(/^message (\w+) \{\n([\s\S]*?)^\}/gm)) {
     const fields = []
@@ -67,15 +81,13 @@ function readProto(text, tags) {
       const flags = `${label === 'repeated' ? '*' : ''}${label.startsWith('map') ? '%' : ''}${tag.inline ? '^' : ''}${tag.omit ? '?' : ''}${tag.omitZero ? '0' : ''}${tag.pointer ? '&' : ''}`
       fields.push(`${number} ${tag.name === '-' ? name : tag.name || name} ${flags || '-'} ${shortType(type, source)}`)
     }
-    table[shortType(message, source)] = fields
+    yield [shortType(message, source), fields]
   }
 }
 
 /** `core/v1.Pod`, `meta/v1.Time`, `string`. */
 function shortType(type, source) {
-  if (/^(string|bytes|bool|double|u?int(32|64))$/.test(type)) return type
+  if (scalar.test(type)) return type
   const full = type.includes('.') ? type.replace(/^\./, '') : `${source}.${type}`
   return full.replace(/^k8s\.io\.(api\.|\w+\.pkg\.(apis\.|api\.|util\.)?|)/, '').replace(/\.(?=[^.]*\.[^.]*$)/g, '/')
 }
-
-if (!existsSync(join(folder, 'api'))) throw new Error(`${folder} has no api`)
