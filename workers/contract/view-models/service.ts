@@ -68,6 +68,8 @@ export type ServiceModel = {
   readonly pods: readonly ServicePod[]
   /** Pods that the selector misses narrowly, closest first. */
   readonly nearMisses: readonly ServicePod[]
+  /** Includes those that `nearMisses` leaves out. */
+  readonly nearMissCount: number
   /** The ready addresses in its EndpointSlices. */
   readonly addresses: readonly string[]
   readonly trouble?: ServiceTrouble

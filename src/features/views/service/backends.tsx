@@ -38,7 +38,7 @@ export function Backends({
   const { more } = useText(kitText)
   const { causes } = useText(trafficText)
   const spotlit = useSpotlight(({ keys }) => keys)
-  const { service, pods, nearMisses, selector, addresses, externalName, policies } = model
+  const { service, pods, nearMisses, nearMissCount, selector, addresses, externalName, policies } = model
   const [first] = pods
   const [label] = selector
   const problemOf = (uid: string): string | undefined => {
@@ -112,7 +112,10 @@ export function Backends({
       </div>
       {maxNearMisses > 0 && (
         <div className="service-misses">
-          <p className="service-heading">{text.notSelected}</p>
+          <p className="service-heading">
+            <span>{text.notSelected}</span>
+            {nearMissCount > maxNearMisses && <span>{more(nearMissCount - maxNearMisses)}</span>}
+          </p>
           {nearMisses.slice(0, maxNearMisses).map(row)}
         </div>
       )}

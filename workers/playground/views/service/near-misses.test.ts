@@ -6,5 +6,5 @@ it('lists the pods that are named after the Service first while nothing matches'
   const names = ['shop-a', 'shop-b', 'shop-c', 'shop-d', 'cart-a']
   const pods = names.map((name) => ({ metadata: { name, namespace: 'default' } }) as Pod)
   const misses = nearMissesOf([{ key: 'app', value: 'basket' }], { namespace: 'default', name: 'cart' }, [], pods)
-  expect(misses.map(({ metadata }) => metadata.name)).toEqual(['cart-a', 'shop-a', 'shop-b', 'shop-c'])
+  expect(misses.map(({ metadata }) => metadata.name)).toEqual(['cart-a', 'shop-a', 'shop-b', 'shop-c', 'shop-d'])
 })

@@ -3,8 +3,6 @@ import type { Pod } from '#workers/apis/core/types.ts'
 import { isSimilar } from '#workers/cluster/explain/service-trouble.ts'
 import type { Label, ServicePod } from '#workers/contract/view-models/service.ts'
 
-const maxNearMisses = 4
-
 export function compareLabels(selector: readonly Label[], { metadata }: Pod): ServicePod['labels'] {
   const labels = Object.entries(metadata.labels ?? {}).map(([key, value]) => ({ key, value }))
   return selector.map((wanted) => {
@@ -44,6 +42,5 @@ export function nearMissesOf(
     .map((pod) => ({ pod, score: closeness(pod) }))
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score)
-    .slice(0, maxNearMisses)
     .map(({ pod }) => pod)
 }

@@ -99,3 +99,9 @@ it("names a cloud's load balancer and the nodes that it sends to", async () => {
   await cloud.sh(`kubectl patch service web -p '{"spec":{"type":"LoadBalancer"}}'; sleep 20`)
   expect(await balancer()).toEqual({ nodes: 2 })
 }, 120_000)
+
+it('counts the near misses that it does not list', async () => {
+  await run.sh(`kubectl create namespace many; kubectl create deployment cart --image=nginx --replicas=6 -n many
+    kubectl create service clusterip basket --tcp=80 -n many; sleep 3`)
+  expect(await model('many/basket')).toMatchObject({ nearMisses: { length: 4 }, nearMissCount: 6 })
+})

@@ -10,6 +10,8 @@ import { nameOf, type ViewContext } from '../view-context.ts'
 import { entriesOf } from './entries.ts'
 import { compareLabels, nearMissesOf } from './near-misses.ts'
 
+const maxNearMisses = 4
+
 export function queryService(context: ViewContext, subject: string): ViewContent<ServiceModel> | undefined {
   const [name = '', wantedNamespace = 'default'] = subject.split('/').reverse()
   const found = context.find<Service>(['Service'], subject)
@@ -36,6 +38,7 @@ export function queryService(context: ViewContext, subject: string): ViewContent
     return resolved.length === 1 ? (resolved[0]?.slice(portName.length + 1) ?? '') : ''
   }
   const firstPort = ports[0] && numberOf(ports[0])
+  const nearMisses = nearMissesOf(selector, owner, selected, context.list<Pod>('Pod').filter(isUnfinished))
   const describe = (pod: Pod): ServicePod => ({
     pod: context.podSummary(pod),
     labels: compareLabels(selector, pod),
@@ -69,7 +72,8 @@ export function queryService(context: ViewContext, subject: string): ViewContent
     }),
     selector,
     pods: selected.map(describe),
-    nearMisses: nearMissesOf(selector, owner, selected, context.list<Pod>('Pod').filter(isUnfinished)).map(describe),
+    nearMisses: nearMisses.slice(0, maxNearMisses).map(describe),
+    nearMissCount: nearMisses.length,
     addresses: endpoints.addresses,
     ...(trouble && { trouble }),
     ...(dns && { dns: nameOf(dns) }),
