@@ -60,11 +60,12 @@ it('fails a task that gives free credit, accepts a wrong solution or rejects its
       details: { steps: [{ verify: 'verify.sh' }] },
       wheelhouse: { workers: 1, domain: 'storage', steps: [step] },
     }),
-    'verify.sh': 'true; check "always"\ntest -f done; check "the file exists"',
+    'verify.sh': 'true; check "always"\nls done; check "the file exists"',
   })
   const { code, stderr } = await invoke('lesson test', [directory])
   expect(stderr).toContain('doing nothing earns credit')
   expect(stderr).toContain('the check fails after the solution: the file exists')
+  expect(stderr).toContain("the check printed: ls: cannot access 'done'")
   expect(stderr).toContain('the check accepts this wrong solution')
   expect(code).toBe(1)
 })

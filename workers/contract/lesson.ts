@@ -241,6 +241,8 @@ export type CheckResult = {
   readonly detours?: readonly Localized[]
   /** The end of the script's output, or else its commands, if it failed without naming a condition. */
   readonly detail: string
+  /** For the lesson's author: the last lines of standard error of a script that failed and has no `detail`. */
+  readonly errors?: readonly string[]
   /** What the script needed that the simulation lacks. If it did not pass, the answer is then unknown and not wrong. */
   readonly needs?: readonly string[]
   /** The cluster's problems when a check that did not pass ended. Absent in an exam's tasks. */

@@ -15,6 +15,7 @@ const firstRetryMs = 2000
 /** A check that names what it waits for gets longer than an eviction takes. */
 export const maxWaitMs = { plain: 30_000, eventual: 480_000 }
 const maxDetailLines = 12
+const maxErrorLines = 5
 
 export async function checkPage(
   playground: Playground,
@@ -111,7 +112,8 @@ export async function runCheck(
     }),
   })
   const result = withSideEffects(grade(run?.exitCode ?? 1, run?.output ?? '', script.text), run?.output ?? '')
-  if (needs.length === 0) return result
+  const errors = result.isPassed || result.detail ? null : plainText(run?.stderr ?? '').match(/\S.*/g)
+  if (needs.length === 0) return errors ? { ...result, errors: [...new Set(errors)].slice(-maxErrorLines) } : result
   // An unmet condition may be the missing feature's doing, so none is shown.
   const { mistakes: _, conditions, ...rest } = result
   const features = needs.map(({ feature }) => feature)

@@ -18,7 +18,7 @@ const accessObjects = 'kubectl get roles,rolebindings,clusterroles,clusterrolebi
 const resourceTypes = '"$(kubectl api-resources -o name 2> /dev/null)"'
 const checksums = 'find "$@" -type f -exec sha256sum {} + | sort'
 
-/** The body of each function. */
+/** The body of each function. Hand-ins record it, so changing one that a set-up calls keeps earlier hand-ins from verifying. */
 const helpers: Readonly<Record<string, string>> = {
   _k: 'kubectl ${NS:+-n "$NS"} "$@"',
   _grade: `[ -x ${program} ] || { mkdir -p ${directory}; printf '%s\\n' ${shellQuote(binary('lesson-grade').replace('\n', ''))} > ${program}; chmod +x ${program}; }; ${program} "$@"`,

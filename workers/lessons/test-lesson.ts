@@ -98,7 +98,7 @@ export async function testLesson(
         if (isSolved && !result?.conditions.some(({ text }) => text.en === goal))
           report(`goals names "${goal}", which is not a condition of the check`)
       if (result && isSolved === false) {
-        report(`the check fails after the solution: ${unmet(result)}`)
+        report(`the check fails after the solution: ${unmet(result)}`, ...errorLines(result))
         if (!lesson.isNative) problems.push(...lines)
       }
       if (lesson.domain && page.wrong.length === 0) report('an exam task needs a wrong solution')
@@ -151,7 +151,7 @@ async function testAlternatives(solved: SimulatedLearner, page: LessonPage): Pro
     const learner = await solved.retried()
     const lines = await learner.type(text)
     const result = await learner.check(patienceOf(page))
-    if (!result.isPassed) lines.push(`the check rejects this right solution: ${unmet(result)}`)
+    if (!result.isPassed) lines.push(`the check rejects this right solution: ${unmet(result)}`, ...errorLines(result))
     problems.push(...lines.map((line) => `${name}: ${line}`))
   }
   return problems
@@ -234,4 +234,8 @@ function nameOf({ pages }: Lesson, page: LessonPage): string {
 function unmet({ conditions, mistakes = [], detail }: CheckResult): string {
   const texts = [...mistakes, ...conditions.flatMap(({ isMet, text }) => (isMet ? [] : [text]))]
   return detail || texts.map(({ en }) => en).join('; ')
+}
+
+function errorLines({ errors = [] }: CheckResult): string[] {
+  return errors.map((line) => `the check printed: ${line}`)
 }
