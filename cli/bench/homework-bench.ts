@@ -33,7 +33,7 @@ export async function* measureHomework(only: string | undefined): AsyncGenerator
       for (const submission of submissions) duplicates.add(submission)
       const table = classTable(submissions as [Submission], [{ source: lesson.id, seed: lesson.seed, lesson }])
       tallies(table)
-      stuckSteps(table)
+      stuckSteps(table, new Map())
     }
     const tablesMs = await cpuMsOf(async () => {
       for (let count = 0; count < tableRepeats; count++) showTable()

@@ -42,8 +42,10 @@ it('reports the known mistakes of a class of 30', { timeout: 600_000 }, async ()
     [[0, 27], 27],
   ])
   // Every third takes a hint, and every fourth makes a mistake: 10 + 7 - 2. Student 10 only gives up.
-  expect(stuckSteps(table).map(({ column, stuck, signs }) => [column.page, stuck, Object.fromEntries(signs)])).toEqual([
-    [2, 16, { unsolved: 2, hints: 10, retries: 7, mistakes: 7 }],
+  expect(
+    stuckSteps(table, verifications).map(({ column, stuck, signs }) => [column.page, stuck, Object.fromEntries(signs)]),
+  ).toEqual([
+    [2, 16, { unsolved: 3, hints: 10, retries: 7, mistakes: 7 }],
     [1, 5, { showMe: 5 }],
   ])
   expect(commonMistakes(table)).toMatchObject([{ students: 7, text: { en: 'That is another tier' } }])

@@ -283,10 +283,16 @@ describe('the class table', () => {
       [step, { ...easy, page: 1, score: 0, usedShowMe: true }],
       [easy, { ...easy, page: 1, mistakes: 3 }, { ...easy, page: 2 }],
     ].map((steps) => submission({ lessons: [{ ...work, steps }] }))
-    expect(stuckSteps(classTable(students as [Submission], [copy]))).toMatchObject([
+    expect(stuckSteps(classTable(students as [Submission], [copy]), new Map())).toMatchObject([
       { column: { page: 1 }, opened: 2, stuck: 2, signs: Object.entries({ unsolved: 1, showMe: 1, mistakes: 1 }) },
       { column: { page: 0 }, opened: 2, stuck: 1, signs: [['hints', 1]] },
     ])
+  })
+
+  it('counts a disproved score as unsolved, but not one that the replay cannot decide', () => {
+    const table = classTable([submission({ lessons: [{ ...work, steps: [{ ...step, hints: 0 }] }] })], [copy])
+    expect(stuckSteps(table, { get: () => ({ scores: [0] }) })).toMatchObject([{ signs: [['unsolved', 1]] }])
+    expect(stuckSteps(table, { get: () => ({ scores: [0], doubt: 'release' }) })).toEqual([])
   })
 
   it('has the reported steps of a lesson that the teacher lacks', () => {

@@ -1,7 +1,7 @@
-// How the class answered, and where it got stuck. All of it is self-reported.
+// How the class answered, and where it got stuck. All of it is self-reported, except a score that a replay has disproved.
 import type { Localized, Quiz } from '../../workers/contract/lesson.ts'
 import { isCorrect } from '../quiz.ts'
-import { answersOf, type ClassTable, type Column } from './class-table.ts'
+import { answersOf, type ClassTable, type Column, cellVerdict, type Verifications } from './class-table.ts'
 import type { StepReport } from './hand-in.ts'
 
 export type Tally = {
@@ -55,11 +55,16 @@ export function tallies({ columns, rows }: ClassTable): Tally[] {
 }
 
 /** The steps at which anybody got stuck, worst first. A wrong prediction is part of learning, and does not count. */
-export function stuckSteps({ columns, rows }: ClassTable): StuckStep[] {
+export function stuckSteps({ columns, rows }: ClassTable, verifications: Verifications): StuckStep[] {
   const tests = Object.entries(signs) as [Sign, (step: StepReport) => boolean][]
   return columns
     .map((column, at) => {
-      const steps = rows.flatMap(({ cells }) => cells[at]?.step ?? [])
+      const steps = rows.flatMap(({ cells }) => {
+        const cell = cells[at]
+        if (!cell?.step) return []
+        const verdict = cellVerdict(column, cell, verifications)
+        return verdict.type === 'edited' ? { ...cell.step, score: verdict.score } : cell.step
+      })
       return {
         column,
         opened: steps.length,

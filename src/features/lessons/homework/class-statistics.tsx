@@ -7,13 +7,13 @@ import { homeworkText } from '#src/i18n/bundled/homework.ts'
 import { useText } from '#src/i18n/text.ts'
 import { Markdown } from '../text/markdown.tsx'
 import { columnName } from './column-name.ts'
+import { useResults } from './results-store.ts'
 
 const maxStuckSteps = 5
 const maxMistakes = 3
 
 export function ClassStatistics({ table }: { readonly table: ClassTable }): ReactNode {
   const text = useText(homeworkText).results
-  const stuck = stuckSteps(table).slice(0, maxStuckSteps)
   const mistakes = commonMistakes(table).slice(0, maxMistakes)
   const answered = tallies(table).filter((tally) => tally.answered > 0)
   return (
@@ -36,22 +36,7 @@ export function ClassStatistics({ table }: { readonly table: ClassTable }): Reac
           </ol>
         </section>
       )}
-      <section className="lesson-stack" aria-label={text.stuck}>
-        <h3>{text.stuck}</h3>
-        {stuck.length === 0 && <p className="catalog-note">{text.nobodyStuck}</p>}
-        <ol className="homework-bars">
-          {stuck.map(({ column, stuck: students, opened, signs }) => (
-            <li key={table.columns.indexOf(column)}>
-              <div>
-                {columnName(column)}
-                <small>{signs.map(([sign, count]) => text.signs[sign](count)).join(' · ')}</small>
-              </div>
-              <progress aria-hidden="true" value={students} max={opened} />
-              <span>{text.stuckCount(students, opened)}</span>
-            </li>
-          ))}
-        </ol>
-      </section>
+      <StuckSteps table={table} />
       {answered.length > 0 && (
         <section className="lesson-stack" aria-label={text.answers}>
           <h3>{text.answers}</h3>
@@ -87,5 +72,29 @@ function Answers({ tally: { column, quiz, counts, answered, right } }: { readonl
         ))}
       </ul>
     </article>
+  )
+}
+
+function StuckSteps({ table }: { readonly table: ClassTable }): ReactNode {
+  const text = useText(homeworkText).results
+  const verifications = useResults((results) => results.verifications)
+  const stuck = stuckSteps(table, verifications).slice(0, maxStuckSteps)
+  return (
+    <section className="lesson-stack" aria-label={text.stuck}>
+      <h3>{text.stuck}</h3>
+      {stuck.length === 0 && <p className="catalog-note">{text.nobodyStuck}</p>}
+      <ol className="homework-bars">
+        {stuck.map(({ column, stuck: students, opened, signs }) => (
+          <li key={table.columns.indexOf(column)}>
+            <div>
+              {columnName(column)}
+              <small>{signs.map(([sign, count]) => text.signs[sign](count)).join(' · ')}</small>
+            </div>
+            <progress aria-hidden="true" value={students} max={opened} />
+            <span>{text.stuckCount(students, opened)}</span>
+          </li>
+        ))}
+      </ol>
+    </section>
   )
 }
