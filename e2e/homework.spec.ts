@@ -292,6 +292,7 @@ test("a teacher's own lesson travels in the assignment, and is verified with the
   await button(page, 'Remove the check: ConfigMap menu exists').click()
   await button(page, 'Assign it').click()
   const edited = new URL(await page.getByLabel('Link for your students').inputValue())
+  await expect(page.locator('.homework-options label', { hasText: 'A copy from an earlier link' })).toHaveCount(1)
 
   const home = await browser.newContext({ serviceWorkers: 'block' })
   const student = await home.newPage()

@@ -16,6 +16,7 @@ export const homework = {
     exam: 'Exam',
     noExam: 'No exam',
     inLink: 'Included in the link, without presenter notes.',
+    keptCopy: 'A copy from an earlier link, without any later edits.',
     packing: 'Adding your lessons to the link…',
     tooLong: (length: number, limit: number) =>
       `The link would have ${length.toLocaleString('en')} characters, and the limit is ${limit.toLocaleString('en')}. Choose fewer of your own lessons, or publish them and import their URL.`,

@@ -12,6 +12,7 @@ export const homework: typeof english = {
     exam: '시험',
     noExam: '시험 없음',
     inLink: '발표자 노트를 빼고 링크에 담습니다.',
+    keptCopy: '이전 링크에 담았던 사본입니다. 그 뒤의 수정은 반영되지 않습니다.',
     packing: '레슨을 링크에 담는 중…',
     tooLong: (length, limit) =>
       `링크가 ${length.toLocaleString('ko')}자로, 한도인 ${limit.toLocaleString('ko')}자를 넘습니다. 직접 만든 레슨을 줄이거나, 웹에 게시한 뒤 URL로 가져오세요.`,

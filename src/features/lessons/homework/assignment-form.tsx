@@ -17,7 +17,7 @@ import { maxLinkLength, pageUrl } from '../sources/lesson-link.ts'
 import { isImported, keysOf, useLibrary } from '../sources/library.ts'
 import { useLocalize } from '../text/localize.ts'
 import { sourceOf } from './lesson-source.ts'
-import { fragmentOf, type PackedLesson, packLesson } from './packed-lessons.ts'
+import { fragmentOf, isKeptCopy, type PackedLesson, packLesson } from './packed-lessons.ts'
 
 /** `item` is undefined for a lesson that has no address, and travels in the link. */
 type Option = { readonly id: string; readonly label: string; readonly item: string | undefined }
@@ -100,7 +100,7 @@ export function AssignmentForm({ firstChoice }: { readonly firstChoice?: string 
                   <input type="checkbox" checked={chosen.includes(id)} onChange={() => toggle(id)} />
                   <span>
                     {label}
-                    {!item && <small>{text.inLink}</small>}
+                    {!item && <small>{isKeptCopy(id) && id !== firstChoice ? text.keptCopy : text.inLink}</small>}
                   </span>
                 </label>
               ))}

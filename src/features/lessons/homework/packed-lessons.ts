@@ -63,6 +63,11 @@ async function keepCopy(files: LessonFiles): Promise<void> {
   await addImport(treeOf(`${title.en} ${suffixOf(packedItem(files))}`, files))
 }
 
+/** Whether the lesson with this key is one that `keepCopy` stored. */
+export function isKeptCopy(key: string): boolean {
+  return / \([0-9a-f]{12}\)\/$/.test(key)
+}
+
 function suffixOf(item: string): string {
   return `(${item.slice(packedItemPrefix.length).slice(0, 12)})`
 }
