@@ -31,7 +31,11 @@ export function savedFiles(release: string) {
         })
         Object.assign(localStorage, saved.localStorage)
         const exam = JSON.parse(saved.localStorage['wheelhouse.exam'] ?? 'null')
-        if (exam) localStorage.setItem('wheelhouse.exam', JSON.stringify({ ...exam, endsAt: exam.endsAt + Date.now() - saved.savedAt }))
+        if (exam)
+          localStorage.setItem(
+            'wheelhouse.exam',
+            JSON.stringify({ ...exam, endsAt: exam.endsAt + Date.now() - saved.savedAt }),
+          )
         Object.assign(sessionStorage, saved.sessionStorage, overrides)
         for (const { name, version, stores } of saved.indexedDB) {
           const open = indexedDB.open(name, version)

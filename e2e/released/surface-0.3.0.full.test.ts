@@ -28,7 +28,8 @@ function read(wheelhouse: object) {
 }
 
 it('keeps the flags and scripts', () => {
-  for (const { flags } of [runManifestsCommand, serveCommand, lessonCommand]) expect(flags).toHaveProperty('allow-download')
+  for (const { flags } of [runManifestsCommand, serveCommand, lessonCommand])
+    expect(flags).toHaveProperty('allow-download')
   expect(lessonCommand.flags).toHaveProperty('quick', false)
   expect(manifest.scripts).toHaveProperty('test:full')
 })
@@ -42,17 +43,23 @@ it('keeps the types of the SDK, and the causes of failed requests', () => {
   )
 })
 
-it.each(
-  words('workload:a service:dev/a storage:a pod:a node:a apiserver etcd scheduler:a apply:deployment/a'),
-)('keeps the view %s', (name) => {
-  expect(parseViewName(name)?.type).toBe(name.split(':')[0])
-  expect(optionsOf(`?view=${name}`, []).view).toEqual([name])
-})
+it.each(words('workload:a service:dev/a storage:a pod:a node:a apiserver etcd scheduler:a apply:deployment/a'))(
+  'keeps the view %s',
+  (name) => {
+    expect(parseViewName(name)?.type).toBe(name.split(':')[0])
+    expect(optionsOf(`?view=${name}`, []).view).toEqual([name])
+  },
+)
 
 it('keeps the traffic of the widget', async () => {
   const define = vi.fn()
   vi.stubGlobal('document', { querySelector: () => null })
-  vi.stubGlobal('MutationObserver', class { observe = vi.fn() })
+  vi.stubGlobal(
+    'MutationObserver',
+    class {
+      observe = vi.fn()
+    },
+  )
   vi.stubGlobal('HTMLElement', class {})
   vi.stubGlobal('customElements', { define, get: () => undefined })
   vi.resetModules()
@@ -66,17 +73,21 @@ it.each(words('easy medium hard'))('keeps the incidents of the difficulty %s', (
   expect(parseIncidentKey(`incident-v1-${difficulty}-42`)).toMatchObject({ difficulty, seed: 42 })
 })
 
-it.each(words('blocked offline timeout too-large redirect private failed limit 404'))('reads a download that failed with %s', (failure) => {
-  const input = { atMs: 0, type: 'download', url: 'https://example.org/a', base64: '', failure }
-  expect(readInput(input, 'input', new Set())).toEqual(input)
-})
+it.each(words('blocked offline timeout too-large redirect private failed limit 404'))(
+  'reads a download that failed with %s',
+  (failure) => {
+    const input = { atMs: 0, type: 'download', url: 'https://example.org/a', base64: '', failure }
+    expect(readInput(input, 'input', new Set())).toEqual(input)
+  },
+)
 
 it.each(words('design deployment observability environment networking'))('keeps the CKAD domain %s', (domain) => {
   expect(read({ domain, exams: ['ckad'] })).toMatchObject({ domain, exams: ['ckad'] })
 })
 
 it('keeps the speeds and the traffic options of a step', () => {
-  for (const speed of [0.1, 0.25, 0.5, 1, 2, 5, 10, 30]) expect(read({ steps: [{ speed }] }).pages[0]?.speed).toBe(speed)
+  for (const speed of [0.1, 0.25, 0.5, 1, 2, 5, 10, 30])
+    expect(read({ steps: [{ speed }] }).pages[0]?.speed).toBe(speed)
   const traffic = { target: 'ingress/web', host: 'example.org' }
   expect(read({ steps: [{ traffic }] }).pages[0]?.traffic).toMatchObject([{ host: 'example.org' }])
 })
@@ -84,7 +95,10 @@ it('keeps the speeds and the traffic options of a step', () => {
 it('passes `lesson test` for saved/frozen-course.zip', async () => {
   const root = mkdtempSync(join(tmpdir(), 'wheelhouse-course-'))
   onTestFinished(() => rmSync(root, { recursive: true }))
-  for (const [path, bytes] of await unzipFiles('course.zip', readFileSync('e2e/released/e4981b1/saved/frozen-course.zip'))) {
+  for (const [path, bytes] of await unzipFiles(
+    'course.zip',
+    readFileSync('e2e/released/e4981b1/saved/frozen-course.zip'),
+  )) {
     mkdirSync(dirname(join(root, path)), { recursive: true })
     writeFileSync(join(root, path), bytes)
   }
@@ -94,7 +108,9 @@ it('passes `lesson test` for saved/frozen-course.zip', async () => {
 
 it('keeps the paths and the port of the sample application', async () => {
   const cluster = await createCluster({ nodes: 1 })
-  await cluster.exec('kubectl run shop --image=example/shop:1 --env=PORT=8081; kubectl wait pod/shop --for=condition=Ready; sleep 5')
+  await cluster.exec(
+    'kubectl run shop --image=example/shop:1 --env=PORT=8081; kubectl wait pod/shop --for=condition=Ready; sleep 5',
+  )
   const { stdout } = await cluster.exec(`ip=$(kubectl get pod shop -o jsonpath={.status.podIP})
     for request in GET:/ GET:/healthz POST:/break GET:/healthz POST:/repair GET:/; do
       ssh worker-1 "curl -X \${request%:*} -s -o /dev/null -w '%{http_code} ' $ip:8081\${request#*:}"

@@ -58,9 +58,12 @@ it.each(words('denied not-allowed redirect:example.com'))('reads a download that
   expect(readInput(input, 'input', new Set())).toEqual(input)
 })
 
-it.each(words('start:app exit:app deleted:Pod event:Killing leader blocked-eviction failed-request'))('keeps the moment %s', (moment) => {
-  expect(readStep({ moment })?.moment).toBeDefined()
-})
+it.each(words('start:app exit:app deleted:Pod event:Killing leader blocked-eviction failed-request'))(
+  'keeps the moment %s',
+  (moment) => {
+    expect(readStep({ moment })?.moment).toBeDefined()
+  },
+)
 
 it('keeps the expectations and the caption options of a step', () => {
   const omit = words('probes resources rollouts replicasets taints')

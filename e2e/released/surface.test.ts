@@ -31,9 +31,29 @@ describe('the package', () => {
 
   it.each([
     ['--version', pageCommand, { port: '4173', address: '127.0.0.1', version: false, v: false }],
-    ['serve', serveCommand, { ...cluster, ...remote, port: '8001', speed: '1', data: '', kubeconfig: '', address: '127.0.0.1' }],
+    [
+      'serve',
+      serveCommand,
+      { ...cluster, ...remote, port: '8001', speed: '1', data: '', kubeconfig: '', address: '127.0.0.1' },
+    ],
     ['run', runManifestsCommand, { ...cluster, until: '120s', speed: 'max', o: 'wide' }],
-    ['simulate', simulateCommand, { seed: '1', seeds: '', first: '1', until: '', topology: 'random', faults: 'all', canary: '', 'no-shrink': false, json: false, events: expect.any(String), jobs: expect.any(String) }],
+    [
+      'simulate',
+      simulateCommand,
+      {
+        seed: '1',
+        seeds: '',
+        first: '1',
+        until: '',
+        topology: 'random',
+        faults: 'all',
+        canary: '',
+        'no-shrink': false,
+        json: false,
+        events: expect.any(String),
+        jobs: expect.any(String),
+      },
+    ],
     ['lesson', lessonCommand, { seed: '1', seeds: '1', verbose: false, json: false }],
     ['export', exportCommand, { force: false, course: '' }],
   ])('keeps the flags, defaults and help of wheelhouse %s', async (name, command, flags) => {
@@ -70,7 +90,9 @@ describe('clusters', () => {
     const cluster = await createCluster({ nodes: 1 })
     const run = (name: string, settings: readonly string[]) =>
       `kubectl run ${name} --image=example.com/shop/${name}:1 --restart=Never ${settings.map((one) => `--annotations='stand-in.wheelhouse/${one}'`).join(' ')}`
-    await cluster.exec(run('api', ['start-delay=1s', 'ports=8080', 'responses={"/": "hello"}', 'memory=10Mi', 'cpu=10m']))
+    await cluster.exec(
+      run('api', ['start-delay=1s', 'ports=8080', 'responses={"/": "hello"}', 'memory=10Mi', 'cpu=10m']),
+    )
     await cluster.exec(run('task', ['exit-code.task=4', 'exit-after=1s']))
     await cluster.advance('30s')
     const out = async (line: string) => (await cluster.exec(line)).stdout
@@ -98,7 +120,12 @@ describe('the widget', () => {
   it('keeps the attributes of its element', async () => {
     const define = vi.fn()
     vi.stubGlobal('document', { querySelector: () => null })
-    vi.stubGlobal('MutationObserver', class { observe = vi.fn() })
+    vi.stubGlobal(
+      'MutationObserver',
+      class {
+        observe = vi.fn()
+      },
+    )
     vi.stubGlobal('HTMLElement', class {})
     vi.stubGlobal('customElements', { define, get: () => undefined })
     await import('../../embed/element.ts')
@@ -112,7 +139,12 @@ describe('the widget', () => {
 
 describe('lessons', () => {
   const read = (index: object, files: Readonly<Record<string, string>> = {}) => {
-    const all = { 'index.json': JSON.stringify({ title: 'T', description: 'D', ...index }), 'a.md': 'A', 'a.sh': 'true', ...files }
+    const all = {
+      'index.json': JSON.stringify({ title: 'T', description: 'D', ...index }),
+      'a.md': 'A',
+      'a.sh': 'true',
+      ...files,
+    }
     return readLesson('id', new Map(Object.entries(all).map(([name, text]) => [name, Buffer.from(text)])), 7)
   }
 
@@ -145,7 +177,8 @@ describe('lessons', () => {
         wheelhouse: { description: { ko: '설명' }, login: 'node01', intro: { title: { ko: '소개' } } },
       },
       {
-        'intro.md': 'Seed {{SEED}} `top`{{exec interrupt}}\n<details><summary>Solution</summary>\n\n```\nls\n```{{exec}}\n\n</details>',
+        'intro.md':
+          'Seed {{SEED}} `top`{{exec interrupt}}\n<details><summary>Solution</summary>\n\n```\nls\n```{{exec}}\n\n</details>',
         'code.sh': 'echo code',
         'assets/note': 'note',
       },
@@ -154,7 +187,16 @@ describe('lessons', () => {
       description: { ko: '설명' },
       cluster: { login: 'node01' },
       assets: [{ machine: 'node01' }],
-      pages: [{ title: { ko: '소개' }, text: { en: expect.stringContaining('Seed 7') }, setUp: [{ text: 'true' }], foreground: 'echo code', commands: 'top\nls', solution: 'ls' }],
+      pages: [
+        {
+          title: { ko: '소개' },
+          text: { en: expect.stringContaining('Seed 7') },
+          setUp: [{ text: 'true' }],
+          foreground: 'echo code',
+          commands: 'top\nls',
+          solution: 'ls',
+        },
+      ],
     })
     const addresses = lessonTopology(lesson.cluster).machines.map(({ name, address }) => `${name}=${address}`)
     expect(addresses).toEqual(including('controlplane=172.30.1.2 node01=172.30.2.2'))
