@@ -70,6 +70,12 @@ it('fails a task that gives free credit, accepts a wrong solution or rejects its
   expect(code).toBe(1)
 })
 
+it('suggests the helper that a check has misspelled', async () => {
+  const index = { title: 'T', details: { steps: [{ verify: 'verify.sh' }] }, wheelhouse: { workers: 1 } }
+  const directory = temporaryDirectory({ 'index.json': JSON.stringify(index), 'verify.sh': 'feild ns/default .kind' })
+  expect((await invoke('lesson test', [directory])).stderr).toContain('it needs feild; did you mean "field"?')
+})
+
 it('replays a manifest, an ssh session and an edit in a lesson that is made from a run', async () => {
   const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c}\ndata: {a: $HOME EOF}\n'
   const session = (file: string) =>

@@ -57,6 +57,8 @@ const helpers: Readonly<Record<string, string>> = {
   layers_lack: `local copy=${directory}/image blob count=0 code=0; rm -rf $copy; mkdir -p $copy; tar -xf "$1" -C $copy || code=1; for blob in $(find $copy -type f); do tar -tf "$blob" &> /dev/null || continue; count=$((count + 1)); if { tar -tf "$blob"; tar -xOf "$blob"; } | grep -aqF -e "$2"; then code=1; fi; done; rm -rf $copy; [ $count -gt 0 ] && return $code`,
 }
 
+export const helperNames: readonly string[] = Object.keys(helpers).filter((name) => !name.startsWith('_'))
+
 /** Whether a script has `name` in the place of a command, and no function of that name. */
 function calls(script: string, name: string): boolean {
   const isCalled = new RegExp(

@@ -6,9 +6,10 @@ import { isDiagnosis, isTeaching } from '../../lesson/lesson-kind.ts'
 import { repeatedChoice } from '../../lesson/quiz.ts'
 import type { CheckResult, Lesson, LessonPage } from '../contract/lesson.ts'
 import { causes } from '../playground/problems/causes/table.ts'
-import { nearest } from '../playground/problems/similar-names.ts'
+import { isTypo, nearest } from '../playground/problems/similar-names.ts'
 import { maxWaitMs } from './check-page.ts'
 import { choicePrefix } from './check-prelude.ts'
+import { helperNames } from './script-helpers.ts'
 import { type Platform, SimulatedLearner } from './simulated-learner.ts'
 import { findFalseAlarms, type MistakeOutcome, tryMistakes } from './test-waiting.ts'
 
@@ -224,7 +225,10 @@ function patienceOf(page: LessonPage): number {
 }
 
 function cannotCheck(needs: readonly string[]): string {
-  return `cannot be checked here: it needs ${needs.join(', ')}`
+  const similar = [...helperNames, 'check', 'eventually', 'mistake'].find((name) =>
+    needs.some((need) => isTypo(need, name)),
+  )
+  return `cannot be checked here: it needs ${needs.join(', ')}${similar ? `; did you mean "${similar}"?` : ''}`
 }
 
 function nameOf({ pages }: Lesson, page: LessonPage): string {
