@@ -100,7 +100,7 @@ export function AssignmentForm({ firstChoice }: { readonly firstChoice?: string 
                   <input type="checkbox" checked={chosen.includes(id)} onChange={() => toggle(id)} />
                   <span>
                     {label}
-                    {!item && <small>{isKeptCopy(id) && id !== firstChoice ? text.keptCopy : text.inLink}</small>}
+                    {!item && <small>{isKeptCopy(id) ? text.keptCopy : text.inLink}</small>}
                   </span>
                 </label>
               ))}
