@@ -1,4 +1,4 @@
-// Runs saved by releases 0.2.0 (12b69d0), 0.3.0 (e4981b1) and 0.4.0 (7d506bd) have to open whole. Never regenerate these files.
+// Runs saved by releases 0.2.0 (12b69d0), 0.3.0 (e4981b1), 0.4.0 (7d506bd) and 0.5.0 have to open whole. Never regenerate these files.
 import { describe, expect, it } from 'vitest'
 import { createCluster } from '../../cli/node-sdk.ts'
 import type { Recording } from '../../workers/contract/recording.ts'
@@ -25,30 +25,35 @@ const runs = {
   ],
   e4981b1: ['build-registry-secret', 'data-from-checkpoint', 'real-downloads', 'traffic-shop'],
   '7d506bd': ['cloned-repository', 'described-stand-ins', 'no-effect-from-checkpoint'],
+  '0.5.0': ['built-express-redis', 'scheduler-from-checkpoint'],
 }
 
-describe.each(
-  Object.entries(runs).flatMap(([release, names]) => names.map((name) => [name, release] as const)),
-)('the format 2 run %s of %s', (name, release) => {
-  describe.each(['by replay', 'from its checkpoint'])('opened %s', (method) => {
-    const saved = JSON.parse(fixture(`${release}/runs/${name}.recording.json`)) as Recording
-    const recording = method === 'by replay' ? saved : { ...saved, checkpoint: { ...saved.checkpoint, replayCost: 1e9 } }
+describe.each(Object.entries(runs).flatMap(([release, names]) => names.map((name) => [name, release] as const)))(
+  'the format 2 run %s of %s',
+  (name, release) => {
+    describe.each(['by replay', 'from its checkpoint'])('opened %s', (method) => {
+      const saved = JSON.parse(fixture(`${release}/runs/${name}.recording.json`)) as Recording
+      const recording =
+        method === 'by replay' ? saved : { ...saved, checkpoint: { ...saved.checkpoint, replayCost: 1e9 } }
 
-    it('has its objects', async () => {
-      const run = await TestRun.open(recording)
-      const isReplayed = method === 'by replay' && !withChangedFiles.includes(name)
-      expect(run.replayed).toMatch(isReplayed ? /^(same|equivalent)$/ : 'restored')
-      expect(actualOutcome(await run.api.outcome())).toEqual(expectedOutcome(name, release))
-    })
+      it('has its objects', async () => {
+        const run = await TestRun.open(recording)
+        const isReplayed = method === 'by replay' && !withChangedFiles.includes(name)
+        expect(run.replayed).toMatch(isReplayed ? /^(same|equivalent)$/ : 'restored')
+        expect(actualOutcome(await run.api.outcome())).toEqual(expectedOutcome(name, release))
+      })
 
-    it('gives the same output for its probes', async () => {
-      const isForced = method === 'by replay' && withChangedFiles.includes(name)
-      const cluster = await createCluster({ restore: JSON.stringify(isForced ? { ...saved, checkpoint: undefined } : recording) })
-      for (const { line, stdout } of JSON.parse(fixture(`${release}/runs/${name}.probes.json`)) as Probe[]) {
-        const result = await cluster.exec(line, { timeout: '15m' })
-        expect.soft(result.stdout, `${line}\n${result.stderr}`).toBe(stdout)
-      }
-      await cluster.close()
+      it('gives the same output for its probes', async () => {
+        const isForced = method === 'by replay' && withChangedFiles.includes(name)
+        const cluster = await createCluster({
+          restore: JSON.stringify(isForced ? { ...saved, checkpoint: undefined } : recording),
+        })
+        for (const { line, stdout } of JSON.parse(fixture(`${release}/runs/${name}.probes.json`)) as Probe[]) {
+          const result = await cluster.exec(line, { timeout: '15m' })
+          expect.soft(result.stdout, `${line}\n${result.stderr}`).toBe(stdout)
+        }
+        await cluster.close()
+      })
     })
-  })
-})
+  },
+)
