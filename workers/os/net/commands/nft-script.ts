@@ -6,6 +6,8 @@ export type NftScript = { readonly commands: readonly string[]; readonly skipped
 
 const tableHead = /^(add +)?table +(\S+(?: +\S+)?)$/
 const chainHead = /^chain +(\S+)$/
+const declaration =
+  /^(set|map|flowtable|counter|quota|ct|limit|secmark|synproxy|flags|comment|include|(re|un)?define)\b/
 const unexpectedEnd = (): Failure => new Failure('Error: syntax error, unexpected end of file')
 
 /** Splits at line ends, semicolons and the braces of tables and chains. Other braces, such as a set's, stay in their statement. */
@@ -55,8 +57,10 @@ export function parseNftScript(text: string): NftScript {
       commands[commands.lastIndexOf(`add chain ${chain}`)] = `add chain ${chain} { ${statement} }`
     else if (chain && statement.startsWith('policy ')) commands.push(`add chain ${chain} { ${statement} }`)
     else if (chain) rules.push(`add rule ${chain} ${statement}`)
-    else if (table && isAdded) skipped.push(statement.replace(/ *\{.*/, ''))
-    else commands.push(statement)
+    else if (table && isAdded) {
+      if (!declaration.test(statement)) throw new Failure(`Error: syntax error, unexpected string\n${statement}`)
+      skipped.push(statement.replace(/ *\{.*/, ''))
+    } else commands.push(statement)
   }
   if (table) throw unexpectedEnd()
   return { commands, skipped }

@@ -48,6 +48,7 @@ it.each([
   ['add table inet g; add rule inet g other accept', 'No such file or directory'],
   ['add table inet f { set s { type ipv4_addr; }; }', 'set s has no effect'],
   ['add chain inet f input { type filter hook input priority 0; }', /^$/],
+  ['add table inet g { chian c { drop; }; }', 'syntax error, unexpected string'],
   ['flush ruleset ip', /^$/],
 ])('%s changes nothing', async (command, output) => {
   expect(await nft(command)).toMatch(output)
