@@ -1,13 +1,14 @@
 // What the kubelet's server answers on port 10250. Fetched at the first request. Like pkg/kubelet/server.
 import { notSupported } from '../../apimachinery/not-supported.ts'
-import type { Pod } from '../../apis/core/types.ts'
-import type { CriRequest } from '../../protocols/cri.ts'
+import type { ContainerStatus, Pod } from '../../apis/core/types.ts'
+import type { Container, CriRequest } from '../../protocols/cri.ts'
 import type { Kubelet } from '../../protocols/kubelet.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
 import { type CriClient, CriError } from './cri-client.ts'
 import { latestRun, runsOf } from './pod/pod-runtime.ts'
 import { forwardPort } from './port-forward.ts'
 import type { ServerSources } from './server-sources.ts'
+import { containerIdOf } from './status/container-status.ts'
 
 type Exchange = ServerExchange<Kubelet>
 
@@ -79,11 +80,10 @@ function containerLogs(
 ): void {
   const pod = findPod(sources, namespace, podName)
   if (!pod) return exchange.respond(rejection(404, `pod ${podName} does not exist`))
-  const runtime = sources.runtimeOf(pod)
   const previous = options['previous'] === 'true'
-  const run = previous ? runsOf(runtime, containerName)[1] : latestRun(runtime, containerName)
-  if (!run || (run.state === 'CONTAINER_CREATED' && !previous))
-    return exchange.respond(rejection(400, noLogs(sources, pod, containerName, previous)))
+  const status = containerStatus(sources, pod, containerName)
+  const run = loggedRun(runsOf(sources.runtimeOf(pod), containerName), status, previous)
+  if (!run) return exchange.respond(rejection(400, noLogs(pod, containerName, status, previous)))
   const sinceSeconds = Number(options['sinceSeconds'] ?? 0)
   const sinceTime = options['sinceTime'] ? Date.parse(options['sinceTime']) : 0
   const limit = Number(options['limitBytes'] ?? Number.POSITIVE_INFINITY)
@@ -115,12 +115,31 @@ function containerLogs(
   exchange.onClose(() => stream.close())
 }
 
-/** Like validateContainerLogStatus. */
-function noLogs(sources: ServerSources, pod: Pod, container: string, previous: boolean): string {
+function containerStatus(sources: ServerSources, pod: Pod, container: string): ContainerStatus | undefined {
+  const {
+    containerStatuses = [],
+    initContainerStatuses = [],
+    ephemeralContainerStatuses = [],
+  } = sources.statusOf(pod) ?? {}
+  return [...containerStatuses, ...initContainerStatuses, ...ephemeralContainerStatuses].find(
+    ({ name }) => name === container,
+  )
+}
+
+/** Like validateContainerLogStatus: while a container waits to restart, its last run is both the current and the previous one. */
+function loggedRun(
+  runs: readonly Container[],
+  status: ContainerStatus | undefined,
+  previous: boolean,
+): Container | undefined {
+  const last = runs.find((run) => containerIdOf(run) === status?.lastState?.terminated?.containerID)
+  if (previous) return last ?? runs[1]
+  return status?.state?.waiting && last ? last : runs.find(({ state }) => state !== 'CONTAINER_CREATED')
+}
+
+function noLogs(pod: Pod, container: string, status: ContainerStatus | undefined, previous: boolean): string {
   const what = `container "${container}" in pod "${pod.metadata.name}"`
   if (previous) return `previous terminated ${what} not found`
-  const { containerStatuses = [], initContainerStatuses = [] } = sources.statusOf(pod) ?? {}
-  const status = [...containerStatuses, ...initContainerStatuses].find((one) => one.name === container)
   if (!status) return `${what} is not available`
   const reason = status.state?.waiting?.reason ?? 'ContainerCreating'
   const why: Readonly<Record<string, string>> = {
@@ -205,13 +224,13 @@ function portForward(
   forwardPort(host, exchange, { sandboxId: id, ip: ip || host.address, port: Number(options['port'] ?? 0) })
 }
 
-/** What remotecommand sends on its error channel. */
 /** The runtime's streaming server and the API server each add the prefix. */
 function startFailureStatus(error: string): unknown {
   const message = `Internal error occurred: Internal error occurred: error executing command in container: ${error}`
   return { metadata: {}, status: 'Failure', message, reason: 'InternalError', code: 500 }
 }
 
+/** What remotecommand sends on its error channel. */
 function exitStatus(code: number): unknown {
   if (code === 0) return { metadata: {}, status: 'Success' }
   return {

@@ -7,6 +7,21 @@ beforeAll(async () => {
   run = await TestRun.start(1)
 }, 60_000)
 
+it('serves logs at every moment of a crash loop, and the last crash as the previous one during the back-off', async () => {
+  const command = ['sh', '-c', 'echo >> /data/runs; wc -l < /data/runs; exit 1']
+  const container = { name: 'loop', image: 'busybox', command, volumeMounts: [{ name: 'data', mountPath: '/data' }] }
+  const spec = { containers: [container], volumes: [{ name: 'data', emptyDir: {} }] }
+  const errors = await run.sh(`kubectl run loop --image=busybox --overrides='${JSON.stringify({ spec })}' >/dev/null
+    until kubectl logs loop &>/dev/null; do sleep 0.1; done
+    for i in $(seq 400); do kubectl logs loop >/dev/null; sleep 0.04; done`)
+  expect(errors).toBe('')
+  await run.sh(`sleep 200
+    kubectl wait pod/loop --for=jsonpath={.status.containerStatuses[0].state.waiting.reason}=CrashLoopBackOff --timeout=5m`)
+  const runs = Number(await run.sh('kubectl get pod loop -o jsonpath={..restartCount}')) + 1
+  expect(await run.sh('kubectl logs loop; kubectl logs loop --previous')).toBe(`${runs}\n${runs}`)
+  await run.sh('kubectl delete pod loop')
+})
+
 it.each([
   ['aof', ['--appendonly', 'yes'], '', 0, 'kept'],
   ['save', [], 'save', 0, 'kept'],
