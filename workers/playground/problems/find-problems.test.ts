@@ -392,6 +392,17 @@ it('lists an undeclared probe port once as a warning, and not as a problem', asy
   })
 })
 
+it('gives a pod that was unschedulable for long the full time to be set up', async () => {
+  const container = 'image: nginx\n          volumeMounts: [{name: a, mountPath: /a}]'
+  const pod = 'nodeSelector: {disk: ssd}\n      volumes: [{name: a, hostPath: {path: /absent, type: Directory}}]'
+  const run = await applied(deployment('late', container, { pod }), 60)
+  const causes = async () => (await run.api.problems()).map(({ cause }) => cause)
+  expect(await run.sh('kubectl label node worker-1 disk=ssd; sleep 10; kubectl get events')).toContain('FailedMount')
+  expect(await causes()).toEqual([])
+  await run.sh('sleep 15')
+  expect(await causes()).toEqual(['set-up-failed'])
+})
+
 it('points at the workload of a webhook whose pods are not ready, and at its configuration if it has none', async () => {
   const server = deployment('policy', 'image: nginx', { pod: 'nodeSelector: {disk: ssd}' })
   const run = await applied(file(server, service('policy', 'ports: [{port: 443}]')), 5)

@@ -103,7 +103,9 @@ function notStarting(subject: Subject): ContainerCause | undefined {
       }
     case 'ContainerCreating':
     case 'PodInitializing': {
-      if (conditionTrue(pod, 'PodReadyToStartContainers') || survey.ageMs(pod) < stuckCreatingMs) return undefined
+      // The set-up begins when the pod reaches its node, however long it was unschedulable.
+      const creatingMs = survey.since(pod.status?.startTime ?? pod.metadata.creationTimestamp)
+      if (conditionTrue(pod, 'PodReadyToStartContainers') || creatingMs < stuckCreatingMs) return undefined
       const event = survey.lastEvent(pod, /^Failed(Mount|AttachVolume|CreatePodSandBox|MapVolume)$/)
       if (!event || /(configmap|secret) "[^"]+" not found|non-existent (config|secret) key/.test(event.message))
         return undefined
