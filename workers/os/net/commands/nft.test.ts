@@ -49,6 +49,12 @@ it.each([
   ['add table inet f { set s { type ipv4_addr; }; }', 'set s has no effect'],
   ['add chain inet f input { type filter hook input priority 0; }', /^$/],
   ['add table inet g { chian c { drop; }; }', 'syntax error, unexpected string'],
+  [
+    'add table inet f { chain c { type filter hook input priority 0; policy drop; limit rate 1/second accept; }; }',
+    "nft: because of the rule 'limit rate 1/second accept', the whole block of table inet f has no effect",
+  ],
+  ['add table inet f { set s { type ipv4_addr; }; chain c { ip saddr @s drop; }; }', 'table inet f has no effect'],
+  ['add table inet f { chain c { ip saddr 10.0.0.300 drop; }; }', 'Could not resolve hostname'],
   ['flush ruleset ip', /^$/],
 ])('%s changes nothing', async (command, output) => {
   expect(await nft(command)).toMatch(output)
