@@ -1,5 +1,5 @@
 // What all commands share: --help, error messages and exit codes (0 success, 1 failure, 2 usage error).
-import { type FlagDefaults, Flags, UsageError } from './flags.ts'
+import { type FlagDefaults, Flags, OperandError, UsageError } from './flags.ts'
 
 /** The process as a command sees it. */
 export type Io = {
@@ -36,7 +36,7 @@ export async function runCommand(command: Command, args: readonly string[], io: 
     if (command.errorOutput) io.stdout(command.errorOutput(args, message))
     io.stderr(`error: ${message}\n`)
     if (!(error instanceof UsageError)) return 1
-    io.stderr(`\n${command.usage}\n`)
+    if (!(error instanceof OperandError)) io.stderr(`\n${command.usage}\n`)
     return 2
   }
 }

@@ -4,6 +4,9 @@ import { parseArgs } from 'node:util'
 /** A mistake on the command line: exit code 2. */
 export class UsageError extends Error {}
 
+/** An operand that cannot be read. The usage text would only push the message out of sight. */
+export class OperandError extends UsageError {}
+
 /** `false` declares a switch. A string declares a flag with a value and is its default. One letter is a short flag. */
 export type FlagDefaults = Readonly<Record<string, string | false>>
 

@@ -11,7 +11,7 @@ export function checkReport(
   const count = problems.length + errors.length
   const blocks = [
     standIns.length > 0 &&
-      `Stand-ins were added for these. Make sure that your cluster has them:\n${indent(standIns.map(({ title }) => title))}`,
+      `Stand-ins were added for what is missing here. Make sure that your own cluster provides it:\n${indent(standIns.map(({ title }) => title))}`,
     ...warnings.map(({ image, message, source }) =>
       `${placeOf(source)}Warning: ${image}`.trimEnd().concat('\n', indent([message])),
     ),

@@ -6,7 +6,7 @@ import { globMatcher } from '../../workers/clients/helm/chart/glob.ts'
 import { readManifests } from '../../workers/clients/kubectl/resource/manifest-reader.ts'
 import type { DirectorySource, Report, Source } from '../../workers/sdk/api.ts'
 import { decodeContent, sourceName } from '../../workers/sdk/install/read-source.ts'
-import { type Flags, UsageError } from '../flags.ts'
+import { type Flags, OperandError, UsageError } from '../flags.ts'
 
 type Found = { sources: Source[]; readonly skipped: Report['coverage']['skipped'] }
 
@@ -35,10 +35,10 @@ function readOperand(path: string, flags: Flags, found: Found): void {
     else own.sources.push({ file: path, content: readFileSync(path) })
   } catch (error) {
     const { code, message, path: failed = path } = error as NodeJS.ErrnoException
-    throw new UsageError(`cannot read ${failed}: ${code === 'ENOENT' ? 'no such file or directory' : message}`)
+    throw new OperandError(`cannot read ${failed}: ${code === 'ENOENT' ? 'no such file or directory' : message}`)
   }
   if (own.sources.length === 0)
-    throw new UsageError(
+    throw new OperandError(
       `cannot read ${path}: it has no .yaml, .yml or .json file${isRecursive ? '' : '. Add -R to read subdirectories'}`,
     )
   found.sources.push(...withoutBases(own.sources))

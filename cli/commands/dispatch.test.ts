@@ -57,3 +57,10 @@ it.each([
   expect([code, stdout]).toEqual([2, ''])
   expect(stderr.split('\n')[0]).toContain(message)
 })
+
+it.each(['run', 'check'])('%s names a missing file without its usage text', async (name) => {
+  expect(await invoke(`${name} missing.yaml`)).toMatchObject({
+    code: 2,
+    stderr: 'error: cannot read missing.yaml: no such file or directory\n',
+  })
+})

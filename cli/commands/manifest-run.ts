@@ -9,7 +9,7 @@ import { durationMs } from '../../workers/sdk/arguments.ts'
 import { DownloadFailed } from '../../workers/sdk/downloader.ts'
 import { allowDownloads } from '../allow-download.ts'
 import type { Io } from '../command.ts'
-import { asUsage, type FlagDefaults, type Flags, UsageError } from '../flags.ts'
+import { asUsage, type FlagDefaults, type Flags, OperandError, UsageError } from '../flags.ts'
 import { clusterFlags, clusterOptions } from './cluster-flags.ts'
 
 type Manifest = {
@@ -85,7 +85,7 @@ async function readManifests(path: string, isRecursive: boolean, io: Io): Promis
     }))
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
-    throw new UsageError(`cannot read ${path}: ${code === 'ENOENT' ? 'no such file or directory' : message}`)
+    throw new OperandError(`cannot read ${path}: ${code === 'ENOENT' ? 'no such file or directory' : message}`)
   }
 }
 
