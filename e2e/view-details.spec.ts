@@ -30,6 +30,7 @@ test('a rollout that cannot go on: the bounds, the pods in them, and the one tha
   await expect(view.locator('.workload-now')).toContainText('The image nginx:no-such cannot be pulled.', {
     timeout: 30_000,
   })
+  await expect(view.locator('.workload-owner .view-status.is-neutral')).toHaveText('3 of 3 ready')
   // What it waits for is set right: it goes on, in sight.
   await exec(page, 'kubectl set image deployment/hello-web nginx=nginx:1.27')
   await expect(rollout).toContainText('None: the rollout is complete.', { timeout: 60_000 })

@@ -18,6 +18,8 @@ export function OwnerCard(props: { readonly model: WorkloadModel; readonly cause
   const limits = useIsOmitted('rollouts') ? undefined : model.limits
   const problem = plain(cause?.title, cause?.advice)
   const isBad = problem !== '' || state === 'stalled' || state === 'failed'
+  // The old pods of a failing rollout are all ready, so neither a cross nor a check mark fits their count.
+  const tone = ready >= desired ? (isBad ? 'neutral' : 'good') : isBad ? 'bad' : 'waiting'
   const count = job ? text.succeeded : ready > desired ? text.readyOver : text.ready
   const max = Math.max(job ? ready + active : active, desired + (limits?.maxSurge ?? 0))
   const minReady = desired - (limits?.maxUnavailable ?? 0)
@@ -44,7 +46,9 @@ export function OwnerCard(props: { readonly model: WorkloadModel; readonly cause
         schedule ? (
           <code>{schedule}</code>
         ) : (
-          <Status tone={isBad ? 'bad' : ready >= desired ? 'good' : 'waiting'}>{count(ready, desired)}</Status>
+          <Status tone={tone} {...(tone === 'neutral' && { sign: '' })}>
+            {count(ready, desired)}
+          </Status>
         )
       }
     >
