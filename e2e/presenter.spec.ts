@@ -62,7 +62,11 @@ test('a class: a link opens the scenario, the teacher steps back and forth, and 
   // What if we had deleted it? The way it went is kept.
   await projector.getByRole('button', { name: 'Continue from here' }).click()
   await expect(projector.getByText('Later history is saved as branch A.')).toBeVisible({ timeout: 60_000 })
-  await desk.keyboard.press('Space')
+  // The new branch plays by itself. Space pauses it, and then resumes it.
+  for (const name of ['Pause', 'Play']) {
+    for (const one of [projector, desk]) await expect(one.getByRole('button', { name, exact: true })).toBeVisible()
+    await desk.keyboard.press('Space')
+  }
   await setSpeed(projector, 10)
   // The steps back can end before the Deployment is stored.
   expect(await exec(projector, 'kubectl wait --for=create deployment/web && kubectl delete deployment web')).toBe(0)
