@@ -1,5 +1,7 @@
 // Records what the real tools print for workers/os/tools/testdata/snippets.txt. It needs the GNU tools, gawk, jq 1.7,
 // mikefarah/yq 4, bc, file, tree and xxd on PATH. The snippets run under bubblewrap.
+// Only new snippets are recorded, so that other versions of the tools cannot change the rest. To record one again, delete its
+// entry in snippets.json. The sandbox has no user root, so keep the entries with `chown root`.
 import { spawnSync } from 'node:child_process'
 import {
   chownSync,
@@ -39,15 +41,16 @@ function record(snippet) {
   const options = { ...user, cwd, env, input: '', encoding: 'utf8', timeout: 60_000 }
   const { stdout, stderr, status, error } = spawnSync(...command, options)
   rmSync(cwd, { recursive: true })
-  if (error) throw error
+  if (error) throw new Error(`cannot record "${snippet}": ${error.message}`)
   // The snippet's own standard error goes to its standard output.
   if (stderr.startsWith('bwrap:')) throw new Error(stderr)
+  console.log(`$ ${snippet}\n${stdout}`)
   return status === 0 ? stdout : `${stdout}[${status}]`
 }
 
-// The sandbox has no user root, so `chown root` fails there with another error. Such a snippet keeps its recording.
 const earlier = JSON.parse(readFileSync(new URL('snippets.json', data), 'utf8'))
-const outputOf = (snippet) => (snippet.includes('chown root') && earlier[snippet]) || record(snippet)
+const isNew = (snippet) => !Object.hasOwn(earlier, snippet)
+const outputOf = (snippet) => (isNew(snippet) ? record(snippet) : earlier[snippet])
 const recording = Object.fromEntries(snippets.map((snippet) => [snippet, outputOf(snippet)]))
 writeFileSync(new URL('snippets.json', data), `${JSON.stringify(recording, null, 2)}\n`)
-console.log(`Recorded ${snippets.length} snippets.`)
+console.log(`New snippets recorded: ${snippets.filter(isNew).length}`)
