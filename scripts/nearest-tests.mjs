@@ -6,6 +6,12 @@ import { parseImports } from './parse-imports.mjs'
 const maxTestsPerFile = 6
 /** A test that is further away reaches the file through a catalog, and rarely runs it. */
 const maxDistance = 2
+/** These run a whole directory through a catalog or from data files, so no import leads to them. */
+const directoryTests = [
+  'workers/images/servers.test.ts',
+  'workers/os/shell/differential.test.ts',
+  'workers/os/tools/snippets.test.ts',
+]
 const isQuickTest = (path) => /\.test\.tsx?$/.test(path) && !/\.(soak|package)\.test\.|^examples\//.test(path)
 const isCode = (path) => /\.(tsx?|mjs)$/.test(path)
 
@@ -23,8 +29,9 @@ export function nearestTests(changed, sources) {
     }
   const allTests = [...sources.keys()].filter(isQuickTest)
   const selected = changed.filter(isCode).map((path) => ({ path, tests: testsFor(path, importers, allTests) }))
+  const enclosing = directoryTests.filter((test) => changed.some((path) => path.startsWith(`${posix.dirname(test)}/`)))
   return {
-    tests: [...new Set(selected.flatMap(({ tests }) => tests))].sort(),
+    tests: [...new Set([...selected.flatMap(({ tests }) => tests), ...enclosing])].sort(),
     uncovered: selected.flatMap(({ path, tests }) => (tests.length === 0 && !/\.(test|spec)\./.test(path) ? path : [])),
   }
 }

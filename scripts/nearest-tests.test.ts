@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { changedLessons, nearestTests } from './nearest-tests.mjs'
 
@@ -17,6 +18,16 @@ it.each([
   ['that changed, and none for a document', ['b/all.test.ts', 'README.md'], ['b/all.test.ts']],
 ])('selects the tests %s', (_, changed, tests) => {
   expect(nearestTests(changed, sources)).toEqual({ tests, uncovered: [] })
+})
+
+it.each([
+  ['workers/os/tools/encoding/digests.ts', 'workers/os/tools/snippets.test.ts'],
+  ['workers/os/tools/testdata/snippets.txt', 'workers/os/tools/snippets.test.ts'],
+  ['workers/os/shell/testing/snippets/arrays.txt', 'workers/os/shell/differential.test.ts'],
+  ['workers/images/redis/image.ts', 'workers/images/servers.test.ts'],
+])('selects the test of the whole directory for %s', (path, test) => {
+  expect(nearestTests([path], sources).tests).toEqual([test])
+  expect(existsSync(test)).toBe(true)
 })
 
 it('names a file that only distant tests import', () => {
