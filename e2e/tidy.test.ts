@@ -129,7 +129,7 @@ describe('the architecture', () => {
       .flatMap(({ path, imports }) =>
         imports.filter(({ to }) => isBreach(path, to)).map(({ to }) => `${path} -> ${to}`),
       )
-    expect(breaches).toEqual([])
+    expect(breaches, 'Move shared code to a lower layer; see "Layers" in docs/architecture.md').toEqual([])
   })
 
   it('lets the page know the cluster only by its contract, and only its types', () => {
@@ -257,6 +257,11 @@ describe('the architecture', () => {
   it('uses an alias such as #workers/ instead of climbing three directories', () => {
     const climbs = /(from |import[ (])'(\.\.\/){3}[^'?]+\.tsx?'/
     expect(sources.filter(({ code }) => climbs.test(code)).map(({ path }) => path)).toEqual([])
+  })
+
+  it("gives each import its file's extension", () => {
+    const lacksExtension = /(^(import|export|\}).* from |^import |import\()'(#|(\.\.?\/)+)[\w/-]+'/m
+    expect(sources.filter(({ code }) => lacksExtension.test(code)).map(({ path }) => path)).toEqual([])
   })
 
   it('has no import cycles', () => {
