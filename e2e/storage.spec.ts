@@ -10,11 +10,13 @@ async function openAuthor(page: Page): Promise<void> {
   await button(page, 'Turn this run into a lesson').click()
 }
 
+/** Grows one item, because adding items would leave free as much as a key takes. */
 function fillStorage(page: Page): Promise<void> {
   return page.evaluate(() => {
-    for (let [size, count] = [2 ** 22, 0]; size >= 1; )
+    for (let [size, length] = [2 ** 22, 0]; size >= 1; )
       try {
-        localStorage.setItem(`filler-${count++}`, 'x'.repeat(size))
+        localStorage.setItem('filler', 'x'.repeat(length + size))
+        length += size
       } catch {
         size = Math.floor(size / 2)
       }
@@ -78,6 +80,8 @@ test('an exam moves between two tabs without losing answers @long', async ({ pag
 
   await fillStorage(first)
   await button(first, 'Flag').click()
+  const stored = await first.evaluate(() => JSON.parse(localStorage.getItem('wheelhouse.exam') ?? ''))
+  expect(stored.tasks[0].isFlagged, 'storage has no room for the flag').toBeUndefined()
   await expect(first.getByRole('alert')).toContainText('a reload will lose your progress')
 })
 
