@@ -77,7 +77,7 @@ export default defineConfig({
     manifest: true,
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    // In kB. The largest chunk is Monaco, which loads lazily; e2e/first-load.spec.ts has the budgets that matter.
+    // In kB. The largest chunk is Monaco, which loads lazily; e2e/page/first-load.spec.ts has the budgets that matter.
     chunkSizeWarningLimit: 4000,
     rolldownOptions: {
       // Vite builds each worker inside a plugin callback, which this check takes for a slow plugin.

@@ -39,7 +39,7 @@ const laptop = anyOf('workers', [
   'apis/core/pod/install-spec-checks',
 ])
 
-/** What the first workload and the first command load. `e2e/first-load.spec.ts` fails if a first visit needs more. */
+/** What the first workload and the first command load. `e2e/page/first-load.spec.ts` fails if a first visit needs more. */
 const workload = anyOf('workers', [
   'addons/registry/public-images',
   'apis/flowcontrol/flow-schema/kind',

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { bind } from '../../cli/bind.ts'
 import { siteServer } from '../../cli/site.ts'
-import { cdnServer } from '../cdn.ts'
+import { cdnServer } from '../embed/cdn.ts'
 import type { Browser } from './browsers.ts'
 import { drive, type Journey, type Report } from './page-driver.ts'
 

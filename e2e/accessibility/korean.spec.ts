@@ -1,0 +1,27 @@
+import { chooseMenuItem, expect, test, visit } from '../visit.ts'
+
+test('a Korean font is bundled for systems that have none', async ({ page, troubles: _ }) => {
+  await visit(page, { language: 'ko' })
+  const words = (await page.getByRole('tab').allTextContents()).join('')
+  expect(words).toContain('매니페스트')
+  // Every character is covered by one of the font's subsets, so none needs a fallback.
+  const without = await page.evaluate(async (text) => {
+    const face = '13px "Noto Sans KR Variable"'
+    const missing: string[] = []
+    for (const letter of new Set(text.replace(/[^가-힣]/g, '')))
+      if ((await document.fonts.load(face, letter)).length === 0) missing.push(letter)
+    return missing
+  }, `${words}똠뷁쀍`)
+  expect(without).toEqual([])
+})
+
+test('the control plane can be labeled 마스터 for users who learned that term', async ({ page, troubles: _ }) => {
+  await visit(page, { language: 'ko' })
+  await chooseMenuItem(page, '메뉴', /환경 ?설정/)
+  await page.getByRole('radio', { name: '마스터' }).check({ force: true })
+  await page.keyboard.press('Escape')
+  await page.getByRole('tab', { name: '카오스' }).click()
+  const panel = page.getByRole('tabpanel', { name: '카오스' })
+  await expect(panel).toContainText('마스터')
+  await expect(panel).not.toContainText('컨트롤 플레인')
+})

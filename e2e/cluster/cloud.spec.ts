@@ -1,0 +1,23 @@
+import { diagram, exec, expect, inspectNewService, setSpeed, test, visit } from '../visit.ts'
+
+test('on a cloud provider, a Service gets a load balancer that carries visitor traffic', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page, { seed: 5, query: '&topology=cloud' })
+  await setSpeed(page, 10)
+  const provider = diagram(page).getByRole('button', { name: /^cloud on cloud/ })
+  await expect(provider).toContainText('4 machines')
+  await expect(diagram(page).getByRole('button', { name: /^cloud-controller-manager on/ })).not.toContainText(
+    'Not running',
+  )
+  await inspectNewService(page)
+  await page.getByRole('button', { name: 'Expose as LoadBalancer' }).click()
+  await expect(provider).toContainText('1 load balancer')
+  await page.getByRole('button', { name: 'Send traffic', exact: true }).click()
+  const visitors = diagram(page).getByRole('button', { name: /^Clients/ })
+  await expect(visitors).toContainText(/\d+ served/)
+  await exec(page, 'kubectl delete service web')
+  await expect(provider).not.toContainText('balancer')
+  await expect(visitors).toContainText(/\d+ of 20 failed/)
+})

@@ -1,0 +1,37 @@
+import { violationsOf } from '../axe.ts'
+import { clusterIsUp, diagram, exec, expect, pods, test, visit } from '../visit.ts'
+
+test('too many pods pause the cluster, and the run reopens and can be undone @long', async ({ page, troubles: _ }) => {
+  await visit(page)
+  await exec(page, 'kubectl create deployment web --image=nginx')
+  await expect(pods(page, 'web-')).toHaveCount(1)
+  await page.evaluate(() => window.wheelhouse.setSpeed(0.1))
+  void exec(page, 'kubectl scale deployment web --replicas=1000000').catch(() => undefined)
+  const notice = page.locator('.notice')
+  // One is the local-path provisioner.
+  await expect(notice).toContainText('asks for 1,000,001 pods')
+  await expect(notice).toContainText('the run is saved')
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  expect(await violationsOf(page)).toEqual([])
+
+  await page.reload()
+  await expect(notice).toContainText('--replicas=1000000', { timeout: 60_000 })
+  await notice.getByRole('button', { name: 'Undo the last input' }).click()
+  await expect(
+    diagram(page).getByRole('button', { name: /^Deployment .*: 1 desired, 1 current, 1 ready/ }),
+  ).toBeVisible({ timeout: 60_000 })
+  await expect(notice).toHaveCount(0)
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible()
+})
+
+test('a very large cluster shows the progress of its boot, which can be canceled', async ({ page, troubles: _ }) => {
+  await page.goto('?seed=1&workers=5000')
+  const notice = page.locator('.notice')
+  await expect(notice).toContainText('Starting 5,001 nodes')
+  await expect(notice.getByRole('progressbar', { name: 'Cluster startup' })).toBeVisible()
+  await notice.getByRole('button', { name: 'Cancel' }).click()
+  await expect(notice).toContainText('Cluster startup was canceled.')
+  await notice.getByRole('button', { name: 'Start a new cluster' }).click()
+  await clusterIsUp(page)
+  await expect(diagram(page).locator('.ship').filter({ hasText: 'worker-' })).toHaveCount(3)
+})

@@ -1,0 +1,124 @@
+import type { Page } from '@playwright/test'
+import { violationsOf } from '../axe.ts'
+import { apply, diagram, exec, expect, openTerminal, pods, replaceText, test, visit } from '../visit.ts'
+
+const card = (page: Page) => page.getByRole('dialog', { name: /^Actions for/ })
+const press = (page: Page, name: string) => card(page).getByRole('button', { name, exact: true }).click()
+const deployment = (page: Page) => diagram(page).getByRole('button', { name: /^Deployment web/ })
+const worker = (page: Page) => page.locator('[id="machine:worker-1"]')
+
+async function deploy(page: Page): Promise<void> {
+  await visit(page)
+  await exec(page, 'kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80')
+  await expect(pods(page, 'web-')).toHaveCount(1)
+}
+
+test('quick presses add up, can be undone, and leave the terminal as it is', async ({ page, troubles: _ }) => {
+  await deploy(page)
+  await deployment(page).click()
+  await card(page).getByRole('button', { name: 'Scale up' }).click({ clickCount: 5 })
+  await expect(pods(page, 'web-')).toHaveCount(6)
+  await press(page, 'Scale up')
+  await expect(pods(page, 'web-')).toHaveCount(7)
+  await press(page, 'Undo')
+  await expect(pods(page, 'web-')).toHaveCount(6)
+  await press(page, 'Close')
+
+  const rows = await openTerminal(page)
+  const scaleDownTo = async (count: number): Promise<void> => {
+    await deployment(page).click()
+    await press(page, 'Scale down')
+    await expect(pods(page, 'web-')).toHaveCount(count)
+    await press(page, 'Close')
+    await page.locator('.terminal-host').click()
+  }
+  await page.keyboard.type('echo half-$((1+')
+  await scaleDownTo(5)
+  await page.keyboard.type('1))\n')
+  await expect(rows).toContainText('half-2')
+  await expect(page.locator('.terminal-panel')).toHaveAttribute('data-running', '')
+  for (const key of ['Control+l', 'ArrowUp', 'ArrowUp']) await page.keyboard.press(key)
+  await expect(rows).not.toContainText('half-2')
+  await expect(rows).toContainText('--replicas=5')
+  await page.keyboard.press('Control+u')
+  await page.keyboard.type('ssh worker-1\n')
+  await expect(rows).toContainText('@worker-1:')
+  await scaleDownTo(4)
+  await page.keyboard.type('sleep 9999\n')
+  await scaleDownTo(3)
+})
+
+test('the keyboard opens the menu and the palette, and a rejection appears at the object', async ({
+  page,
+  troubles: _,
+}) => {
+  await deploy(page)
+  await worker(page).press('Alt+Enter')
+  await page.getByRole('menuitem', { name: /^Taint/ }).press('Enter')
+  await expect(card(page).getByRole('textbox')).toBeFocused()
+  await page.keyboard.type('hut=t:Never\n')
+  await expect(card(page).getByRole('alert')).toContainText('Never')
+  expect(await violationsOf(page)).toEqual([])
+  await press(page, 'More actions')
+  await page.getByRole('menuitem', { name: /^Taint/ }).press('Enter')
+  await expect(card(page).getByRole('textbox')).toHaveValue('hut=t:Never')
+  await card(page).getByRole('button', { name: 'Cordon' }).press('Space')
+  await expect(card(page).getByRole('button', { name: 'Uncordon' })).toBeFocused()
+  await page.keyboard.press('Escape')
+  await expect(card(page)).toHaveCount(0)
+  await expect(diagram(page)).toBeFocused()
+
+  await page.keyboard.press('ControlOrMeta+k')
+  await page.getByRole('combobox').fill('open in browser web')
+  await page.getByRole('option', { name: /^Open in Browser Service/ }).click()
+  await expect(page.frameLocator('iframe').getByRole('heading')).toContainText('Welcome to nginx')
+})
+
+test('Edit YAML opens a live object, and the marks of Apply go when they are outdated', async ({
+  page,
+  troubles: _,
+}) => {
+  await deploy(page)
+  await deployment(page).click({ button: 'right' })
+  await page.getByRole('menuitem', { name: 'Edit YAML' }).click()
+  const replicas = page.locator('.view-line', { hasText: 'replicas: 1' })
+  await replicas.click({ position: { x: 4, y: 8 } })
+  await expect(page.locator('.editor-host')).not.toContainText(/resourceVersion|uid:|status:/)
+  for (const key of ['End', 'Backspace', '2', 'ControlOrMeta+Enter']) await page.keyboard.press(key)
+  await expect(pods(page, 'web-')).toHaveCount(2)
+  const marks = page.locator('.editor-result-bar')
+  await expect(marks).toHaveCount(1)
+  await exec(page, 'kubectl delete deployment web')
+  await expect(marks).toHaveCount(0)
+  await apply(page)
+  await expect(marks).toHaveCount(1)
+  await replaceText(page, 'kind: Pod')
+  await expect(marks).toHaveCount(0)
+})
+
+test.describe('on a phone', () => {
+  test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 750 } })
+
+  test('a long press opens the menu', async ({ page, context, troubles: _ }) => {
+    await deploy(page)
+    const { x = 0, y = 0 } = (await worker(page).boundingBox()) ?? {}
+    const session = await context.newCDPSession(page)
+    await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: x + 15, y: y + 6 }] })
+    const cordon = page.getByRole('menuitem', { name: /^Cordon/ })
+    await expect(cordon).toContainText('kubectl cordon worker-1')
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+    await cordon.tap()
+    await expect(card(page).getByRole('button', { name: 'Uncordon' })).toBeVisible()
+  })
+})
+
+test('an exam has no diagram, Inspector or palette to act from @long', async ({ page, troubles: _ }) => {
+  await page.goto('?exam=5&format=cka-short')
+  await page.getByRole('button', { name: 'Start the exam' }).click()
+  await expect(page.getByRole('heading', { name: /^Task 1/ })).toBeVisible({ timeout: 90_000 })
+  await expect(diagram(page)).toHaveCount(0)
+  await page.getByRole('heading', { name: /^Task 1/ }).click()
+  await page.keyboard.press('ControlOrMeta+k')
+  await openTerminal(page)
+  await expect(page.getByRole('dialog').or(page.getByRole('tab', { name: 'Inspector' }))).toHaveCount(0)
+})

@@ -1,0 +1,38 @@
+import { chooseMenuItem, diagram, exec, expect, pods, test, visit } from '../visit.ts'
+
+const zoneLabel = 'topology.kubernetes.io/zone'
+
+test('pods are grouped by namespace or owner, machines by zone, and the grouping survives a reload @long', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page)
+  await exec(page, 'kubectl create namespace shop')
+  await exec(page, 'kubectl create deployment cart --image=nginx --replicas=3 -n shop')
+  await expect(pods(page, 'cart-')).toHaveCount(3)
+
+  await chooseMenuItem(page, 'Display', 'Namespace')
+  const shop = page.getByRole('button', { name: 'shop, 3 pods' })
+  await expect(shop).toBeVisible()
+  await expect(page.locator('.bay', { hasText: 'shop' }).first()).toBeVisible()
+
+  // The pressed group is highlighted, with the keyboard too.
+  await shop.focus()
+  await page.keyboard.press('Enter')
+  await expect(shop).toHaveAttribute('aria-pressed', 'true')
+  await expect(diagram(page).locator('.pod-tile:not(.is-dimmed)')).toHaveCount(3)
+  await page.keyboard.press('Enter')
+  await expect(diagram(page).locator('.pod-tile.is-dimmed')).toHaveCount(0)
+
+  await diagram(page).focus()
+  await page.keyboard.press('g')
+  await expect(page.getByRole('button', { name: 'cart, 3 pods' })).toBeVisible()
+  await page.keyboard.press('g')
+  await expect(page.getByText(`No node has the label ${zoneLabel}`)).toBeVisible()
+  await page.getByRole('button', { name: 'Label the nodes' }).click()
+  await expect(page.locator('.zone')).toHaveText(['zone-a1 machine', 'zone-b1 machine', 'zone-c1 machine'])
+
+  // The grouping is saved with the page's view state.
+  await page.reload()
+  await expect(page.locator('.zone')).toHaveCount(3)
+})

@@ -1,0 +1,27 @@
+import { violationsOf } from '../axe.ts'
+import { diagram, exec, expect, test, visit } from '../visit.ts'
+
+test('the ships show their tags and why they reject a pod, and both rewind', async ({ page, troubles: _ }) => {
+  await visit(page)
+  const beforeMs = await page.evaluate(() => window.wheelhouse.now())
+  await exec(page, 'kubectl taint node worker-2 gpu=yes:NoSchedule; kubectl label node worker-2 disk=ssd')
+  const spec = { containers: [{ name: 'c', image: 'nginx', resources: { requests: { cpu: '9' } } }] }
+  await exec(page, `kubectl run bulky --image=nginx --overrides='${JSON.stringify({ spec })}'`)
+  await expect(page.locator('[id="machine:worker-2"]')).toHaveAccessibleDescription(
+    'Taint gpu=yes:NoSchedule, Label disk=ssd',
+  )
+  const pod = diagram(page).getByRole('button', { name: 'Pod bulky: Pending' })
+  await expect(pod).toContainText('Not enough CPU')
+  await pod.click()
+  const verdicts = diagram(page).getByRole('list', { name: 'Scheduling of bulky' })
+  await expect(verdicts.getByLabel('worker-1: Not enough CPU')).toBeVisible()
+  await expect(verdicts.getByLabel('worker-2: Untolerated taint')).toBeVisible()
+  expect(await violationsOf(page)).toEqual([])
+
+  await exec(page, 'ssh control-plane sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml /root; sleep 25')
+  await exec(page, 'kubectl create deployment web --image=nginx --replicas=12')
+  await expect(diagram(page)).toContainText('12 × No scheduler, 1 × Not enough CPU')
+
+  await page.evaluate((ms) => window.wheelhouse.seek(ms), beforeMs)
+  await expect(diagram(page).locator('.machine-tag, .verdict, .reason-counts')).toHaveCount(0)
+})

@@ -1,0 +1,54 @@
+import type { Page } from '@playwright/test'
+import { bundleLessons } from '../../cli/lessons/bundle.ts'
+import { type CatalogSection, catalogPath } from '../../lesson/catalog.ts'
+import { violationsOf } from '../axe.ts'
+import { expect, test } from '../visit.ts'
+
+const sections: CatalogSection[] = JSON.parse(
+  new TextDecoder().decode(bundleLessons('public/lessons').get(catalogPath)),
+)
+const titleOf = (key: string): string =>
+  sections.flatMap(({ lessons }) => lessons).find((card) => card.key === key)?.title.en ?? key
+const action = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+
+test('the catalog starts the first lesson from the keyboard, and then continues it', async ({ page, troubles: _ }) => {
+  await page.goto('?lessons')
+  await expect(action(page, `Start: ${titleOf('first-pod')}`)).toBeFocused()
+  await expect(page.locator('.path-lesson:visible strong')).toHaveText(
+    sections.slice(0, 2).flatMap(({ lessons }) => lessons.map(({ title }) => title.en)),
+  )
+  await expect(action(page, titleOf('be-the-scheduler'))).toBeInViewport()
+  expect(await violationsOf(page)).toEqual([])
+  await page.keyboard.press('Enter')
+  await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
+  expect(page.url()).toContain('?lesson=first-pod')
+  await action(page, 'Lessons').click()
+  await expect(action(page, `Continue: ${titleOf('first-pod')}`)).toBeFocused()
+})
+
+for (const viewport of [
+  { width: 1366, height: 650 },
+  { width: 390, height: 750 },
+])
+  test(`the next lesson is in view at ${viewport.width} px, and search reaches closed chapters`, async ({
+    page,
+    troubles: _,
+  }) => {
+    await page.setViewportSize(viewport)
+    await page.addInitScript(() => {
+      const progress = { 'etcd-in-the-cluster': { solved: 2, total: 2, isDone: true } }
+      localStorage.setItem('wheelhouse.lesson-progress', JSON.stringify(progress))
+    })
+    await page.goto('?lessons')
+    const next = page.locator('.path-lesson[aria-current]')
+    await expect(next).toContainText(titleOf('etcd-quorum'))
+    await expect(next).toBeInViewport({ ratio: 0.9 })
+    await expect(action(page, `Continue: ${titleOf('etcd-quorum')}`)).toBeInViewport({ ratio: 1 })
+    await expect(page.locator('.path-chapter.is-current summary')).toContainText(/1 of 7 completed\d+ (h|min)/)
+    expect(await violationsOf(page)).toEqual([])
+
+    await page.getByRole('searchbox', { name: 'Find a lesson' }).fill('inside a node')
+    await expect(page.locator('.catalog-card', { hasText: titleOf('crictl') })).toBeVisible()
+    await expect(page.locator('.catalog-card').first()).toBeInViewport()
+    await expect(page.locator('.catalog-card', { hasText: titleOf('first-pod') })).toHaveCount(0)
+  })

@@ -1,0 +1,78 @@
+import { exec, expect, setSpeed, test } from '../visit.ts'
+
+test('a mistyped image is named, and the step can be tried again @soak', async ({ page, troubles: _ }) => {
+  await page.goto('?lesson=first-pod&seed=1')
+  const status = page.locator('.lesson-status')
+  await page.locator('.lesson-prediction button').first().click({ timeout: 90_000 })
+  await page.locator('.xterm').first().click()
+  await page.keyboard.type('kubectl run shop --image=example/shpo:1\n')
+  await expect(status).toContainText('The image example/shpo:1 cannot be pulled.', { timeout: 90_000 })
+  await expect(status.locator('.is-waiting')).toHaveCount(0)
+  await status.getByRole('button', { name: 'Try this step again' }).click()
+  await expect(status).not.toContainText('shpo')
+  await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
+  expect(await exec(page, 'kubectl run shop --image=example/shop:1')).toBe(0)
+  await expect(status).toContainText('The check passed.', { timeout: 90_000 })
+})
+
+test('a rejected Apply is explained, and trying again keeps the edit', async ({ page, troubles: _ }) => {
+  await page.goto('?lesson=rolling-update&seed=1')
+  const status = page.locator('.lesson-status')
+  await page.locator('.lesson-prediction button').first().click({ timeout: 90_000 })
+  await page.locator('.lesson-file .view-line').last().click()
+  await page.keyboard.press('ControlOrMeta+End')
+  await page.keyboard.press('Enter')
+  await page.keyboard.press('Shift+Home')
+  await page.keyboard.type('replicsa: 3')
+  await page.getByRole('button', { name: 'Apply', exact: true }).click()
+  await expect(status).toContainText(/has the unknown field[\s\S]*replicsa/, { timeout: 60_000 })
+  await status.getByRole('button', { name: 'Try this step again' }).click()
+  await expect(status).not.toContainText('has the unknown field')
+  await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
+  await expect.poll(() => exec(page, 'grep -q replicsa shop.yaml'), { timeout: 30_000 }).toBe(0)
+})
+
+test('a dropped flag is explained, and only a command that succeeds gets a tick', async ({ page, troubles: _ }) => {
+  const slow = { timeout: 90_000 }
+  await page.goto('?lesson=why-orchestration&seed=1')
+  const status = page.locator('.lesson-status')
+  const command = page.getByRole('button', { name: /^Run: kubectl create deployment/ })
+  await page.locator('.lesson-prediction button').first().click(slow)
+  await setSpeed(page, 10)
+  await exec(page, 'kubectl create deployment shop --image=example/shop:1')
+  await expect(status).toContainText('Expected: 4 Found: 1', slow)
+  await command.click()
+  await expect(status).toContainText('already exists', slow)
+  await expect(command).toHaveAttribute('title', 'Ended with an error')
+  await page.locator('.lesson-footer').getByRole('button', { name: 'Try this step again' }).click()
+  await expect(page.locator('.lesson-obstacle')).toHaveCount(0)
+  await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', slow)
+  await command.click()
+  await expect(command.locator('.lucide-check')).toBeVisible(slow)
+  await expect(status).toContainText('The check passed.', slow)
+})
+
+test('a departure from the solution passes only if the step’s outcome is confirmed or accepted', async ({
+  page,
+  troubles: _,
+}) => {
+  const slow = { timeout: 90_000 }
+  await page.goto('?lesson=scheduler&seed=1')
+  const status = page.locator('.lesson-status')
+  const answer = page.locator('.lesson-reveal')
+  await page.locator('.lesson-prediction button').last().click(slow)
+  await setSpeed(page, 10)
+  await exec(page, 'kubectl run db --image=nginx')
+  await expect(status).toContainText(/could not be confirmed.*kubectl run db --image=nginx/s, slow)
+  await expect(answer).toHaveCount(0)
+  await status.getByRole('button', { name: 'Continue anyway' }).click()
+  await expect(answer).toContainText('As you predicted, with the lesson’s exact commands')
+
+  await page.getByRole('button', { name: 'Lesson options' }).click()
+  await page.getByRole('menuitem', { name: 'Try this step again' }).click()
+  await expect(answer).toHaveCount(0)
+  await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', slow)
+  await exec(page, `kubectl run db --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'`)
+  await expect(answer).toContainText('As you predicted', slow)
+  await expect(answer).not.toContainText('exact commands')
+})

@@ -1,0 +1,27 @@
+import { exec, expect, test } from '../visit.ts'
+
+test('a step slows down at its moment, and See it again returns to the present', async ({ page, troubles: _ }) => {
+  await page.goto('?lesson=etcd-quorum&seed=1')
+  const panel = page.locator('.lesson')
+  const button = (name: string) => panel.getByRole('button', { name })
+  const caption = page.getByRole('region', { name: 'Caption' })
+  const view = page.locator('.view-pane')
+  await panel.locator('.lesson-prediction button').first().click({ timeout: 120_000 })
+  await button('Show me').click()
+  await expect(caption).toContainText('Slow motion · A member wins the election', { timeout: 60_000 })
+  await expect(panel).toContainText('The check passed.', { timeout: 60_000 })
+
+  await button('See it again').click()
+  await expect(view).toContainText('3 of 3 available')
+  await expect(button('See it again')).toBeFocused({ timeout: 60_000 })
+  await expect(view).toContainText('2 of 3 available')
+
+  // A command that is typed during the replay does not branch off in the past.
+  await button('See it again').click()
+  await expect(view).toContainText('3 of 3 available')
+  await exec(page, 'true')
+  await expect(button('See it again')).toBeVisible()
+  await expect(view).toContainText('2 of 3 available')
+  await expect(page.getByRole('button', { name: 'Continue from here' })).toHaveCount(0)
+  await expect(page.getByRole('button', { name: 'Next', exact: true })).toHaveCount(1)
+})

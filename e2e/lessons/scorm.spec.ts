@@ -1,0 +1,118 @@
+import { readFileSync } from 'node:fs'
+import type { FrameLocator, Locator, Page } from '@playwright/test'
+import { homeworkFiles } from '../../cli/lessons/testing/homework-lesson.ts'
+import { zipFiles } from '../../lesson/archive.ts'
+import { packedItem } from '../../lesson/homework/packed-item.ts'
+import { readHandIn } from '../../lesson/homework/read-hand-in.ts'
+import { exportSite } from '../export-site.ts'
+import { expect, test } from '../visit.ts'
+import { type Platform, startPlatform } from './scorm-platform.ts'
+
+const button = (parent: Page | FrameLocator | Locator, name: string | RegExp): Locator =>
+  parent.getByRole('button', { name, exact: true })
+const appOf = (page: Page): FrameLocator => page.frameLocator('iframe').frameLocator('iframe')
+const exec = (app: FrameLocator, line: string): Promise<number> =>
+  app
+    .locator('body')
+    .evaluate((_, text) => window.wheelhouse.setSpeed(10).then(() => window.wheelhouse.exec(text)), line)
+
+async function download(page: Page, trigger: Locator): Promise<Buffer> {
+  const [file] = await Promise.all([page.waitForEvent('download'), trigger.click()])
+  return readFileSync(await file.path())
+}
+
+let platform: Platform
+test.afterEach(() => platform?.close())
+
+test('a package loses no work to a failed commit, a second student or another computer', async ({
+  page,
+  browser,
+  troubles: _,
+}) => {
+  test.setTimeout(360_000)
+  await page.route('**/settings.zip', (route) => route.fulfill({ body: Buffer.from(zipFiles(homeworkFiles)) }))
+  await page.goto('?lesson=settings.zip')
+  await button(page, 'Lesson options').click()
+  await page.getByRole('menuitem', { name: 'All lessons' }).click()
+  await page.getByRole('tab', { name: 'Homework' }).click()
+  await page.locator('summary', { hasText: 'settings.zip' }).click()
+  await page.getByRole('checkbox', { name: 'Settings', exact: true }).check()
+  await page.evaluate(() => window.wheelhouse.pause())
+  await page.getByLabel('Turn off Show me').check()
+  // The first request gets no response, so there is time to cancel.
+  await page.route('**/files.json', () => undefined, { times: 1 })
+  await Promise.all([page.waitForRequest('**/files.json'), button(page, 'Save as SCORM package').click()])
+  await button(page, 'Cancel').click()
+  await page.unrouteAll()
+  const zip = await download(page, button(page, 'Save as SCORM package'))
+  expect(zip.length).toBeLessThan(15e6)
+  platform = await startPlatform(zip)
+  const scoreOf = (student: string): string | undefined => platform.records.get(student)?.core.score.raw
+
+  const app = appOf(page)
+  const hosts = new Set<string>()
+  await page.goto(platform.playerUrl('A'))
+  page.on('request', (request) => hosts.add(new URL(request.url()).host))
+  await button(app, 'Start: Settings').click()
+  await button(app, 'Nothing').click()
+  await expect(button(app, 'Try this step again')).toBeVisible()
+  await expect(button(app, 'Show me')).toHaveCount(0)
+  platform.refusesCommits = true
+  await exec(app, 'kubectl delete configmap stale')
+  const failure = app.getByRole('alert').filter({ hasText: 'has not reached your learning platform' })
+  await button(failure, 'Hand in').click()
+  expect(readHandIn('file', await download(page, button(app, 'Save the file')))).toMatchObject({
+    student: '학생 A',
+    studentId: 'A',
+    lessons: [{ source: packedItem(homeworkFiles), steps: [{ score: 1 }], runs: expect.any(String) }],
+  })
+
+  await page.goto(platform.playerUrl('B'))
+  await expect(failure).toBeVisible()
+  platform.refusesCommits = false
+  await button(failure, 'Try again').click()
+  await expect(failure).toHaveCount(0)
+  await expect(app.locator('.homework-assignment')).toContainText(/학생 B.*Not started/)
+  expect([scoreOf('A'), scoreOf('B')]).toEqual(['', ''])
+  const databases = await page.evaluate(async () => (await indexedDB.databases()).map(({ name }) => name))
+  const keys = await page.evaluate(() => [localStorage, sessionStorage].flatMap((storage) => Object.keys(storage)))
+  for (const name of [...databases, ...keys]) expect(name).toMatch(/^\["scorm","\w+","[AB]"\]/)
+
+  await page.goto(platform.playerUrl('A'))
+  await expect.poll(() => scoreOf('A')).toBe('33.33')
+  await button(app, 'Continue: Settings').click()
+  await button(app.locator('.lesson'), 'Next').click()
+  await button(app, 'It is stored').click()
+  await exec(app, 'kubectl apply -f menu.yaml')
+  await expect.poll(() => scoreOf('A')).toBe('66.67')
+  expect([...hosts].filter(Boolean)).toEqual([new URL(platform.launchUrl).host])
+  await page.close()
+
+  const other = await browser.newPage()
+  await other.goto(platform.playerUrl('A'))
+  await expect(appOf(other).locator('.homework-assignment')).toContainText(/66\.67%.*still count.*In progress, 2\/3/)
+  expect(platform.records.get('A')?.core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '66.67' } })
+  await other.close()
+})
+
+test('without a platform, a package from the CLI says so, runs programs and offers Hand in', async ({
+  page,
+  troubles: _,
+}, info) => {
+  const file = info.outputPath('week-3.zip')
+  await exportSite(file, '--scorm', 'https://site.test/?assignment=Week+3&seed=1&item=first-pod&item=exam:cka-short:2')
+  platform = await startPlatform(readFileSync(file))
+  await page.goto(platform.launchUrl)
+  await page.getByLabel('Your name').fill('Student 1')
+  await button(page, 'Open the assignment').click()
+  const app = page.frameLocator('iframe')
+  await expect(app.getByRole('region', { name: 'Week 3' })).toContainText(
+    /About [34]\d min.*No learning platform responded/,
+  )
+  await button(app, 'Hand in').click()
+  await expect(app.getByLabel('Your name')).toHaveValue('Student 1')
+  // The JavaScript engine is Wasm.
+  expect(
+    await exec(app, `kubectl run js -i --image=node:24-alpine --restart=Never -- node -e 'process.exit(6 * 7)'`),
+  ).toBe(42)
+})

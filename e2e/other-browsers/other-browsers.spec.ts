@@ -1,0 +1,92 @@
+// The built site in stock Firefox and in WebKitGTK, the closest engine to Safari's that runs on Linux.
+
+import { expect, test } from '../visit.ts'
+import { type Browser, firefox, webKit } from './browsers.ts'
+import {
+  actByPointer,
+  applyAndReload,
+  browseSite,
+  completeLesson,
+  driveWidget,
+  openPanels,
+  replayRun,
+  runFence,
+  showViews,
+  takeExam,
+} from './journeys.ts'
+import { programRun } from './program-run.ts'
+import { runJourney } from './run-journey.ts'
+
+for (const browser of [firefox, webKit])
+  test.describe(browser.name, () => {
+    const report = (passed: readonly string[]) => ({
+      userAgent: expect.stringMatching(browser.userAgent),
+      errors: [],
+      passed,
+    })
+
+    test('applies manifests, runs kubectl and keeps the run over a reload', async () => {
+      expect(await runJourney(browser, '?seed=1', applyAndReload)).toEqual(
+        report(['boot', 'supported', 'apply', 'guestbook', 'map', 'request', 'autosave', 'reload', 'same pods']),
+      )
+    })
+
+    test('drags a pod, and acts from a card and a menu', async () => {
+      expect(await runJourney(browser, '?seed=1', actByPointer)).toEqual(
+        report(['deployment', 'pod', 'drag', 'drop', 'card', 'menu']),
+      )
+    })
+
+    test('completes a lesson', async () => {
+      expect(await runJourney(browser, '?lesson=first-pod&seed=1', completeLesson)).toEqual(
+        report(['check fails', 'prediction', 'complete']),
+      )
+    })
+
+    test('takes an exam task and reviews it', { tag: '@soak' }, async () => {
+      // The first task of this seed's workload practice is cka-restore-revision.
+      expect(await runJourney(browser, '?exam=17', takeExam)).toEqual(
+        report(['task', 'answer', 'reload', 'report', 'review', 'model answer']),
+      )
+    })
+
+    test('runs a widget and replays its run @long', async () => {
+      expect(await runJourney(browser, 'article.html', driveWidget)).toEqual(report(['apply', 'exec', 'replay']))
+    })
+
+    test('runs a fence from a CDN that serves no HTML', async () => {
+      expect(await runJourney(browser, 'post.html', runFence)).toEqual(report(['page', 'figure', 'dark', 'picture']))
+    })
+
+    test('follows links and forms in the Browser panel, and runs no script', async () => {
+      expect(await runJourney(browser, '?seed=1', browseSite)).toEqual(
+        report(['set-up', 'image', 'style', 'no real URL', 'notice', 'no script', 'link', 'form']),
+      )
+    })
+
+    test('draws every focused view @long', async () => {
+      expect(await runJourney(browser, '?seed=1', showViews)).toEqual(
+        report('set-up app workload service pod storage scheduler node apiserver etcd apply requests'.split(' ')),
+      )
+    })
+
+    test('shows readable labels, steps, the terminal and the inspector', { tag: '@soak' }, async () => {
+      expect(await runJourney(browser, '?seed=1', openPanels)).toEqual(
+        report(['boot', 'labels', 'apply', 'steps', 'terminal', 'inspector']),
+      )
+    })
+  })
+
+test.describe('programs from a CDN produce the same trace as in Node.js', () => {
+  test.use({ timezoneId: 'Asia/Seoul' })
+  let saved: string | undefined
+  const expectSameTrace = async (browser: Browser) =>
+    expect(await runJourney(browser, 'post.html', replayRun, (saved ??= programRun()))).toMatchObject({
+      errors: [],
+      passed: ['time zone', 'trace'],
+    })
+
+  for (const browser of [firefox, webKit]) test(browser.name, () => expectSameTrace(browser))
+  test('Chromium', ({ page }) =>
+    expectSameTrace({ name: 'Chromium', userAgent: /Chrome/, open: async (url) => void (await page.goto(url)) }))
+})

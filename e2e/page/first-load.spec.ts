@@ -1,0 +1,96 @@
+import { gzipSync } from 'node:zlib'
+import { clusterIsUp, expect, test } from '../visit.ts'
+
+const kibibyte = 1024
+const maxPageKib = 270
+const maxWorkerKib = 330
+
+test('the first load is small: no editor, terminal or schema before they are needed', async ({ page, troubles: _ }) => {
+  /** Response bodies, by file name. */
+  const loaded = new Map<string, string>()
+  page.on('response', async (response) => {
+    const name = new URL(response.url()).pathname.split('/').at(-1) ?? ''
+    if (!/\.(js|json)$/.test(name)) return
+    // A response that is in flight when the page closes has no body.
+    const text = await response.text().catch(() => undefined)
+    if (text !== undefined) loaded.set(name, text)
+  })
+  // Run at real-time speed, because later activity is not part of the first load. No clicks either: opening a menu loads its
+  // code.
+  await page.goto('?seed=1')
+  await clusterIsUp(page)
+  await page.evaluate(() => window.wheelhouse.setSpeed(1))
+  await page.waitForTimeout(1500)
+  const names = [...loaded.keys()]
+  expect(names.join('\n')).not.toMatch(/code-editor|terminal-screen|schema\.json|yaml\.worker|fake-cluster/)
+  // A WebAssembly module as base64, or the code that drives the JavaScript engine.
+  expect(names.filter((name) => /AGFzbQE|RuntimeSetMaxStackSize/.test(loaded.get(name) ?? ''))).toEqual([])
+
+  const scripts = names.filter((name) => name.endsWith('.js'))
+  const size = (wanted: (name: string) => boolean) => {
+    const files = scripts.filter(wanted)
+    const bytes = files.reduce((total, name) => total + gzipSync(loaded.get(name) ?? '', { level: 9 }).length, 0)
+    return { kib: bytes / kibibyte, files: files.join(' ') }
+  }
+  // The page and the worker are built separately and share no scripts.
+  const worker = scripts.find((name) => name.startsWith('cluster.worker')) ?? ''
+  const inWorker = referredFrom(worker, loaded, /\.\/([\w.-]+\.js)/g)
+  const ofPage = size((name) => !inWorker.has(name))
+  expect(ofPage.kib, ofPage.files).toBeLessThanOrEqual(maxPageKib)
+  // kubectl and the shell load separately, while the cluster boots.
+  const needed = referredFrom(worker, loaded, staticImport)
+  const ofLaptop = referredFrom(scripts.find((name) => name.startsWith('laptop')) ?? '', loaded, staticImport)
+  const ofCluster = size((name) => inWorker.has(name) && (needed.has(name) || !ofLaptop.has(name)))
+  expect(ofCluster.kib, ofCluster.files).toBeLessThanOrEqual(maxWorkerKib)
+})
+
+test('a first visit and its first command load the worker in a few files', async ({ page, troubles: _ }) => {
+  const names = new Set<string>()
+  page.on('request', (request) => names.add(request.url().split('/').at(-1) ?? ''))
+  // A first visit draws its seed, and a rare race would load one more part.
+  await page.addInitScript(() => {
+    const random = crypto.getRandomValues.bind(crypto)
+    crypto.getRandomValues = ((array: Uint32Array<ArrayBuffer>) =>
+      array instanceof Uint32Array && array.length === 1 ? array.fill(1) : random(array)) as typeof random
+  })
+  await page.goto('./')
+  await clusterIsUp(page)
+  expect(await page.evaluate(() => window.wheelhouse.exec('kubectl get nodes'))).toBe(0)
+  const chunks = [...names].flatMap((name) => /^(first|laptop|workload|part)-/.exec(name)?.[1] ?? [])
+  // The one part is the bundler's runtime. Add the module of any other to build/chunk-groups.ts.
+  expect(chunks.sort(), [...names].join(' ')).toEqual(['first', 'laptop', 'part', 'workload'])
+})
+
+test('the untouched first screen pauses while its tab is hidden', async ({ page, troubles: _ }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  const setHidden = (isHidden: boolean) =>
+    page.evaluate((value) => {
+      Object.defineProperty(document, 'hidden', { value, configurable: true })
+      document.dispatchEvent(new Event('visibilitychange'))
+    }, isHidden)
+  await page.goto('./')
+  await expect(button('Delete a pod')).toBeEnabled({ timeout: 60_000 })
+  await setHidden(true)
+  await expect(button('Play')).toBeVisible()
+  await setHidden(false)
+  await expect(button('Pause')).toBeVisible()
+  await setHidden(true)
+  await expect(button('Play')).toBeVisible()
+  // An action ends the first screen, and its run goes on in the background.
+  expect(await page.evaluate(() => window.wheelhouse.exec('kubectl get nodes'))).toBe(0)
+})
+
+const staticImport = /(?:from|import)\s*["'`]\.\/([\w.-]+\.js)/g
+
+/** A built script and all loaded scripts that it references, directly or transitively. */
+function referredFrom(entry: string, loaded: ReadonlyMap<string, string>, reference: RegExp): Set<string> {
+  const found = new Set<string>()
+  const follow = (name: string): void => {
+    const text = loaded.get(name)
+    if (text === undefined || found.has(name)) return
+    found.add(name)
+    for (const [, other = ''] of text.matchAll(reference)) follow(other)
+  }
+  follow(entry)
+  return found
+}

@@ -1,0 +1,61 @@
+import { violationsOf } from '../axe.ts'
+import { clusterIsUp, diagram, expect, pods, test } from '../visit.ts'
+
+test.use({ viewport: { width: 1366, height: 650 }, contextOptions: { reducedMotion: 'reduce' } })
+
+test('a first visit shows a shop, follows the deletion of a pod, and leads to the tour', async ({
+  page,
+  troubles: _,
+}) => {
+  const button = (name: string) => page.locator('.caption').getByRole('button', { name, exact: true })
+  await page.goto('.')
+  await expect(button('Delete a pod')).toBeEnabled({ timeout: 90_000 })
+  await expect(pods(page, 'shop-')).toHaveCount(3)
+  await expect(diagram(page).getByRole('button', { name: /^Clients/ })).toContainText(/\d+ served/)
+  await expect(page.locator('.editor-code')).toContainText('example/shop:1')
+  await expect(page.getByRole('button', { name: 'Apply', exact: true })).toBeInViewport()
+  await expect(page.getByRole('slider', { name: 'Playback position' })).toBeVisible()
+  const controls = await page.locator('button, a[href], select, input, [role=tab], [role=slider]').evaluateAll((all) =>
+    all
+      .filter((one) => {
+        const { left, top, width, height } = one.getBoundingClientRect()
+        const isOnTop = one.contains(document.elementFromPoint(left + width / 2, top + height / 2))
+        return width > 4 && isOnTop && !one.closest('.react-flow__node')
+      })
+      .map((one) => one.ariaLabel ?? one.textContent),
+  )
+  expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(20)
+
+  await button('Delete a pod').click()
+  await expect(page.getByRole('region', { name: 'Caption' })).toContainText('delete pod shop-')
+  await expect(button('Autoplay')).toBeVisible()
+  for (let step = 1; !(await button('Resume').isVisible()); step++) {
+    await button('Next').click()
+    await expect(page.locator('.caption-number')).toHaveText(new RegExp(`^${step + 1}(/|$)`))
+  }
+  await button('Resume').click()
+  await expect(button('First lesson')).toBeVisible()
+  await page.evaluate(() => window.wheelhouse.pause())
+  expect(await violationsOf(page)).toEqual([])
+
+  await button('Take the tour').click()
+  await expect(button('Next')).toBeFocused()
+  for (let stop = 1; stop < 12; stop++) await page.keyboard.press('ArrowRight')
+  await expect(button('First lesson')).toBeFocused()
+  await button('Add a pod').click()
+  await expect(page.getByRole('list', { name: 'Follow one pod' })).toBeVisible()
+  await page.evaluate(() => window.wheelhouse.setSpeed(10))
+  await expect(pods(page, 'shop-')).toHaveCount(4)
+  await button('First lesson').click()
+  await expect(page).toHaveURL(/lesson=first-pod/)
+})
+
+test('one click gives an empty cluster, and the untouched shop is not saved', async ({ page, troubles: _ }) => {
+  await page.goto('.')
+  await expect(pods(page, 'shop-')).toHaveCount(3, { timeout: 90_000 })
+  await page.getByRole('button', { name: 'Empty cluster' }).click()
+  await expect(page.getByRole('button', { name: 'Start the tour' })).toBeVisible({ timeout: 90_000 })
+  await clusterIsUp(page)
+  await expect(pods(page, 'shop-', '')).toHaveCount(0)
+  expect(await page.evaluate(() => localStorage.getItem('wheelhouse.last-session'))).toBeNull()
+})

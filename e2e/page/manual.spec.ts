@@ -1,0 +1,51 @@
+import { violationsOf } from '../axe.ts'
+import { expect, test } from '../visit.ts'
+
+test('the manual is searched by keyboard, runs an example, and is linked from Help', async ({ page, troubles: _ }) => {
+  await page.goto('docs/')
+  const title = page.getByRole('heading', { level: 1 })
+  await expect(title).toHaveText('Wheelhouse manual')
+  await page.keyboard.press('/')
+  await page.keyboard.insertText('<img src=x> (zzzz')
+  await expect(page.getByRole('status')).toHaveText('No section has all of these words.')
+  await page.getByRole('textbox').fill('minikub and kind')
+  await page.keyboard.press('ArrowDown')
+  await page.keyboard.press('Enter')
+  await expect(page).toHaveTitle('kubectl · Wheelhouse manual')
+  await expect(page.getByRole('heading', { name: 'minikube and kind' })).toBeFocused()
+  expect(await violationsOf(page)).toEqual([])
+
+  const opening = page.waitForEvent('popup')
+  await page.getByRole('link', { name: 'Run in the playground' }).click()
+  const playground = await opening
+  await expect(playground.locator('.xterm-rows')).toContainText('deployment.apps/web created', { timeout: 90_000 })
+  await playground.locator('#diagram').press('?')
+  for (const [name, text] of [
+    ['Manual', '<title>Wheelhouse manual'],
+    ['Licenses and credits', 'Codicons'],
+  ] as const) {
+    const url = await playground
+      .getByRole('link', { name, exact: true })
+      .evaluate((link: HTMLAnchorElement) => link.href)
+    expect(await (await page.request.get(url)).text()).toContain(text)
+  }
+  await playground.close()
+  await page.goBack()
+  await expect(title).toHaveText('Wheelhouse manual')
+})
+
+test('on a dark phone, the manual fits and only the shown page has live figures', async ({ page, troubles: _ }) => {
+  await page.setViewportSize({ width: 390, height: 800 })
+  await page.emulateMedia({ colorScheme: 'dark' })
+  await page.goto('docs/#hosting/a-renamed-section')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Hosting')
+  await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark')
+  await expect(page.locator('iframe')).toHaveCount(0)
+  expect(await violationsOf(page)).toEqual([])
+  await page.getByRole('button', { name: 'Pages' }).click()
+  await page.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name: 'Embedding' }).click()
+  await expect(page.getByRole('navigation', { name: 'Pages' })).toBeHidden()
+  const figure = page.locator('iframe').first().contentFrame()
+  await expect(figure.getByText('deployment.apps/hello created')).toBeVisible({ timeout: 90_000 })
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+})

@@ -1,0 +1,43 @@
+import { expect, pods, test, visit } from '../visit.ts'
+
+test('a pod that requests too much shows why it is pending and offers a fix that can be applied', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page, { theme: 'light' })
+  await page.evaluate(() => window.wheelhouse?.exec('kubectl create deployment big --image=nginx'))
+  await expect(pods(page, 'big')).toHaveCount(1, { timeout: 30_000 })
+  await page.evaluate(() => window.wheelhouse?.exec('kubectl set resources deployment big --requests=cpu=4'))
+  const waiting = pods(page, 'big', 'Pending')
+  await waiting.click()
+
+  // The Why chain leads from the command through the decision to the condition.
+  await page.locator('.inspector-head').getByRole('button', { name: 'Why?' }).click()
+  const chain = page.getByRole('list', { name: 'Chain of causes' })
+  await expect(chain.getByRole('listitem').first()).toContainText('You ran “kubectl set resources')
+  await expect(chain).toContainText('The scheduler found no node for Pod big-')
+  // The detailed level shows more steps, and the code level adds the implementing function.
+  const simply = await chain.getByRole('listitem').count()
+  await page.getByRole('radio', { name: 'Every record, with the Kubernetes function behind it' }).check({ force: true })
+  expect(await chain.getByRole('listitem').count()).toBeGreaterThan(simply)
+  await expect(chain).toContainText('pkg/scheduler (*Scheduler).handleSchedulingFailure')
+  // A step is linked with the diagram.
+  await chain
+    .getByRole('button', { name: /ReplicaSet big-\S+ has/ })
+    .or(chain.getByRole('button', { name: /kube-controller-manager decides/ }))
+    .first()
+    .click()
+  await expect(page.locator('.why-step.is-linked')).not.toHaveCount(0)
+
+  // A pod without a node opens the scheduler view, and a suggested fix replaces it with one that fits.
+  await waiting.dblclick()
+  const view = page.locator('.view-pane')
+  await expect(view.locator('.scheduler-lane.is-rejected')).toHaveCount(4)
+  await expect(view.getByRole('listitem').filter({ hasText: 'worker-1' })).toContainText('Insufficient CPU: needs 4')
+  await view.getByRole('button', { name: /^Lower the CPU request/ }).click()
+  await expect(view).toContainText('This is the newest pod of its workload', { timeout: 60_000 })
+  await expect(view.locator('.scheduler-lane.is-chosen .view-pod')).toBeVisible()
+  await view.getByRole('button', { name: 'Cluster' }).click()
+  await expect(pods(page, 'big', 'Pending')).toHaveCount(0, { timeout: 60_000 })
+  await expect(pods(page, 'big')).toHaveCount(1, { timeout: 60_000 })
+})

@@ -1,0 +1,133 @@
+import { readFileSync } from 'node:fs'
+import type { Page } from '@playwright/test'
+import { clusterIsUp, diagram, exec, expect, openPanel, openSessions, pods, test, visit } from '../visit.ts'
+
+/** Gives the worker a bug: it fails on any message that mentions `poison`, be it the input or a run to replay. */
+async function poisonWorker(page: Page, failure: string) {
+  await page.route(/cluster\.worker-.*\.js$/, async (route) => {
+    const response = await route.fetch()
+    const bug = `
+      addEventListener('message', ({ data }) => {
+        if (JSON.stringify(data).includes('poison')) { ${failure} }
+      });`
+    await route.fulfill({ response, body: bug + (await response.text()) })
+  })
+}
+
+async function savedLines(page: Page) {
+  const download = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Save as a file', exact: true }).first().click()
+  const { recording } = JSON.parse(readFileSync(await (await download).path(), 'utf8'))
+  return recording.inputs.map(({ line }: { line: string }) => line)
+}
+
+const create = 'kubectl run web --image=nginx'
+
+test('an input that crashes the worker can be saved and dropped, also after a reload', async ({ page }) => {
+  await poisonWorker(page, 'throw new Error("a bug")')
+  await visit(page)
+  await exec(page, create)
+  await expect(exec(page, 'sleep 100 # poison')).rejects.toThrow('The simulation stopped')
+  await expect(page.getByRole('alert')).toContainText('Last input: sleep 100 # poison')
+  expect(await savedLines(page)).toEqual([create, 'sleep 100 # poison'])
+  await page.reload()
+  await page.getByRole('button', { name: 'Reopen without the last input' }).click()
+  await page.evaluate(() => window.wheelhouse.setSpeed(10))
+  await expect(pods(page, 'web')).toHaveCount(1)
+  expect(await exec(page, 'kubectl get pod web')).toBe(0)
+})
+
+test('after a hang, a new cluster leaves the stopped run in the list', async ({ page, troubles: _ }) => {
+  await poisonWorker(page, 'for (;;);')
+  await visit(page)
+  await exec(page, create)
+  await expect(exec(page, 'sleep 100 # poison')).rejects.toThrow('The simulation stopped')
+  await page.getByRole('button', { name: 'Cancel' }).click()
+  await expect(page.getByRole('alert')).toContainText('makes the simulation hang')
+  await page.getByRole('button', { name: /^Start a .* cluster/ }).click()
+  await expect(page.locator('.notice')).toHaveCount(0)
+  await expect(pods(page, 'web', '')).toHaveCount(0)
+  await clusterIsUp(page)
+  await exec(page, 'echo second')
+  await openSessions(page)
+  await expect(page.getByRole('dialog').getByRole('listitem')).toContainText(['echo second', create])
+})
+
+test('a run that crashed the tab while opening is not reopened automatically', async ({ page, troubles: _ }) => {
+  await visit(page)
+  await exec(page, create)
+  // A tab that crashes runs no cleanup.
+  await page.addInitScript(() => {
+    Storage.prototype.removeItem = () => undefined
+  })
+  await page.reload()
+  await clusterIsUp(page)
+  await page.reload()
+  await expect(page.getByRole('alert')).toContainText('This run crashed')
+  await page.getByRole('button', { name: 'Try again' }).click()
+  await expect(pods(page, 'web', '')).toHaveCount(1)
+})
+
+test('two tabs keep each other’s editor files and runs', async ({ page, context, troubles: _ }) => {
+  await visit(page)
+  await exec(page, 'echo shared')
+  await page.evaluate(() => window.wheelhouse.pause())
+  const other = await context.newPage()
+  await visit(other)
+  await other.getByRole('button', { name: 'Continue', exact: true }).click()
+  await expect(other.locator('.session-notice')).toContainText('Reopened')
+  for (const [tab, name] of [
+    [page, 'one'],
+    [other, 'two'],
+  ] as const) {
+    await openPanel(tab, 'Manifests')
+    await tab.getByRole('button', { name: 'Files', exact: true }).click()
+    const chooser = tab.waitForEvent('filechooser')
+    await tab.getByRole('menuitem', { name: /^Open file/ }).click()
+    await (await chooser).setFiles({ name: `${name}.yaml`, mimeType: 'text/yaml', buffer: Buffer.from(`# ${name}`) })
+    await expect(tab.getByRole('list', { name: 'Open files' })).toContainText(`${name}.yaml`)
+    await exec(tab, `echo ${name}`)
+  }
+  await page.reload()
+  const files = page.getByRole('list', { name: 'Open files' }).getByRole('listitem')
+  await expect(files).toHaveText(['hello-web.yaml', 'one.yaml', 'two.yaml'])
+  await openSessions(page)
+  await expect(page.getByRole('dialog').getByRole('listitem')).toContainText(['2 actions', '2 actions'])
+})
+
+test('storage is made persistent, and a warning stays while it is full', async ({ page, context, troubles: _ }) => {
+  await page.addInitScript(() => {
+    navigator.storage.persist = async () => document.body.toggleAttribute('data-persistent', true)
+  })
+  await visit(page)
+  const devtools = await context.newCDPSession(page)
+  const { origin } = new URL(page.url())
+  await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 })
+  await exec(page, create)
+  await expect(page.getByRole('alert')).toContainText('Browser storage is full')
+  expect(await savedLines(page)).toEqual([create])
+  await devtools.send('Storage.overrideQuotaForOrigin', { origin })
+  await exec(page, 'true')
+  await expect(page.getByRole('alert')).toHaveCount(0)
+  await expect(page.locator('body')).toHaveAttribute('data-persistent')
+})
+
+test('chunks that vanish in a redeploy leave the page usable, and a reload keeps the run', async ({ page }) => {
+  await visit(page)
+  await exec(page, create)
+  await expect(pods(page, 'web')).toHaveCount(1)
+  await page.evaluate(() => window.wheelhouse.pause())
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click()
+  await expect(page.getByRole('menu')).toBeVisible()
+  await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }))
+  await page.getByRole('menuitem', { name: 'Sessions' }).click()
+  await page.getByRole('button', { name: 'Share this run' }).click()
+  await openPanel(page, 'Objects')
+  const notice = page.getByRole('alert').filter({ hasText: 'could not be loaded' })
+  await expect(notice).toBeVisible()
+  await expect(diagram(page)).toBeVisible()
+  expect(await savedLines(page)).toEqual([create])
+  await page.unroute('**/assets/**')
+  await Promise.all([page.waitForEvent('load'), notice.getByRole('button', { name: 'Reload' }).click()])
+  await expect(pods(page, 'web')).toHaveCount(1)
+})

@@ -1,0 +1,201 @@
+import type { Page } from '@playwright/test'
+import { timeText } from '../../src/state/time/time-text.ts'
+import {
+  apply,
+  chooseTimeItem,
+  clusterIsUp,
+  exec,
+  expect,
+  openExample,
+  openPanel,
+  openTerminal,
+  pods,
+  test,
+  visit,
+} from '../visit.ts'
+
+const track = (page: Page) => page.getByRole('slider', { name: 'Playback position' })
+const shown = (page: Page) => track(page).getAttribute('aria-valuetext')
+
+/** Seeks in the past and waits until that moment is shown: pressing another key earlier would overshoot. */
+async function go(page: Page, key: string) {
+  const clock = page.getByRole('banner').locator('time')
+  const before = await clock.textContent()
+  await page.keyboard.press(key)
+  await expect.poll(() => clock.textContent()).not.toBe(before)
+}
+
+/** Waits as long as fast-forward makes progress: its speed depends on the machine and is covered by benchmarks. */
+async function arrives(page: Page) {
+  const clock = page.getByRole('banner').locator('time')
+  const progress = page.getByRole('progressbar')
+  while ((await progress.count()) > 0) {
+    const before = await clock.textContent()
+    await expect.poll(async () => (await progress.count()) === 0 || (await clock.textContent()) !== before).toBe(true)
+  }
+}
+
+test('a run can be rewound, branched, compared and returned to', async ({ page, troubles: _ }) => {
+  await visit(page)
+  await openExample(page, 'Hello, web')
+  const second = async () => Number(await track(page).getAttribute('aria-valuenow'))
+  const beforeApply = await second()
+  await apply(page)
+  await expect(pods(page, 'hello-web-')).toHaveCount(3, { timeout: 30_000 })
+  await expect.poll(() => shown(page)).toMatch(/^now, /)
+
+  // Rewind through the recording: the pods disappear, then reappear.
+  await track(page).focus()
+  await page.keyboard.press('PageDown')
+  await expect.poll(() => shown(page)).toMatch(/^in the past, at /)
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
+  for (let i = 0; i < 20 && (await pods(page, 'hello-web-', '').count()) > 0; i++) await go(page, 'PageDown')
+  await expect(pods(page, 'hello-web-', '')).toHaveCount(0)
+  await page.keyboard.press('End')
+  await expect(pods(page, 'hello-web-')).toHaveCount(3)
+  await expect.poll(() => shown(page)).toMatch(/^now, /)
+
+  await chooseTimeItem(page, 'Message')
+  // Step forward and back with the presentation remote keys.
+  await page.locator('#diagram').focus()
+  const clock = page.getByRole('banner').locator('time')
+  const at = () => clock.textContent()
+  for (let i = 0; i < 20; i++) await page.keyboard.press(',')
+  await expect.poll(() => shown(page)).toMatch(/^in the past/)
+  await expect.poll(at).toMatch(/\d/)
+  await page.waitForTimeout(800)
+  const before = await at()
+  for (let i = 0; i < 12; i++) await page.keyboard.press('.')
+  await expect.poll(at).not.toBe(before)
+  for (let i = 0; i < 12; i++) await page.keyboard.press(',')
+  await expect.poll(at).toBe(before)
+
+  // Branch from before the Deployment was created.
+  await track(page).focus()
+  while ((await second()) >= beforeApply) await go(page, 'PageDown')
+  await expect(pods(page, 'hello-web-', '')).toHaveCount(0)
+  await page.getByRole('button', { name: 'Continue from here' }).click()
+  await expect(page.getByText('Later history is saved as branch A.')).toBeVisible({ timeout: 30_000 })
+  await clusterIsUp(page)
+  await expect.poll(() => shown(page)).toMatch(/^now, /)
+  await page.getByRole('button', { name: 'Compare' }).click()
+  const comparison = page.getByRole('dialog')
+  await expect(comparison.getByRole('heading', { name: 'Only in branch A' })).toBeVisible()
+  await expect(comparison).toContainText('Deployment default/hello-web')
+  await page.keyboard.press('Escape')
+
+  await page.getByRole('button', { name: 'Switch back' }).click()
+  await expect(page.getByText('Switched to branch A.')).toBeVisible({ timeout: 30_000 })
+  await expect(pods(page, 'hello-web-')).toHaveCount(3, { timeout: 30_000 })
+})
+
+test('the last action can be undone, and an action in the past continues from that point', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page)
+  await openExample(page, 'Hello, web')
+  await apply(page)
+  await expect(pods(page, 'hello-web-')).toHaveCount(3, { timeout: 30_000 })
+  await page.locator('#diagram').focus()
+  await page.keyboard.press('u')
+  await expect(page.getByText('Undid your last action.')).toBeVisible({ timeout: 30_000 })
+  await clusterIsUp(page)
+  await expect(pods(page, 'hello-web-', '')).toHaveCount(0)
+
+  await expect.poll(() => shown(page)).toMatch(/^now, /)
+  await track(page).focus()
+  await page.keyboard.press('Home')
+  await page.keyboard.press('PageUp')
+  await expect.poll(() => shown(page)).toMatch(/^in the past/)
+  // Move slightly past the start of the recording, wherever that is.
+  for (let i = 0; i < 8; i++) await page.keyboard.press('ArrowRight')
+  await expect.poll(() => shown(page)).toMatch(/^in the past/)
+  await openPanel(page, 'Manifests')
+  await apply(page)
+  await expect(page.getByText(/Started a new branch at/)).toBeVisible({ timeout: 30_000 })
+  await page.getByRole('region', { name: 'Time', exact: true }).getByRole('button', { name: 'Play' }).click()
+  await expect(pods(page, 'hello-web-')).toHaveCount(3, { timeout: 30_000 })
+})
+
+test('fast-forward skips an hour, and can be canceled', async ({ page, troubles: _ }) => {
+  await visit(page)
+  await chooseTimeItem(page, '1 hour')
+  await expect(page.getByRole('progressbar', { name: /Fast-forwarding/ })).toBeVisible()
+  await arrives(page)
+  await expect.poll(() => shown(page)).toMatch(/^now, 1:\d\d:\d\d/)
+  await chooseTimeItem(page, '1 hour')
+  await page.getByRole('button', { name: 'Stop here' }).click()
+  await expect(page.getByRole('progressbar')).toHaveCount(0)
+  expect(await shown(page)).toMatch(/^now, 1:/)
+})
+
+test('each mark of a lane leads to its moment', async ({ page, troubles: _ }) => {
+  await visit(page)
+  await openExample(page, 'Hello, web')
+  await apply(page)
+  await expect(pods(page, 'hello-web-')).toHaveCount(3, { timeout: 30_000 })
+  await chooseTimeItem(page, 'Show event lanes')
+  const mine = page.getByRole('group', { name: 'You' }).getByRole('button', { name: /Applied hello-web\.yaml/ })
+  await expect(mine).toBeVisible()
+  await expect(page.getByRole('group', { name: 'Rollouts' }).getByRole('button', { name: /hello-web/ })).toBeVisible()
+  await mine.click()
+  await expect.poll(() => shown(page)).toMatch(/^in the past/)
+  await expect(pods(page, 'hello-web-', '')).toHaveCount(0)
+})
+
+test('acting in the past keeps the picture, the clock and the terminal until the replay ends', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page)
+  const terminal = await openTerminal(page)
+  await exec(page, 'kubectl create deployment web --image=nginx; kubectl rollout status deploy/web')
+  const atMs = (Number(await track(page).getAttribute('aria-valuenow')) + 30) * 1000
+  for (const ms of [atMs + 60_000, atMs]) await page.evaluate((to) => window.wheelhouse.seek(to), ms)
+  await expect.poll(() => shown(page)).toMatch(/^in the past/)
+  const look = () =>
+    page.evaluate(() => ({
+      clock: document.querySelector('header time')?.textContent?.replace(/\..*/, ''),
+      dead: document.querySelectorAll('#diagram .is-dead').length,
+      height: document.querySelector('#diagram')?.clientHeight,
+      hasOutput: document.querySelector('.xterm-rows')?.textContent?.includes('successfully rolled out'),
+      isReplaying: document.querySelector('.notice.is-opening progress ~ button') !== null,
+    }))
+  // The first seek also shows a moment in the past while it runs ahead.
+  await expect.poll(async () => (await look()).clock).toBe(timeText(atMs, 0))
+  const before = await look()
+  await page.keyboard.type('echo branched\n')
+  let during = before
+  await expect.poll(async () => (during = await look()).isReplaying, { intervals: [20] }).toBe(true)
+  for (; during.isReplaying; during = await look()) expect(during).toEqual({ ...before, isReplaying: true })
+  await page.evaluate(() => window.wheelhouse.play())
+  await expect(terminal).toContainText(/successfully rolled out.*echo branched/)
+  await expect(pods(page, 'web-')).toHaveCount(1)
+})
+
+test('canceling the replay for a new branch returns to the old one, without the action', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page)
+  await exec(page, 'kubectl create deployment web --image=nginx --replicas=2; kubectl rollout status deploy/web')
+  await page.evaluate(async () => {
+    await window.wheelhouse.pause()
+    await window.wheelhouse.seek(window.wheelhouse.now() - 1_000)
+  })
+  const moment = await shown(page)
+  expect(moment).toMatch(/^in the past/)
+  // The new worker cannot load, so its replay lasts until it is canceled.
+  await page.route('**/cluster.worker*', () => undefined, { times: 1 })
+  const action = page.evaluate(() => window.wheelhouse.exec('kubectl delete deployment web').catch(() => 'rejected'))
+  await page.locator('.notice.is-opening').getByRole('button', { name: 'Cancel' }).click()
+  expect(await action).toBe('rejected')
+  await expect.poll(() => shown(page)).toBe(moment)
+  await expect(page.locator('.notice')).toHaveCount(0)
+  await track(page).press('End')
+  await expect(pods(page, 'web-')).toHaveCount(2)
+  await page.evaluate(() => window.wheelhouse.play())
+  await exec(page, 'kubectl scale deployment web --replicas=3')
+  await expect(pods(page, 'web-')).toHaveCount(3)
+})

@@ -1,0 +1,119 @@
+import { readFileSync } from 'node:fs'
+import type { Locator } from '@playwright/test'
+import { violationsOf } from '../axe.ts'
+import { apply, exec, expect, openExample, replaceText, test, visit } from '../visit.ts'
+import { showView } from './views.ts'
+
+const applyBookstore = `kubectl apply -f - <<'END'\n${readFileSync('public/manifests/bookstore.yaml', 'utf8')}END`
+
+function cardOf(view: Locator, name: string): Locator {
+  return view.locator(`.react-flow__node[data-id="Deployment/default/${name}"]`)
+}
+
+// Otherwise, `visit` pins the diagram.
+test.beforeEach(({ page }) => page.addInitScript(() => localStorage.setItem('wheelhouse.workspace', '{}')))
+
+test('Apply of twelve services leads to a readable map, without waiting for Next', async ({ page, troubles: _ }) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await visit(page)
+  await page.evaluate(() => window.wheelhouse.setSpeed('story'))
+  await openExample(page, 'A microservices shop')
+  await page.getByRole('button', { name: 'Apply', exact: true }).click()
+  const view = page.locator('[data-view^="app"]')
+  await expect(view).toContainText('12 workloads · 12 ready', { timeout: 90_000 })
+  const faults = await view.evaluate((pane) => {
+    const frame = pane.querySelector('.map-flow')?.getBoundingClientRect() as DOMRect
+    return [...pane.querySelectorAll<HTMLElement>('.map-name strong')].flatMap((name) => {
+      const { left, right, top, bottom, width } = name.getBoundingClientRect()
+      const isInside = left >= frame.left && right <= frame.right && top >= frame.top && bottom <= frame.bottom
+      const isReadable = name.scrollWidth <= name.clientWidth && (14 * width) / name.offsetWidth >= 12
+      return isInside && isReadable ? [] : [name.textContent]
+    })
+  })
+  expect(faults).toEqual([])
+  await view.getByRole('searchbox', { name: 'Find on the map' }).fill('payment')
+  await expect(view.locator('.is-match')).toHaveCount(1)
+})
+
+test('the map shows calls, keeps its layout, marks a problem and opens a card', async ({ page, troubles: _ }) => {
+  await visit(page)
+  await exec(page, `${applyBookstore}\nkubectl wait deployment --all --for=condition=Available --timeout=5m; sleep 3`)
+  const view = page.locator('[data-view="app"]')
+  await expect(cardOf(view, 'cart')).toContainText('cart names Deployment cart-store in its configuration')
+  expect(await violationsOf(page)).toEqual([])
+
+  const places = () =>
+    view.locator('.react-flow__node').evaluateAll((nodes) => nodes.map((node) => node.style.transform))
+  const before = await places()
+  await exec(page, 'kubectl scale deployment catalog --replicas=9')
+  await expect(cardOf(view, 'catalog').getByRole('img', { name: '9 of 9 ready' })).toBeVisible()
+  expect(await places()).toEqual(before)
+
+  await page.evaluate(() => window.wheelhouse.setSpeed(1))
+  await view.getByRole('button', { name: 'Send traffic' }).click()
+  await page.getByRole('menuitem', { name: /storefront/ }).click()
+  await expect(view.locator('.view-messages .is-success').first()).toBeAttached()
+
+  await page.evaluate(() => window.wheelhouse.setSpeed(10))
+  await exec(page, 'kubectl delete secret cart; kubectl rollout restart deployment/cart')
+  await expect(cardOf(view, 'cart').locator('.map-row.has-problem')).toHaveText(/^\dSecret cart/)
+
+  const title = cardOf(view, 'cart').getByRole('button', { name: 'Deployment cart', exact: true })
+  await title.press('ArrowUp')
+  await expect(cardOf(view, 'cart').getByRole('button', { name: /^Service/ })).toBeFocused()
+  await title.press('Enter')
+  await expect(page.locator('[data-view="workload:cart"]')).toBeVisible()
+
+  await page.setViewportSize({ width: 390, height: 750 })
+  await showView(page, 'app')
+  await expect(cardOf(view, 'storefront')).toBeInViewport({ ratio: 1 })
+})
+
+test('a pinned view stays when an application is applied', async ({ page, troubles: _ }) => {
+  await visit(page)
+  const view = await showView(page, 'workload:storefront')
+  await exec(page, applyBookstore)
+  await expect(view).toContainText('2 of 2 ready')
+})
+
+test('on a first visit, traffic can go to another Service, and one click removes the sample shop', async ({
+  page,
+  troubles: _,
+}) => {
+  await page.goto('./')
+  await page.waitForFunction(() => window.wheelhouse !== undefined)
+  await expect(page.getByText('Requests to shop')).toBeVisible({ timeout: 90_000 })
+  await page.evaluate(() => window.wheelhouse.setSpeed(10))
+  await exec(page, applyBookstore)
+  const view = page.locator('[data-view="app"]')
+  await expect(view).toContainText('Requests to shop')
+  await expect(view.getByRole('button', { name: 'Send traffic' })).toBeVisible()
+  await view.getByRole('button', { name: 'Remove the sample shop' }).click()
+  await expect(cardOf(view, 'shop')).toBeHidden()
+  await expect(cardOf(view, 'cart')).toBeVisible()
+  await expect(view).not.toContainText('Requests to shop')
+})
+
+test('a description names the restart that it needs, and a long title keeps its name', async ({
+  page,
+  troubles: _,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await visit(page)
+  const namespace = 'payments-team-production-europe-west-blue-second-generation'
+  await exec(
+    page,
+    `kubectl create namespace ${namespace}; kubectl create deployment checkout --image=example.com/checkout:1 --port=80 -n ${namespace}
+kubectl rollout status deployment/checkout -n ${namespace}`,
+  )
+  await replaceText(page, 'apiVersion: wheelhouse/v1\nkind: ImageDescription\nimages: [{name: example.com/checkout}]\n')
+  await apply(page)
+  await expect(
+    page.getByText(`after a restart: kubectl rollout restart deployment/checkout -n ${namespace}`),
+  ).toBeVisible()
+  const view = await showView(page, `workload:${namespace}/checkout`)
+  const isCut = await view
+    .locator('h2 .view-label > span')
+    .evaluateAll((parts) => parts.map((part) => part.scrollWidth > part.clientWidth))
+  expect(isCut).toEqual([true, false])
+})

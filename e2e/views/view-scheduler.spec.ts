@@ -1,0 +1,32 @@
+import { exec, expect, test, visit } from '../visit.ts'
+import { expectViewToFit, showView } from './views.ts'
+
+test('the scheduler view shows why a pod is pending, and moves it to the node that a fix makes feasible', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page)
+  await exec(
+    page,
+    `kubectl run fast --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'
+kubectl run plain --image=nginx; sleep 1`,
+  )
+  const scored = await showView(page, 'scheduler:plain')
+  await expect(scored.locator('.scheduler-bar')).toHaveCount(3)
+  await expectViewToFit(page, [/worker-1/, /worker-3/, /Score/, /resource fit/])
+
+  const view = await showView(page, 'scheduler:fast')
+  await view.getByRole('button', { name: 'Cordon worker-1' }).click()
+  await expect(view.getByRole('button', { name: 'Uncordon worker-1' })).toBeVisible()
+  await expectViewToFit(page, [/stays Pending/, /Taint not tolerated: control-plane/, /No label disk=ssd/])
+  await view.getByRole('button', { name: /^Label worker-[23] disk=ssd/ }).click()
+  await expect(view).toContainText(/Only worker-[23] passed the filters/)
+  await expect(view.locator('.scheduler-lane.is-chosen .view-pod')).toContainText('fast')
+
+  const chosen = /Only (worker-\d)/.exec(await view.innerText())?.[1]
+  await view.getByRole('button', { name: 'Taint', exact: true }).click()
+  await page.getByRole('menuitem', { name: `${chosen}: Taint` }).click()
+  await page.keyboard.press('Enter')
+  await expect(view).toContainText('taint dedicated=gpu')
+  await expect(view).toContainText('does not move the pod')
+})

@@ -1,0 +1,41 @@
+import { diagram, exec, expect, test, visit } from '../visit.ts'
+import { advance, expectViewToFit } from './views.ts'
+
+test('a pod leaves and joins a Service by its label, and a policy stops requests', async ({ page, troubles: _ }) => {
+  // Earlier releases stored the Relations panel as the open one.
+  await page.addInitScript(() =>
+    localStorage.setItem('wheelhouse.workspace', '{"bottom":"relations","phone":"relations","opened":["relations"]}'),
+  )
+  await visit(page)
+  await exec(
+    page,
+    `kubectl run shop --image=example/shop:1 -l app=shop; kubectl create service nodeport shop --tcp=80:8080 --node-port=30123
+kubectl wait pod/shop --for=condition=Ready; sleep 3`,
+  )
+  await diagram(page)
+    .getByRole('button', { name: /^Service shop/ })
+    .dblclick()
+  const view = page.locator('[data-view="service:shop"]')
+  await expectViewToFit(page, [/nodePort30123/, /port80/, /targetPort8080/, /app=shop/, /10\.244\.\d+\.\d+/])
+  await view.getByRole('button', { name: 'Send traffic' }).click()
+  await expect(view).toContainText(/[1-9]\d* succeeded.*0 failed/)
+
+  await view.getByRole('button', { name: /Relabel shop so that it no longer matches/ }).click()
+  await expect(view).toContainText('$ kubectl label pod shop app=shop-off --overwrite')
+  await expect(view).toContainText('No pod has the selector’s labels')
+  await expect(view.locator('.service-misses')).toContainText('≠ app=shop-off')
+  await view.getByRole('button', { name: 'Label', exact: true }).click()
+  await expect(view.getByLabel('key=value to set')).toHaveValue('app=shop')
+  await page.keyboard.press('Enter')
+  await expect(view).toContainText('1 endpoint')
+
+  const policy = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'deny-all' },
+    spec: { podSelector: {} },
+  }
+  await exec(page, `echo '${JSON.stringify(policy)}' | kubectl create -f -`)
+  await advance(page, 20)
+  await expectViewToFit(page, [/No rule of NetworkPolicy default\/deny-all/, /Denied by policy/])
+})
