@@ -14,3 +14,8 @@ export function isPresentable({ domain, isTroubleshooting }: Lesson): boolean {
 export function isDiagnosis({ isTroubleshooting, domain, pages }: Lesson, page: number): boolean {
   return isTroubleshooting || domain !== undefined || pages[page]?.fault !== undefined
 }
+
+/** Whether a step passes only with evidence from the learner's run. Lessons of earlier releases have neither key. */
+export function isObserved({ pages, puzzle }: Lesson): boolean {
+  return puzzle !== undefined || pages.some(({ observation }) => observation)
+}

@@ -12,8 +12,10 @@ const maxAttempts = 200
 export function withObservation(
   result: CheckResult,
   { goal, outcomes }: Observation,
-  lines: readonly string[],
+  events: readonly string[],
 ): CheckResult {
+  // Until the goals are met, a fact may describe a state that is only passing.
+  const lines = [...events, ...((result.isPassed && result.facts) || [])]
   const [outcome] = outcomes.flatMap(({ patterns, text, ...rest }) => {
     const groups = matchInOrder(patterns, lines)
     return groups ? { ...rest, text: quote(text, groups) } : []
@@ -25,6 +27,7 @@ export function withObservation(
   return {
     ...result,
     conditions,
+    ...(outcome?.needsRetry ? { unobserved: 'missed' } : result.isPassed && { unobserved: 'pending' }),
     isPassed: false,
     score: Math.min(result.score, 1 - 1 / Math.max(1, conditions.length)),
   }

@@ -16,8 +16,9 @@ export function readObservation(reader: LessonReader, field: JsonField, choices:
 }
 
 function readOutcome(reader: LessonReader, field: JsonField, choices: number): Observation['outcomes'][number] {
-  const passes = !field.get('instead').isPresent
-  field.only('saw', ...(passes ? ['says', 'choice'] : ['instead']))
+  const key = ['instead', 'missed'].find((one) => field.get(one).isPresent) ?? 'says'
+  const passes = key === 'says'
+  field.only('saw', key, ...(passes ? ['choice'] : []))
   const groups: unknown[] = []
   const checkReferences = (place: JsonField, text: string): void => {
     for (const [reference, name] of text.matchAll(groupReference))
@@ -33,11 +34,11 @@ function readOutcome(reader: LessonReader, field: JsonField, choices: number): O
       return compilePattern(pattern) ? pattern : one.fail('is not a valid regular expression')
     })
   if (patterns.length === 0) field.get('saw').fail('is missing')
-  const sentence = field.get(passes ? 'says' : 'instead')
+  const sentence = field.get(key)
   const text = reader.label(sentence)
   checkReferences(sentence, text.en + (text.ko ?? ''))
   const choice = field
     .get('choice')
     .optional((one) => (choices > 0 ? one.integer(0, choices - 1) : one.fail('needs a prediction')))
-  return { patterns, text, passes, choice }
+  return { patterns, text, passes, choice, needsRetry: key === 'missed' }
 }

@@ -44,7 +44,7 @@ const lessons: LessonApi = {
   setUpPage: async (...args) => (await import('./lessons/set-up-page.ts')).setUpPage(playground, ...args),
   checkPage: async (...args) => (await import('./lessons/check-page.ts')).checkPage(playground, ...args),
   pollPage: async (...args) => (await import('./lessons/check-page.ts')).pollPage(playground, ...args),
-  proveRun: async (...args) => (await import('./lessons/prove-run.ts')).proveRun(surroundings, ...args),
+
   observeCommands: async (...args) => (await import('./lessons/observe-page.ts')).observeCommands(playground, ...args),
   writeLessonFile: async (...args) => (await import('./lessons/set-up-page.ts')).writeLessonFile(playground, ...args),
 }

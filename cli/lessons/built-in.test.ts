@@ -46,13 +46,18 @@ it.each(all.filter(({ exams }) => exams.length > 0))('the exam task $id is compl
   expect(page?.wrong.length).toBeGreaterThanOrEqual(2)
 })
 
-it.each(course)('the teaching lesson $id has a view for each step, proved predictions and a task', ({ pages }) => {
+it.each(course)('the teaching lesson $id has a view for each step, observed predictions and a task', ({ pages }) => {
   const steps = pages.filter(({ type }) => type === 'step')
   const predicting = steps.filter(({ prediction }) => prediction)
   expect(steps.filter(({ view }) => !view)).toEqual([])
   expect(predicting.length).toBeGreaterThanOrEqual(2)
-  for (const { prediction, proof, text } of predicting) {
-    expect(proof?.text).toContain('happened')
+  expect(
+    steps
+      .filter(({ verify, hints, observation }) => verify && hints.length === 0 && !observation)
+      .map(({ title }) => title?.en),
+  ).toEqual([])
+  for (const { prediction, observation, text } of predicting) {
+    expect(observation?.outcomes.map(({ choice }) => choice)).toContain(prediction?.answers[0])
     expect(prediction?.replies).not.toContain(undefined)
     expect([text.en, text.ko]).toEqual(Array(2).fill(expect.stringContaining('<!-- predict -->')))
   }

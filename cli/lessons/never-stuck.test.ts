@@ -39,20 +39,17 @@ function twoSteps(second: string) {
   return readLesson('settings', new Map(files.map(([name, text]) => [name, new TextEncoder().encode(text)])), 1)
 }
 
-it.each([
-  ['wbe', 0],
-  ['web', undefined],
-])('offers the previous step after a failed Show me only if its file was edited: %s', async (name, earlierPage) => {
+it('offers the previous step after a failed Show me', async () => {
   const learner = await SimulatedLearner.begin(twoSteps('kubectl label configmap missing a=b'), nodePlatform)
   await learner.enter(0)
-  await learner.write('a.yaml', `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}`)
+  await learner.write('a.yaml', '{apiVersion: v1, kind: ConfigMap, metadata: {name: wbe}}')
   await learner.type('kubectl apply -f a.yaml')
   await learner.check(0)
   await learner.enter(1)
   await learner.dispatch({ type: 'show-me' })
   await learner.wait(20_000)
   await learner.check(0)
-  expect(learner.state.obstacles[1]?.earlierPage).toBe(earlierPage)
+  expect(learner.state.obstacles[1]?.earlierPage).toBe(0)
 })
 
 it('offers the previous step at once if its edited file causes the problem', async () => {

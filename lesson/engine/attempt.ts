@@ -6,13 +6,7 @@ import { isCorrect } from '../quiz.ts'
 /** A point in the run: after this many inputs, at this virtual time. */
 export type Mark = { readonly inputCount: number; readonly atMs: number }
 
-export type Pass = Mark & {
-  /** The run had departed from the lesson's solutions by then. */
-  readonly hasDeparted?: boolean
-  /** The page's proof has found the prediction's answer in the run nevertheless. */
-  readonly isConfirmed?: boolean
-  readonly sighting?: Sighting
-}
+export type Pass = Mark & { readonly sighting?: Sighting }
 
 /** The set-up of a page. It has no `result` until it has finished. */
 export type Entry = {

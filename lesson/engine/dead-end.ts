@@ -1,5 +1,5 @@
 // Finds the mistakes that break nothing in the cluster, but keep the step's own commands from working.
-// Invariant: a learner who has typed only the lesson's commands, in order, is never at a dead end, because many of those fail on purpose.
+// Many of those commands fail on purpose, so `lesson test` warns if a solution is taken for a dead end.
 import type { CheckResult, Lesson, LessonPage, ObservedCommand } from '../../workers/contract/lesson.ts'
 import { mayChange } from '../command-effect.ts'
 import type { DeadEnd } from './protocol.ts'
@@ -8,8 +8,6 @@ import { hasCommand, isIntendedFailure, isMatchedBy, linesOf } from './step-comm
 type Situation = {
   /** The objects that the page needs and began with. */
   readonly subjects: readonly string[]
-  /** The learner has changed something in their own way, on this page or an earlier one. */
-  readonly hasDeviated: boolean
   /** The last change is old enough that the learner is not in the middle of replacing an object. */
   readonly isIdle: boolean
   readonly isWaiting: boolean
@@ -27,11 +25,12 @@ const missingPath = /no such file or directory|path .* (does not exist|not found
 export function findDeadEnd(
   { pages }: Lesson,
   index: number,
-  { observed, conditions }: CheckResult,
-  { subjects, hasDeviated, isIdle, isWaiting, hasWaited, typed }: Situation,
+  { observed, conditions, unobserved }: CheckResult,
+  { subjects, isIdle, isWaiting, hasWaited, typed }: Situation,
 ): DeadEnd | undefined {
   const page = pages[index]
   if (!page || !observed) return undefined
+  if (unobserved === 'missed') return { type: 'missed' }
   const { commands } = observed
   const isGiven = (line: string): boolean => hasCommand(page.commands, line) || hasCommand(page.solution, line)
   const lastChange = commands.findLastIndex(({ line, outcome }) => outcome !== 'failed' && mayChange(line))
@@ -57,15 +56,19 @@ export function findDeadEnd(
   const variable = unsetVariable(pages.slice(0, index + 1), given, typed)
   if (variable) return variable
 
-  if (!hasDeviated || isWaiting || conditions.some(({ seen }) => seen)) return undefined
+  if (isWaiting || conditions.some(({ seen, failedTests }) => seen ?? failedTests)) return undefined
   // A later change may be the repair, and an existing object that meets a goal may be the right one.
   const recent = failuresFrom(lastChange + 1)
   const failure =
     unexpectedFailure(page, recent, notFound) ??
-    unexpectedFailure(page, recent.filter(isLocal), missingPath) ??
+    unexpectedFailure(
+      page,
+      recent.filter((one) => one.directory === '~' && isLocal(one)),
+      missingPath,
+    ) ??
     (conditions.some(({ isMet }) => isMet) ? undefined : unexpectedFailure(page, recent, alreadyExists))
   if (failure) return { type: 'command', ...failure }
-  return hasWaited && hasRunAll(page, commands) ? { type: 'goal' } : undefined
+  return hasWaited && (unobserved || hasRunAll(page, commands)) ? { type: 'goal' } : undefined
 }
 
 /** Finds a variable that a command has used although the learner has left out the line that sets it. */

@@ -65,3 +65,9 @@ export function comparisonPoint(
 export function hasActed(inputs: readonly RecordedInput[], inputCount: number): boolean {
   return inputs.slice(inputCount).some(({ type }) => type !== 'script')
 }
+
+export function typedText(inputs: readonly RecordedInput[]): string {
+  return inputs
+    .map((input) => (input.type === 'exec' ? input.line : input.type === 'stdin' ? input.text : ''))
+    .join('\n')
+}

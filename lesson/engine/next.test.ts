@@ -250,7 +250,6 @@ it('can be finished after any order of answers, commands, reloads, Undo and Show
     open: (toy: ToyDriver, page: number) => toy.send({ type: 'open', page }),
     answer: (toy: ToyDriver, choice: number) => toy.send({ type: 'answer', quiz: '1.0', choices: [choice] }),
     predict: (toy: ToyDriver, choice: number) => toy.send({ type: 'predict', choice }),
-    accept: (toy: ToyDriver) => toy.send({ type: 'accept-outcome' }),
     retry: (toy: ToyDriver) => toy.send({ type: 'retry' }),
     showMe: (toy: ToyDriver) => toy.send({ type: 'show-me' }),
     undo: (toy: ToyDriver) => toy.undo(),
@@ -259,8 +258,7 @@ it('can be finished after any order of answers, commands, reloads, Undo and Show
   const action = fc.tuple(fc.constantFrom(...(Object.keys(actions) as (keyof typeof actions)[])), number)
   const steps = fc.array(fc.tuple(action, fc.option(action, { freq: 2 })), { maxLength: 40, size: 'max' })
   const property = fc.asyncProperty(steps, async (list) => {
-    const toy = await at(0, toyLesson({}, { proof: { name: 'proof', text: '' } }))
-    toy.verdict = 'unconfirmed'
+    const toy = await at(0)
     for (const [[name, operand], interruption] of list) {
       toy.during = () => {
         toy.during = () => undefined

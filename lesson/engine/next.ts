@@ -6,7 +6,7 @@ import { type Attempt, changeEntry, countOne, type Entry, forgetFrom } from './a
 import { branchPoint, isOwnChange } from './learner-inputs.ts'
 import { activityOf, type LessonEvent, type LessonState, type Run, type Step } from './protocol.ts'
 import { checkEffect, reconcile, startPage } from './reconcile.ts'
-import { acceptOutcome, recordCheck, recordProof } from './record-check.ts'
+import { recordCheck } from './record-check.ts'
 import { stage } from './stage.ts'
 import { abandonFrom } from './step-history.ts'
 
@@ -23,8 +23,7 @@ export function next(lesson: Lesson, state: LessonState, run: Run, event: Lesson
 
 /** Whether the driver should run a page's check by itself. The conditions of a task stay hidden until the learner has asked once. */
 export function wantsRepeatedCheck(lesson: Lesson, state: LessonState, page: number): boolean {
-  const { attempt, results, entered, heldPass } = state
-  if (heldPass?.page === page && heldPass.isPending) return false
+  const { attempt, results, entered } = state
   if (!lesson.repeatsChecks || entered !== page || activityOf(state) !== 'idle' || attempt.passed.includes(page))
     return false
   return isTeaching(lesson) || (attempt.exam === undefined && results[page] !== undefined)
@@ -56,10 +55,6 @@ function apply(lesson: Lesson, state: LessonState, run: Run, event: LessonEvent)
     case 'checked':
       if (event.isRepeat && !wantsRepeatedCheck(lesson, state, event.page)) return only(state)
       return recordCheck(lesson, { ...state, isChecking: false }, run, event.page, event.result)
-    case 'proved':
-      return recordProof(lesson, state, run, event.at, event.verdict)
-    case 'accept-outcome':
-      return acceptOutcome(lesson, state)
     case 'open': {
       const opened = Math.max(0, Math.min(event.page, lesson.pages.length - 1))
       return reconcile(lesson, { ...changed({ page: opened }), intent: undefined }, run)
@@ -114,7 +109,6 @@ function onNewRun(state: LessonState): LessonState {
     generation: state.generation + 1,
     isPending: false,
     isChecking: false,
-    heldPass: undefined,
     obstacles: {},
   }
 }

@@ -71,7 +71,7 @@ it.each<[string, ObservedCommand[], Options, string | undefined]>([
   ['a dropped flag and a repair', [forgot, exists, ok('kubectl delete deploy web')], {}, undefined],
   ['an equivalent command', [forgot, exists], { goals: 'Cc' }, undefined],
   ['a repeated command', [ok('touch a'), ok(create), exists], {}, undefined],
-  ['a failure within the solution', [ok(create), notFound], {}, undefined],
+  ['a failure within the solution', [ok(create), notFound], {}, 'command'],
   ['a failure while the cluster works', [forgot, notFound], { goals: 'Ce' }, undefined],
   [
     'a failure that the check requires',
@@ -97,7 +97,7 @@ it.each<[string, ObservedCommand[], Options, string | undefined]>([
   ['a return to the home directory', [noFile, ok('cd')], {}, undefined],
   ["the lesson's own directory", [noFile], { page: { commands: 'cd /tmp' } }, undefined],
   ['a deleted file', [ok('rm a.yaml'), { ...noFile, directory: '~' }], {}, 'command'],
-  ['an open goal after the commands', [ok(create), ok(apply)], { seconds: 60 }, undefined],
+  ['an open goal after the commands', [ok(create), ok(apply)], { seconds: 60 }, 'goal'],
   ['an open goal after another order', [ok(apply), ok(create)], { seconds: 20 }, 'goal'],
   ['an open goal right after another order', [ok(apply), ok(create)], { seconds: 19 }, undefined],
   ['an open goal with a command to go', [ok('touch a'), ok(create)], { seconds: 60 }, undefined],

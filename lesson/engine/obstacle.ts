@@ -1,12 +1,12 @@
 // Decides that waiting will not make a check pass, so that no script has to foresee each mistake.
+
 import type { CheckResult, Lesson, LessonPage } from '../../workers/contract/lesson.ts'
 import type { Problem } from '../../workers/contract/problems.ts'
 import { isDiagnosis } from '../lesson-kind.ts'
 import type { Attempt } from './attempt.ts'
 import { waitsForCluster } from './condition-states.ts'
 import { findDeadEnd } from './dead-end.ts'
-import { departsFrom, earlierDepartures, hasOwnChange, typedText } from './departure.ts'
-import { hasActed, isChange } from './learner-inputs.ts'
+import { hasActed, isChange, typedText } from './learner-inputs.ts'
 import type { Obstacle, Run } from './protocol.ts'
 import { hasCommand } from './step-commands.ts'
 
@@ -44,31 +44,21 @@ export function findObstacle(
   const isWaiting = waitsForCluster(result, hasActed(inputs, start.inputCount))
   const isOverdue = waitedMs >= (page.expectation?.waitMs ?? defaultWaitMs)
   const caused = unexpectedProblems(page, result, start.knownProblems ?? [])
-  const departures = earlierDepartures(lesson, attempt, inputs, index)
-  const suspect = departures.at(-1)
-  // Trying this page again cannot undo a typo in the file of an earlier one.
-  const file = suspect === undefined ? undefined : lesson.pages[suspect]?.file?.name
-  const isInherited =
-    file !== undefined &&
-    file !== page.file?.name &&
-    !isDiagnosis(lesson, index) &&
-    unexpectedProblems(page, result, []).some(({ source }) => source?.file === file)
-  const isChanged = hasOwnChange(inputs.slice(start.inputCount), page)
   const last = own.at(-1)
   const deadEnd = findDeadEnd(lesson, index, result, {
     subjects: start.subjects ?? [],
-    hasDeviated: departsFrom(page, inputs.slice(start.inputCount)) || suspect !== undefined,
     isIdle: waitedMs >= repairMs || shown?.deadEnd?.type === 'missing',
     isWaiting,
     typed: typedText(inputs),
     hasWaited: nowMs - (last?.atMs ?? nowMs) >= (page.expectation?.waitMs ?? repairMs),
   })
+  const isExplained = result.conditions.some(({ seen, failedTests }) => seen ?? failedTests)
   // If the page's own commands do not solve it, neither would Show me.
-  const solution = page.file?.solution === undefined && (page.solution ?? page.commands)
+  const solution = !page.file && (page.solution ?? page.commands)
   const hasRunSolution =
-    attempt.shown?.includes(index) || (!isChanged && solution && hasCommand(typedText(own), solution))
-  const haveCommandsFailed = deadEnd?.type === 'command' || deadEnd?.type === 'goal'
-  const earlierPage = isInherited || (haveCommandsFailed && !isChanged) || hasRunSolution ? suspect : undefined
+    attempt.shown?.includes(index) || (!isExplained && solution && hasCommand(typedText(own), solution))
+  const { source, skipped, previous } = suspectPages(lesson, attempt, index, result)
+  const earlierPage = source ?? (hasRunSolution ? previous : deadEnd && skipped)
   const hasSolutionFailed =
     last?.type === 'exec' && (last.result ?? 0) !== 0 && page.solution?.trim().endsWith(last.line.trim()) === true
   const isStuck = isWaiting
@@ -80,7 +70,6 @@ export function findObstacle(
     type,
     problems,
     earlierPage,
-    ...(earlierPage !== undefined && departures.length > 1 && { firstDeparture: departures[0] }),
     problemIds,
     inputCount,
     maySkip: isWaiting && (type === 'overdue' || inputs.slice(inputCount).some(isChange)),
@@ -94,4 +83,25 @@ export function findObstacle(
   }
   if (caused.length > 0) return { ...obstacle('problem', caused), ...(deadEnd && { deadEnd }) }
   return isStuck ? obstacle('overdue', unexpectedProblems(page, result, [])) : undefined
+}
+
+/** The earlier pages that may have left this one unsolvable. `source` has the file in which a problem lies. */
+function suspectPages(
+  lesson: Lesson,
+  { entries, passed, shown = [] }: Attempt,
+  index: number,
+  result: CheckResult,
+): Record<'source' | 'skipped' | 'previous', number | undefined> {
+  const { pages } = lesson
+  // A comparison has replaced the run of a page that has a branch.
+  const earlier = entries.slice(0, index).flatMap(({ branch }, page) => (branch === undefined ? page : []))
+  const files = (isDiagnosis(lesson, index) ? [] : unexpectedProblems(pages[index], result, []))
+    .flatMap(({ source }) => source?.file ?? [])
+    .filter((file) => file !== pages[index]?.file?.name)
+  const checked = earlier.filter((page) => pages[page]?.verify)
+  return {
+    source: earlier.findLast((page) => files.some((file) => file === pages[page]?.file?.name)),
+    skipped: checked.findLast((page) => !passed.includes(page)),
+    previous: checked.findLast((page) => !shown.includes(page)) ?? checked[0],
+  }
 }

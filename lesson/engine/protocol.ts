@@ -1,5 +1,5 @@
 // What passes between the engine and a driver.
-import type { CheckResult, Lesson, ProofVerdict, SetUpResult } from '../../workers/contract/lesson.ts'
+import type { CheckResult, Lesson, SetUpResult } from '../../workers/contract/lesson.ts'
 import type { Speed } from '../../workers/contract/playback.ts'
 import type { Problem } from '../../workers/contract/problems.ts'
 import type { RecordedInput } from '../../workers/contract/recording.ts'
@@ -16,15 +16,9 @@ export type DeadEnd =
   | { readonly type: 'directory'; readonly line: string; readonly error: string; readonly directory: string }
   /** `line` is the lesson's command that sets it. */
   | { readonly type: 'variable'; readonly name: string; readonly line: string }
-  /** All of them have run, and a goal is still open. */
+  /** A goal stays open although nothing is left to do, or what the page is about has been missed. */
   | { readonly type: 'goal' }
-  /** The goals are met, but the proof has not found the page's outcome. Each list has commands or lines of the file. */
-  | {
-      readonly type: 'outcome'
-      readonly added: readonly string[]
-      readonly omitted: readonly string[]
-      readonly isFileEdited: boolean
-    }
+  | { readonly type: 'missed' }
 
 export type Obstacle = {
   /** `problem`: the learner has caused one that the page does not expect. `overdue`: the check has waited for too long. */
@@ -35,23 +29,12 @@ export type Obstacle = {
   readonly problems: readonly Problem[]
   /** If Show me has not helped: the page to repeat, because this one may lack what that should have left. */
   readonly earlierPage: number | undefined
-  /** The cause may be older than `earlierPage`, but not older than this page. */
-  readonly firstDeparture?: number | undefined
   /** The learner's problems, including those that a diagnosis does not name. */
   readonly problemIds: readonly string[]
   /** The run's number of inputs when they were first reported. */
   readonly inputCount: number
   /** Waiting may help after all: no cause is known, or the learner has tried a repair, which a back-off can delay for minutes. */
   readonly maySkip: boolean
-}
-
-/** A pass that does not count until the page's proof has confirmed it, or the learner has accepted it. */
-export type HeldPass = {
-  readonly page: number
-  readonly result: CheckResult
-  readonly at: Mark
-  /** False once the proof has ended without confirming it. */
-  readonly isPending: boolean
 }
 
 /** Only `attempt` survives a reload. */
@@ -67,7 +50,6 @@ export type LessonState = {
   /** A `setUp`, `branch` or `rewind` is in progress. There is at most one. */
   readonly isPending: boolean
   readonly isChecking: boolean
-  readonly heldPass: HeldPass | undefined
   /** The page that is on screen and ready for the learner. */
   readonly entered: number | undefined
   /** The speed that was last set for a step. A learner's own choice holds until a step asks for another. */
@@ -90,8 +72,6 @@ export type LearnerEvent =
   /** Shows a concealed diagram. */
   | { readonly type: 'reveal' }
   | { readonly type: 'check'; readonly patience: number | 'wait' }
-  /** Passes the page although its proof has not confirmed the outcome. */
-  | { readonly type: 'accept-outcome' }
   /** Starts a page again, by default the open one. `fileText` keeps the learner's edits. */
   | { readonly type: 'retry'; readonly page?: number; readonly fileText?: string | undefined }
   /** A talk passes the first part of the solution as `script`, and types the others itself. */
@@ -111,7 +91,6 @@ export type DriverEvent =
   | { readonly type: 'rewound' }
   /** `isRepeat` for a check that the driver ran by itself, which `wantsRepeatedCheck` allows. */
   | { readonly type: 'checked'; readonly page: number; readonly result: CheckResult; readonly isRepeat?: boolean }
-  | { readonly type: 'proved'; readonly at: Mark; readonly verdict: ProofVerdict }
   /** An effect could not be performed. */
   | { readonly type: 'failed' }
 
@@ -132,8 +111,6 @@ export type Effect =
       readonly sinceMs: number
       readonly knownProblems: readonly string[]
     }
-  /** Runs the page's proof on a copy of the run, which is at `at`, and reports `proved`. */
-  | { readonly type: 'prove'; readonly page: number; readonly at: Mark; readonly sinceMs: number }
   | { readonly type: 'type'; readonly script: string; readonly role: 'foreground' | 'solution' }
   | { readonly type: 'writeFile'; readonly name: string; readonly text: string }
   | { readonly type: 'setSpeed'; readonly speed: Speed }
@@ -165,7 +142,6 @@ export const idleState: Omit<LessonState, 'attempt'> = {
   generation: 0,
   isPending: false,
   isChecking: false,
-  heldPass: undefined,
   entered: undefined,
   speed: undefined,
   intent: undefined,

@@ -35,7 +35,8 @@ export function isMatchedBy(helper: 'ran' | 'ran_failed', page: LessonPage | und
 
 /** Whether the check asks for the way in which a command has failed. */
 export function isIntendedFailure(page: LessonPage | undefined, { line, failures = [] }: TypedCommand): boolean {
-  const patterns = didCalls(page?.verify?.text ?? '').flat()
+  const observed = page?.observation?.outcomes.flatMap((outcome) => (outcome.passes ? outcome.patterns : [])) ?? []
+  const patterns = [...didCalls(page?.verify?.text ?? '').flat(), ...observed]
   return isMatchedBy('ran_failed', page, line) || patterns.some((pattern) => occurInOrder([pattern], failures))
 }
 

@@ -1,4 +1,4 @@
-// A second worker that replays a run without touching or delaying the cluster on screen. The standby, a lesson's review and proofs,
+// A second worker that replays a run without touching or delaying the cluster on screen. The standby, a lesson's review,
 // Compare, rehearsals and Class results each open one here.
 import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import type { HomeworkApi } from '../../workers/contract/homework.ts'

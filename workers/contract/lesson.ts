@@ -3,7 +3,6 @@ import type { TrafficFault } from './fault.ts'
 import type { Moment } from './moment.ts'
 import type { Speed } from './playback.ts'
 import type { Problem } from './problems.ts'
-import type { Recording } from './recording.ts'
 
 /** English, and Korean if the lesson has it. */
 export type Localized = { readonly en: string; readonly ko?: string }
@@ -83,6 +82,8 @@ export type Observation = {
     readonly text: Localized
     /** False if the text says what was seen instead. */
     readonly passes: boolean
+    /** The step has to be started again. */
+    readonly needsRetry?: boolean
     /** The choice of the prediction that it proves right. */
     readonly choice: number | undefined
   }[]
@@ -140,7 +141,7 @@ export type LessonPage = {
   readonly file: LessonFile | undefined
   /** The labels of the previous page's branch and of this one, which starts from the same moment. */
   readonly comparison: readonly [Localized, Localized] | undefined
-  /** Proves the prediction's answer and the text's claims. The player runs it only on a copy of a run that departs from the solution, on a page without an observation. */
+  /** Proves the text's claims in `lesson test`. The player never runs it. */
   readonly proof: LessonScript | undefined
   /** A pass counts only once the pods have finished starting and stopping. */
   readonly settles?: true
@@ -233,6 +234,8 @@ export type ObservedCommand = TypedCommand & {
   readonly directory: string
 }
 
+export type FailedTest = { readonly input: string; readonly expected: string; readonly found: string }
+
 export type Condition = {
   readonly text: Localized
   readonly isMet: boolean
@@ -243,6 +246,7 @@ export type Condition = {
   readonly isSideEffect?: boolean
   /** For the open goal of an observation: what was seen instead. */
   readonly seen?: Localized
+  readonly failedTests?: readonly FailedTest[]
   /** For an unmet condition that has a `GoalField`, if the object has that field. */
   readonly values?: { readonly expected: Localized; readonly found: string }
 }
@@ -254,6 +258,10 @@ export type CheckResult = {
   /** Empty if the script does not call `check`. */
   readonly conditions: readonly Condition[]
   readonly sighting?: Sighting
+  /** `pending`: only the observation is missing. `missed`: it can no longer happen. */
+  readonly unobserved?: 'pending' | 'missed'
+  /** The `fact` lines of the script. */
+  readonly facts?: readonly string[]
   /** What the learner has done wrong, as opposed to not done yet. */
   readonly mistakes?: readonly Localized[]
   /** Restarts and reverted changes of what had to stay unchanged. They cost no credit. */
@@ -269,9 +277,6 @@ export type CheckResult = {
   /** The page's commands and existing subjects when a check that did not pass began. Absent in an exam's tasks. */
   readonly observed?: { readonly commands: readonly ObservedCommand[]; readonly subjects: readonly string[] }
 }
-
-/** Whether a proof has found the page's outcome in a run. `unknown` if it could not run, or does not test that. */
-export type ProofVerdict = 'confirmed' | 'unconfirmed' | 'unknown'
 
 export type LessonApi = {
   /** Runs the hidden scripts of a page as fast as possible. The first page also installs the assets. */
@@ -289,8 +294,7 @@ export type LessonApi = {
   ): Promise<CheckResult>
   /** Runs the check once, at the pace at which the cluster is playing. */
   pollPage(lesson: Lesson, page: number, sinceMs: number): Promise<CheckResult>
-  /** Replays `run` in a cluster of its own, and runs the proof of a page that opened at `sinceMs` there. */
-  proveRun(lesson: Lesson, page: number, run: Recording, sinceMs: number): Promise<ProofVerdict>
+
   /** The commands typed since a virtual time, oldest first. */
   observeCommands(sinceMs: number): Promise<readonly ObservedCommand[]>
   /** Writes a file to the home directory on the lesson's machine. */

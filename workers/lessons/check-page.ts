@@ -1,10 +1,10 @@
 import { isChange } from '../../lesson/engine/learner-inputs.ts'
 import { defaultWaitMs, explainsChecks, unexpectedProblems } from '../../lesson/engine/obstacle.ts'
-import { withObservation } from '../../lesson/observation.ts'
-import type { CheckResult, Condition, Lesson, LessonPage, LessonScript } from '../contract/lesson.ts'
+import type { CheckResult, Lesson, LessonPage, LessonScript } from '../contract/lesson.ts'
 import type { Playground } from '../playground/playground.ts'
-import { conditionMarker as marker } from '../well-known/condition-marker.ts'
 import { checkPrelude } from './check-prelude.ts'
+import { withEvidence } from './evidence.ts'
+import { grade } from './grade-output.ts'
 import { advance, runHidden, virtualNow } from './hidden-script.ts'
 import { deletedTargets, existingSubjects, goalValues, observeCommands } from './observe-page.ts'
 import { plainText } from './plain-text.ts'
@@ -15,7 +15,6 @@ const timeoutMs = 300_000
 const firstRetryMs = 2000
 /** A check that names what it waits for gets longer than an eviction takes. */
 export const maxWaitMs = { plain: 30_000, eventual: 480_000 }
-const maxDetailLines = 12
 const maxErrorLines = 5
 
 export async function checkPage(
@@ -31,7 +30,8 @@ export async function checkPage(
     const result = await checkOnce(playground, lesson, index, sinceMs, false)
     const patienceMs = patience === 'wait' ? Math.min(limitMs, waitFor(result, lesson.pages[index])) : patience
     if (patience === 'wait' && unexpectedProblems(lesson.pages[index], result, knownProblems).length > 0) return result
-    if (result.isPassed || result.needs || result.mistakes || waitedMs >= patienceMs) return result
+    if (result.isPassed || result.needs || result.mistakes || result.unobserved === 'missed' || waitedMs >= patienceMs)
+      return result
     // Short gaps end a skipped wait soon after the moment that it was for.
     const isEventual = result.conditions.some((condition) => condition.isEventual)
     const delayMs = Math.min(firstRetryMs + (isEventual ? waitedMs / 8 : waitedMs), patienceMs - waitedMs)
@@ -85,15 +85,14 @@ async function checkOnce(
   // The script takes time, in which a rollout can begin or end.
   const wasSettling = await isSettling(playground, page, sinceMs)
   const scripted = await runCheck(playground, lesson, verify, sinceMs, keepsPace)
-  const checked = page?.observation
-    ? withObservation(scripted, page.observation, playground.effects(sinceMs, undefined, 'withResults').map(plainText))
-    : scripted
+  const isUnsettled = scripted.isPassed && (wasSettling || (await isSettling(playground, page, sinceMs)))
+  const checked = withEvidence(playground, lesson, index, sinceMs, isUnsettled ? unsettled(scripted) : scripted)
   const deleted = deletedTargets(playground, page, sinceMs)
   const result =
     deleted.length === 0
       ? checked
       : { ...checked, isPassed: false, score: 0, conditions: [...deleted, ...checked.conditions] }
-  if (result.isPassed) return wasSettling || (await isSettling(playground, page, sinceMs)) ? unsettled(result) : result
+  if (result.isPassed || (isUnsettled && deleted.length === 0 && !result.unobserved)) return result
   const conditions = result.conditions.map((condition) => {
     const values = valuesByGoal.get(condition.text.en)
     return values && !condition.isMet ? { ...condition, values } : condition
@@ -128,39 +127,4 @@ function verifyOf(lesson: Lesson, index: number): LessonScript {
   const verify = lesson.pages[index]?.verify
   if (!verify) throw new Error(`page ${index} of ${lesson.id} has no check`)
   return verify
-}
-
-function grade(exitCode: number, output: string, script: string): CheckResult {
-  const lines = plainText(output).split('\n')
-  const reported = (types: string): Condition[] =>
-    lines.filter((line) => new RegExp(`^${marker}(${types})\t`).test(line)).map(readCondition)
-  const conditions = reported('check|eventually')
-  const mistakes = reported('mistake').flatMap(({ isMet, text }) => (isMet ? [text] : []))
-  const detours = [...new Map(reported('detour').map(({ text }) => [text.en, text])).values()]
-  const unmet = conditions.filter(({ isMet }) => !isMet)
-  const isPassed = exitCode === 0 && unmet.length + mistakes.length === 0
-  const printed = lines.filter((line) => line.trim() !== '' && !line.startsWith(marker))
-  const commands = script.split('\n').filter((line) => !/^\s*(#|$)/.test(line))
-  const detail = printed.length > 0 ? printed.slice(-maxDetailLines) : commands.length <= maxDetailLines ? commands : []
-  const weightOf = (list: readonly Condition[]): number => list.reduce((sum, { weight }) => sum + weight, 0)
-  // A script that ended early has not listed all conditions, and a weight of 0 marks a constraint.
-  const earnsCredit = exitCode === 0 && mistakes.length === 0 && unmet.every(({ weight }) => weight > 0)
-  return {
-    isPassed,
-    score: isPassed ? 1 : earnsCredit ? 1 - weightOf(unmet) / weightOf(conditions) : 0,
-    conditions,
-    ...(mistakes.length > 0 && { mistakes }),
-    ...(detours.length > 0 && { detours }),
-    detail: isPassed || unmet.length + mistakes.length > 0 ? '' : detail.join('\n').slice(-2000),
-  }
-}
-
-function readCondition(line: string): Condition {
-  const [type, status, weight, en = '', ko] = line.slice(marker.length).split('\t')
-  return {
-    text: { en, ...(ko && { ko }) },
-    isMet: status === '0',
-    weight: Number(weight) >= 0 ? Number(weight) : 1,
-    ...(type === 'eventually' && { isEventual: true }),
-  }
 }

@@ -1,4 +1,5 @@
 // Drives the lesson engine on a Playground, and does what a learner would do.
+
 import { type Mark, newAttempt } from '../../lesson/engine/attempt.ts'
 import { drive } from '../../lesson/engine/drive.ts'
 import {
@@ -8,6 +9,7 @@ import {
   type LessonEvent,
   type LessonState,
 } from '../../lesson/engine/protocol.ts'
+import { isObserved } from '../../lesson/lesson-kind.ts'
 import { lessonRecording } from '../../lesson/lesson-topology.ts'
 import { parseViewName } from '../../lesson/view-name.ts'
 import type { Downloader } from '../contract/download.ts'
@@ -20,9 +22,9 @@ import type { ViewResult } from '../contract/view-models/view-result.ts'
 import type { Surroundings } from '../playground/playback/timekeeper.ts'
 import { Playground } from '../playground/playground.ts'
 import { checkPage, runCheck } from './check-page.ts'
+import { resultLines } from './evidence.ts'
 import { advance, virtualNow } from './hidden-script.ts'
 import { findMoment } from './moment.ts'
-import { proveRun } from './prove-run.ts'
 import { setUpPage, writeLessonFile } from './set-up-page.ts'
 import { isSettling } from './settling.ts'
 import { Typist } from './typist.ts'
@@ -185,8 +187,10 @@ export class SimulatedLearner {
 
   /** Those of the open page. */
   get effects(): string[] {
-    const isObserved = this.#lesson.pages[this.state.attempt.page]?.observation
-    return this.#cluster.playground.effects(this.#readyAtMs, undefined, isObserved ? 'withResults' : 'entries')
+    const { attempt, results } = this.state
+    const { playground } = this.#cluster
+    if (!isObserved(this.#lesson)) return playground.effects(this.#readyAtMs)
+    return [...resultLines(playground, this.#readyAtMs), ...(results[attempt.page]?.facts ?? [])]
   }
 
   /** Changes whenever an object does, apart from heartbeats and events. */
@@ -227,11 +231,6 @@ export class SimulatedLearner {
       const { page, patience, sinceMs, knownProblems } = effect
       const result = await checkPage(playground, this.#lesson, page, patience, sinceMs, knownProblems)
       return { type: 'checked', page, result }
-    }
-    if (effect.type === 'prove') {
-      const { page, at, sinceMs } = effect
-      const run = await this.#recordingUntil(this.#nowMs)
-      return { type: 'proved', at, verdict: await proveRun(this.#platform, this.#lesson, page, run, sinceMs) }
     }
     if (effect.type === 'writeFile') await this.write(effect.name, effect.text)
     if (effect.type === 'type') {

@@ -10,6 +10,7 @@ import { causes } from '../playground/problems/causes/table.ts'
 import { isTypo, nearest } from '../playground/problems/similar-names.ts'
 import { maxWaitMs } from './check-page.ts'
 import { choicePrefix } from './check-prelude.ts'
+import { isMetUntouched } from './evidence.ts'
 import { helperNames } from './script-helpers.ts'
 import { type Platform, SimulatedLearner } from './simulated-learner.ts'
 import { testGaps } from './test-gaps.ts'
@@ -42,7 +43,7 @@ const settlingMs = 30_000
 /** By then, RECENTLY_FAILED no longer counts the requests from before a change. */
 const afterChangeMs = 7000
 
-/** Each adds to the one before: the solutions; the lesson's alternatives and wrong solutions; derived typos; derived dead ends. */
+/** Each adds to the one before: the solutions; the lesson's alternatives and wrong solutions; gaps and derived typos; derived dead ends. */
 export type TestDepth = 'solutions' | 'authored' | 'derived' | 'dead-ends'
 
 export async function testLesson(
@@ -76,10 +77,13 @@ export async function testLesson(
     // A step may take the one before for granted, as when it deletes what that one created.
     if (page.verify && after.every(Boolean)) {
       await learner.wait(readingMs)
-      const { isPassed, score, needs, mistakes, conditions } = await learner.check(0)
+      const opening = await learner.check(0)
+      const { score, needs, mistakes, conditions } = opening
+      const isPassed = opening.isPassed || isMetUntouched(opening)
       if (!needs) before.push(!isPassed)
       if (needs) report(cannotCheck(needs))
       else if (isPassed) report('the check passes before the solution')
+      else if (opening.unobserved === 'missed') report('the outcome is reported as missed before the learner acts')
       else if (mistakes) report(`the check reports a mistake before the learner acts: ${mistakes[0]?.en}`)
       else if (lesson.exams.length > 0 && conditions.some(({ weight, isMet }) => weight === 0 && !isMet))
         report('a constraint is broken before the learner acts, which hides whether doing nothing earns credit')
@@ -118,13 +122,15 @@ export async function testLesson(
     if (page.moment && !learner.hasSeen(page.moment)) report('the moment has not happened when the solution passes')
     if (page.proof) report(...disproved(page, await learner.prove(page.proof)))
     if (!page.verify || depth === 'solutions') continue
-    if (page.observation && page.commands) report(...(await testGaps(learner, page.commands)))
     problems.push(...(await testAlternatives(learner, page)))
     problems.push(...(await testWrongSolutions(learner, page, after.at(-1) === true, isTeaching(lesson))))
     if (!lesson.repeatsChecks || !explainsChecks(lesson, index) || after.at(-1) !== true) continue
     for (const line of await findFalseAlarms(learner, page, isDiagnosis(lesson, index)))
       warnings.push(`${name}: ${line}`)
-    for (const one of depth === 'authored' ? [] : await tryMistakes(learner, page, deriveMistakes(page))) {
+    if (depth === 'authored') continue
+    for (const line of isTeaching(lesson) ? await testGaps(learner, page) : [])
+      (page.observation ? problems : warnings).push(`${name}: ${line}`)
+    for (const one of await tryMistakes(learner, page, deriveMistakes(page))) {
       derived.push({ ...one, page: name })
       if (one.outcome === 'waiting') report(`the check waits without end after the derived mistake "${one.kind}"`)
     }
@@ -205,7 +211,8 @@ async function testWrongSolutions(
 async function checkThroughout(learner: SimulatedLearner, spanMs: number): Promise<void> {
   let [version, dueMs] = ['', 0]
   for (let waitedMs = 0; waitedMs < spanMs; waitedMs += 1000) {
-    if (waitedMs >= settlingMs && learner.state.results[learner.state.attempt.page]?.mistakes) return
+    const result = learner.state.results[learner.state.attempt.page]
+    if (waitedMs >= settlingMs && (result?.mistakes || result?.unobserved === 'missed')) return
     await learner.wait(1000)
     const hasChanged = learner.clusterVersion !== version
     if ((!hasChanged && waitedMs < dueMs) || (await learner.isSettling())) continue
@@ -215,14 +222,14 @@ async function checkThroughout(learner: SimulatedLearner, spanMs: number): Promi
   }
 }
 
-function disproved({ prediction }: LessonPage, result: CheckResult): string[] {
+function disproved({ prediction, observation }: LessonPage, result: CheckResult): string[] {
   if (result.needs) return [cannotCheck(result.needs)]
   const choices = result.conditions.filter(({ text }) => text.en.startsWith(choicePrefix))
   const claims = { ...result, conditions: result.conditions.filter((condition) => !choices.includes(condition)) }
   const happened = choices.flatMap(({ isMet, text }) => (isMet ? [text.en.slice(choicePrefix.length)] : []))
   const [answer] = prediction?.answers ?? []
   const problems = unmet(claims) === '' ? [] : [`the proof fails: ${unmet(claims)}`]
-  if (answer !== undefined && happened.join() !== String(answer))
+  if (answer !== undefined && (choices.length > 0 || !observation) && happened.join() !== String(answer))
     problems.push(`the prediction's answer is ${answer}, but what happened is: ${happened.join(', ') || 'no choice'}`)
   return problems
 }
@@ -247,8 +254,18 @@ function nameOf({ pages }: Lesson, page: LessonPage): string {
 }
 
 function unmet({ conditions, mistakes = [], detail }: CheckResult): string {
-  const texts = [...mistakes, ...conditions.flatMap(({ isMet, text }) => (isMet ? [] : [text]))]
-  return detail || texts.map(({ en }) => en).join('; ')
+  const open = conditions
+    .filter(({ isMet }) => !isMet)
+    .map(({ text, seen, failedTests = [] }) =>
+      [
+        text.en,
+        seen?.en ?? [],
+        failedTests.map(({ input, expected, found }) => `${input} gives "${found}", not "${expected}"`),
+      ]
+        .flat()
+        .join(': '),
+    )
+  return detail || [...mistakes.map(({ en }) => en), ...open].join('; ')
 }
 
 function errorLines({ errors = [] }: CheckResult): string[] {

@@ -3,10 +3,8 @@ import { mayChange } from '../../lesson/command-effect.ts'
 import type { DerivedMistake } from '../../lesson/derive-mistakes.ts'
 import { waitsForCluster } from '../../lesson/engine/condition-states.ts'
 import { defaultWaitMs, unexpectedProblems } from '../../lesson/engine/obstacle.ts'
-import { hasFixedOutcome } from '../../lesson/engine/proof.ts'
 import type { LessonPage } from '../contract/lesson.ts'
 import { maxWaitMs } from './check-page.ts'
-import { verdictOf } from './prove-run.ts'
 import type { SimulatedLearner } from './simulated-learner.ts'
 
 export type MistakeOutcome = {
@@ -30,10 +28,12 @@ export async function findFalseAlarms(
   const index = learner.state.attempt.page
   const isPassed = (): boolean => learner.state.attempt.passed.includes(index)
   const causes = new Set<string>()
+  const deadEnds = new Set<string>()
   let wasOverdue = false
   const check = async (): Promise<void> => {
     const { problems = [] } = await learner.check(0)
     const obstacle = learner.state.obstacles[index]
+    if (obstacle?.deadEnd) deadEnds.add(obstacle.deadEnd.type)
     wasOverdue ||= obstacle?.type === 'overdue'
     if (obstacle?.type === 'problem')
       for (const { cause } of obstacle.problems.length > 0 ? obstacle.problems : problems) causes.add(cause)
@@ -57,15 +57,8 @@ export async function findFalseAlarms(
   })
   for (let waitedMs = 0; waitedMs < maxWaitMs.eventual; waitedMs += pauseMs) await look(pauseMs)
   if (!isPassed()) return [`the solution fails if its commands are typed ${pauseMs / 1000} seconds apart`]
-  const isUnconfirmed =
-    page.proof &&
-    !page.observation &&
-    hasFixedOutcome(page) &&
-    verdictOf(page, await learner.prove(page.proof)) === 'unconfirmed'
   return [
-    ...(isUnconfirmed
-      ? [`the proof does not confirm the outcome if the commands are typed ${pauseMs / 1000} seconds apart`]
-      : []),
+    ...[...deadEnds].map((type) => `the solution is reported as a dead end (${type}) before it passes`),
     ...[...causes].map((cause) => `the solution shows the problem ${cause} as a mistake; add it to expect.problems`),
     ...(wasOverdue ? ['the solution is reported as overdue before it passes; raise expect.seconds'] : []),
   ]
@@ -94,6 +87,7 @@ async function outcomeOf(learner: SimulatedLearner, page: LessonPage): Promise<M
     if (result.isPassed || result.needs) return 'pass'
     if (result.mistakes || obstacle?.deadEnd || obstacle?.type === 'problem' || obstacle?.problems.length)
       return 'reason'
+    if (result.conditions.some(({ seen, failedTests }) => seen ?? failedTests)) return 'reason'
     if (obstacle) return 'overdue'
     if (!waitsForCluster(result, true)) return 'open goal'
   }

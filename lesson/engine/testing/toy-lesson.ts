@@ -1,6 +1,6 @@
 // A lesson on a cluster of tokens, for testing the engine without the simulation.
 // `make N` gives step N its token if the step before has one, `break N` blocks it for good, and `drop N` removes it.
-import type { CheckResult, Lesson, LessonPage, ProofVerdict } from '#workers/contract/lesson.ts'
+import type { CheckResult, Lesson, LessonPage } from '#workers/contract/lesson.ts'
 import type { Problem } from '#workers/contract/problems.ts'
 import type { RecordedInput } from '#workers/contract/recording.ts'
 import { readLesson } from '../../read-lesson.ts'
@@ -36,8 +36,6 @@ export class ToyDriver {
   nowMs = 0
   /** The types of the effects so far. */
   log: string[] = []
-  /** What a proof finds. */
-  verdict: ProofVerdict = 'confirmed'
   /** Runs in the middle of each effect that takes time. */
   during: (effect: Effect) => Promise<void> | undefined = () => undefined
 
@@ -100,7 +98,6 @@ export class ToyDriver {
       this.inputs = this.inputs.slice(0, effect.to.inputCount)
       return { type: 'rewound' }
     }
-    if (effect.type === 'prove' && (await survives())) return { type: 'proved', at: effect.at, verdict: this.verdict }
     if (effect.type !== 'check') return undefined
     this.#runScript()
     const result = this.#check(effect.page)

@@ -85,15 +85,8 @@ export const lessons = {
     objectIsGone: (object: string) =>
       `This step needs ${object}, which no longer exists. Create it again, or start the step over.`,
     commandFailed: 'One of this step’s commands failed.',
-    goalStaysOpen:
-      'You have run this step’s commands, but a goal is still open. Their order or an earlier change may be the reason.',
-    unconfirmed: {
-      reason:
-        'Your run differs from the lesson’s, and the outcome that this step explains could not be confirmed in it.',
-      added: 'You changed or added:',
-      omitted: 'You left out:',
-      accept: 'Continue anyway',
-    },
+    goalStaysOpen: 'A goal of this step is still open. Run its commands again in order, or start the step again.',
+    outcomeIsMissed: 'What this step is about can no longer happen in this run.',
     unsetVariable: (name: string) => `The command needs the variable ${name}. Set it, and run the command again:`,
     wrongDirectory: (directory: string) =>
       `This command expects the home directory, but the terminal is in ${directory}. Go back, and run the step’s commands again:`,
@@ -120,12 +113,7 @@ export const lessons = {
     asPredicted: 'As you predicted',
     notAsPredicted: 'What happened instead',
     outcome: 'The outcome',
-    departed: {
-      asPredicted: 'As you predicted, with the lesson’s exact commands',
-      notAsPredicted: 'What happens instead with the lesson’s exact commands',
-      outcome: 'The outcome with the lesson’s exact commands',
-      explanation: 'What happens with the lesson’s own solution',
-    },
+    rightAnswer: 'The answer',
     whyNot: ['Why not “', '”?'],
     answerFirst: 'Answer the question to go on.',
     changed: 'This lesson has changed since you began it.',

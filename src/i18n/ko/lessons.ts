@@ -90,13 +90,8 @@ export const lessons: typeof english = {
       `이 단계에 필요한 ${object} 오브젝트가 삭제되었습니다. 다시 만들거나 단계를 처음부터 진행하세요.`,
     commandFailed: '이 단계의 명령이 실패했습니다.',
     goalStaysOpen:
-      '이 단계의 명령을 모두 실행했지만 목표가 남아 있습니다. 실행 순서나 앞서 바꾼 내용 때문일 수 있습니다.',
-    unconfirmed: {
-      reason: '레슨과 다르게 실행했고, 이 단계에서 설명하는 결과를 확인하지 못했습니다.',
-      added: '바꾸거나 추가한 내용:',
-      omitted: '빠진 내용:',
-      accept: '그대로 계속하기',
-    },
+      '아직 이루지 못한 목표가 있습니다. 이 단계의 명령을 순서대로 다시 실행하거나 단계를 다시 시작하세요.',
+    outcomeIsMissed: '지금 상태에서는 이 단계에서 보려는 일이 일어날 수 없습니다.',
     unsetVariable: (name) => `이 명령에는 ${name} 변수가 필요합니다. 변수를 설정한 뒤 명령을 다시 실행하세요.`,
     wrongDirectory: (directory) =>
       `이 명령은 홈 디렉터리에서 실행해야 하는데, 터미널이 ${directory} 디렉터리에 있습니다. 돌아간 뒤 이 단계의 명령을 다시 실행하세요.`,
@@ -123,12 +118,7 @@ export const lessons: typeof english = {
     asPredicted: '예측한 대로입니다',
     notAsPredicted: '실제로 일어난 일',
     outcome: '결과',
-    departed: {
-      asPredicted: '레슨의 명령 그대로라면 예측한 대로입니다',
-      notAsPredicted: '레슨의 명령 그대로라면 일어나는 일',
-      outcome: '레슨의 명령을 그대로 실행한 결과',
-      explanation: '레슨의 풀이를 기준으로 한 해설',
-    },
+    rightAnswer: '정답',
     whyNot: ['“', '” 예측이 빗나간 이유'],
     answerFirst: '문제를 풀면 다음으로 넘어갑니다.',
     changed: '시작한 뒤에 레슨 내용이 바뀌었습니다.',

@@ -1,5 +1,3 @@
 sleep 120
-phase=$(kubectl get pod db -o jsonpath='{.status.phase}')
-[ "$phase" = Running ]; happened 0
-[ "$phase" = Pending ]; happened 1
-[ -z "$phase" ]; happened 2
+[ "$(kubectl get pod db -o jsonpath='{.status.phase}')" = Running ]
+check 'The pod stays'

@@ -4,3 +4,4 @@ node=$(kubectl get pod train -o jsonpath='{.spec.nodeName}')
 check 'You apply the pod train' 'train 파드 적용'
 [ -n "$node" ]
 eventually 'The scheduler decides' '스케줄러 판단'
+fact train "$node"

@@ -3,7 +3,8 @@ import type { ReactNode } from 'react'
 import type { ConditionState } from '#lesson/engine/condition-states.ts'
 import { lessonText } from '#src/i18n/bundled/lessons.ts'
 import { useText } from '#src/i18n/text.ts'
-import type { CheckResult } from '#workers/contract/lesson.ts'
+import type { CheckResult, FailedTest } from '#workers/contract/lesson.ts'
+import { CodeSpans } from '../text/code-spans.tsx'
 import { useLocalize } from '../text/localize.ts'
 
 const icons = { met: CircleCheck, open: Circle, waiting: LoaderCircle, unmet: CircleX }
@@ -33,18 +34,12 @@ export function Conditions({ result, states, waiting, showsValues }: Props): Rea
               <li key={index} className={`is-${state}`}>
                 <Icon role="img" aria-label={text[state]} />
                 <span>
-                  {localize(condition.text)}
+                  <CodeSpans text={localize(condition.text)} />
                   {condition.seen && <small className="lesson-values">{localize(condition.seen)}</small>}
                   {showsValues && condition.values && (
-                    <small className="lesson-values">
-                      <span>
-                        {text.expected}: {localize(condition.values.expected)}
-                      </span>{' '}
-                      <span>
-                        {text.found}: <code>{condition.values.found}</code>
-                      </span>
-                    </small>
+                    <Values expected={localize(condition.values.expected)} found={condition.values.found} />
                   )}
+                  {showsValues && condition.failedTests?.map((test, at) => <Values key={at} {...test} />)}
                 </span>
                 {state === 'waiting' && waiting}
               </li>
@@ -55,5 +50,20 @@ export function Conditions({ result, states, waiting, showsValues }: Props): Rea
       {result.needs && <p>{(result.isPassed ? text.partlyChecked : text.cannotCheck)(result.needs.join(', '))}</p>}
       {result.detail !== '' && <code className="lesson-output">{result.detail}</code>}
     </>
+  )
+}
+
+function Values({ input, expected, found }: Partial<FailedTest>): ReactNode {
+  const text = useText(lessonText).player
+  return (
+    <small className="lesson-values">
+      {input && <code>{input}</code>}{' '}
+      <span>
+        {text.expected}: {expected}
+      </span>{' '}
+      <span>
+        {text.found}: <code>{found || '—'}</code>
+      </span>
+    </small>
   )
 }

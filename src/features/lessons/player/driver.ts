@@ -17,7 +17,6 @@ import { compareBranch } from '#src/state/views/shown-view.ts'
 import type { Lesson } from '#workers/contract/lesson.ts'
 import { holdPicture, pauseUntilInput } from './pause-until-input.ts'
 import { commitEngineState, usePlayer } from './player-store.ts'
-import { proveInCopy } from './prove-in-copy.ts'
 import { isLive, reportFailure, returnToPresent, rewind } from './run-control.ts'
 import { enterPage, leavePage } from './stage.ts'
 import { replaceText } from './step-file.ts'
@@ -93,8 +92,6 @@ async function perform(lesson: Lesson, effect: Effect): Promise<DriverEvent | un
       await keepRun()
       return { type: 'checked', page, result }
     }
-    case 'prove':
-      return { type: 'proved', at: effect.at, verdict: await proveInCopy(lesson, effect.page, effect.sinceMs) }
     case 'type':
       await type(lesson, effect)
       break

@@ -3,13 +3,16 @@ import type { ReactNode } from 'react'
 import type { DeadEnd, Obstacle } from '#lesson/engine/protocol.ts'
 import { lessonText } from '#src/i18n/bundled/lessons.ts'
 import { useText } from '#src/i18n/text.ts'
+import { useLessonFile } from '#src/state/lessons/lesson-file.ts'
 import { Button } from '#src/ui/button.tsx'
 import type { Localized } from '#workers/contract/lesson.ts'
 import type { Problem } from '#workers/contract/problems.ts'
 import { CodeAction } from '../text/code-action.tsx'
+import { CodeSpans } from '../text/code-spans.tsx'
 import { useLocalize } from '../text/localize.ts'
 import { Markdown } from '../text/markdown.tsx'
-import { acceptOutcome, resetPage, tryAgain } from './page-actions.ts'
+import { resetPage, tryAgain } from './page-actions.ts'
+import { usePlayer } from './player-store.ts'
 
 type Props = {
   /** The check's own words come first, because they are written for the step. */
@@ -23,8 +26,9 @@ const maxProblems = 2
 /** Why the step does not pass, and the way back. */
 export function ObstacleNotice({ mistakes, obstacle, skip }: Props): ReactNode {
   const text = useText(lessonText).player
-  const earlier = [obstacle?.firstDeparture, obstacle?.earlierPage].filter((page) => page !== undefined)
-  const outcome = obstacle?.deadEnd?.type === 'outcome' ? obstacle.deadEnd : undefined
+  const earlier = obstacle?.earlierPage
+  const file = usePlayer(({ lesson, attempt }) => attempt && lesson?.pages[attempt.page]?.file)
+  const isFileEdited = useLessonFile((editor) => file !== undefined && editor.text !== file.text)
   const problems = obstacle?.problems.slice(0, maxProblems) ?? []
   return (
     <div
@@ -41,24 +45,19 @@ export function ObstacleNotice({ mistakes, obstacle, skip }: Props): ReactNode {
           )}
         </>
       )}
-      {earlier.length > 0 && <p>{text.needsEarlierStep}</p>}
+      {earlier !== undefined && <p>{text.needsEarlierStep}</p>}
       <div className="lesson-row">
         <Button size="small" icon={<RotateCcw />} onClick={() => void tryAgain()}>
           {text.tryAgain}
         </Button>
-        {earlier.map((page) => (
-          <Button key={page} size="small" icon={<History />} onClick={() => void resetPage(page)}>
-            {text.repeatStep(page + 1)}
-          </Button>
-        ))}
-        {outcome?.isFileEdited && (
-          <Button size="small" icon={<FileX />} onClick={() => void resetPage()}>
-            {text.reset}
+        {earlier !== undefined && (
+          <Button size="small" icon={<History />} onClick={() => void resetPage(earlier)}>
+            {text.repeatStep(earlier + 1)}
           </Button>
         )}
-        {outcome && (
-          <Button size="small" variant="quiet" onClick={acceptOutcome}>
-            {text.unconfirmed.accept}
+        {isFileEdited && obstacle?.deadEnd?.type === 'missed' && (
+          <Button size="small" icon={<FileX />} onClick={() => void resetPage()}>
+            {text.reset}
           </Button>
         )}
         {obstacle?.maySkip && !mistakes && skip}
@@ -71,14 +70,7 @@ function DeadEndReason({ deadEnd }: { readonly deadEnd: DeadEnd }): ReactNode {
   const text = useText(lessonText).player
   if (deadEnd.type === 'missing') return <p>{text.objectIsGone(deadEnd.object)}</p>
   if (deadEnd.type === 'goal') return <p>{text.goalStaysOpen}</p>
-  if (deadEnd.type === 'outcome')
-    return (
-      <>
-        <p>{text.unconfirmed.reason}</p>
-        <Lines label={text.unconfirmed.added} lines={deadEnd.added} />
-        <Lines label={text.unconfirmed.omitted} lines={deadEnd.added.length > 0 ? [] : deadEnd.omitted} />
-      </>
-    )
+  if (deadEnd.type === 'missed') return <p>{text.outcomeIsMissed}</p>
   if (deadEnd.type === 'variable')
     return (
       <p className="markdown">
@@ -103,16 +95,6 @@ function DeadEndReason({ deadEnd }: { readonly deadEnd: DeadEnd }): ReactNode {
   )
 }
 
-function Lines({ label, lines }: { readonly label: string; readonly lines: readonly string[] }): ReactNode {
-  if (lines.length === 0) return null
-  return (
-    <p>
-      {label}
-      <code className="lesson-output">{lines.join('\n')}</code>
-    </p>
-  )
-}
-
 /** A problem quotes the learner's own text, so it is not read as Markdown. */
 function Reason({ problem }: { readonly problem: Problem }): ReactNode {
   const localize = useLocalize()
@@ -122,7 +104,7 @@ function Reason({ problem }: { readonly problem: Problem }): ReactNode {
   const isRedundant = cause !== 'unschedulable' && /^0\/\d+ nodes/.test(evidence)
   return (
     <p>
-      {sentence.split('`').map((part, index) => (index % 2 === 0 ? part : <code key={index}>{part}</code>))}
+      <CodeSpans text={sentence} />
       {!advice && !isRedundant && evidence !== '' && (
         <code className="lesson-output">
           {source && `${source.file}:${source.line}: `}

@@ -46,10 +46,6 @@ export function tryAgain(): Promise<void> {
   return act({ type: 'retry', fileText: useLessonFile.getState().text })
 }
 
-export function acceptOutcome(): void {
-  void dispatch({ type: 'accept-outcome' })
-}
-
 export function showSolution(): Promise<void> {
   return act({ type: 'show-me' })
 }

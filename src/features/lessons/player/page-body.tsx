@@ -36,7 +36,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
   const [problem, action] = prediction ? splitAtPrediction(page.text) : [page.text]
   const isDone = isSolved(lesson, attempt, index)
   const hasTask = page.verify !== undefined || page.quizzes.length > 0 || prediction !== undefined
-  const { hasDeparted = false, isConfirmed = false, sighting } = attempt.passedAt?.[index] ?? {}
+  const { sighting } = attempt.passedAt?.[index] ?? {}
   const isReview = attempt.exam === 'review'
   const hasReview =
     page.verify !== undefined && (isReview || (isDone && (lesson.isTroubleshooting || lesson.domain !== undefined)))
@@ -83,21 +83,14 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
         ))}
       </div>
       <div ref={outcome} className="lesson-stack lesson-outcome" aria-live="polite">
-        {prediction && isChecked && (
-          <PredictionResult
-            prediction={prediction}
-            choice={choice}
-            sighting={sighting}
-            hasHappened={isConfirmed || !hasDeparted}
-          />
-        )}
+        {prediction && isChecked && <PredictionResult prediction={prediction} choice={choice} sighting={sighting} />}
         {sighting && !prediction && <p className="lesson-box is-success">{localize(sighting.text)}</p>}
         {page.verify && isChecked && isTeaching(lesson) && <SeeItAgain page={index} />}
         {(isChecked || !isTeaching(lesson)) &&
           page.quizzes.map((quiz, at) => <QuizForm key={at} quiz={quiz} id={`${index}.${at}`} />)}
         {page.explanation && hasTask && isDone && !hasReview && (
           <div ref={feedback} className="lesson-box">
-            <strong>{hasDeparted && !lesson.puzzle ? text.departed.explanation : text.explanation}</strong>
+            <strong>{text.explanation}</strong>
             <Markdown text={page.explanation} />
           </div>
         )}

@@ -44,13 +44,12 @@ export function PredictionForm({ prediction, choice }: Props): ReactNode {
   )
 }
 
-/** The answer, with the reply to the learner's choice. It is known to have happened if it was observed, they followed the lesson, or the proof found it. */
+/** The answer, with the reply to the learner's choice. It is said to have happened only if it was observed. */
 export function PredictionResult({
   prediction,
   choice,
-  hasHappened,
   sighting,
-}: Props & { readonly hasHappened: boolean; readonly sighting: Sighting | undefined }): ReactNode {
+}: Props & { readonly sighting: Sighting | undefined }): ReactNode {
   const text = useText(lessonText).player
   const localize = useLocalize()
   const answer = sighting?.choice ?? prediction.answers[0] ?? 0
@@ -59,14 +58,13 @@ export function PredictionResult({
   const isRight = choice === answer
   const [happened, reply] = [prediction.choices[answer], isUsual && prediction.replies[choice ?? answer]]
   const mistaken = isRight ? undefined : prediction.choices[choice ?? -1]
-  const labels = hasHappened ? text : text.departed
+  const label = sighting ? (choice === undefined ? text.outcome : text.notAsPredicted) : text.rightAnswer
   return (
     <div className={`lesson-box lesson-reveal ${isRight ? 'is-success' : 'is-warning'}`}>
       <strong>
         {isRight ? <CircleCheck aria-hidden="true" /> : <Lightbulb aria-hidden="true" />}
         <span>
-          <small>{isRight ? labels.asPredicted : choice === undefined ? labels.outcome : labels.notAsPredicted}</small>{' '}
-          {happened && <Markdown text={happened} isInline />}
+          <small>{isRight ? text.asPredicted : label}</small> {happened && <Markdown text={happened} isInline />}
         </span>
       </strong>
       {sighting && <p>{localize(sighting.text)}</p>}

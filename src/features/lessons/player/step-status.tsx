@@ -10,14 +10,14 @@ import { useText } from '#src/i18n/text.ts'
 import { Button } from '#src/ui/button.tsx'
 import { Conditions } from './conditions.tsx'
 import { ObstacleNotice } from './obstacle-notice.tsx'
-import { acceptOutcome, skipWait } from './page-actions.ts'
+import { skipWait } from './page-actions.ts'
 import type { PageProps } from './page-body.tsx'
 import { usePlayer } from './player-store.ts'
 
 /** Whatever stands between the learner and Next. It does not scroll with the text. */
 export function StepStatus({ lesson, attempt, page }: PageProps): ReactNode {
   const text = useText(lessonText).player
-  const { results, obstacles, hasActed, hasChangedInPage, isSettling, isStalled, activity, heldPass } = usePlayer()
+  const { results, obstacles, hasActed, hasChangedInPage, isSettling, isStalled, activity } = usePlayer()
   const result = results[attempt.page]
   const obstacle = obstacles[attempt.page]
   const isPassed = attempt.passed.includes(attempt.page)
@@ -27,7 +27,6 @@ export function StepStatus({ lesson, attempt, page }: PageProps): ReactNode {
   const commands = result?.observed?.commands ?? []
   const hasTypedChange = commands.some(({ line, outcome }) => outcome !== 'failed' && mayChange(line))
   const hasChanged = hasTypedChange || hasChangedInPage
-  const isHeld = heldPass?.page === attempt.page
   const needsLearner = !isAsked && (!hasChanged || (goal !== undefined && needsCommand(page, goal)))
   const states = result
     ? conditionStates(result, {
@@ -45,11 +44,6 @@ export function StepStatus({ lesson, attempt, page }: PageProps): ReactNode {
       {activity === 'checking' ? text.skipping : text.skipWait}
     </Button>
   )
-  const skipProof = (
-    <Button size="small" variant="quiet" onClick={acceptOutcome}>
-      {text.unconfirmed.accept}
-    </Button>
-  )
   return (
     <div className="lesson-status" role="status">
       {isShown && (
@@ -61,17 +55,14 @@ export function StepStatus({ lesson, attempt, page }: PageProps): ReactNode {
           {(result.mistakes || obstacle) && (
             <ObstacleNotice mistakes={result.mistakes} obstacle={obstacle} skip={skip} />
           )}
-          {!result.mistakes &&
-            obstacle?.type !== 'problem' &&
-            obstacle?.deadEnd?.type !== 'missing' &&
-            !(isHeld && obstacle) && (
-              <Conditions
-                result={isAsked ? result : { ...result, detail: '' }}
-                states={states}
-                waiting={isHeld ? skipProof : skip}
-                showsValues={hasChanged || isAsked}
-              />
-            )}
+          {!result.mistakes && obstacle?.type !== 'problem' && obstacle?.deadEnd?.type !== 'missing' && (
+            <Conditions
+              result={isAsked ? result : { ...result, detail: '' }}
+              states={states}
+              waiting={skip}
+              showsValues={hasChanged || isAsked}
+            />
+          )}
         </>
       )}
       {isPassed && !isShown && page.verify && (
