@@ -52,10 +52,7 @@ test('a dropped flag is explained, and only a command that succeeds gets a tick'
   await expect(status).toContainText('The check passed.', slow)
 })
 
-test('a departure from the solution passes only if the step’s outcome is confirmed or accepted', async ({
-  page,
-  troubles: _,
-}) => {
+test('a step passes with any command that shows its outcome, and quotes the run', async ({ page, troubles: _ }) => {
   const slow = { timeout: 90_000 }
   await page.goto('?lesson=scheduler&seed=1')
   const status = page.locator('.lesson-status')
@@ -63,16 +60,12 @@ test('a departure from the solution passes only if the step’s outcome is confi
   await page.locator('.lesson-prediction button').last().click(slow)
   await setSpeed(page, 10)
   await exec(page, 'kubectl run db --image=nginx')
-  await expect(status).toContainText(/could not be confirmed.*kubectl run db --image=nginx/s, slow)
+  await expect(status).toContainText(/can no longer happen.*db went straight to worker-/s, slow)
   await expect(answer).toHaveCount(0)
-  await status.getByRole('button', { name: 'Continue anyway' }).click()
-  await expect(answer).toContainText('As you predicted, with the lesson’s exact commands')
-
-  await page.getByRole('button', { name: 'Lesson options' }).click()
-  await page.getByRole('menuitem', { name: 'Try this step again' }).click()
-  await expect(answer).toHaveCount(0)
+  await status.getByRole('button', { name: 'Try this step again' }).click()
+  await expect(page.locator('.lesson-obstacle')).toHaveCount(0)
   await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', slow)
   await exec(page, `kubectl run db --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'`)
   await expect(answer).toContainText('As you predicted', slow)
-  await expect(answer).not.toContainText('exact commands')
+  await expect(answer).toContainText('None of the 4 nodes fitted')
 })
