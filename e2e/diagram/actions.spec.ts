@@ -74,6 +74,18 @@ test('the keyboard opens the menu and the palette, and a rejection appears at th
   await expect(page.frameLocator('iframe').getByRole('heading')).toContainText('Welcome to nginx')
 })
 
+test('a card shows a long failure in full in a short window', async ({ page, troubles: _ }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await visit(page)
+  await exec(page, `kubectl run bare --image=nginx --overrides='{"spec":{"nodeName":"worker-1"}}'`)
+  await expect(pods(page, 'bare')).toHaveCount(1)
+  await worker(page).press('Alt+Enter')
+  await page.getByRole('menuitem', { name: /^Drain/ }).press('Enter')
+  await expect(card(page).getByRole('alert')).toContainText('default/bare')
+  await expect(card(page).getByRole('alert')).toBeInViewport({ ratio: 0.99 })
+  await expect(card(page)).toBeInViewport({ ratio: 0.99 })
+})
+
 test('Edit YAML opens a live object, and the marks of Apply go when they are outdated', async ({
   page,
   troubles: _,

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { Popover } from 'radix-ui'
-import { type ReactNode, useState } from 'react'
+import { type CSSProperties, type ReactNode, useState } from 'react'
 import { actionText } from '../i18n/bundled/actions.ts'
 import { useText } from '../i18n/text.ts'
 import { currentCluster } from '../state/cluster/cluster-store.ts'
@@ -63,6 +63,7 @@ export function ActionPopup({ popup, root }: { readonly popup: OpenPopup; readon
           <Popover.Anchor style={standIn} />
           <Popover.Content
             className="action-card"
+            style={{ '--reserved': `${reserved}px` } as CSSProperties}
             aria-label={text.of(name)}
             align="end"
             sideOffset={7}
