@@ -22,6 +22,8 @@ export function PodBox({ pod, machine, isSpotlit, onOpen }: PodBoxProps): ReactN
   const text = useText(nodeText)
   const { key, name, isPod, isStatic, summary, containers, exited = [] } = pod
   const note = isStatic ? text.isStatic : !isPod && text.noPod
+  // A static pod's replacement has the same name. The control plane's cards have no room for their images.
+  const image = isStatic && !key.startsWith('kube-system/') && containers[1]?.image.replace(/.*\//, '')
   return (
     <Card
       anchor={key}
@@ -38,6 +40,7 @@ export function PodBox({ pod, machine, isSpotlit, onOpen }: PodBoxProps): ReactN
               {container.name}{' '}
             </span>
           ))}
+          {image && <span className="is-image">{image} </span>}
           {exited.map(({ name: container, code }) => (
             <span key={container} className="is-exited" title={text.exitCode(code)}>
               {text.exited(container)}{' '}
