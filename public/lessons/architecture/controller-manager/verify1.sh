@@ -5,3 +5,4 @@ check 'The file is moved away' '파일 치우기'
 renewed=$(kubectl get lease -n kube-system kube-controller-manager -o jsonpath='{.spec.renewTime}')
 [ $(($(date +%s) - $(date -d "$renewed" +%s))) -ge 12 ]
 eventually 'The controllers have been stopped for a while' '컨트롤러가 멈춘 채로 지켜보기'
+fact requests "$SUCCEEDED" "$FAILED"

@@ -1,5 +1,5 @@
 id=$(crictl ps -q --name shop)
 [ "$id" != "$(cat /tmp/shop-id)" ]
 check 'The container is stopped' '컨테이너 중지'
-[ -n "$id" ] && did 'ok \S+ (crictl (stop|rm)|p?kill|ctr|nerdctl)' 'read pods'
+[ -n "$id" ] && did 'read pods'
 check 'Ask kubectl' 'kubectl로 조회'

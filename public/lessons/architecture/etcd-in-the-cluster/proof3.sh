@@ -1,4 +1,3 @@
 sleep 60
-! ssh worker-1 crictl ps | grep web; happened 0
-ssh worker-1 crictl ps | grep web; happened 1
-kubectl get pod web; happened 2
+! kubectl get pod web
+check 'Nothing writes the key back'

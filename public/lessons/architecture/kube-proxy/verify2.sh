@@ -1,4 +1,5 @@
 [ "$(kubectl get deployment shop -o jsonpath='{.spec.replicas}')" = 3 ]
 check 'The shop has three replicas' 'shop의 레플리카를 3개로 늘리기'
-did 'update deployments\S* default/shop' 'ok \S+ iptables\S*'
+did 'ok \S+ iptables\S*'
 check 'Read the rules' '규칙 읽기'
+fact scaled

@@ -2,3 +2,4 @@
 check 'No node matches the DaemonSet' '데몬셋에 맞는 노드가 없게 하기'
 [ -z "$(kubectl get pods -n kube-system -l k8s-app=kube-proxy -o name)" ]
 eventually 'Every kube-proxy pod is gone' 'kube-proxy 파드 모두 제거'
+fact requests "$SUCCEEDED" "$FAILED"

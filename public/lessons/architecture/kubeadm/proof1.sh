@@ -1,3 +1,3 @@
 sleep 25
-ssh control-plane systemctl is-active kubelet; happened 1
-[ "$(ssh control-plane journalctl -u kubelet | grep -c 'config.yaml')" -gt 1 ]; happened 2
+[ "$(ssh control-plane journalctl -u kubelet | grep -c 'config.yaml')" -gt 1 ]
+check 'The kubelet crashes repeatedly'

@@ -1,4 +1,4 @@
 sleep 120
 ready=$(kubectl get node control-plane -o jsonpath='{.status.conditions[?(@.type=="Ready")].status} {..message}')
-[[ $ready = False*cni* ]]; happened 0
-[[ $ready = True* ]]; happened 2
+[[ $ready = False*cni* ]]
+check 'The node stays NotReady without a CNI plugin'

@@ -1,1 +1,2 @@
-! kubectl get --raw /livez --request-timeout=1s && ssh worker-1 pgrep -x shop && [ "$FAILED" -lt 50 ]; happened 1
+! kubectl get --raw /livez --request-timeout=1s && [ "$FAILED" -lt 50 ]
+check 'The restart takes seconds, without the API server'

@@ -1,5 +1,4 @@
-! ssh worker-1 pgrep -x shop; happened 0
-[ "$FAILED" = 0 ]; happened 1
-ssh worker-1 pgrep -x shop && [ "$SUCCEEDED" -gt 400 ] && [[ $FAILURE_CAUSES = *no-endpoints* ]]; happened 2
+[ "$SUCCEEDED" -gt 400 ] && [[ $FAILURE_CAUSES = *no-endpoints* ]]
+check 'Requests succeed until the Service drops the pod'
 kubectl get lease worker-1 -n kube-node-lease
 check 'The node has a Lease'

@@ -1,5 +1,3 @@
 sleep 30
-phase=$(kubectl get pod cart -o jsonpath='{.status.phase}')
-[ -z "$phase" ]; happened 0
-[ "$phase" = Pending ]; happened 1
-[ "$phase" = Running ]; happened 2
+[ "$(kubectl get pod cart -o jsonpath='{.status.phase}')" = Pending ]
+check 'The pod stays Pending'

@@ -2,3 +2,8 @@ created=$(kubectl get networkpolicy deny-all -o jsonpath='{.metadata.creationTim
 check 'The policy deny-all is applied' 'deny-all 정책 적용'
 [ -n "$created" ] && [ $(($(date +%s) - $(date -d "$created" +%s))) -ge 8 ]
 eventually 'More customers arrive' '고객의 요청 더 지켜보기'
+if holds networkpolicy/deny-all '.spec | (.podSelector == {} or .podSelector == {matchLabels: {app: "shop"}}) and (.ingress | length) == 0 and any(.policyTypes[]; . == "Ingress")'; then
+  fact denied "$RECENTLY_SUCCEEDED" "$RECENTLY_FAILED"
+else
+  fact edited
+fi

@@ -14,3 +14,4 @@ eventually 'The kubelet reacts' 'kubelet 반응'
 [ -n "$replaced" ] && ! did 'started default/shop-worker-1/\S+' && did 'request \S+:8080 200' ||
   did 'started default/shop-worker-1/\S+' 'request \S+:8080 200'
 check 'After that, call the shop, even if you called before' '그 뒤에 쇼핑몰 호출(미리 했다면 한 번 더)'
+if ! ssh control-plane pgrep -x kube-apiserver; then fact stopped; fi

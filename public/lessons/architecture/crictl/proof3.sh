@@ -1,1 +1,0 @@
-[ "$(kubectl get pods -l app=shop -o jsonpath='{..restartCount}')" = 1 ]; happened 0
