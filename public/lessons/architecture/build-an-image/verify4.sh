@@ -6,3 +6,5 @@ rolled_out menu && ! same_pods deployment/menu
 eventually 'The new pods run' '새 파드 실행'
 did 'push registry.example.com/menu:1' 'create pods default/menu-\S+' 'request \S+ 200'
 check 'You call the page' '페이지 호출'
+built=$(docker image inspect registry.example.com/menu:1 | jq -r '.[0].Created[:19]')
+if [[ $(kubectl get pods -l app=menu -o json | jq -r '[.items[].metadata.creationTimestamp] | max') < $built ]]; then fact built later; fi

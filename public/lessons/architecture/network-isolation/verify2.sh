@@ -4,3 +4,4 @@ check 'Apply the policy deny-all' 'deny-all 정책 적용'
 eventually 'It takes effect' '정책의 효력 발생'
 did 'request orders\.default(\.svc(\.cluster\.local)?)?:80 failed \S+ from blog/\S+' && did 'request orders(\.default(\.svc(\.cluster\.local)?)?)?:80 failed \S+ from default/shop\S+'
 check 'Try as the intruder and as the shop' '침입자와 shop에서 접속해 보기'
+fact failed "$FAILED" "$FAILURE_CAUSES"

@@ -13,3 +13,5 @@ kubectl get poddisruptionbudgets -o json | jq -e --argjson replicas "$(field dep
 check 'A drain may take some pods, but not all' '드레인이 파드의 일부만 내보내도록 제한'
 ! same_pods deployment/tickets && rolled_out tickets && [ "$RECENTLY_FAILED" = 0 ]
 eventually 'The new pods serve every request' '새 파드가 모든 요청에 응답'
+if ! { grep -Eq '^[^#]*(readiness|startup)Probe' ~/tickets.yaml && grep -q '^[^#]*preStop' ~/tickets.yaml; }; then fact file stale; fi
+fact ready "$(field deployment/tickets .status.readyReplicas)"

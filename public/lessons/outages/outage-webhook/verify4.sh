@@ -5,3 +5,4 @@ mistake 'That ends the outage, but pods can now get in unchecked. Keep the webho
 check 'The webhook exempts its own namespace' '웹훅 자신의 네임스페이스를 예외로 두기'
 [ "$RECENTLY_FAILED" = 0 ]
 eventually 'The cluster settles' '클러스터 안정화'
+fact webhook "$webhook"

@@ -1,4 +1,3 @@
 sleep 15
-kubectl get deployment blog; happened 0
-available controller && ! kubectl get deployment blog; happened 1
-! kubectl get website blog; happened 2
+! kubectl get deployment blog
+check 'The Deployment does not come back later'

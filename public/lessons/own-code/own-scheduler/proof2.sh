@@ -1,5 +1,5 @@
 sleep 10
-available shop; happened 0
-[ "$(kubectl get pods | grep -Ec '^(shop|scheduler)-.*Pending')" = 5 ]; happened 1
+[ "$(kubectl get pods | grep -Ec '^(shop|scheduler)-.*Pending')" = 5 ]
+check 'Five pods stay Pending'
 [ "$(wc -l < ~/scheduler.mjs)" = 20 ]
 check 'It has twenty lines'

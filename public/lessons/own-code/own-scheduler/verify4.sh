@@ -5,7 +5,29 @@ started=$(kubectl get pods -l app=scheduler -o json | jq '[.items[].status.conta
 oldest=$(kubectl get pods -l app=shop -o json | jq '[.items[].metadata.creationTimestamp | fromdate] | min')
 misplaced=$(kubectl get events --field-selector reason=Started -o json | jq '[0, (.items[] | select(.source.host == "control-plane" and (.involvedObject.name | startswith("shop-"))) | .firstTimestamp | fromdate)] | max')
 nodes=$(nodes_of shop)
-available scheduler && [[ -n $nodes && $nodes != *control-plane* ]] && [[ $misplaced -lt $started || $misplaced -lt $oldest ]]
-check 'Your scheduler keeps the shop off the tainted node' '내 스케줄러가 테인트 있는 노드에 shop을 배치하지 않습니다'
-rolled_out shop && holds deployment/shop '.spec.replicas >= 4' && [[ $nodes = worker-1*worker-2 ]]
+rolled_out shop && holds deployment/shop '.spec.replicas >= 4' && [[ $nodes = worker-1*worker-2 ]] && shared=yes
+# Prints where four new pods go while worker-2 has a taint too.
+try_another_taint() {
+  {
+    kubectl taint node worker-2 lesson-check:NoSchedule
+    for i in 1 2 3 4; do kubectl run lesson-check-$i --image=nginx:1.27 --labels=app=lesson-check; done
+    kubectl wait pods -l app=lesson-check --for=condition=PodScheduled --timeout=15s
+  } > /dev/null
+  kubectl get pods -l app=lesson-check -o json | jq -r '[.items[].spec.nodeName // "Pending"] | unique | join(", ")'
+  { kubectl delete pods -l app=lesson-check --force --grace-period=0; kubectl taint node worker-2 lesson-check-; } &> /dev/null
+}
+# Once for each start of the program, and only after the previous version has stopped placing pods.
+passes_test() {
+  local result=/var/tmp/scheduler-test-$started
+  kubectl get pods -l app=scheduler -o json | jq -e '[.items[] | select(any(.status.containerStatuses[]?; .state.running)) | .metadata.generateName] | unique | length == 1' || return
+  [ -e $result ] || try_another_taint > $result
+  test_case 'kubectl taint node worker-2 lesson-check:NoSchedule; kubectl run …' worker-1 "$(cat $result)"
+}
+if [[ $nodes = *control-plane* ]]; then
+  test_case 'kubectl get pods -l app=shop -o wide' 'worker-1 worker-2' "$(printf '%s\n' $nodes | uniq | xargs)"
+fi
+available scheduler && [[ -n $nodes && $nodes != *control-plane* ]] && [[ $misplaced -lt $started || $misplaced -lt $oldest ]] &&
+  { [ -z "$shared" ] || passes_test; }
+check 'Your scheduler keeps pods off tainted nodes' '내 스케줄러가 테인트 있는 노드에 파드를 배치하지 않습니다'
+[ -n "$shared" ]
 check 'The two workers share all four pods' '두 워커가 파드 네 개를 나누어 실행합니다'
