@@ -1,2 +1,2 @@
-kubectl exec deploy/shop -- cat /data/orders; happened 0
-files=$(kubectl exec deploy/shop -- ls /data) && [ -z "$files" ]; happened 2
+files=$(kubectl exec deploy/shop -- ls /data) && [ -z "$files" ]
+check 'The new directory is empty'

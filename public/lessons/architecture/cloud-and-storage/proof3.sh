@@ -1,5 +1,2 @@
-order=$(kubectl exec deploy/shop -- cat /data/orders)
-volumes=$(kubectl get pv -o name | wc -l)
-[ -n "$order" ] && [ "$volumes" = 1 ] && [ "$(kubectl get volumeattachments -o jsonpath='{..nodeName}')" = worker-2 ]; happened 0
-[ "$volumes" = 2 ]; happened 1
-[ -z "$order" ]; happened 2
+[ "$(kubectl get pv -o name | wc -l)" = 1 ] && [ "$(kubectl get volumeattachments -o jsonpath='{..nodeName}')" = worker-2 ]
+check 'The only volume is attached to worker-2'

@@ -5,3 +5,4 @@ mistake 'The pod went too, and the disk with it. This step needs the pod to keep
 check 'Delete the claim' '클레임 삭제'
 did 'delete persistentvolumeclaims default/orders' 'ok default/shop\S+ .*(/data\S*|orders)'
 check 'Look for the order' '주문 찾아보기'
+fact policy "$(kubectl get pv -o jsonpath='{.items[?(@.spec.claimRef.name=="orders")].spec.persistentVolumeReclaimPolicy}')"

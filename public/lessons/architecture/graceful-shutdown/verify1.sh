@@ -6,3 +6,4 @@ mistake 'The pod was deleted while no payment was in flight. Run both commands a
 check 'The pod is deleted during a payment' '결제 도중에 파드 삭제'
 [ -n "$deleted" ] && [ "$pod" = gone ]
 eventually 'The payment ends' '결제 결과 확인'
+fact payment "$result" "$seconds"

@@ -10,3 +10,4 @@ mistake 'The pod did not get its 30 seconds. Delete it without --force, --now or
 check 'The pod is deleted during a payment' '결제 도중에 파드 삭제'
 [ -n "$deleted" ] && [ "$pod" = gone ]
 eventually 'The payment ends' '결제 결과 확인'
+fact payment "$result" "$seconds"

@@ -10,3 +10,4 @@ mistake 'The payment completed, but the shop never got SIGTERM. It could only be
 check 'The pod is deleted during a payment' '결제 도중에 파드 삭제'
 [ "$result" = completed ] && [ -n "$deleted" ] && [ "$pod" = gone ]
 eventually 'The payment completes, and the shop exits' '결제가 완료되고 쇼핑몰 종료'
+fact payment "$seconds" "$(grep -v '^ *#' ~/shop.yaml | grep -o 'terminationGracePeriodSeconds.*' | grep -oE '[0-9]+')"

@@ -10,3 +10,4 @@ check 'Change cart, and keep both commands' '두 명령은 그대로 두고 cart
 # A container that is about to crash is ready for a moment.
 [ "$ready" = True ] && [[ $restarts != *[1-9]* ]] && kubectl exec "$(kubectl get pods -l app=cart --sort-by=.metadata.creationTimestamp -o name | tail -1)" -c cart -- curl -fs localhost:8080
 eventually 'A new pod serves requests, with no restart' '새 파드가 재시작 없이 요청 처리'
+if grep -qE 'initContainers|postStart' ~/cart.yaml; then fact saved "$(kubectl get pods -l app=cart --sort-by=.metadata.creationTimestamp -o jsonpath='{.items[-1].metadata.name}')"; else fact unsaved; fi

@@ -4,3 +4,4 @@ eventually 'The pod is evicted and replaced' '파드 축출과 대체'
 [ -n "$replaced" ] && ! did 'evicted default/shop-\S+' && did 'ok worker-1 crictl ps' ||
   did 'evicted default/shop-\S+' 'ok worker-1 crictl ps'
 check 'After that, ask the machine, even if you asked before' '그 뒤에 머신에 직접 확인(미리 했다면 한 번 더)'
+fact replaced

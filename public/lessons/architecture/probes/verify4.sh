@@ -4,3 +4,7 @@ since=$(kubectl get pod search -o jsonpath='{range .status.conditions[?(@.type==
 check 'The pod search exists' 'search 파드 만들기'
 [[ $since = True* ]] && [ $(($(date +%s) - $(date -d "${since#* }" +%s))) -ge 7 ]
 eventually 'It finishes starting' '시작 완료'
+if [[ $since = True* ]]; then
+  read -r started periods <<<"$(kubectl get pod search -o jsonpath='{..running.startedAt} {..startupProbe.periodSeconds} {..livenessProbe.periodSeconds}')"
+  fact started $(($(date -d "${since#* }" +%s) - $(date -d "$started" +%s))) $periods
+fi

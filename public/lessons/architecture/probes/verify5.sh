@@ -14,3 +14,4 @@ check 'Both probes ask the program' '두 프로브가 모두 프로그램에 직
 check 'One of the new pods is broken' '새 파드 하나를 고장 내기'
 [ "$ready" = true ] && [ "$RECENTLY_FAILED" = 0 ]
 eventually 'It leaves the Service, restarts and serves again' '파드가 서비스에서 빠졌다가 재시작되어 다시 응답'
+if [ "$(grep -oE 'httpGet|exec' ~/cart.yaml | wc -l)" -ge 2 ]; then fact saved; else fact unsaved; fi

@@ -6,3 +6,5 @@ check 'The Deployment asks for version 2' '디플로이먼트에 버전 2 적용
 eventually 'All three pods are replaced' '파드 세 개 모두 교체'
 [ "$RECENTLY_FAILED" = 0 ] && kubectl exec deploy/shop -- curl -fs localhost:8080 | grep -q '^shop 2 '
 eventually 'Version 2 answers' '버전 2 응답'
+if [ "$FAILED" -ge 60 ] && [[ $FAILURE_CAUSES = *not-listening* ]]; then fact outage "$FAILED"; fi
+fact finished

@@ -8,3 +8,6 @@ ready=$(kubectl get node worker-1 -o jsonpath='{.status.conditions[?(@.type=="Re
 check 'worker-1 is off' 'worker-1 끄기'
 [ "$ready" = Unknown ] && [ "$RECENTLY_FAILED" = 0 ]
 eventually 'About a minute passes' '1분쯤 지켜보기'
+# A minute has 600 requests.
+if ((FAILED > 0 && FAILED < 600)); then fact brief "$FAILED"; fi
+fact failed "$FAILED"

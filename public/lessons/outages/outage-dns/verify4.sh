@@ -10,3 +10,4 @@ check 'A strict rule keeps the shop pods apart' '엄격한 규칙으로 shop 파
 pods=$(kubectl get pods -l app=shop -o jsonpath='{range .items[*]}{.spec.nodeName} {..ready}{"\n"}{end}')
 ! grep -qv ' true' <<<"$pods" && [ "$(sort -u <<<"$pods" | wc -l)" -ge 2 ] && [ -z "$(sort <<<"$pods" | uniq -d)" ]
 eventually 'Every pod is ready, each on its own node' '모든 파드가 서로 다른 노드에서 준비 완료'
+if grep -q topologyKey ~/shop.yaml; then fact saved $pods; else fact unsaved; fi

@@ -1,2 +1,0 @@
-[ "$FAILED" = 0 ] && [ "$SUCCEEDED" -gt 600 ]
-check 'No request fails'
