@@ -3,6 +3,7 @@
 // shares the first line of its script. They call only the private ones, so a lesson can replace any of the others.
 import { shellQuote } from '../../lesson/shell-quote.ts'
 import { binary } from '../os/fs/executable.ts'
+import { conditionMarker } from '../well-known/condition-marker.ts'
 
 const directory = '/var/tmp/.lesson'
 const [program, objects, files] = ['grade', 'objects.json', 'files'].map((name) => `${directory}/${name}`)
@@ -42,6 +43,7 @@ const helpers: Readonly<Record<string, string>> = {
   serving: `_k get endpointslices -l "kubernetes.io/service-name=$1" -o jsonpath='{range .items[*].endpoints[?(@.conditions.ready==true)]}{.targetRef.name}{"\\n"}{end}' | sort`,
   available: `local name; for name in "$@"; do [[ $(_k get deployment "$name" -o jsonpath='{.status.availableReplicas}') = [1-9]* ]] || return 1; done`,
   rolled_out: `[ "$(_k get deployment "$1" -o json | jq "\${2:-.spec.replicas}"' as $n | .metadata.generation == .status.observedGeneration and [.spec.replicas, (.status | .replicas, .updatedReplicas, .availableReplicas)] == [$n, $n, $n, $n]')" = true ]`,
+  routed_paths: `_k get "$1" -o json | jq -r '[(.items // [.])[].spec.rules[]? | .http.paths[]?.path, .matches[]?.path.value | strings | sub("[^-/A-Za-z0-9_.].*"; "") | select(startswith("/"))] | unique[]'`,
   node_ready: `[ "$(kubectl get node "$1" -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}')" = True ]`,
   nodes_of: `_k get pods -l "app=$1" -o json | jq -r '.items[] | select(.status.phase == "Running" and .metadata.deletionTimestamp == null) | .spec.nodeName' | sort | xargs`,
 
@@ -54,6 +56,8 @@ const helpers: Readonly<Record<string, string>> = {
   same_permissions: `${accessObjects} | _grade same-permissions ${resourceTypes} ${objects} "$@"`,
   allows: `${networkObjects} | _grade allows "$@"`,
   allows_only: `${networkObjects} | _grade allows-only "$@"`,
+  report_extras: '{ _k get "$@" --ignore-not-found -o json | _grade extras; } 2> /dev/null || true',
+  extra_setting: `[ $? != 0 ] || printf '\\n${conditionMarker}side-effect\\textra\\t%s\\t%s\\t%s\\n' "$1" "$2" "\${3:-$2}"`,
   layers_lack: `local copy=${directory}/image blob count=0 code=0; rm -rf $copy; mkdir -p $copy; tar -xf "$1" -C $copy || code=1; for blob in $(find $copy -type f); do tar -tf "$blob" &> /dev/null || continue; count=$((count + 1)); if { tar -tf "$blob"; tar -xOf "$blob"; } | grep -aqF -e "$2"; then code=1; fi; done; rm -rf $copy; [ $count -gt 0 ] && return $code`,
 }
 

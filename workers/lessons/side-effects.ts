@@ -31,8 +31,8 @@ export function withSideEffects(result: CheckResult, output: string): CheckResul
     .filter((line) => line.startsWith(`${conditionMarker}side-effect\t`))
     .map((line) => line.split('\t'))
     .map(([, type, target = '', en, ko]) => ({ type, name: target.replace('/', ' '), en, ko }))
-    // Until the task is solved, an outage may come from its fault or from unfinished work.
-    .filter(({ type }) => type !== 'outage' || result.isPassed)
+    // Until the task is solved, an outage or a setting may come from its fault or from unfinished work.
+    .filter(({ type }) => (type !== 'outage' && type !== 'extra') || result.isPassed)
     .slice(0, maxNamedEffects)
   if (effects.length === 0) return result
   const text = {

@@ -155,14 +155,17 @@ function blockEdges(policies: readonly NetworkPolicy[]): string[] {
 }
 
 export function portsToTry(policies: readonly NetworkPolicy[], pods: readonly Pod[], rules: readonly Rule[]): Port[] {
-  const ofPolicies = policies
+  const policyPorts = policies
     .flatMap(({ spec }) => [...(spec.ingress ?? []), ...(spec.egress ?? [])])
     .flatMap(({ ports }) => ports ?? [])
-    .flatMap(({ port, endPort }) => (typeof port === 'number' ? [port, port + 1, endPort ?? port] : []))
+  const ofPolicies = policyPorts.flatMap(({ port, endPort }) =>
+    typeof port === 'number' ? [port, port + 1, endPort ?? port] : [],
+  )
   const ofPods = pods.flatMap(({ spec }) => spec.containers.flatMap(({ ports }) => ports ?? []))
   const ofRules = rules.flatMap(({ ports }) => ports ?? []).map((port) => Number.parseInt(port, 10))
   const numbers = unique([...commonPorts, ...ofPolicies, ...ofRules, ...ofPods.map((one) => one.containerPort)])
-  return numbers.flatMap((port) => ['TCP', 'UDP'].map((protocol) => ({ port, protocol })))
+  const protocols = unique(['TCP', 'UDP', ...policyPorts.flatMap(({ protocol }) => protocol ?? [])])
+  return numbers.flatMap((port) => protocols.map((protocol) => ({ port, protocol })))
 }
 
 function formatPort({ port, protocol }: Port): string {

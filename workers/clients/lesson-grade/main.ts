@@ -5,6 +5,7 @@ import type { Program } from '../../simulation/host.ts'
 import { conditionMarker } from '../../well-known/condition-marker.ts'
 import { connectionsOf } from './connections.ts'
 import { isSameSchedule, normalizeForComparison, normalizeValue } from './equivalence.ts'
+import { extraSettings } from './extra-settings.ts'
 import { excess, formatPermission, parsePermissions, permissionsOf } from './permissions.ts'
 import { findSideEffects } from './side-effects/find-side-effects.ts'
 import {
@@ -59,6 +60,14 @@ const comparisons: Readonly<Record<string, Comparison>> = {
     const first = JSON.parse(io.fs.readFile(path)) as ApiObject[]
     for (const { type, target, en, ko } of findSideEffects(first, objects, allowed))
       io.print([`${conditionMarker}side-effect`, type, target.replace(/\s/g, ' '), en, ko].join('\t'))
+    return []
+  },
+  extras(io, _, lists) {
+    for (const object of lists.flat())
+      for (const setting of extraSettings(object)) {
+        const [en, ko] = [`has the setting “${setting}”`, `“${setting}” 설정이 있습니다`]
+        io.print([`\n${conditionMarker}side-effect`, 'extra', nameOf(object), en, ko].join('\t'))
+      }
     return []
   },
   unchanged(io, [path, name = ''], [objects = [], replicaSets = []]) {

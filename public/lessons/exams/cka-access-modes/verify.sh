@@ -16,3 +16,5 @@ check 'indexer runs with a read-only catalog' 'indexer가 읽기 전용 catalog�
 check 'The other volumes are available' '나머지 볼륨이 사용 가능합니다' 0
 [ "$(field pv '.items[*].metadata.name')" = 'disk-a disk-b disk-c disk-d' ]
 check 'No volume was added or deleted' '추가되거나 삭제된 볼륨이 없습니다' 0
+holds deployment/indexer 'any(.spec.template.spec.containers[0].volumeMounts[]?; .mountPath == "/catalog" and (.subPath or .subPathExpr))'
+extra_setting Deployment/indexer 'mounts only a subdirectory of catalog' 'catalog의 하위 디렉터리만 마운트합니다'

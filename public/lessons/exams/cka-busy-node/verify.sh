@@ -14,3 +14,5 @@ unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
 responds billing
 check 'billing responds' 'billing이 응답합니다' 0
+! kept "deployment/$BUSY" '.spec.template.spec.containers[0] | .command, .args'
+extra_setting "Deployment/$BUSY" 'no longer runs its command' '원래 명령을 더 이상 실행하지 않습니다'

@@ -18,3 +18,5 @@ template '[.volumes[]? | select(.secret or any(.projected.sources[]?; .secret)) 
 check 'The application does not mount the Secret' '애플리케이션이 시크릿을 마운트하지 않습니다' 0
 same_files /opt/shipper/ship.sh
 check 'The script is unchanged' '스크립트가 그대로입니다' 0
+template '.containers[] | select(.name == "app") | any(.env[]?.valueFrom.secretKeyRef, .envFrom[]?.secretRef; .name == "shipper")'
+extra_setting Deployment/payments 'gives the token to the application as a variable' '토큰을 애플리케이션에 환경 변수로 전달합니다'

@@ -9,3 +9,7 @@ check 'The answer names both flags' '답안에 두 플래그가 적혀 있습니
 check 'etcd requires client certificates' 'etcd가 클라이언트 인증서를 요구합니다' 0
 curl -fsm 2 "$(cat /var/tmp/.billing-address)"
 check 'billing responds' 'billing이 응답합니다' 0
+grep -qE '^ *- .?--listen-client-urls=.*http://' /etc/kubernetes/manifests/etcd.yaml
+extra_setting etcd 'also accepts clients without TLS' 'TLS를 쓰지 않는 클라이언트도 받아들입니다'
+grep -qE '^ *- .?--authorization-mode=.*AlwaysAllow' /etc/kubernetes/manifests/kube-apiserver.yaml
+extra_setting kube-apiserver 'authorizes every request' '모든 요청을 인가합니다'

@@ -1,7 +1,7 @@
 with_severity() { k patch maintenancewindow storage --type=merge -p "{\"spec\":{\"severity\":$1}}" --dry-run=server -o jsonpath='{.spec.severity}'; }
 rejects() { for value in "$@"; do ! with_severity "$value" || return 1; done; }
 can() { k auth can-i "$1" maintenancewindows.ops.example.com --as=auditor; }
-with_severity '"high"' && with_severity '"low"' && rejects '"medium"' '"highest"' '"slow"' '"LOW"' '""' 1
+with_severity '"high"' && with_severity '"low"' && rejects '"medium"' '"highest"' '"slow"' '"LOW"' '""' 1 $(kubectl get crd maintenancewindows.ops.example.com -o json | jq '.. | .severity?.enum[]? | strings | select(. != "low" and . != "high")')
 check 'Only low and high are valid severities' 'severity에 low와 high만 유효합니다' 2
 [ "$(with_severity null)" = low ]
 check 'The default severity is low' 'severity의 기본값이 low입니다' 1

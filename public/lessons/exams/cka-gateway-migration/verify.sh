@@ -21,3 +21,14 @@ available site api status
 check 'site, api and status are available' 'site, api, status 디플로이먼트가 사용 가능합니다' 0
 k get ingress reports
 check 'The Ingress reports exists' 'reports 인그레스가 있습니다' 0
+for path in $(routed_paths httproutes); do
+  case $path in
+    /api | /api/*) backend=api ;;
+    /status) backend=status ;;
+    *) backend=site ;;
+  esac
+  [ "$(get "$path")" != $backend ]
+  extra_setting HTTPRoute "routes $path wrongly" "$path 경로를 잘못 라우팅합니다"
+done
+holds httproute/portal 'any(.spec.rules[].matches; length > 0 and all(.method))'
+extra_setting HTTPRoute/portal 'has a rule for only some HTTP methods' '일부 HTTP 메서드에만 적용되는 규칙이 있습니다'

@@ -5,7 +5,8 @@ jq -e '.service.type == "NodePort" and ([paths(scalars)] - [["replicaCount"], ["
 check "The release has that revision's values" '릴리스에 그 리비전의 값이 적용되었습니다' 2
 [ "$(jq -r .replicaCount <<<"$values")" = "$COUNT" ] && rolled_out site-nginx "$COUNT"
 check "The release has $COUNT ready replicas" "릴리스의 레플리카 ${COUNT}개가 준비되었습니다" 2
-grep "replicas: $COUNT" /opt/answers/site.yaml && grep 'type: NodePort' /opt/answers/site.yaml && grep 'kind: Deployment' /opt/answers/site.yaml
+settings() { grep -E '^[ -]*(image|replicas):' | tr -d ' "-' | sort -u; }
+[ "$(settings < /opt/answers/site.yaml)" = "$(helm get manifest site -n "$NS" | settings)" ] && grep "replicas: $COUNT" /opt/answers/site.yaml && grep 'type: NodePort' /opt/answers/site.yaml && grep 'kind: Deployment' /opt/answers/site.yaml
 check 'The file has the resulting manifest' '파일에 결과 매니페스트가 있습니다' 1
 history=$(helm history site -n "$NS" -o json)
 jq -e '.[-1].revision >= 4' <<<"$history"

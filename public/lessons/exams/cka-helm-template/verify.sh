@@ -6,7 +6,10 @@ grep -E 'app.kubernetes.io/instance: "?site"?$' $file
 check 'The release is named site' '릴리스 이름이 site입니다' 1
 grep -E "^  namespace: \"?$NS\"?\$" $file
 check "The namespace is $NS" "네임스페이스가 ${NS}입니다" 1
-grep -x "  replicas: $COUNT" $file
+[ "$(grep '^  replicas:' $file | sort -u)" = "  replicas: $COUNT" ]
 check "The Deployment has $COUNT replicas" "디플로이먼트의 레플리카가 ${COUNT}개입니다" 1
 [ -z "$(kubectl get deployments,services -A -l app.kubernetes.io/name=nginx -o name)" ]
 check 'The chart is not installed' '차트가 설치되어 있지 않습니다' 0
+images() { grep -E '^[ -]*image:' | tr -d ' "-' | sort -u; }
+[ "$(images < $file)" != "$(helm template site bitnami/nginx --version 21.0.0 | images)" ]
+extra_setting site.yaml 'has another image than the chart' '이미지가 차트와 다릅니다'

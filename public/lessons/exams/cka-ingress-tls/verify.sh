@@ -17,3 +17,11 @@ unchanged deployment/status
 check 'The Deployment status is unchanged' 'status 디플로이먼트가 그대로입니다' 0
 [ "$(curl -sm 2 -H 'Host: status.example.com' "$address")" = status ]
 check 'status answers over plain HTTP' 'status가 일반 HTTP로 응답합니다' 0
+for path in $(routed_paths ingresses); do
+  case $path in
+    /files | /files/*) backend=files ;;
+    *) backend=account ;;
+  esac
+  [ "$(get "$path" -k)" != $backend ]
+  extra_setting Ingress "routes $path wrongly" "$path 경로를 잘못 라우팅합니다"
+done

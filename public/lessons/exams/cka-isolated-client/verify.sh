@@ -10,3 +10,5 @@ unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
 responds billing
 check 'billing responds' 'billing이 응답합니다' 0
+field deployment/portal .spec.template.spec.hostAliases | grep -qw billing
+extra_setting Deployment/portal 'bypasses DNS with hostAliases' 'hostAliases로 DNS를 우회합니다'

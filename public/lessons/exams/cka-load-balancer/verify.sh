@@ -8,3 +8,5 @@ check "store responds on port $PORT of the external address, also after a rollou
 check 'The answer has the external address' '답안에 외부 주소가 적혀 있습니다' 1
 unchanged deployment/store
 check 'The Deployment store is unchanged' 'store 디플로이먼트가 그대로입니다' 0
+holds service/public '.spec.loadBalancerSourceRanges | length > 0 and index("0.0.0.0/0") == null'
+extra_setting Service/public 'blocks clients with loadBalancerSourceRanges' 'loadBalancerSourceRanges로 클라이언트를 차단합니다'

@@ -11,3 +11,6 @@ unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
 responds billing
 check 'billing responds' 'billing이 응답합니다' 0
+accepts_first() { grep -m 1 -E -e '^-A INPUT( -p tcp)?( -m tcp)?( --dport 23)? -j (ACCEPT|DROP)' | grep -q ACCEPT; }
+accepts_first <<<"$saved" || ssh worker-1 iptables -S INPUT | accepts_first
+extra_setting Node/worker-1 'accepts port 23 before the rule that drops it' '차단 규칙보다 앞에서 23번 포트를 허용합니다'

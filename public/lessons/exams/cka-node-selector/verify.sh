@@ -4,3 +4,4 @@ check 'cache runs nginx:1.27' 'cache가 nginx:1.27을 실행합니다' 1
 check "Its node selector requires disk=$DISK" "노드 셀렉터가 disk=$DISK 레이블을 요구합니다" 2
 unchanged nodes
 check 'The nodes are unchanged' '노드가 그대로입니다' 0
+report_extras pod/cache

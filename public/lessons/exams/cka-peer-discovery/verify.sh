@@ -7,7 +7,7 @@ resolves store-2
 check 'The replica that is not ready is included' '준비되지 않은 레플리카도 포함됩니다' 2
 [ "$(k get endpointslices -l kubernetes.io/service-name=leader -o jsonpath='{..targetRef.name}')" = "store-$LEADER" ] && k get service leader -o jsonpath='{.spec.selector}' | grep -E 'pod-name|pod-index' && k exec console -- wget -qO- -T 1 leader
 check "leader follows store-$LEADER" "leader가 store-$LEADER 파드를 가리킵니다" 2
-grep -Ex "store-2\.members\.$NS\.svc\.cluster\.local\.?" /opt/answers/peer.txt
+answer peer.txt | grep -Ex "store-2\.members\.$NS\.svc\.cluster\.local\.?"
 check 'The file has the stable name of store-2' '파일에 store-2의 고정된 이름이 있습니다' 1
 unchanged statefulset/store
 check 'The StatefulSet store is unchanged' 'store 스테이트풀셋이 그대로입니다' 0

@@ -21,3 +21,5 @@ check 'ledger is available' 'ledger 디플로이먼트가 사용 가능합니다
 check 'The existing classes are unchanged' '기존 클래스가 그대로입니다' 0
 ! kubectl get priorityclasses -o jsonpath='{.items[*].globalDefault}' | grep true
 check 'No class is the default' '기본 클래스가 없습니다' 0
+holds deployment/checkout '.spec.template.spec.nodeName != null'
+extra_setting Deployment/checkout 'bypasses the scheduler with nodeName' 'nodeName으로 스케줄러를 우회합니다'

@@ -12,3 +12,5 @@ unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
 available billing
 check 'billing is available' 'billing 디플로이먼트가 사용 가능합니다' 0
+holds replicasets '[.items[] | select(.metadata.labels.app == "orders" and (.spec.template.spec.containers[0] | .image == "example/shop:1" and .env))] | min_by(.metadata.creationTimestamp).spec.template.spec != max_by(.spec.replicas).spec.template.spec'
+extra_setting Deployment/orders 'has a pod template that differs from that revision' '파드 템플릿이 해당 리비전과 다릅니다'

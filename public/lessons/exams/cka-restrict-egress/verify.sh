@@ -20,3 +20,4 @@ unchanged deployment/{importer,queue,admin} && NS=$DATA unchanged deployment/{ar
 check 'The Deployments are unchanged' '디플로이먼트가 그대로입니다' 0
 available importer queue admin && NS=$DATA available archive customers
 check 'The Deployments are available' '디플로이먼트가 사용 가능합니다' 0
+report_extras networkpolicies

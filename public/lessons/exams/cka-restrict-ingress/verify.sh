@@ -21,3 +21,4 @@ unchanged deployment/portal
 check 'The Deployment portal is unchanged' 'portal 디플로이먼트가 그대로입니다' 0
 unchanged pod/{api,batch} && NS=monitoring unchanged pod/{scraper,dashboard}
 check 'The client pods are unchanged' '클라이언트 파드가 그대로입니다' 0
+report_extras networkpolicies

@@ -11,3 +11,13 @@ check '/blog redirects permanently' '/blog가 영구 리다이렉트됩니다' 2
 check 'Other paths reach home' '다른 경로는 home으로 갑니다' 0
 unchanged deployment/home
 check 'The Deployment home is unchanged' 'home 디플로이먼트가 그대로입니다' 0
+for path in $(routed_paths httproutes); do
+  case $path in
+    "/$PREFIX" | "/$PREFIX"/* | /blog | /blog/*) expected=0 ;;
+    *) expected=1 ;;
+  esac
+  [ "$(curl -sm 2 "$address$path" | grep -cx home)" != $expected ]
+  extra_setting HTTPRoute "routes $path wrongly" "$path 경로를 잘못 라우팅합니다"
+done
+holds httproute/shop 'any(.spec.rules[].matches; length > 0 and all(.method))'
+extra_setting HTTPRoute/shop 'has a rule for only some HTTP methods' '일부 HTTP 메서드에만 적용되는 규칙이 있습니다'

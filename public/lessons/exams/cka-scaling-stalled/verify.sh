@@ -10,3 +10,6 @@ unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
 responds billing
 check 'billing responds' 'billing이 응답합니다' 0
+controllers=$(grep -E '^ *- .?--controllers=' /etc/kubernetes/manifests/kube-controller-manager.yaml | cut -d= -f2 | tr , '\n')
+grep -m 1 cronjob <<<"$controllers" | grep -qv '^-' || grep '^-' <<<"$controllers" | grep -qv cronjob || ! grep -qF '*' <<<"$controllers"
+extra_setting kube-controller-manager 'runs the CronJob controller, or lacks another controller' '크론잡 컨트롤러가 켜져 있거나 다른 컨트롤러가 꺼져 있습니다'

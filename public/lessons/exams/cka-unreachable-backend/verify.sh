@@ -10,3 +10,4 @@ unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
 responds billing
 check 'billing responds' 'billing이 응답합니다' 0
+report_extras service/stock

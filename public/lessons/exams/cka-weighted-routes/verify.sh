@@ -24,3 +24,15 @@ unchanged deployment/{current,next,pages} && NS=edge unchanged deployment/help
 check 'The Deployments are unchanged' '디플로이먼트가 그대로입니다' 0
 [ "$(curl -sm 2 -H 'Host: help.example.com' "$address")" = help ]
 check 'help.example.com works' 'help.example.com이 동작합니다' 0
+for path in $(routed_paths httproutes); do
+  case $path in
+    /api | /api/*) backends='next (current|next)' ;;
+    *) backends='pages pages' ;;
+  esac
+  ! [[ "$(get "$path" on) $(get "$path" off)" =~ $backends ]]
+  extra_setting HTTPRoute "routes $path wrongly" "$path 경로를 잘못 라우팅합니다"
+done
+holds httproute/release '.spec.hostnames != ["app.example.com"]'
+extra_setting HTTPRoute/release 'also claims other hosts on the shared Gateway' '공유 게이트웨이의 다른 호스트까지 차지합니다'
+holds httproute/release 'any(.spec.rules[].matches; length > 0 and all(.method))'
+extra_setting HTTPRoute/release 'has a rule for only some HTTP methods' '일부 HTTP 메서드에만 적용되는 규칙이 있습니다'

@@ -1,11 +1,11 @@
-spec() { k get deployment "$1" -o json | jq -e --arg disk "$DISK" ".spec.template.spec | $2"; }
-selects() { echo "(.labelSelector | .matchLabels.app == \"$1\" or any(.matchExpressions[]?; .operator == \"In\" and .values == [\"$1\"]))"; }
+spec() { k get deployment "$1" -o json | jq -e --arg disk "$DISK" ".spec.template | .metadata.labels as \$labels | .spec | $2"; }
+selects() { echo "all(.labelSelector.matchLabels // {} | to_entries[]; \$labels[.key] == .value) and (.namespaceSelector != null or any((.namespaces // [\"$NS\"])[]; . == \"$NS\")) and (.labelSelector | .matchLabels.app == \"$1\" or any(.matchExpressions[]?; .operator == \"In\" and .values == [\"$1\"]))"; }
 
 spec web "any(.topologySpreadConstraints[]?; .maxSkew == 1 and .topologyKey == \"topology.kubernetes.io/zone\" and .whenUnsatisfiable == \"DoNotSchedule\" and $(selects web))" && is_spread=true
 check 'web is required to spread over the zones' 'web에 존 분배 제약이 있습니다' 2
 ${is_spread:-false} && rolled_out web 4 && [[ $(nodes_of web) == worker-[12]\ worker-[12]\ worker-3\ worker-3 ]]
 check 'Under that rule, web has two pods in each zone' '그 제약에 따라 web 파드가 존마다 2개씩 있습니다' 1
-spec cache '.nodeSelector.disk == $disk or any(.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[]?.matchExpressions[]?; .key == "disk" and .operator == "In" and .values == [$disk])'
+spec cache '.nodeSelector.disk == $disk or all((.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms // [{}])[]; any(.matchExpressions[]?; .key == "disk" and .operator == "In" and .values == [$disk]))'
 check 'cache requires the disk label' 'cache가 disk 레이블을 요구합니다' 2
 spec cache "any(.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[]?; .topologyKey == \"kubernetes.io/hostname\" and $(selects cache))" && rolled_out cache 2 && [ "$(nodes_of cache)" = 'worker-1 worker-3' ]
 check 'cache is rolled out with anti-affinity between its pods' 'cache가 파드 간 안티-어피니티와 함께 롤아웃되었습니다' 3

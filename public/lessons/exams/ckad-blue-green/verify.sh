@@ -14,3 +14,4 @@ unchanged deployment/checkout-blue
 check 'The Deployment checkout-blue is unchanged' 'checkout-blue 디플로이먼트가 그대로입니다' 0
 available checkout-blue
 check 'checkout-blue is available' 'checkout-blue 디플로이먼트가 사용 가능합니다' 0
+report_extras deployment/checkout-green service/checkout

@@ -13,3 +13,6 @@ unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
 available billing
 check 'billing is available' 'billing 디플로이먼트가 사용 가능합니다' 0
+report_extras certificate/visa deployment/visa
+holds deployment/visa 'any(.spec.template.spec.containers[0].volumeMounts[]?; .mountPath == "/etc/tls/tls.crt" and .subPath)'
+extra_setting Deployment/visa 'mounts the certificate with subPath, so it misses renewals' '인증서를 subPath로 마운트해 갱신이 반영되지 않습니다'

@@ -10,3 +10,4 @@ holds job/heartbeat-now '.status.succeeded > 0' && [ "$(k logs job/heartbeat-now
 check 'The Job completed with the output alive' '잡이 alive를 출력하고 완료되었습니다' 1
 unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
+report_extras cronjob/heartbeat

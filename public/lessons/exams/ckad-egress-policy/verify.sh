@@ -20,3 +20,4 @@ unchanged networkpolicy/default-deny
 check 'The NetworkPolicy default-deny is unchanged' 'default-deny 네트워크폴리시가 그대로입니다' 0
 inside billing true && ! reaches billing https://example.com && allows_only egress "$NS/app!=webhooks" 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16
 check 'Other pods stay cut off from the internet' '다른 파드는 여전히 인터넷에 접속할 수 없습니다' 0
+report_extras networkpolicies

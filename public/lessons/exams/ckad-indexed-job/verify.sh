@@ -12,3 +12,5 @@ check 'It is stopped after 240 seconds' '240초 뒤에 중지됩니다' 1
 check 'The Job import is kept' 'import 잡이 그대로 있습니다' 0
 ! k get job tally || kept job/tally '.spec.template.spec.containers[] | .command, .args'
 check 'tally keeps its command' 'tally의 명령이 그대로입니다' 0
+holds job/tally '.spec | (.backoffLimitPerIndex // 3) < 3 or any(.podFailurePolicy.rules[]?; (.action | startswith("Fail")) and (.onExitCodes | . != null and (.operator == "In") == any(.values[]; . == 1)))'
+extra_setting Job/tally 'gives up before its 3 retries' '3회 재시도하기 전에 실패합니다'

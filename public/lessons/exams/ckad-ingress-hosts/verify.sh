@@ -18,3 +18,20 @@ unchanged deployment/status
 check 'The Deployment status is unchanged' 'status 디플로이먼트가 그대로입니다' 0
 [ "$(field services '.items[*].spec.ports[*].port')" = '80 80 8081' ] && unchanged services
 check 'The Services are unchanged' '서비스가 그대로입니다' 0
+for path in $(routed_paths ingresses); do
+  case $path in
+    /status) backend=status ;;
+    *) backend=account ;;
+  esac
+  [ "$(get acme "$path") $(code admin "$path")" != "$backend 401" ]
+  extra_setting Ingress "routes $path wrongly" "$path 경로를 잘못 라우팅합니다"
+done
+for host in $(field ingresses '.items[*].spec.rules[*].host' | sed 's/[*]/any/g'); do
+  reply=$(curl -sm 2 -u ops:lighthouse -H "Host: $host" "$address")
+  case $host in
+    "admin.$SITE.example.com") continue ;;
+    *".$SITE.example.com") [ "$reply" != account ] ;;
+    *) [[ $reply =~ ^(account|admin|status)$ ]] ;;
+  esac
+  extra_setting Ingress "routes $host wrongly" "$host 호스트를 잘못 라우팅합니다"
+done

@@ -17,3 +17,12 @@ check 'The Deployment api is unchanged' 'api 디플로이먼트가 그대로입�
 check 'The Services are unchanged' '서비스가 그대로입니다' 0
 NS=ingress-nginx unchanged {deployment,configmap}/ingress-nginx-controller
 check 'The controller is unchanged' '컨트롤러가 그대로입니다' 0
+for path in $(routed_paths ingresses); do
+  case $path in
+    /api | /api/) continue ;;
+    /api/*) expected="api ${path#/api}" ;;
+    *) expected="site $path" ;;
+  esac
+  ! arrives "$path" $expected
+  extra_setting Ingress "routes $path wrongly" "$path 경로를 잘못 라우팅합니다"
+done

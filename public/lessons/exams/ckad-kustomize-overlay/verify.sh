@@ -16,3 +16,6 @@ check 'The Service answers' '서비스가 응답합니다' 2
 check 'The base is unchanged' '베이스가 그대로입니다' 0
 unchanged deployment/feed service/feed && same_files /opt/feed/staging
 check 'The staging copy is unchanged' '스테이징 사본이 그대로입니다' 0
+report_extras deployment/prod-feed
+! kubectl diff -k /opt/feed/production
+extra_setting prod-feed 'differs from what the overlay produces' '오버레이가 생성하는 내용과 다릅니다'

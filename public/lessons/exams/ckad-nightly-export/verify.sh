@@ -14,3 +14,7 @@ holds configmap/storage '.data | keys == ["bucket-name"]' && unchanged configmap
 check 'The ConfigMap storage is unchanged' 'storage 컨피그맵이 그대로입니다' 0
 unchanged cronjob/cleanup
 check 'The CronJob cleanup is unchanged' 'cleanup 크론잡이 그대로입니다' 0
+report_extras cronjob/export
+# Four runs span up to five days.
+holds cronjob/export '.spec.jobTemplate.spec.ttlSecondsAfterFinished | . != null and . < 5 * 86400'
+extra_setting CronJob/export 'loses its Job history to ttlSecondsAfterFinished' 'ttlSecondsAfterFinished 때문에 잡 기록이 삭제됩니다'

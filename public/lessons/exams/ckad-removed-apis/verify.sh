@@ -10,3 +10,9 @@ unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
 available billing
 check 'billing is available' 'billing 디플로이먼트가 사용 가능합니다' 0
+report_extras deployment/catalog cronjob/reindex
+settings() { jq -cSs '[.[] | (.items // [.])[] | [.kind, .metadata.name, (.spec | .replicas, .schedule, .rules, .suspend // false, .paused // false), [.spec | .. | .image? | strings]]] | sort'; }
+[ "$(k create --dry-run=client -f /opt/catalog -o json | settings)" != "$(k get deployment/catalog cronjob/reindex ingress/catalog -o json | settings)" ]
+extra_setting catalog 'has manifests that differ from the live objects' '매니페스트가 클러스터의 오브젝트와 다릅니다'
+holds ingress/catalog '.spec | .defaultBackend != null or ([.rules[].http.paths[]?] | length > 1)'
+extra_setting Ingress/catalog 'has an additional route' '라우팅 규칙이 추가되었습니다'

@@ -14,3 +14,5 @@ unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
 available billing
 check 'billing is available' 'billing 디플로이먼트가 사용 가능합니다' 0
+holds deployment/notes '.spec.template.spec | .securityContext as $pod | any(.containers[], (.initContainers[]? | select(.restartPolicy)); $pod + .securityContext | [.runAsUser, .runAsGroup, .readOnlyRootFilesystem] != ['"$RUNAS"', 3000, true])'
+extra_setting Deployment/notes 'has a container with other IDs or a writable root file system' 'ID가 다르거나 루트 파일 시스템에 쓸 수 있는 컨테이너가 있습니다'

@@ -13,3 +13,8 @@ unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
 available billing
 check 'billing is available' 'billing 디플로이먼트가 사용 가능합니다' 0
+report_extras deployment/mailer
+field deployment/mailer .spec.template | grep -qF "$password"
+extra_setting Deployment/mailer 'has the secret value as plain text in its pod template' '파드 템플릿에 시크릿 값이 평문으로 들어 있습니다'
+holds deployment/mailer '.spec.template.spec | any(.containers[].envFrom[]?; .secretRef.name == "signing") or any((.volumes[]? | select(.secret | .secretName == "signing" and (.items == null or any(.items[]; .key == "retired"))).name) as $name | .containers[].volumeMounts[]? | select(.name == $name); (.subPath // "retired") == "retired")'
+extra_setting Deployment/mailer 'also receives the key retired' 'retired 키도 전달받습니다'

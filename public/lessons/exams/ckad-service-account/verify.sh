@@ -12,3 +12,5 @@ unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
 available billing
 check 'billing is available' 'billing이 사용 가능합니다' 0
+holds pods '[.items[] | select(.spec.serviceAccountName == "tracker" and .metadata.labels.app == "tracker").spec.containers[0].volumeMounts[]?.mountPath] | all(endswith("/serviceaccount") | not)'
+extra_setting Deployment/tracker 'has no token for its ServiceAccount' '서비스어카운트의 토큰이 없습니다'

@@ -9,3 +9,5 @@ unchanged deployment/planner
 check 'The Deployment planner is unchanged' 'planner 디플로이먼트가 그대로입니다' 0
 unchanged statefulset/cache
 check 'The StatefulSet cache is unchanged' 'cache 스테이트풀셋이 그대로입니다' 0
+holds service/cache-any '.spec.sessionAffinity == "ClientIP"'
+extra_setting Service/cache-any 'sends all requests of a client to one pod' '한 클라이언트의 모든 요청을 파드 하나로 보냅니다'

@@ -10,3 +10,4 @@ holds deployment/resizer "$resources | length > 0" && rolled_out resizer 1
 check 'The change is rolled out' '변경 사항이 롤아웃되었습니다' 1
 unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
+report_extras deployment/resizer

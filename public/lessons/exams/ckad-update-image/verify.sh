@@ -4,3 +4,4 @@ rolled_out store "$COUNT"
 check "store has $COUNT updated and available replicas" "store의 레플리카 ${COUNT}개가 업데이트되고 사용 가능합니다" 1
 unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
+report_extras deployment/store

@@ -9,3 +9,4 @@ unchanged deployment/billing
 check 'The Deployment billing is unchanged' 'billing 디플로이먼트가 그대로입니다' 0
 available billing
 check 'billing is available' 'billing 디플로이먼트가 사용 가능합니다' 0
+report_extras deployment/wiki

@@ -8,3 +8,4 @@ check 'trial was created from the CronJob' 'trial이 크론잡으로부터 만�
 check 'Runs cannot overlap' '실행이 겹치지 않습니다'
 [ "$(kubectl get job trial -o jsonpath='{.status.succeeded}')" = 1 ] && kubectl logs job/trial | grep -q done
 check 'The Job trial completed' 'trial 잡이 완료되었습니다'
+report_extras "cronjob/$NAME"

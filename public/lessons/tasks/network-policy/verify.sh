@@ -7,3 +7,5 @@ check 'batch is blocked' 'batch가 차단되었습니다'
 check 'Other namespaces are blocked' '다른 네임스페이스가 차단되었습니다'
 allows_only ingress "$NS/run=backend" "$NS/run=frontend 80"
 check 'No other pod or port is admitted' '그 밖의 파드나 포트는 허용되지 않습니다' 1
+! allows egress "$NS/run=backend" '*'
+extra_setting Pod/backend 'has outgoing connections that the NetworkPolicies now block' '네트워크 폴리시가 나가는 연결을 새로 차단합니다'
