@@ -56,7 +56,8 @@ const helpers: Readonly<Record<string, string>> = {
   same_permissions: `${accessObjects} | _grade same-permissions ${resourceTypes} ${objects} "$@"`,
   allows: `${networkObjects} | _grade allows "$@"`,
   allows_only: `${networkObjects} | _grade allows-only "$@"`,
-  report_extras: '{ _k get "$@" --ignore-not-found -o json | _grade extras; } 2> /dev/null || true',
+  report_extras:
+    '{ { kubectl get nodes -o json && _k get "$@" --ignore-not-found -o json; } | _grade extras; } 2> /dev/null || true',
   extra_setting: `[ $? != 0 ] || printf '\\n${conditionMarker}side-effect\\textra\\t%s\\t%s\\t%s\\n' "$1" "$2" "\${3:-$2}"`,
   layers_lack: `local copy=${directory}/image blob count=0 code=0; rm -rf $copy; mkdir -p $copy; tar -xf "$1" -C $copy || code=1; for blob in $(find $copy -type f); do tar -tf "$blob" &> /dev/null || continue; count=$((count + 1)); if { tar -tf "$blob"; tar -xOf "$blob"; } | grep -aqF -e "$2"; then code=1; fi; done; rm -rf $copy; [ $count -gt 0 ] && return $code`,
 }

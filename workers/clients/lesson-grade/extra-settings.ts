@@ -1,5 +1,6 @@
 // Settings that keep an object from doing its usual job. Another task may ask for any of them, so a check names the objects to inspect.
 import { at, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
+import { matchesLabelSelector } from '#workers/apimachinery/label-selector.ts'
 import type { PodSpec } from '#workers/apis/core/types.ts'
 import { templateOf } from './side-effects/effect.ts'
 import type { ApiObject } from './snapshot.ts'
@@ -28,10 +29,10 @@ const rules: readonly Rule[] = [
 ]
 
 const serverImages = /(^|\/)(nginx|redis|example\/shop)(:|$)/
-const idleCommands = /^(\S*sh -c )?(exec )?(\S*sleep \w+|tail -f \/dev\/null)$/
+const idleCommands = /^(\S*sh -c )?(exec )?(\S*sleep \w+|tail -f \/dev\/null|while (true|:); *do sleep \w+; *done)$/
 
 /** Each as `FIELD: VALUE`. */
-export function extraSettings(object: ApiObject): string[] {
+export function extraSettings(object: ApiObject, nodes: readonly ApiObject[]): string[] {
   const pod = templateOf(object)?.spec
   return [
     ...rules.flatMap(([kind, path, isHarmful]) => {
@@ -40,7 +41,7 @@ export function extraSettings(object: ApiObject): string[] {
     }),
     ...revisionSelectors(object),
     ...listAt(pod, 'schedulingGates').map((gate) => `schedulingGates: ${stringAt(gate, 'name')}`),
-    ...(pod?.containers ? [...idleServer(pod), ...unwritableVolumes(pod)] : []),
+    ...(pod?.containers ? [...idleServer(pod), ...unwritableVolumes(pod), ...unmatchedPlacement(pod, nodes)] : []),
   ]
 }
 
@@ -66,4 +67,12 @@ function unwritableVolumes({ volumes = [], initContainers = [], containers }: Po
     const isUnwritable = (emptyDir || claim) && mounts.every(({ readOnly }) => readOnly || claim?.readOnly)
     return isUnwritable ? mounts.map(({ mountPath }) => `readOnly: true (${mountPath})`) : []
   })
+}
+
+/** A CronJob has no pod yet that would show this by staying Pending. */
+function unmatchedPlacement({ nodeName, nodeSelector }: PodSpec, nodes: readonly ApiObject[]): string[] {
+  if (nodeName && !nodes.some(({ metadata }) => metadata.name === nodeName)) return [`nodeName: ${nodeName}`]
+  const isMatched =
+    !nodeSelector || nodes.some(({ metadata }) => matchesLabelSelector({ matchLabels: nodeSelector }, metadata.labels))
+  return isMatched ? [] : [`nodeSelector: ${JSON.stringify(nodeSelector)}`]
 }

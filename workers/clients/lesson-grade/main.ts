@@ -62,9 +62,9 @@ const comparisons: Readonly<Record<string, Comparison>> = {
       io.print([`${conditionMarker}side-effect`, type, target.replace(/\s/g, ' '), en, ko].join('\t'))
     return []
   },
-  extras(io, _, lists) {
-    for (const object of lists.flat())
-      for (const setting of extraSettings(object)) {
+  extras(io, _, [nodes = [], objects = []]) {
+    for (const object of objects)
+      for (const setting of extraSettings(object, nodes)) {
         const [en, ko] = [`has the setting “${setting}”`, `“${setting}” 설정이 있습니다`]
         io.print([`\n${conditionMarker}side-effect`, 'extra', nameOf(object), en, ko].join('\t'))
       }
