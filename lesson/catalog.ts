@@ -1,8 +1,11 @@
 // The list of lessons that a site or an import offers.
+
 import type { ExamDomain, ExamName, Localized } from '../workers/contract/lesson.ts'
+import type { Section } from './course.ts'
 import { JsonField } from './json-field.ts'
 import { decodeText, parseJson } from './lesson-files.ts'
 import { readTaskKeys } from './read-task-keys.ts'
+import type { Recall } from './recall.ts'
 
 export type LessonCard = {
   /** Identifies the lesson in links and in saved progress. */
@@ -14,15 +17,11 @@ export type LessonCard = {
   /** Set for a task that appears only in these exams. */
   readonly exams?: readonly ExamName[]
   readonly weight?: number
+  /** Only the built-in course has them. */
+  readonly recalls?: readonly Recall[] | undefined
 }
 
-export type CatalogSection = {
-  readonly title: Localized
-  readonly description: Localized
-  readonly isPractice?: boolean
-  readonly isOptional?: boolean
-  readonly lessons: readonly LessonCard[]
-}
+export type CatalogSection = Omit<Section, 'lessons'> & { readonly lessons: readonly LessonCard[] }
 
 /** Relative to the site. */
 export const catalogPath = 'lessons/catalog.json'
@@ -49,9 +48,13 @@ export function openingChapters(sections: readonly CatalogSection[]): CatalogSec
   return sections.slice(0, Math.max(0, start))
 }
 
+export function sectionOf(sections: readonly CatalogSection[], key: string): CatalogSection | undefined {
+  return sections.find(({ lessons }) => lessons.some((card) => card.key === key))
+}
+
 /** The lesson that "Next lesson" opens. It never enters an optional chapter, and ends where one ends. */
 export function lessonAfter(sections: readonly CatalogSection[], key: string): LessonCard | undefined {
-  const own = sections.find(({ lessons }) => lessons.some((card) => card.key === key))
+  const own = sectionOf(sections, key)
   if (!own) return undefined
   const cards = own.isOptional
     ? own.lessons

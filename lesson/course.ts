@@ -11,11 +11,15 @@ export type Section = {
   readonly isPractice?: boolean
   /** A chapter that the course does not lead through. */
   readonly isOptional?: boolean
+  /** The key of the site's lesson that is offered at the chapter's end. */
+  readonly task?: string | undefined
+  /** Its lessons hide the controls that a beginner does not need. */
+  readonly hasBasicControls?: boolean
   readonly lessons: readonly string[]
 }
 
 /** `start` is the index of the chapter's first item. */
-type Chapter = Pick<Section, 'title' | 'description' | 'isOptional'> & { readonly start: number }
+type Chapter = Omit<Section, 'lessons' | 'isPractice'> & { readonly start: number }
 
 /** `structures` holds at least every structure.json among `paths`. */
 export function findSections(paths: readonly string[], structures: LessonFiles): Section[] {
@@ -42,8 +46,12 @@ export function findSections(paths: readonly string[], structures: LessonFiles):
     const title = localized(structure, 'title') ?? fallback
     const description = localized(structure, 'description') ?? { en: '' }
     const isPractice = readFlag(structure.get('wheelhouse').get('practice'))
+    const task = structure
+      .get('wheelhouse')
+      .get('task')
+      .optional((one) => one.string())
     // Items before the first chapter stand under the directory's own title.
-    const chapters: Chapter[] = [{ start: 0, title, description }, ...readChapters(structure)]
+    const chapters: Chapter[] = [{ start: 0, title, description, task }, ...readChapters(structure)]
     return chapters.flatMap(({ start, isOptional, ...heading }, index) => {
       const own: string[] = []
       const nested = items.slice(start, chapters[index + 1]?.start).flatMap(({ path, title }) => {
@@ -69,7 +77,7 @@ function readChapters(structure: JsonField): Chapter[] {
     .map((item) => item.get('path').string())
   const chapters: Chapter[] = []
   for (const field of structure.get('wheelhouse').get('chapters').items()) {
-    field.only('start', 'title', 'description', 'optional')
+    field.only('start', 'title', 'description', 'optional', 'task', 'basicControls')
     const start = paths.indexOf(field.get('start').string())
     if (start < 0) field.get('start').fail('must be the path of one of the items')
     if (start <= (chapters.at(-1)?.start ?? -1))
@@ -80,6 +88,8 @@ function readChapters(structure: JsonField): Chapter[] {
       title: readLabel(field.get('title')),
       description,
       isOptional: readFlag(field.get('optional')),
+      task: field.get('task').optional((one) => one.string()),
+      ...(readFlag(field.get('basicControls')) && { hasBasicControls: true }),
     })
   }
   return chapters

@@ -223,6 +223,7 @@ async function recordHomework() {
   }
   const { page, call } = await open('?seed=1&lessons')
   await call('pause')
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Class results' }).click()
   await page.locator('.homework-results input[type=file]').setInputFiles(files)
   await page.getByText(/^Verification finished/).waitFor({ timeout: 600_000 })

@@ -147,6 +147,7 @@ async function inLesson(page: Page): Promise<Sample> {
   const files = Object.entries(lesson).map(([name, text]) => [`rewind/${name}`, strToU8(text)] as const)
   const buffer = Buffer.from(zipSync(Object.fromEntries(files)))
   await button('Lessons').click()
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Import' }).click()
   await page.locator('input[accept=".zip"]').setInputFiles({ name: 'rewind.zip', mimeType: 'application/zip', buffer })
   await page.locator('.lesson[data-ready="true"]', { hasText: lesson['one.md'] }).waitFor()

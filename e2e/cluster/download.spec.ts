@@ -97,6 +97,7 @@ test('the consent prompt names the lesson whose setup requests the download', as
   const files = { 'index.json': JSON.stringify(index), 'a.md': 'A', 'a.sh': 'curl https://files.example.dev/a' }
   const buffer = Buffer.from(zipFiles(new Map(Object.entries(files).map(([path, text]) => [path, Buffer.from(text)]))))
   await page.goto('?lessons')
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Import' }).click()
   await page.locator('input[accept=".zip"]').setInputFiles({ name: 'a.zip', mimeType: 'application/zip', buffer })
   await expect(page.getByRole('dialog', { name: 'Download a real file?' })).toContainText('Day one', {

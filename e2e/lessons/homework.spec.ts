@@ -50,6 +50,7 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   await publishLesson(page.context())
   await visit(page, { query: '&lesson=course.zip', speed: 1 })
   await page.evaluate(() => window.wheelhouse.pause())
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Homework' }).click()
   await page.getByLabel('Title').fill('Week 3')
   await page.getByRole('checkbox', { name: 'Your first pod' }).check()
@@ -108,6 +109,7 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
     release = resolve
   })
   await page.context().route('**/part-*.js', (route) => released.then(() => route.continue()).catch(() => undefined))
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Class results' }).click()
   await page.locator('.homework-results input[type=file]').setInputFiles(files)
   const rows = page.locator('.homework-table tbody tr')
@@ -252,6 +254,7 @@ test("an assignment's exam is handed in with its partial credit, and verified @s
   const file = await download(page, 'Save the file')
   await page.keyboard.press('Escape')
 
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Class results' }).click()
   await expect(page.locator('.homework-results')).toBeVisible()
   const dataTransfer = await page.evaluateHandle((text) => {
@@ -306,6 +309,7 @@ test("a teacher's own lesson is included in the assignment, and is verified with
   const file = await download(student, 'Save the file')
   await home.close()
 
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Class results' }).click()
   const results = page.locator('.homework-results')
   await results.locator('input[type=file]').setInputFiles(file)

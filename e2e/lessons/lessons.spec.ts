@@ -63,6 +63,7 @@ function zipOf(files: Readonly<Record<string, string>>): { name: string; mimeTyp
 }
 
 async function importZip(page: Page, files: Readonly<Record<string, string>>): Promise<void> {
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Import' }).click()
   await page.locator('input[accept=".zip"]').setInputFiles(zipOf(files))
 }
@@ -99,6 +100,7 @@ test('a lesson opens from the first screen, asks for predictions, follows the cl
   await expect(terminal(page)).not.toContainText('jsonpath')
   await next.click()
   await expect(page.locator('[data-view="pod:shop"]')).toBeVisible()
+  await expect(panel(page).getByRole('heading', { name: 'What is in a container?' })).toBeFocused()
 
   await page.reload()
   for (const choice of ['Only the shop', 'The shop is back, without']) {
@@ -114,7 +116,7 @@ test('a lesson opens from the first screen, asks for predictions, follows the cl
   await expect(panel(page)).toContainText('The check passed.', { timeout: 60_000 })
   await next.click()
   await expect(panel(page)).toContainText('You have completed this lesson.')
-  await expect(panel(page)).toContainText('Your predictions: 2 of 3 right')
+  await expect(panel(page).locator('.lesson-ending li')).toHaveClass(['is-open', 'is-met', 'is-met'])
   await expect(panel(page).locator('.lesson-up-next')).toBeVisible()
   await expect(button(page, 'Hand in')).toHaveClass(/is-quiet/)
   await button(page, 'Lessons').click()

@@ -34,6 +34,7 @@ test('a package loses no work to a failed commit, a second student or another co
   await page.goto('?lesson=settings.zip')
   await button(page, 'Lesson options').click()
   await page.getByRole('menuitem', { name: 'All lessons' }).click()
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Homework' }).click()
   await page.locator('summary', { hasText: 'settings.zip' }).click()
   await page.getByRole('checkbox', { name: 'Settings', exact: true }).check()

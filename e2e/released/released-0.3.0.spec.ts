@@ -54,6 +54,7 @@ test('incident-link.txt has the same report and faults', async ({ page, troubles
 
 test('frozen-course.zip and progress.json are imported', async ({ page, troubles: _ }) => {
   await page.goto('?lessons&seed=1')
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Import' }).click()
   await page.locator('input[accept=".zip"]').setInputFiles(pathOf('frozen-course.zip'))
   await expect(button(page, /^Frozen task/)).toBeVisible()
@@ -103,6 +104,7 @@ test.describe('browser-storage.json', () => {
     await expect(lesson(page).locator('.lesson-hint')).toHaveCount(1)
     await expectCommands(page, ['grep incident ~/mine'])
     await page.goto('?lessons')
+    await page.getByRole('tab', { name: 'For teachers' }).click()
     await page.getByRole('tab', { name: 'Import' }).click()
     await button(page, /^Frozen steps/).click()
     await expect(lesson(page)).toContainText('Apply the same update with a readiness probe.', { timeout: 90_000 })

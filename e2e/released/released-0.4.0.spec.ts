@@ -10,6 +10,7 @@ const slow = { timeout: 90_000 }
 test('assignment-link.txt lists its items, and its hand-in is verified', async ({ page, troubles: _ }) => {
   await page.goto(linkIn('assignment-link.txt'))
   await expect(page.locator('.homework-item')).toHaveText([/Your first pod/, /Incident 7/, /CKAD/], slow)
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Class results' }).click()
   await page.locator('.homework-results input[type=file]').setInputFiles(pathOf('Week-3-Student-1.hand-in.json'))
   await expect(page.locator('.homework-verdict')).toHaveText('Verified', slow)

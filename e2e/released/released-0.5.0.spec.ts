@@ -12,6 +12,7 @@ const slow = { timeout: 90_000 }
 test('the lesson inside assignment-link.txt verifies a hand-in of version 2', async ({ page, troubles: _ }) => {
   await page.goto(linkIn('assignment-link.txt'))
   await expect(page.locator('.homework-item')).toHaveText([/Menus/], slow)
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Class results' }).click()
   await page.locator('.homework-results input[type=file]').setInputFiles(pathOf('Week-4-Student-1.hand-in.json'))
   await expect(page.locator('.homework-verdict')).toHaveText('Verified', slow)
@@ -25,6 +26,7 @@ test('a hand-in with a deployed program gives the saved CSV files', async ({ pag
   const saved = savedFiles('ab1cb6d')
   await page.goto(saved.linkIn('assignment-link.txt'))
   await expect(page.locator('.homework-item')).toHaveText([/Write a server/, /Signal flags/], slow)
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Class results' }).click()
   await page.locator('.homework-results input[type=file]').setInputFiles(saved.pathOf('Week-5-Student-1.hand-in.json'))
   await expect(page.locator('.homework-score').first()).toHaveText('3/5', slow)
@@ -54,6 +56,7 @@ test.describe('browser-storage.json', () => {
     await restoreStorage(page)
     await visit(page)
     await button(page, 'Lessons').click()
+    await page.getByRole('tab', { name: 'For teachers' }).click()
     await page.getByRole('tab', { name: 'Homework' }).click()
     await button(page, 'Continue: Menus').click()
     await isReady(page)

@@ -46,6 +46,7 @@ test('lesson-link.txt opens its lesson', async ({ page, troubles: _ }) => {
 
 test('frozen-lesson.zip and progress.json are imported', async ({ page, troubles: _ }) => {
   await page.goto('?lessons&seed=1')
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Import' }).click()
   await page.locator('input[accept=".zip"]').setInputFiles(pathOf('frozen-lesson.zip'))
   await expectFrozenLesson(page)
@@ -55,6 +56,7 @@ test('frozen-lesson.zip and progress.json are imported', async ({ page, troubles
   await page.getByText('Import progress').click()
   await (await chooser).setFiles(pathOf('progress.json'))
   await expect(page.getByRole('button', { name: /^Your first pod/ })).toContainText('1/2')
+  await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Import' }).click()
   await expect(page.getByRole('button', { name: /^Frozen lesson/ })).toContainText('2/4')
 })
@@ -94,6 +96,7 @@ test.describe('browser-storage.json', () => {
     await expect(lesson(page)).toHaveCount(0)
     await expectCommands(page, ['kubectl get pod web'])
     await page.goto('?lessons')
+    await page.getByRole('tab', { name: 'For teachers' }).click()
     await page.getByRole('tab', { name: 'Import' }).click()
     await page.getByRole('button', { name: /^Frozen lesson/ }).click()
     await expect(lesson(page)).toContainText('Expose it on port', { timeout: 90_000 })

@@ -48,6 +48,7 @@ export function App() {
   const { motion } = usePreferences()
   const scale = usePanelScale()
   const isConcealed = useLesson((lesson) => lesson.isConcealed)
+  const isBasic = useLesson((lesson) => lesson.isBasic)
   const isExam = useLesson((lesson) => lesson.mode === 'exam')
   const isTalk = useLesson((lesson) => lesson.isTalk)
   const isStage = useWorkspace((workspace) => workspace.isStage) && !isConcealed
@@ -79,7 +80,9 @@ export function App() {
       )}
       <Header
         isPhone={isPhone}
-        timeline={!isConcealed && <LazyBoundary fallback={track}>{hasTimeline ? <TimeBar /> : track}</LazyBoundary>}
+        timeline={
+          !isConcealed && !isBasic && <LazyBoundary fallback={track}>{hasTimeline ? <TimeBar /> : track}</LazyBoundary>
+        }
       />
       <main className="app-main">
         <ConnectionNotice />

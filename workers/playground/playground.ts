@@ -304,7 +304,13 @@ export class Playground implements ClusterApi {
     const { queryView } = await import('./views/query-view.ts')
     return queryView(name, totalsSinceMs, () => {
       const { cluster, projector, time } = this.#running()
-      return { simulation: cluster.simulation, projector, atMs: time.shownMs, flows: this.trafficFlows }
+      return {
+        simulation: cluster.simulation,
+        projector,
+        atMs: time.shownMs,
+        flows: this.trafficFlows,
+        podLog: this.#run?.laptop.effects.pods,
+      }
     })
   }
 

@@ -60,7 +60,7 @@ export const sharedPanels: readonly PanelSpec[] = [
     dock: 'bottom',
     label: (text) => text.terminal.panel,
     icon: <SquareTerminal />,
-    Panel: lazy(async () => ({ default: (await import('../../features/terminal/terminal-panel.tsx')).TerminalPanel })),
+    Panel: lazy(async () => ({ default: (await import('./terminal-panel.tsx')).TerminalPanel })),
     isPrimary: true,
   },
   {

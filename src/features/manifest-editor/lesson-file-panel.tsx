@@ -82,11 +82,11 @@ function PlainLessonEditor(props: {
   )
 }
 
-function LessonDeployBar({ name }: { readonly name: string }): ReactNode {
+export function LessonDeployBar(props: { readonly name: string; readonly isOnlyForServer?: boolean }): ReactNode {
   const { text, apply } = useLessonFile()
   return (
     <LazyBoundary>
-      <DeployBar name={name} text={text} onDeploy={() => void apply()} />
+      <DeployBar {...props} text={text} onDeploy={() => void apply()} />
     </LazyBoundary>
   )
 }

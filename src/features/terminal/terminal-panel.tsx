@@ -39,13 +39,19 @@ import './terminal-panel.css'
 
 const TerminalEditor = lazy(async () => ({ default: (await import('./editor/terminal-editor.tsx')).TerminalEditor }))
 
+type Footer = { readonly footer?: ReactNode }
+
 /** Tabs with a shell each. */
-export function TerminalPanel(): ReactNode {
+export function TerminalPanel({ footer }: Footer): ReactNode {
   const text = useText(terminalText)
   const tab = useTerminal(activeTab)
   const screen = tab && screenOf(tab.id)
   useEffect(() => void start(), [])
-  return tab && screen ? <Panel tab={tab} screen={screen} /> : <p className="panel-note">{text.loading}</p>
+  return tab && screen ? (
+    <Panel tab={tab} screen={screen} footer={footer} />
+  ) : (
+    <p className="panel-note">{text.loading}</p>
+  )
 }
 
 /** Runs the waiting commands while the panel is not shown. */
@@ -62,7 +68,7 @@ function start(): Promise<void> {
 
 type Props = { readonly tab: TerminalTab; readonly screen: TerminalScreen }
 
-function Panel({ tab, screen }: Props): ReactNode {
+function Panel({ tab, screen, footer }: Props & Footer): ReactNode {
   const text = useText(terminalText)
   const panel = useRef<HTMLDivElement>(null)
   const isPaused = usePlayback((playback) => !playback.playing)
@@ -131,6 +137,7 @@ function Panel({ tab, screen }: Props): ReactNode {
           {text.paused}
         </p>
       )}
+      {!tab.file && footer}
       {!tab.file && <KeyRow screen={screen} />}
       <p className="sr-only" role="status">
         {tab.running === '' ? '' : text.running(tab.running.slice(0, 200))}

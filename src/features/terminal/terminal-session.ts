@@ -1,5 +1,6 @@
 // One terminal tab as the user sees it: the prompt, the line being typed, and what runs. It knows neither the DOM nor xterm.
 // What runs follows from the shell's events, so a replay rebuilds a session, even in the middle of ssh or vi.
+import { foldManifest } from '#lesson/deploy/fold-manifest.ts'
 import { expandHistory, usesHistory } from '#recording/history-expansion.ts'
 import type { Completion, TerminalEvent } from '#workers/contract/terminal.ts'
 import { EditedFile } from './edited-file.ts'
@@ -321,7 +322,7 @@ export class TerminalSession {
   }
 
   #submitToShell(text: string): void {
-    this.#commit(text)
+    this.#commit(foldManifest(text))
     const whole = this.#before === '' ? text : `${this.#before}\n${text}`
     this.#before = goesOn(whole) ? whole : ''
     if (this.#before !== '' || whole.trim() === '') return
@@ -364,7 +365,7 @@ export class TerminalSession {
       this.#remember(line)
       return
     }
-    this.#display.echo(this.#laptopPrompt(), line)
+    this.#display.echo(this.#laptopPrompt(), foldManifest(line))
     this.#commands.splice(own ? this.#commands.indexOf(own) : this.#commands.length, 0, { line, isConfirmed: true })
     this.#events.onRunning?.(this.running)
   }

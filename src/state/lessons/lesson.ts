@@ -35,6 +35,8 @@ export type LessonFrame = {
   readonly isTalk: boolean
   /** The learner works on the diagram, so it gets more room, and a selection leaves the goal in view. */
   readonly isPuzzle: boolean
+  /** The timeline, the clock's milliseconds, Compare and Display are hidden. */
+  readonly isBasic: boolean
 }
 
 export const noLesson: LessonFrame = {
@@ -54,6 +56,7 @@ export const noLesson: LessonFrame = {
   stepStartMs: 0,
   isTalk: false,
   isPuzzle: false,
+  isBasic: false,
 }
 
 export const useLesson = create<LessonFrame>(() => noLesson)

@@ -1,6 +1,8 @@
 import type { PodLook } from '../views.ts'
 import type { ObjectName } from './object-name.ts'
 
+export type PodResponse = { readonly status: number; readonly text: string }
+
 /** What a pod tile shows. */
 export type PodSummary = ObjectName & {
   readonly look: PodLook
@@ -13,6 +15,8 @@ export type PodSummary = ObjectName & {
   readonly isPulling: boolean
   /** Its Ready condition, which also turns false when its node is lost. */
   readonly isReady: boolean
+  /** Its latest HTTP response to the user. */
+  readonly response?: PodResponse
   /** The end of its grace period. */
   readonly goneAtMs?: number
 }

@@ -49,6 +49,13 @@ export type ContainerStop = {
   readonly cause: NonNullable<ContainerExit['stoppedFor']>
 }
 
+export type ContainerContents = {
+  /** With the IDs that they have inside the container. */
+  readonly processes: readonly { readonly pid: number; readonly command: string }[]
+  /** The paths written since it started, outside its volumes. Newest first. */
+  readonly files: readonly string[]
+}
+
 export type ContainerModel = {
   readonly name: string
   /** Without registry and path. */
@@ -72,6 +79,9 @@ export type ContainerModel = {
   readonly spans: readonly ContainerSpan[]
   readonly exits: readonly ContainerExit[]
   readonly stop?: ContainerStop
+  readonly contents?: ContainerContents
+  /** What it had written when it last exited. */
+  readonly lostFiles?: readonly string[]
 }
 
 export type VolumeModel = {

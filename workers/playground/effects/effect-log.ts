@@ -7,6 +7,7 @@
 
 import type { Pod } from '../../apis/core/types.ts'
 import { basename } from '../../os/fs/path.ts'
+import type { HttpResponse } from '../../protocols/http.ts'
 import type { KubeApiRequest, KubeApiResponse } from '../../protocols/kube-api.ts'
 import type { Process } from '../../simulation/process.ts'
 import type { ProcessObserver } from '../../simulation/process-observer.ts'
@@ -14,6 +15,7 @@ import type { Simulation } from '../../simulation/simulation.ts'
 import type { MessageRecord, TraceRecord } from '../../simulation/trace.ts'
 import { apiEffect } from './api-effect.ts'
 import { milestoneOf } from './milestone.ts'
+import { PodLog } from './pod-log.ts'
 import { ResultLines } from './result-lines.ts'
 
 export type LoggedEffect = { readonly atMs: number; readonly line: string }
@@ -36,6 +38,7 @@ export class EffectLog implements ProcessObserver<Process> {
   readonly entries: LoggedEffect[] = []
   /** The effects with their results. They are kept apart, so that no pattern of `did` matches a result. */
   readonly withResults: LoggedEffect[] = []
+  readonly pods: PodLog
   readonly #results: ResultLines
   readonly #simulation: Simulation
   readonly #rootOf: (record: number) => number
@@ -54,13 +57,16 @@ export class EffectLog implements ProcessObserver<Process> {
     this.#simulation = simulation
     this.#rootOf = rootOf
     this.#results = new ResultLines(simulation.trace)
+    this.pods = new PodLog(simulation)
     simulation.network.observer = this
     simulation.trace.subscribe((record) => this.#see(record))
   }
 
   started(process: Process): void {
     const earlier = this.#commands.get(process)
-    if (!earlier && !this.#isUsers(process)) return
+    const isUsers = earlier !== undefined || this.#isUsers(process)
+    this.pods.observe(process, isUsers)
+    if (!isUsers) return
     const command = `${placeOf(process)} ${commandOf(process)}`
     const isSubshell = !earlier && process.parent && commandOf(process.parent) === commandOf(process)
     const isShell = isSubshell || (!earlier && process.options.origin !== undefined && process.name === 'bash')
@@ -69,6 +75,7 @@ export class EffectLog implements ProcessObserver<Process> {
   }
 
   exited(process: Process, code: number): void {
+    this.pods.observe(process, this.#commands.has(process))
     const pending = this.#pending.get(process)
     if (pending) this.#add(pending)
     for (const command of this.#commands.get(process) ?? [])
@@ -136,6 +143,8 @@ export class EffectLog implements ProcessObserver<Process> {
       if (call && record.protocol === 'http' && !call.isAnswered) {
         call.isAnswered = true
         this.#addResult(this.#results.ofResponse(record))
+        const uid = this.#results.podAt(record.from.address)?.metadata.uid
+        if (uid) this.pods.addResponse(uid, record.payload as HttpResponse)
       }
       if (!call?.apiRequest) return
       const { process, apiRequest } = call

@@ -50,12 +50,16 @@ export class ResultLines {
     return line
   }
 
+  podAt(address: string): Pod | undefined {
+    return (this.#trace.storedObjects('', 'Pod') as readonly Pod[]).findLast(
+      (each) => !each.spec.hostNetwork && address.startsWith(`${each.status?.podIP}:`),
+    )
+  }
+
   /** Of the first record of an HTTP response, whose sender is the server itself. */
   ofResponse({ from, payload }: MessageRecord): string {
     const { status, body } = payload as HttpResponse
-    const pod = (this.#trace.storedObjects('', 'Pod') as readonly Pod[]).findLast(
-      (each) => !each.spec.hostNetwork && from.address.startsWith(`${each.status?.podIP}:`),
-    )
+    const pod = this.podAt(from.address)
     const text = body.slice(0, maxBodyLength).replace(/<[^<>]*>/g, ' ')
     return `response ${pod ? `${pod.metadata.namespace}/${pod.metadata.name}` : from.machine} ${status} ${text}`
   }

@@ -1,8 +1,10 @@
 // Serves the page's query for a view. The catalog has one line for each view, whose code loads when it is first shown.
+
 import { mayChange } from '#lesson/command-effect.ts'
 import type { TrafficModel } from '../../contract/traffic.ts'
 import type { ViewContent, ViewModels, ViewName, ViewResult, ViewType } from '../../contract/view-models/view-result.ts'
 import type { Simulation } from '../../simulation/simulation.ts'
+import type { PodLog } from '../effects/pod-log.ts'
 import type { Projector } from '../projection/projector.ts'
 import type { FlowLog } from '../traffic/flow-log.ts'
 import { ViewContext } from './view-context.ts'
@@ -37,14 +39,15 @@ export async function queryView(
     readonly projector: Projector
     readonly atMs: number
     readonly flows: readonly FlowLog[]
+    readonly podLog: PodLog | undefined
   },
 ): Promise<ViewResult> {
   const query: ViewQuery<ViewModels[ViewType]> = await catalog[type]()
   const diagnosis = hasProblems.includes(type) ? await import('../problems/problems-at.ts') : undefined
   const listNodes = type === 'scheduler' ? (await import('./scheduler/query-scheduler.ts')).listNodes : undefined
   const buildReport = type === 'app' ? (await import('../check/build-report.ts')).buildReport : undefined
-  const { simulation, projector, atMs, flows } = now()
-  const context = new ViewContext(projector, atMs)
+  const { simulation, projector, atMs, flows, podLog } = now()
+  const context = new ViewContext(projector, atMs, projector.shown, podLog)
   const content = query(context, subject)
   const findings =
     type === 'app' ? diagnosis?.problemsIn(context, subject) : diagnosis?.problemsOf(context, content?.subject)

@@ -8,6 +8,7 @@ import type { ObjectName } from '../../contract/view-models/object-name.ts'
 import type { PodSummary } from '../../contract/view-models/pod-summary.ts'
 import type { ObjectView } from '../../contract/views.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
+import type { PodLog } from '../effects/pod-log.ts'
 import type { KnownObject } from '../known-object.ts'
 import { viewObject } from '../projection/object-view.ts'
 import type { Projector } from '../projection/projector.ts'
@@ -21,9 +22,12 @@ export class ViewContext {
   readonly projector: Projector
   readonly viewState: ViewState
   readonly atMs: number
+  /** The exception: it also reads live containers, for what they already held at the time shown. */
+  readonly podLog: PodLog | undefined
   readonly #byKind = new Map<string, KubeObject[]>()
 
-  constructor(projector: Projector, atMs: number, viewState: ViewState = projector.shown) {
+  constructor(projector: Projector, atMs: number, viewState: ViewState = projector.shown, podLog?: PodLog) {
+    this.podLog = podLog
     this.projector = projector
     this.viewState = viewState
     this.atMs = atMs
@@ -68,6 +72,7 @@ export class ViewContext {
     podViews.set(known, view)
     const { look = 'unknown', status = '', node = '', ip = '', restarts = 0 } = view.pod ?? {}
     const machine = this.viewState.renamed.get(node) ?? node
+    const response = this.podLog?.responseAt(name.uid, this.atMs)
     return {
       ...name,
       look,
@@ -77,6 +82,7 @@ export class ViewContext {
       restarts,
       isPulling: this.viewState.sandboxes.get(`${machine}/${name.uid}`)?.pull !== undefined,
       isReady: isPodReady(pod),
+      ...(response && { response }),
       ...(view.goneAtMs !== undefined && { goneAtMs: view.goneAtMs }),
     }
   }

@@ -1,6 +1,7 @@
 import { SlidersHorizontal } from 'lucide-react'
 import { lazy, type ReactNode, useEffect, useState } from 'react'
 import { useText } from '#src/i18n/text.ts'
+import { useLesson } from '#src/state/lessons/lesson.ts'
 import { useViewRequest } from '#src/state/views/view-request.ts'
 import { LazyBoundary } from '#src/ui/lazy-boundary.tsx'
 import { Menu } from '#src/ui/menu.tsx'
@@ -14,6 +15,7 @@ const DiagramSearch = lazy(async () => ({ default: (await import('./diagram-sear
 export function DiagramTools({ camera }: { readonly camera: Camera }): ReactNode {
   const text = useText('diagram')
   const [hasLegend, setHasLegend] = useState(false)
+  const isBasic = useLesson((lesson) => lesson.isBasic)
   // Counts the requests, so that each one puts the focus in the field.
   const [searches, setSearches] = useState(0)
   useEffect(
@@ -27,9 +29,11 @@ export function DiagramTools({ camera }: { readonly camera: Camera }): ReactNode
   )
   return (
     <>
-      <div className="diagram-tools">
-        <Menu label={text.display} isLabeled icon={<SlidersHorizontal />} align="end" popup={DisplayMenu} />
-      </div>
+      {!isBasic && (
+        <div className="diagram-tools">
+          <Menu label={text.display} isLabeled icon={<SlidersHorizontal />} align="end" popup={DisplayMenu} />
+        </div>
+      )}
       <LazyBoundary>{hasLegend && <Legend onClose={() => setHasLegend(false)} />}</LazyBoundary>
       <LazyBoundary>{searches > 0 && <DiagramSearch key={searches} onClose={() => setSearches(0)} />}</LazyBoundary>
     </>

@@ -10,6 +10,7 @@ import { saveText } from '#src/ui/save-file.ts'
 import { SearchField } from '#src/ui/search-field.tsx'
 import { Tabs } from '#src/ui/tabs.tsx'
 import { ExamTab } from '../exam/exam-tab.tsx'
+import { useAssignments } from '../homework/assignment-store.ts'
 import { IncidentsTab } from '../incidents/incidents-tab.tsx'
 import { usePlayer } from '../player/player-store.ts'
 import { LmsNotice } from '../scorm/lms-notice.tsx'
@@ -33,6 +34,7 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
   const { tab, problem } = useCatalog()
   const { site, siteCards } = useLibrary()
   const isOpening = usePlayer((player) => player.isOpening)
+  const isStudent = useAssignments(({ assignments }) => assignments.length > 0)
   const [filter, setFilter] = useState('')
   useEffect(() => void loadSiteCatalog().catch(showProblem), [])
   const body = useRef<HTMLDivElement>(null)
@@ -49,6 +51,42 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
   }
   const loadProgress = async (file: File): Promise<void> =>
     mergeProgress(file.name, new Uint8Array(await file.arrayBuffer()))
+  const select = (name: string): void => {
+    scrollToTop()
+    switchCatalogTab(name)
+  }
+  const homework = { name: 'homework', label: text.homework.tab }
+  const teacherTabs = [
+    { name: 'imports', label: text.imports.tab },
+    ...(isStudent ? [] : [homework]),
+    { name: 'results', label: text.homework.results },
+  ]
+  const isForTeachers = teacherTabs.some(({ name }) => name === tab)
+  const content = (
+    <div ref={body} className="catalog-body" aria-busy={isOpening}>
+      <LmsNotice />
+      {problem && (
+        <div className="lesson-box is-danger catalog-problem" role="alert">
+          <strong>{text.catalog.failed}</strong>
+          <code>{problem}</code>
+        </div>
+      )}
+      {tab === 'incidents' && <IncidentsTab />}
+      {tab === 'imports' && <ImportsTab filter={filter} />}
+      <LazyBoundary key={tab}>
+        {tab === 'homework' && <HomeworkTab />}
+        {tab === 'results' && <ResultsTab />}
+      </LazyBoundary>
+      {tab === 'exam' && site && <ExamTab cards={siteCards} />}
+      {tab === 'site' &&
+        site &&
+        (filter.trim() === '' ? (
+          <LessonPath sections={site} />
+        ) : (
+          <LessonList sections={site} filter={filter} untitled={frame.catalog} />
+        ))}
+    </div>
+  )
   return (
     <Dialog title={frame.catalog} closeLabel={text.close} onClose={close} width={1080}>
       <div className="catalog">
@@ -58,15 +96,11 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
             { name: 'site', label: text.catalog.all },
             { name: 'exam', label: text.exam.title },
             { name: 'incidents', label: frame.incidents },
-            { name: 'imports', label: text.imports.tab },
-            { name: 'homework', label: text.homework.tab },
-            { name: 'results', label: text.homework.results },
+            ...(isStudent ? [homework] : []),
+            { name: 'teachers', label: text.catalog.teachers },
           ]}
-          selected={tab}
-          onSelect={(name) => {
-            scrollToTop()
-            switchCatalogTab(name)
-          }}
+          selected={isForTeachers ? 'teachers' : tab}
+          onSelect={(name) => select(name !== 'teachers' ? name : isForTeachers ? tab : 'imports')}
           aside={
             (tab === 'site' || tab === 'imports') && (
               <SearchField
@@ -81,29 +115,13 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
             )
           }
         >
-          <div ref={body} className="catalog-body" aria-busy={isOpening}>
-            <LmsNotice />
-            {problem && (
-              <div className="lesson-box is-danger catalog-problem" role="alert">
-                <strong>{text.catalog.failed}</strong>
-                <code>{problem}</code>
-              </div>
-            )}
-            {tab === 'incidents' && <IncidentsTab />}
-            {tab === 'imports' && <ImportsTab filter={filter} />}
-            <LazyBoundary key={tab}>
-              {tab === 'homework' && <HomeworkTab />}
-              {tab === 'results' && <ResultsTab />}
-            </LazyBoundary>
-            {tab === 'exam' && site && <ExamTab cards={siteCards} />}
-            {tab === 'site' &&
-              site &&
-              (filter.trim() === '' ? (
-                <LessonPath sections={site} />
-              ) : (
-                <LessonList sections={site} filter={filter} untitled={frame.catalog} />
-              ))}
-          </div>
+          {isForTeachers ? (
+            <Tabs label={text.catalog.teachers} tabs={teacherTabs} selected={tab} onSelect={select}>
+              {content}
+            </Tabs>
+          ) : (
+            content
+          )}
         </Tabs>
         <footer className="lesson-row">
           <Button

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { lessonAfter } from '#lesson/catalog.ts'
-import { nextLesson } from './next-lesson.ts'
+import { lessonAfterTask, nextLesson } from './next-lesson.ts'
 
 const text = { title: { en: '' }, description: { en: '' } }
 const section = (keys: string, isPractice = false) => ({
@@ -39,4 +39,12 @@ it.each([
   ['unknown', undefined],
 ])('"Next lesson" leads from %s to %s', (key, next) => {
   expect(lessonAfter(sections, key)?.key).toBe(next)
+})
+
+it.each([
+  [{ b: done() }, 'c'],
+  [{}, undefined],
+  [{ b: done(), c: done() }, undefined],
+])('with the progress %j, a chapter’s task leads on to %s', (progress, next) => {
+  expect(lessonAfterTask([{ ...section('a b'), task: 'task' }, section('c d')], progress, 'task')?.key).toBe(next)
 })

@@ -1,4 +1,4 @@
-import { type CatalogSection, type LessonCard, mainPath } from '#lesson/catalog.ts'
+import { type CatalogSection, type LessonCard, lessonAfter, mainPath } from '#lesson/catalog.ts'
 import type { Progress } from './progress.ts'
 
 /**
@@ -18,4 +18,15 @@ export function nextLesson(sections: readonly CatalogSection[], progress: Progre
   if (latest && isUnfinished(latest)) return latest
   const later = latest ? course.slice(course.indexOf(latest) + 1) : []
   return [...later, ...course, ...practice].find(isUnfinished)
+}
+
+/** Where the course goes on after a chapter's task, for a learner who has come to it from that chapter. */
+export function lessonAfterTask(
+  sections: readonly CatalogSection[],
+  progress: Progress,
+  key: string,
+): LessonCard | undefined {
+  const last = sections.find(({ task }) => task === key)?.lessons.at(-1)
+  const next = last && progress[last.key] && lessonAfter(sections, last.key)
+  return next && !progress[next.key]?.isDone ? next : undefined
 }

@@ -1,12 +1,15 @@
 import { CircleCheck, Lightbulb } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { answeredPredictions } from '#lesson/answered-predictions.ts'
 import type { Attempt } from '#lesson/engine/attempt.ts'
-import { rightChoice } from '#lesson/engine/attempt.ts'
+import { scormLaunch } from '#lesson/scorm/launch.ts'
 import { lessonText } from '#src/i18n/bundled/lessons.ts'
 import { useText } from '#src/i18n/text.ts'
 import type { Lesson } from '#workers/contract/lesson.ts'
+import { useLibrary } from '../sources/library.ts'
 import { useLocalize } from '../text/localize.ts'
 import { Markdown } from '../text/markdown.tsx'
+import { ChapterEnding } from './chapter-ending.tsx'
 import { PuzzleEnding } from './puzzle-ending.tsx'
 import { useNextLesson } from './use-next-lesson.ts'
 
@@ -15,20 +18,21 @@ export function LessonEnding({ lesson, attempt }: { readonly lesson: Lesson; rea
   const { player: text, catalog } = useText(lessonText)
   const localize = useLocalize()
   const next = useNextLesson(attempt.key)
-  const predictions = lesson.pages.flatMap(({ prediction, verify }, index) => {
-    const chosen = prediction?.choices[attempt.predictions?.[index] ?? -1]
-    const answer = prediction?.choices[rightChoice(lesson, attempt, index)]
-    // A skipped step has not shown its answer.
-    if (!prediction || !chosen || !answer || (verify && !attempt.passed.includes(index))) return []
-    return { index, question: prediction.question, chosen, answer, isRight: chosen === answer }
-  })
+  const chapter = useLibrary(({ site = [] }) => site.find(({ lessons }) => lessons.at(-1)?.key === attempt.key))
+  // A package leads back to its assignment.
+  const endsChapter = chapter !== undefined && !scormLaunch()
+  // The list must not answer the questions that are asked again.
+  const predictions = answeredPredictions(lesson, attempt)
+    .map((one) => ({ ...one, isRight: one.chosen === one.answer }))
+    .filter(({ isRight }) => isRight || !endsChapter)
   return (
     <>
+      {endsChapter && <ChapterEnding chapter={chapter} />}
       {predictions.length > 0 && (
         <div className="lesson-box lesson-ending">
-          <strong>{text.predictions(predictions.filter(({ isRight }) => isRight).length, predictions.length)}</strong>
+          <strong>{text.predictions}</strong>
           <ul className="lesson-conditions">
-            {predictions.map(({ index, question, chosen, answer, isRight }) => (
+            {predictions.map(({ prediction: { question }, chosen, answer, isRight }, index) => (
               <li key={index} className={isRight ? 'is-met' : 'is-open'}>
                 {isRight ? <CircleCheck role="img" aria-label={text.asPredicted} /> : <Lightbulb aria-hidden="true" />}
                 <div>

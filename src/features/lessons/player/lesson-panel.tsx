@@ -43,6 +43,7 @@ import { usePlayer } from './player-store.ts'
 import { keepScrollTop } from './reading-position.ts'
 import { SetUpStatus } from './set-up-status.tsx'
 import { ShareLesson } from './share-lesson.tsx'
+import { focusMainButton, useHeadingFocus } from './step-focus.ts'
 import { StepStatus } from './step-status.tsx'
 import '../lessons.css'
 import './player.css'
@@ -54,6 +55,7 @@ export function LessonPanel(): ReactNode {
   const { lesson, attempt, activity, error, sessionId, isOutdated } = usePlayer()
   const isModelAnswer = useIsModelAnswer()
   const isPhone = useIsPhone()
+  useHeadingFocus(attempt?.page)
   if (attempt?.exam === 'running') return <ExamPanel />
   const page = attempt && lesson?.pages[attempt.page]
   const props = lesson && attempt && page && { lesson, attempt, page }
@@ -71,6 +73,11 @@ export function LessonPanel(): ReactNode {
   )
   return (
     <div className="lesson" data-ready={isStarted} data-puzzle={lesson?.puzzle && page?.type}>
+      {isStarted && !isPhone && (
+        <button type="button" className="lesson-skip" onClick={focusMainButton}>
+          {text.skipText}
+        </button>
+      )}
       {!isPhone && header}
       <BackToEditing />
       <LmsNotice />
@@ -83,7 +90,7 @@ export function LessonPanel(): ReactNode {
         tabIndex={0}
       >
         {isPhone && header}
-        {title && title !== heading && <h3>{title}</h3>}
+        {title && title !== heading && <h3 tabIndex={-1}>{title}</h3>}
         {error && (
           <code className="lesson-box is-danger" role="alert">
             {error}

@@ -7,6 +7,8 @@ import { changeWorkspace } from '#src/state/workspace.ts'
 import type { CheckResult } from '#workers/contract/lesson.ts'
 import { dispatch, whenSetUp } from './driver.ts'
 import { dismissPlayerError, usePlayer } from './player-store.ts'
+import { reportFailure } from './run-control.ts'
+import { keepingEdits } from './step-file.ts'
 
 async function act(event: LessonEvent): Promise<void> {
   dismissPlayerError()
@@ -15,7 +17,10 @@ async function act(event: LessonEvent): Promise<void> {
 }
 
 export function openPage(page: number): void {
-  void act({ type: 'open', page })
+  const { lesson, attempt } = usePlayer.getState()
+  const open = (): Promise<void> => act({ type: 'open', page })
+  const writesFile = lesson?.pages[page]?.file && !attempt?.entries[page]
+  void (writesFile ? keepingEdits(open) : open()).catch(reportFailure)
 }
 
 /** Undefined if the check could not run. */

@@ -1,5 +1,6 @@
 // Starts and leaves lessons. The player follows the page's session: it shows a lesson whenever the session has an attempt.
 
+import { sectionOf } from '#lesson/catalog.ts'
 import { type Attempt, isOutdated, isPredicting, newAttempt, solvedCount } from '#lesson/engine/attempt.ts'
 import { parseIncidentKey } from '#lesson/incidents/incident-key.ts'
 import { isDiagnosis, isPresentable, isTeaching } from '#lesson/lesson-kind.ts'
@@ -11,20 +12,20 @@ import { preparedLesson } from '#src/bridge/standby/prepared-lesson.ts'
 import { lessonText } from '#src/i18n/bundled/lessons.ts'
 import { textOf } from '#src/i18n/text.ts'
 import { useConnection } from '#src/state/cluster/connection.ts'
-import { clearLesson, isEmbedded, logOut, publishStep } from '#src/state/lessons/lesson.ts'
+import { clearLesson, isEmbedded, logOut, publishStep, useLesson } from '#src/state/lessons/lesson.ts'
 import { nameSubjects } from '#src/state/narration/name-subjects.ts'
 import { endTour } from '#src/state/narration/tour.ts'
 import { usePreferences } from '#src/state/preferences.ts'
 import { newSessionId, rememberTab, useSession } from '#src/state/storage/session.ts'
 import { usePlayback } from '#src/state/time/playback.ts'
-import { listParts } from '#src/state/views/drawn-parts.ts'
+import { listParts, usePartChoice } from '#src/state/views/drawn-parts.ts'
 import { changeWorkspace, closeOverlay, useWorkspace } from '#src/state/workspace.ts'
 import type { Lesson } from '#workers/contract/lesson.ts'
 import type { Recording } from '#workers/contract/recording.ts'
 import { useProgress } from '../catalog/progress.ts'
 import { assignedSeed } from '../homework/assignment-store.ts'
 import { pageUrl } from '../sources/lesson-link.ts'
-import { isImported, loadFiles } from '../sources/library.ts'
+import { isImported, loadFiles, loadSiteCatalog, useLibrary } from '../sources/library.ts'
 import { localize } from '../text/localize.ts'
 import { dispatch, storeAttempt, whenSetUp } from './driver.ts'
 import { isPausedUntilInput } from './pause-until-input.ts'
@@ -64,6 +65,11 @@ usePlayer.subscribe(({ lesson }, before) => {
   if (before.lesson && lesson !== before.lesson) leaveStage()
 })
 usePreferences.subscribe(publish)
+useLibrary.subscribe(publish)
+usePartChoice.subscribe(({ showsEverything }, before) => showsEverything !== before.showsEverything && publish())
+usePlayback.subscribe(
+  ({ isPast }, before) => isPast !== before.isPast && useLesson.getState().mode === 'lesson' && publish(),
+)
 useConnection.subscribe(({ connection }, before) => {
   if (connection === before.connection) return
   if (isLive()) void resumeOnCluster()
@@ -167,6 +173,8 @@ export async function followSession(): Promise<void> {
     return leaveStage()
   }
   showPlayer()
+  // The catalog says how the lesson's chapter presents it.
+  void loadSiteCatalog().catch(() => undefined)
   try {
     const files = await loadFiles(attempt.key)
     if (usePlayer.getState().sessionId !== id) return
@@ -243,6 +251,13 @@ function setAddress(query: Readonly<Record<string, string>>): void {
   rememberTab(useSession.getState().id)
 }
 
+function hasBasicControls({ key, isTalk }: Attempt): boolean {
+  // The timeline has the way back from the past.
+  if (isTalk || usePartChoice.getState().showsEverything || usePlayback.getState().isPast) return false
+  const { site = [], imports } = useLibrary.getState()
+  return sectionOf([...site, ...imports.flatMap(({ sections }) => sections)], key)?.hasBasicControls === true
+}
+
 function publish(): void {
   const { lesson, attempt, activity } = usePlayer.getState()
   const page = attempt && lesson?.pages[attempt.page]
@@ -265,6 +280,7 @@ function publish(): void {
     mode: attempt.exam === 'running' ? 'exam' : 'lesson',
     isConcealed: attempt.isConcealed,
     isPuzzle: lesson?.puzzle !== undefined,
+    isBasic: hasBasicControls(attempt),
     isTalk: attempt.isTalk === true,
     hidesProblems: attempt.exam === 'running' || !lesson || isDiagnosing || hasOpenQuestion,
     pane: isPassed && pane === 'editor' ? 'view' : pane,

@@ -1,5 +1,6 @@
 // Keeps the editor's text and the file on the lesson's machine the same.
 import { applyCommand, markedLines } from '#lesson/editor-file.ts'
+import { isProgram } from '#lesson/file-language.ts'
 import { lessonApi, machineDetails } from '#src/bridge/commands.ts'
 import { typeOnLessonMachine } from '#src/state/input/command-request.ts'
 import { hideStepFile, showStepFile } from '#src/state/lessons/lesson.ts'
@@ -46,6 +47,21 @@ export function closeFile(): void {
   open = undefined
   hideStepFile()
   if (useWorkspace.getState().bottom === 'file') changeWorkspace({ bottom: 'terminal' })
+}
+
+/**
+ * Opens a new page, whose set-up writes its file, and then repeats the learner's edits in it. Only a program keeps them: what a
+ * step says about a manifest depends on its exact text.
+ */
+export async function keepingEdits(openPage: () => Promise<void>): Promise<void> {
+  const given = open?.file
+  const edited = useLessonFile.getState().text
+  await openPage()
+  const next = open
+  if (!given || !isProgram(given.name) || edited === given.text || next?.file.name !== given.name) return
+  const { carryEdits } = await import('#lesson/carry-edits.ts')
+  const text = carryEdits(given.text, edited, next.file.text)
+  if (text !== undefined && open === next && useLessonFile.getState().text === next.file.text) await replaceText(text)
 }
 
 /** Puts a text into the editor and onto the disk. */

@@ -1,15 +1,18 @@
 import { useEffect } from 'react'
 import { type LessonCard, lessonAfter } from '#lesson/catalog.ts'
 import { scormLaunch } from '#lesson/scorm/launch.ts'
+import { lessonAfterTask } from '../catalog/next-lesson.ts'
+import { useProgress } from '../catalog/progress.ts'
 import { loadSiteCatalog, useLibrary } from '../sources/library.ts'
 
 export function useNextLesson(key: string): LessonCard | undefined {
   const { site = [], imports } = useLibrary()
+  const progress = useProgress()
   useEffect(() => void loadSiteCatalog().catch(() => undefined), [])
   // A package leads back to its assignment.
   if (scormLaunch()) return undefined
   for (const sections of [site, ...imports.map((one) => one.sections)]) {
-    const next = lessonAfter(sections, key)
+    const next = lessonAfterTask(sections, progress, key) ?? lessonAfter(sections, key)
     if (next) return next
   }
   return undefined

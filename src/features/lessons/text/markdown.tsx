@@ -14,6 +14,7 @@ import { ApplyAction, applyLabels } from './apply-action.tsx'
 import { BlockOutput } from './block-output.tsx'
 import { CodeAction } from './code-action.tsx'
 import { useLocalize } from './localize.ts'
+import { RecallPrompt } from './recall-prompt.tsx'
 import './markdown.css'
 
 type Context = {
@@ -86,9 +87,10 @@ function convert(element: Element, key: number, context: Context): ReactNode {
   const block = context.blocks[Number(element.getAttribute('data-block') ?? -1)]
   if (block) {
     const id = `${context.blocks.indexOf(block)} ${context.source}`
+    const action = <CodeAction block={block} outputId={id} />
     return (
       <Fragment key={key}>
-        <CodeAction block={block} outputId={id} />
+        {block.isInline ? action : <RecallPrompt code={block.code}>{action}</RecallPrompt>}
         <BlockOutput id={id} />
       </Fragment>
     )

@@ -18,7 +18,12 @@ import './deploy-bar.css'
 // One lazy chunk serves the bar and the keyboard shortcut.
 export { deployFile } from './deploy-file.ts'
 
-type Props = SourceFile & { readonly siblings?: readonly SourceFile[]; readonly onDeploy: () => void }
+type Props = SourceFile & {
+  readonly siblings?: readonly SourceFile[]
+  readonly onDeploy: () => void
+  /** Nothing is shown until the program has a URL. */
+  readonly isOnlyForServer?: boolean
+}
 
 /** Deploy, with the state of the deployed program and its last error. */
 export function DeployBar(props: Props): ReactNode {
@@ -26,6 +31,7 @@ export function DeployBar(props: Props): ReactNode {
   const { phase = 'none', url, logsCommand, error } = useProgramStatus(props) ?? {}
   const hasWorkspace = useOpenFiles((files) => files.hasWorkspace)
   const isConcealed = useLesson((lesson) => lesson.isConcealed)
+  if (props.isOnlyForServer && !url) return null
   return (
     <footer className="deploy-bar">
       <div className="deploy-error" role="alert">

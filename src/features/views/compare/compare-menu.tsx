@@ -2,6 +2,7 @@ import { Columns2, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { compareText } from '#src/i18n/bundled/views/compare.ts'
 import { useText } from '#src/i18n/text.ts'
+import { useLesson } from '#src/state/lessons/lesson.ts'
 import { useBranches } from '#src/state/time/branches.ts'
 import { compareBranch, useShownView } from '#src/state/views/shown-view.ts'
 import { Button } from '#src/ui/button.tsx'
@@ -13,6 +14,7 @@ export function CompareMenu({ hasAction }: { readonly hasAction: boolean }): Rea
   const text = useText(compareText)
   const others = useBranches((branches) => branches.others)
   const isComparing = useShownView(({ comparedBranch }) => comparedBranch !== '')
+  const isBasic = useLesson((lesson) => lesson.isBasic)
   if (isComparing)
     return (
       <Button size="small" className="is-stop-comparing" icon={<X />} onClick={() => compareBranch('')}>
@@ -23,7 +25,7 @@ export function CompareMenu({ hasAction }: { readonly hasAction: boolean }): Rea
     ...(hasAction ? [{ name: 'retry', label: text.retry, onSelect: () => void retryLastAction() }] : []),
     ...others.map(({ name }) => ({ name, label: text.withBranch(name), onSelect: () => compareBranch(name) })),
   ]
-  if (items.length === 0) return null
+  if (items.length === 0 || isBasic) return null
   return (
     <Menu
       label={text.compare}

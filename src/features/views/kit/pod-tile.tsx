@@ -5,7 +5,7 @@ import { kitText } from '#src/i18n/bundled/views/kit.ts'
 import { useText } from '#src/i18n/text.ts'
 import { podSigns } from '#src/state/views/pod-signs.ts'
 import { classNames } from '#src/ui/class-names.ts'
-import type { PodSummary } from '#workers/contract/view-models/pod-summary.ts'
+import type { PodResponse, PodSummary } from '#workers/contract/view-models/pod-summary.ts'
 import type { PodLook } from '#workers/contract/views.ts'
 import { hueClass } from './card.tsx'
 import { useRunCommand } from './command.tsx'
@@ -27,6 +27,9 @@ type PodTileProps = {
   /** False where the stage need not measure it: it has no wire, and does not slide. */
   readonly isAnchored?: boolean
 }
+
+/** In characters. A narrow row shows only a response that fits whole. */
+const maxShortResponse = 10
 
 export const podTones: Readonly<Record<PodLook, Tone>> = {
   pending: 'waiting',
@@ -77,12 +80,25 @@ function PodTileContent({ pod, size, atMs, hue = 0, detail, problem, isAnchored 
         {...useTarget({ type: 'object', uid: pod.uid })}
       >
         {size !== 'cell' && <PodName name={name} />}
-        <Status
-          tone={problem && !isWorded ? 'bad' : podTones[look]}
-          sign={problem && !isWorded ? podSigns.failed : podSigns[look]}
-        >
-          {isWorded ? state : undefined}
-        </Status>
+        {isWorded && look === 'ready' && !problem && pod.response ? (
+          <span
+            className={classNames(
+              'view-pod-response',
+              responseText(pod.response).length <= maxShortResponse && 'is-short',
+            )}
+          >
+            <Status tone="good" sign={podSigns.ready} />
+            <span className="sr-only">{`${state}, ${text.latestResponse}: `}</span>
+            <samp title={`${text.latestResponse}: ${responseText(pod.response)}`}>{responseText(pod.response)}</samp>
+          </span>
+        ) : (
+          <Status
+            tone={problem && !isWorded ? 'bad' : podTones[look]}
+            sign={problem && !isWorded ? podSigns.failed : podSigns[look]}
+          >
+            {isWorded ? state : undefined}
+          </Status>
+        )}
         {isWorded && <span className="view-pod-note">{note}</span>}
       </button>
       {run && isWorded && look !== 'terminating' && (
@@ -98,6 +114,10 @@ function PodTileContent({ pod, size, atMs, hue = 0, detail, problem, isAnchored 
       )}
     </div>
   )
+}
+
+function responseText({ status, text }: PodResponse): string {
+  return status === 200 && text ? text : `${status} ${text}`
 }
 
 /** A long name is cut in the middle, because its end tells pods apart. */

@@ -8,6 +8,7 @@ import type { ContainerModel, ProbeModel, ResourceUse } from '#workers/contract/
 import { Card } from '../kit/card.tsx'
 import { Gauge } from '../kit/gauge.tsx'
 import { Status } from '../kit/status.tsx'
+import { ContainerContents } from './container-contents.tsx'
 import { hasResources, type PodLayout } from './layout.ts'
 import { containerState } from './summary.ts'
 
@@ -64,6 +65,7 @@ export function ContainerCard(props: { readonly container: ContainerModel; reado
           </div>
         )}
       </div>
+      <ContainerContents container={container} layout={layout} />
       {layout.hasVolumes && mounts.length > 0 && (
         <p className="podview-mounts">
           {mounts.map(({ path, isReadOnly }) => (

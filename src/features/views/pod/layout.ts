@@ -14,9 +14,12 @@ export type PodLayout = {
   readonly hasProbes: boolean
   readonly hasVolumes: boolean
   readonly hasUsage: boolean
+  readonly contentRowCount: number
 }
 
-const heights = { frame: 130, list: 32, probe: 18, gauges: 54, usage: 18, volumes: 70, axis: 24, lane: 24 }
+type ContentRow = { readonly type: 'processes' | 'files' | 'lost'; readonly items: readonly string[] }
+
+const heights = { frame: 130, list: 32, probe: 18, gauges: 54, usage: 18, volumes: 70, axis: 24, lane: 24, content: 24 }
 const minCardWidth = 172
 const initColumnWidth = 200
 
@@ -54,11 +57,32 @@ export function layOutPod({ width, height }: Size, model: PodModel, focus: Conta
   const hasVolumes = volumes.length > 0 && take(heights.volumes)
   const reservedLanes = hasInitLane || takeSecondLane() ? 2 : 1
   const isWide = cardSize === 'wide'
+  const wantedRows = Math.max(0, ...cards.map((one) => contentRows(one).length))
+  const takeContents = (): number => {
+    const count = Math.max(0, Math.min(wantedRows, Math.floor(free / heights.content)))
+    free -= count * heights.content
+    return count
+  }
+  // The contents of a lone container say more than usage without gauges. Otherwise they get the room that is left.
+  const earlyRows = containers.length === 1 && !cards.some(hasResources) ? takeContents() : undefined
   const hasUsage = take(isWide && hasProbeResults ? Math.max(0, usageHeight - probesHeight) : usageHeight)
   const hasProbes = isProbed ? hasProbeResults : (isWide && hasUsage) || take(probesHeight)
   const hasLane = hasEarlyLane || take(heights.axis + heights.lane)
   const lanes = hasLane ? mostImportant(focus, started, reservedLanes + Math.floor(free / heights.lane)) : []
-  return { cards, listed, lanes, cardSize, hasInitColumn, hasProbes, hasVolumes, hasUsage }
+  free -= Math.max(0, lanes.length - reservedLanes) * heights.lane
+  const contentRowCount = earlyRows ?? takeContents()
+  return { cards, listed, lanes, cardSize, hasInitColumn, hasProbes, hasVolumes, hasUsage, contentRowCount }
+}
+
+/** Where room is short, the first are left out. */
+export function contentRows({ contents, lostFiles = [] }: ContainerModel): ContentRow[] {
+  const { processes = [], files = [] } = contents ?? {}
+  const rows: ContentRow[] = [
+    { type: 'processes', items: processes.map(({ pid, command }) => `PID ${pid}: ${command}`) },
+    { type: 'files', items: files },
+    { type: 'lost', items: lostFiles.filter((path) => !files.includes(path)) },
+  ]
+  return rows.filter(({ items }) => items.length > 0)
 }
 
 export function isInitial({ role }: ContainerModel): boolean {

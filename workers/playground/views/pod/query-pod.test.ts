@@ -116,3 +116,25 @@ it('measures CPU use, follows a static pod, and does not trust the API about a m
   expect(await model('shop')).toMatchObject({ machineState: 'off', pod: { status: 'Running' } })
   expect((await container('shop'))?.phase).toBe('lost')
 })
+
+it('shows a container’s processes, written files and latest response, at their own times', async () => {
+  run = await TestRun.start(1)
+  const now = async () => (await run.api.view({ type: 'pod', subject: 'till' })).atMs
+  await create('till', { containers: [{ name: 'shop', image: 'example/shop:1' }] })
+  await run.sh('sleep 5')
+  const beforeMs = await now()
+  await run.sh(`kubectl exec till -- sh -c 'cat /etc/passwd > /tmp/order; curl -s $(hostname -i):8080'; sleep 1`)
+  const writtenMs = await now()
+  const processes = [{ pid: 1, command: expect.stringContaining('shop') }]
+  expect((await container('till'))?.contents).toEqual({ processes, files: ['/tmp/order'] })
+  expect((await model('till')).pod.response).toEqual({ status: 200, text: expect.stringContaining('till') })
+  await run.sh('kubectl exec till -- kill 1; sleep 15')
+  expect(await container('till')).toMatchObject({ contents: { processes, files: [] }, lostFiles: ['/tmp/order'] })
+
+  await run.api.seek(writtenMs)
+  expect((await container('till'))?.contents).toEqual({ processes, files: ['/tmp/order'] })
+  expect((await container('till'))?.lostFiles).toBeUndefined()
+  await run.api.seek(beforeMs)
+  expect((await container('till'))?.contents).toEqual({ processes, files: [] })
+  expect((await model('till')).pod.response).toBeUndefined()
+})

@@ -2,7 +2,7 @@
 import { stringAt } from '#workers/apimachinery/json-value.ts'
 import type { Container, Event, Pod } from '#workers/apis/core/types.ts'
 import type { MachineReport } from '#workers/cluster/explain/report-machines.ts'
-import type { PodModel, VolumeModel } from '#workers/contract/view-models/pod.ts'
+import type { ContainerModel, PodModel, VolumeModel } from '#workers/contract/view-models/pod.ts'
 import type { PodSummary } from '#workers/contract/view-models/pod-summary.ts'
 import type { ViewContent } from '#workers/contract/view-models/view-result.ts'
 import type { TraceRecord } from '#workers/simulation/trace.ts'
@@ -16,7 +16,7 @@ import { containerReportOf, podRecords } from './pod-records.ts'
 const shownAfterDeletionMs = 120_000
 
 export function queryPod(context: ViewContext, subject: string): ViewContent<PodModel> | undefined {
-  const { viewState, projector, atMs } = context
+  const { viewState, projector, atMs, podLog } = context
   const [name = '', namespace] = subject.split('/').reverse()
   const named = podRecords(projector.history, name, atMs)
   const existing = context.find<Pod>(['Pod'], subject)
@@ -38,6 +38,16 @@ export function queryPod(context: ViewContext, subject: string): ViewContent<Pod
     processes: report?.containers.filter((one) => one.pod === `${metadata.namespace}/${name}`),
     volumes: new Set(volumes.map((volume) => volume.name)),
   }
+  const withContents = (container: ContainerModel): ContainerModel => {
+    const key = `${metadata.namespace}/${name}/${container.name}`
+    const { pid, exits } = container
+    const exit = exits.at(-1)
+    return {
+      ...container,
+      ...(podLog && pid !== undefined && { contents: podLog.contentsAt(key, machine, pid, atMs) }),
+      ...(podLog && exit && { lostFiles: podLog.filesAtExit(key, exit.atMs) }),
+    }
+  }
   const summary = existing ? context.podSummary(pod) : deletedSummary(pod)
   return {
     subject: nameOf(pod),
@@ -56,7 +66,7 @@ export function queryPod(context: ViewContext, subject: string): ViewContent<Pod
         ),
         ...spec.containers.map((one) => containerModel(facts, one, 'app')),
         ...(spec.ephemeralContainers ?? []).map((one) => containerModel(facts, one as Container, 'ephemeral')),
-      ],
+      ].map(withContents),
       volumes,
       ...(deletion && { deletedAtMs: deletion.atMs }),
     },

@@ -8,6 +8,7 @@ import { attempt, ErrnoError } from '#workers/os/fs/errno.ts'
 import { defaultPath, resolveCommand } from '#workers/os/fs/executable.ts'
 import type { FileSystem } from '#workers/os/fs/file-system.ts'
 import { buildImage } from '#workers/os/fs/image.ts'
+import type { Inode } from '#workers/os/fs/inode.ts'
 import { newMountNamespace } from '#workers/os/fs/mounts.ts'
 import type { ContainerIsolation } from '#workers/os/kernel/namespaces.ts'
 import { mountProc, type ProcView } from '#workers/os/kernel/procfs.ts'
@@ -379,6 +380,11 @@ export class Shim implements ContainerScope, ContainerContext {
 
   chargeCpu(millis: number): void {
     this.cpu.use(millis, this.#host.clock.nowMs())
+  }
+
+  /** Undefined until the container has used its files. */
+  get writableLayer(): Inode | undefined {
+    return this.#fs?.root.inode
   }
 
   #isAboveLimit(): boolean {

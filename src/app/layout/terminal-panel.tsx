@@ -1,0 +1,19 @@
+import { lazy, type ReactNode } from 'react'
+import { isProgram } from '#lesson/file-language.ts'
+import { TerminalPanel as Terminal } from '../../features/terminal/terminal-panel.tsx'
+import { useLesson } from '../../state/lessons/lesson.ts'
+import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
+
+const LessonDeployBar = lazy(async () => ({
+  default: (await import('../../features/manifest-editor/lesson-file-panel.tsx')).LessonDeployBar,
+}))
+
+/** A lesson's Deploy replaces the editor with the terminal, so the program's state and Open in Browser come along. */
+export function TerminalPanel(): ReactNode {
+  const name = useLesson(({ fileName, isTalk }) => (isTalk ? '' : fileName))
+  return (
+    <Terminal
+      footer={<LazyBoundary>{isProgram(name) && <LessonDeployBar name={name} isOnlyForServer />}</LazyBoundary>}
+    />
+  )
+}

@@ -1,0 +1,52 @@
+import { Wrench } from 'lucide-react'
+import { type ReactNode, useEffect, useState } from 'react'
+import { type AnsweredPrediction, answeredPredictions } from '#lesson/answered-predictions.ts'
+import type { CatalogSection } from '#lesson/catalog.ts'
+import { isOutdated } from '#lesson/engine/attempt.ts'
+import { readLesson } from '#lesson/read-lesson.ts'
+import { recallText } from '#src/i18n/bundled/recall.ts'
+import { useText } from '#src/i18n/text.ts'
+import { Button } from '#src/ui/button.tsx'
+import { showProblem } from '../catalog/open-source.ts'
+import { useProgress } from '../catalog/progress.ts'
+import { loadFiles, useLibrary } from '../sources/library.ts'
+import { useLocalize } from '../text/localize.ts'
+import { MissedPredictions } from './missed-predictions.tsx'
+import { startLesson } from './player.ts'
+import { usePlayer } from './player-store.ts'
+import { loadAttempt } from './stored-attempt.ts'
+
+/** The predictions that the learner missed in a chapter, and its troubleshooting task. */
+export function ChapterEnding({ chapter }: { readonly chapter: CatalogSection }): ReactNode {
+  const text = useText(recallText)
+  const localize = useLocalize()
+  const task = useLibrary(({ siteCards }) => siteCards.find(({ key }) => key === chapter.task))
+  const [missed, setMissed] = useState<readonly AnsweredPrediction[]>([])
+  useEffect(() => {
+    // Offline, an earlier lesson may not load. The others are still asked.
+    const lists = chapter.lessons.map(({ key }) => missedIn(key).catch(() => []))
+    void Promise.all(lists).then((all) => setMissed(all.flat()))
+  }, [chapter])
+  return (
+    <>
+      <MissedPredictions missed={missed} />
+      {task && (
+        <div className="lesson-box chapter-task">
+          <strong>{text.task}</strong>
+          <Button icon={<Wrench />} onClick={() => void startLesson(task.key).catch(showProblem)}>
+            {localize(task.title)}
+          </Button>
+        </div>
+      )}
+    </>
+  )
+}
+
+async function missedIn(key: string): Promise<AnsweredPrediction[]> {
+  const open = usePlayer.getState().attempt
+  const attempt = open?.key === key ? open : loadAttempt(useProgress.getState()[key]?.sessionId ?? '')
+  if (!attempt) return []
+  const lesson = readLesson(key, await loadFiles(key), attempt.seed)
+  if (isOutdated(lesson, attempt)) return []
+  return answeredPredictions(lesson, attempt).filter(({ chosen, answer }) => chosen !== answer)
+}

@@ -1,0 +1,16 @@
+import { useLayoutEffect, useRef } from 'react'
+
+/** Moves the focus to the heading when another page opens, before a new view can take it. */
+export function useHeadingFocus(page: number | undefined): void {
+  const previous = useRef(page)
+  useLayoutEffect(() => {
+    const body = document.querySelector<HTMLElement>('.lesson-body')
+    const heading = body?.querySelector('h3') ?? body
+    if (previous.current !== undefined && previous.current !== page) heading?.focus({ preventScroll: true })
+    previous.current = page
+  }, [page])
+}
+
+export function focusMainButton(): void {
+  document.querySelector<HTMLElement>('.lesson-footer .is-primary')?.focus()
+}
