@@ -1,2 +1,2 @@
-did 'read secrets default/(payment|\*)' && did 'ok \S+ (base64 (-d|--decode)|.*(base64decode|@base64d).*)' && { did 'ok \S+ kubectl .*API_KEY.*' || ! did 'ok \S+ kubectl .*\.data\.[A-Za-z].*'; }
+did 'read secrets default/(payment|\*)' && did 'ok \S+ .*base64.*'
 check 'You have tried to read API_KEY' 'API_KEY 읽어 보기'

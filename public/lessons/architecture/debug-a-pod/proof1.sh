@@ -1,8 +1,3 @@
-log=$(kubectl logs shop)
-status=$?
-[ "$status" = 0 ] && [[ $log = *pull* ]]; happened 0
-[ "$status" != 0 ] && [ -z "$log" ]; happened 1
-[[ $log = *isten* ]]; happened 2
 kubectl describe pod shop | grep -q 'Failed to pull image "example/shpo:1"'
 check 'An event names the image'
 kubectl set image pod/shop shop=example/shop:1 && kubectl wait pod/shop --for=condition=Ready --timeout=1m

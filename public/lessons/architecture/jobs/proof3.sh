@@ -1,8 +1,4 @@
 times=($(kubectl get pods -l job-name=refunds --sort-by=.metadata.creationTimestamp -o jsonpath='{range .items[*]}{.metadata.creationTimestamp} {..terminated.finishedAt} {end}'))
-[ "${#times[@]}" = 2 ]; happened 0
-[ "${#times[@]}" = 4 ]; happened 1
-[ "${#times[@]}" = 6 ]; happened 2
-[ "${#times[@]}" -gt 6 ]; happened 3
 first=$(($(date -d "${times[2]}" +%s) - $(date -d "${times[1]}" +%s)))
 second=$(($(date -d "${times[4]}" +%s) - $(date -d "${times[3]}" +%s)))
 ((first >= 9 && first <= 12 && second >= 19 && second <= 22))

@@ -4,3 +4,4 @@ state=$(kubectl get job invoices -o jsonpath='{.status.conditions[*].type}')
 check 'Create the Job' '잡 만들기'
 [[ $state = *Complete* ]]
 eventually 'The Job completes' '잡 완료'
+fact pods "$(kubectl get job invoices -o jsonpath='{.status.succeeded} {.spec.parallelism} {.status.failed}')"

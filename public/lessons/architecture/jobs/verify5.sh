@@ -7,3 +7,7 @@ check 'Due every minute, with no overlap' '겹치지 않게 1분마다 예약'
 check 'A failed backup is retried once' '실패한 백업은 한 번 재시도'
 [ -n "$succeeded" ]
 eventually 'A backup finishes' '백업 하나 완료'
+[ -s backup.yaml ]
+check 'Your changes are in backup.yaml' 'backup.yaml에 변경 내용 저장'
+file=$(kubectl create -f backup.yaml --dry-run=client -o jsonpath='{.spec.schedule}|{.spec.concurrencyPolicy}|{..backoffLimit}')
+if [ "$file" = "$schedule|$policy|$retries" ]; then fact file applied "$policy" "$retries"; else fact file differs; fi

@@ -4,3 +4,4 @@ ready=$(kubectl get deployment cart -o jsonpath='{.status.readyReplicas}') && di
 check 'You apply the Deployment cart from it' '그 파일로 cart 디플로이먼트 적용'
 [ "${ready:-0}" -ge 1 ]
 eventually 'Its pod runs' '파드 실행'
+fact applied

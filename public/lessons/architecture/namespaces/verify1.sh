@@ -5,3 +5,5 @@ read -r replicas ready <<<"$(kubectl get deployment shop -n dev -o jsonpath='{.s
 check 'You create the shop in dev, with two replicas' 'dev에 레플리카 두 개로 쇼핑몰 만들기'
 [ "${ready:-0}" -ge 2 ]
 eventually 'You see where it goes' '어디에 놓이는지 확인'
+nodes() { kubectl get pods -n "$1" -l app=shop -o jsonpath='{range .items[*]}{.spec.nodeName}{"\n"}{end}' | sort -u; }
+fact shared "$(comm -12 <(nodes dev) <(nodes production))"

@@ -1,5 +1,3 @@
-[ -z "$(kubectl get pods -l app=debug -o name)" ]; happened 1
-[ "$(kubectl get pods --no-headers | grep -c '^shop-.*Running')" = 4 ]; happened 2
 [ -z "$(kubectl get pods -l app=debug -o jsonpath='{..ownerReferences}')" ]
 check 'The relabeled pod has no owner'
 before=$(kubectl get pods -o jsonpath='{..uid} {..image}')

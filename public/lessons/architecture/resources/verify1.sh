@@ -4,3 +4,4 @@ decision=$(kubectl get pod report -o jsonpath='{.status.conditions[?(@.type=="Po
 check 'The pod report exists' 'report 파드 만들기'
 [ -n "$decision" ]
 eventually 'The scheduler decides' '스케줄러의 결정'
+fact report "$(kubectl get pod report -o jsonpath='{.spec.containers[0].resources.requests.cpu} {.spec.nodeName} {..message}')"

@@ -20,3 +20,12 @@ check 'Both limits are above what the shop uses' '두 제한을 사용량보다 
 check 'Both requests cover what it uses' '두 요청량을 사용량 이상으로 잡기'
 [ "$pod" = ' true 0' ] && [ "$RECENTLY_FAILED" = 0 ]
 eventually 'Every request succeeds' '모든 고객에게 응답'
+[ -s shop.yaml ]
+check 'Your changes are in shop.yaml' 'shop.yaml에 변경 내용 저장'
+IFS='|' read -ra file <<<"$(kubectl create -f shop.yaml --dry-run=client -o jsonpath='{..limits.cpu}|{..limits.memory}|{..requests.cpu}|{..requests.memory}')"
+if [ "$(amount "${file[0]}" cpu)" -gt 150 ] && [ "$(amount "${file[1]}" memory)" -gt 200 ] &&
+  [ "$(amount "${file[2]:-${file[0]}}" cpu)" -ge 150 ] && [ "$(amount "${file[3]:-${file[1]}}" memory)" -ge 200 ]; then
+  fact file sized "$cpuLimit" "$memoryLimit" "$RECENTLY_SUCCEEDED"
+else
+  fact file differs
+fi

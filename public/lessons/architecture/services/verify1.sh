@@ -8,3 +8,4 @@ check 'The pod is deleted' '파드 삭제'
 eventually 'The replacement is running' '새 파드 실행'
 did 'delete pods default/shop-\S+' 'request [\d.]+:8080 (200|failed)'
 check 'You call again' '다시 호출'
+fact addresses "$first" "$address"

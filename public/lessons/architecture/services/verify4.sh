@@ -5,3 +5,7 @@ mistake 'The experiment needs the image `example/shop:3` and the label `app=shop
 check 'The experiment has started' '실험용 파드 시작'
 [ "$FAILED" -ge 25 ]
 eventually 'Customers keep shopping for a while' '고객의 요청을 잠시 지켜보기'
+endpoints=$(serving shop)
+if [[ $endpoints = *experiment* ]]; then
+  fact endpoints "$(wc -w <<<"$endpoints")" "$RECENTLY_FAILED" "$((RECENTLY_FAILED + RECENTLY_SUCCEEDED))"
+fi

@@ -4,3 +4,8 @@ kubectl exec client -- curl -s -m 1 cart | grep -q ' cart-'
 check 'cart:80 works inside the cluster' '클러스터 안에서 cart:80에 접속'
 curl -s -m 1 worker-1:30090 | grep -q ' cart-'
 check 'Port 30090 of a node works from the laptop' '노트북에서 노드의 30090 포트에 접속'
+[ -s cart.yaml ]
+check 'Your changes are in cart.yaml' 'cart.yaml에 변경 내용 저장'
+fields='{.spec.type} {.spec.selector} {..port} {..targetPort}'
+file=$(kubectl create -f cart.yaml --dry-run=client -o jsonpath="$fields|{..nodePort}")
+if [[ $file = "$(kubectl get service cart -o jsonpath="$fields")|"* ]]; then fact file applied "${file#*|}"; else fact file differs; fi

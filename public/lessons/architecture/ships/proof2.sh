@@ -1,4 +1,3 @@
 sleep 60
-! kubectl get pod cache; happened 0
-[ "$(kubectl get pod cache -o jsonpath='{.status.phase}{.spec.nodeName}')" = Pending ]; happened 1
-kubectl get pod cache | grep Running; happened 2
+[ "$(kubectl get pod cache -o jsonpath='{.status.phase}{.spec.nodeName}')" = Pending ]
+check 'The pod keeps waiting'

@@ -6,3 +6,4 @@ check 'You stop the API server' 'API 서버 중지'
 eventually 'It is down' 'API 서버 중지'
 did 'ok control-plane (mv|rm)' 'failed \S+ kubectl'
 check 'You try kubectl' 'kubectl을 써 보기'
+fact requests "$RECENTLY_SUCCEEDED" "$RECENTLY_FAILED"

@@ -1,2 +1,3 @@
-kubectl events | grep Preempted | grep -q report && ! kubectl get pods -l job-name=report | grep -q Running; happened 0
-kubectl get job report | grep -q Complete; happened 1
+sleep 30
+kubectl get pods -l job-name=report | grep -q Pending
+check "The report's replacements wait"
