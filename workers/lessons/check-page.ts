@@ -86,13 +86,14 @@ async function checkOnce(
   const wasSettling = await isSettling(playground, page, sinceMs)
   const scripted = await runCheck(playground, lesson, verify, sinceMs, keepsPace)
   const isUnsettled = scripted.isPassed && (wasSettling || (await isSettling(playground, page, sinceMs)))
-  const checked = withEvidence(playground, lesson, index, sinceMs, isUnsettled ? unsettled(scripted) : scripted)
+  const evident = withEvidence(playground, lesson, index, sinceMs, scripted)
+  const checked = isUnsettled ? unsettled(evident) : evident
   const deleted = deletedTargets(playground, page, sinceMs)
   const result =
     deleted.length === 0
       ? checked
       : { ...checked, isPassed: false, score: 0, conditions: [...deleted, ...checked.conditions] }
-  if (result.isPassed || (isUnsettled && deleted.length === 0 && !result.unobserved)) return result
+  if (result.isPassed || (isUnsettled && deleted.length === 0)) return result
   const conditions = result.conditions.map((condition) => {
     const values = valuesByGoal.get(condition.text.en)
     return values && !condition.isMet ? { ...condition, values } : condition

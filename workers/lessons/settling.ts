@@ -41,9 +41,12 @@ function isChanging({ metadata, status }: Pod, fromMs: number, nowMs: number): b
   return !isStuck && status.containerStatuses.some(({ ready }) => !ready)
 }
 
-/** Turns a pass into a result that waits for the cluster. */
-export function unsettled(result: CheckResult): CheckResult {
+/** Makes a result wait for the cluster. What its observation lacks may yet happen. */
+export function unsettled({ sighting: _sighting, unobserved: _unobserved, ...result }: CheckResult): CheckResult {
   const text = { en: 'Pods finish starting and stopping', ko: '파드의 시작과 종료 완료' }
-  const conditions = [...result.conditions, { text, isMet: false, weight: 1, isEventual: true } as const]
+  const goals = result.conditions.map(({ seen: _seen, ...goal }) =>
+    goal.isMet ? goal : { ...goal, isEventual: true as const },
+  )
+  const conditions = [...goals, { text, isMet: false, weight: 1, isEventual: true } as const]
   return { ...result, isPassed: false, score: 1 - 1 / conditions.length, conditions }
 }

@@ -34,7 +34,7 @@ export class ResultLines {
 
   #ofWrite({ ref, verb, object }: Extract<TraceRecord, { type: 'write' }>): string | undefined {
     if (ref.kind === 'Event' && verb !== 'deleted') {
-      const { reason, involvedObject, message } = object as Event
+      const { reason, involvedObject, message = '' } = object as Event
       return `event ${reason} ${involvedObject?.kind}/${involvedObject?.name} ${message}`
     }
     if (ref.kind !== 'Pod') return undefined
