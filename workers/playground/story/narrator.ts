@@ -212,14 +212,13 @@ export class Narrator {
     const action = this.#actionOf(record)
     const caused =
       action?.story && (action.story.state !== 'ended' || action.story.steps.length === 0) ? action.story : undefined
+    const namespace = object?.metadata.namespace ?? ''
+    const isInfrastructure = isInfrastructureNamespace(namespace)
+    // Only a newer story can take a consequence from the one that caused it.
+    if (caused && !isInfrastructure && this.book.stories.every(({ id }) => id <= caused.id)) return caused
     const concerned = object && this.book.about(object)
     const story = concerned && concerned.id > (caused?.id ?? 0) ? concerned : caused
-    const namespace = object?.metadata.namespace ?? ''
-    if (
-      isInfrastructureNamespace(namespace) &&
-      !concerned &&
-      story?.subjects.get(story.main)?.after.metadata.namespace !== namespace
-    )
+    if (isInfrastructure && !concerned && story?.subjects.get(story.main)?.after.metadata.namespace !== namespace)
       return undefined
     if (story) return story
     if (!object)

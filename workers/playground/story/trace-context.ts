@@ -37,6 +37,8 @@ const maxOwners = 4
 const maxCommitMs = 5000
 const maxRequests = 200
 const maxDnsQueries = 40
+/** These are most of the requests, and the origin of their writes is never looked up. */
+const eventOrLeasePath = /^\/api(s\/\w+\.k8s\.io)?\/v1\/namespaces\/[^/]+\/(events|leases)\b/
 
 export class TraceContext {
   readonly objects = new Map<string, KubeObject>()
@@ -83,7 +85,8 @@ export class TraceContext {
   }
 
   addRequest(request: Message): void {
-    if ((request.payload as KubeApiRequest).method === 'GET') return
+    const { method, path } = request.payload as KubeApiRequest
+    if (method === 'GET' || eventOrLeasePath.test(path)) return
     if (this.#requests.push(request) > maxRequests) this.#requests.shift()
   }
 
@@ -178,6 +181,11 @@ export class TraceContext {
     const request = message.payload as KubeApiRequest
     if (this.#fulfilled.has(message) || request.method === 'GET' || (request.method === 'DELETE' && verb === 'created'))
       return false
+    // Most candidates are for another object, which shows without parsing their paths.
+    const mayOmitName =
+      request.method === 'DELETE' ||
+      (request.method === 'POST' && (verb === 'created' || request.path.includes('/bindings')))
+    if (!mayOmitName && !request.path.includes(ref.name)) return false
     const { resource, namespace, name } = parseRequestPath(request)
     if (resource === 'bindings')
       return (

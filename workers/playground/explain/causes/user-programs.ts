@@ -3,6 +3,7 @@ import { listAt, stringAt } from '#workers/apimachinery/json-value.ts'
 import type { KubeApiRequest } from '#workers/protocols/kube-api.ts'
 import type { End, MessageRecord, TraceRecord } from '#workers/simulation/trace.ts'
 import { isInfrastructureNamespace } from '../../infrastructure-namespaces.ts'
+import { isComponent } from '../../projection/end-names.ts'
 import type { Projector } from '../../projection/projector.ts'
 import { parseRequestPath } from '../../request-path.ts'
 
@@ -14,6 +15,7 @@ const maxHops = 500
 
 /** `pod/NAME` for a program in a user's pod, `node` for Node.js outside a pod, and otherwise undefined. */
 export function userProgramAt(end: End, { names, live }: Projector): string | undefined {
+  if (isComponent(end.program) && end.program !== 'kubectl') return undefined
   const id = names.of(end)
   if (!id.startsWith('pod:')) return end.program === 'node' ? 'node' : undefined
   const namespace = live.get(id.slice(4))?.object.metadata.namespace

@@ -190,7 +190,9 @@ function narrateStatus(story: Story, context: TraceContext, change: Change<Pod>,
 }
 
 export function narrateScheduling(story: Story, context: TraceContext, record: RecordOf<'decision'>, pod: Pod): void {
-  const { chosen, evaluated, feasible, message, nodes } = record.detail as SchedulingView
+  // Its `nodes` are computed on access.
+  const verdict = record.detail as SchedulingView
+  const { chosen, evaluated, feasible, message } = verdict
   const { uid = '', name, namespace } = pod.metadata
   const key = chosen === '' ? 'unschedulable' : 'schedule'
   if (!story.wants(key) || isLeftOver(story, pod)) return
@@ -215,7 +217,7 @@ export function narrateScheduling(story: Story, context: TraceContext, record: R
     evaluated,
     feasible,
     message: withoutPreemption(message),
-    taints: chosen === '' ? blockingTaints(context, pod, nodes) : '',
+    taints: chosen === '' ? blockingTaints(context, pod, verdict.nodes) : '',
     ...(waitsForClaim && { claim }),
   }
   story.add(key, record, values, { path: [record.source], objects: [uid], machines: chosen === '' ? [] : [chosen] })

@@ -145,7 +145,7 @@ export function isInteractive({ spec }: Pod): boolean {
 
 /** The client pod of an earlier story of the same command, such as a request. */
 export function isLeftOver(story: Story, pod: Pod): boolean {
-  return isInteractive(pod) && story.id !== story.input && !story.subjects.has(pod.metadata.uid ?? '')
+  return story.id !== story.input && isInteractive(pod) && !story.subjects.has(pod.metadata.uid ?? '')
 }
 
 function scenarioKindOf(change: Change): ScenarioKind | undefined {
