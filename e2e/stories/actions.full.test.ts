@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { shellQuote } from '../../lesson/shell-quote.ts'
 import { isVisibleStep } from '../../src/state/narration/visible-steps.ts'
+import { hopSteps } from '../../wording/steps/hops.ts'
+import { requestSteps } from '../../wording/steps/requests.ts'
 import { explainCauses } from '../../workers/playground/explain/causes/causes.ts'
 import { withCause } from '../../workers/playground/story/wait-causes.ts'
 import { falseClaims } from './claims/false-claims.ts'
@@ -15,6 +17,8 @@ const actionsIn = (file: string) =>
     .map((block) => block.trim().split('\n  '))
 
 let run: NarratedRun
+/** The keys of the steps whose claims have held. */
+const checked = new Set<string>()
 
 async function boot(): Promise<void> {
   run = await narratedRun(1)
@@ -33,6 +37,7 @@ async function explains(line: string, ...phrases: string[]): Promise<void> {
   expect(steps.at(-1)?.isResult).toBe(true)
   expect(steps.flatMap((step) => falseClaims(step, run.projector, step.atMs))).toEqual([])
   expect(await missingSubjects(run, cues)).toEqual([])
+  for (const { key } of steps) checked.add(key)
 }
 
 function expectActor(pod: string, command: string, polls: boolean): void {
@@ -58,11 +63,34 @@ describe('everyday actions', () => {
 describe('workloads, releases and waits', () => {
   beforeAll(boot, 120_000)
   it.each(actionsIn('workloads.txt'))('explains %s', explains)
+
+  it('does not note Helm’s release records as edits', async () => {
+    await run.act({ type: 'exec', line: 'helm create notes; helm install notes ./notes' }, 3000)
+    const records = [...run.mirror.objects.values()].filter(({ name }) => name === 'sh.helm.release.v1.notes.v1')
+    expect(records.map(({ edit }) => edit)).toEqual([undefined])
+  })
 })
 
 describe('machines', () => {
   beforeAll(boot, 120_000)
   it.each(actionsIn('machines.txt'))('explains %s', explains)
+})
+
+describe('requests', () => {
+  beforeAll(boot, 120_000)
+  it.each(actionsIn('requests.txt'))('explains %s', explains)
+
+  it('explains a request that a partition loses', async () => {
+    await run.act(
+      { type: 'chaos', fault: { type: 'partition', machine: 'worker-1', cut: true, direction: 'both' } },
+      100,
+    )
+    await explains('ssh control-plane curl -m 1 $NEAR # 3 s', 'not delivered: the link is cut')
+  })
+
+  it('has checked the claim of every step', () => {
+    expect(Object.keys({ ...requestSteps, ...hopSteps }).filter((key) => !checked.has(key))).toEqual([])
+  })
 })
 
 describe('clients and programs', () => {

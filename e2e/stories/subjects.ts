@@ -50,6 +50,9 @@ async function missingAt({ playground, mirror }: NarratedRun, { story, index }: 
     if (existing.some((one) => one === values[field]) && !drawnNames.some((one) => one === values[field]))
       problems.push(`its ${field} is not a subject`)
 
+  const daemons = spotlight.flatMap((key) => /^component:.*\/(containerd|dockerd)$/.exec(key)?.[1] ?? []).join()
+  if (values.daemon !== undefined && daemons !== values.daemon) problems.push(`the highlighted daemon is ${daemons}`)
+
   const { name } = viewOfStep({ kind, subject, steps, index }, mirror.objects)
   const view = parseViewName(name)
   if (!view || view.type === 'diagram') return problems

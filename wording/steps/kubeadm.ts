@@ -123,6 +123,15 @@ export const kubeadmSteps = {
         `${v.node}의 ${v.version ? `컨트롤 플레인은 ${v.version}입니다` : '설정이 갱신되었습니다'}. kubelet${v.kubelet && `(${v.kubelet})`}은 따로 업그레이드합니다.`,
     ],
   }),
+  'kubeadm-token': defineStep<{ node: string; verb: string }>({
+    subjects: ['node'],
+    en: ['A bootstrap token', (v) => `kubeadm on ${v.node} asks the API server to ${v.verb} a bootstrap token.`],
+    ko: [
+      '부트스트랩 토큰',
+      (v) =>
+        `${v.node}의 kubeadm이 API 서버에 부트스트랩 토큰 ${v.verb === 'create' ? '생성을' : '삭제를'} 요청합니다.`,
+    ],
+  }),
   'kubeadm-done': defineStep<{ node: string; command: string }>({
     subjects: ['node'],
     en: [

@@ -186,6 +186,18 @@ export const machineSteps = {
     ],
     ko: ['노드 복구', (v) => `${v.node}의 장애가 복구되어 kubelet이 다시 하트비트를 보낼 수 있습니다.`],
   }),
+  'kubelet-restarted': defineStep<{ node: string }>({
+    subjects: ['node'],
+    en: [
+      'systemd restarts the kubelet',
+      (v) => `systemd on ${v.node} restarts the kubelet because of its unit’s Restart setting. Heartbeats can resume.`,
+    ],
+    ko: [
+      'kubelet 자동 재시작',
+      (v) =>
+        `${v.node}의 systemd가 유닛의 Restart 설정에 따라 kubelet을 재시작합니다. 다시 하트비트를 보낼 수 있습니다.`,
+    ],
+  }),
   'node-in-service': defineStep<{ node: string }>({
     subjects: ['node'],
     en: ['The node is in service', (v) => `${v.node} is Ready. Pods that run on other nodes do not move to it.`],

@@ -98,6 +98,27 @@ export const runtimeSteps = {
           : `${v.node}의 ${v.container} 컨테이너는 실행 중이 아닙니다. 파드가 아니므로 쿠버네티스가 시작하지 않습니다.`,
     ],
   }),
+  'docker-shutdown': defineStep<{ node: string; isActive: boolean; containers: string }>({
+    subjects: ['node'],
+    en: [
+      'Docker’s containers',
+      (v) => {
+        const event = `dockerd on ${v.node} has ${v.isActive ? 'restarted' : 'shut down'}, which stopped`
+        return v.containers
+          ? `${event} ${v.containers}. Containers outlive it only with live-restore.`
+          : `${event} no container.`
+      },
+    ],
+    ko: [
+      '도커의 컨테이너',
+      (v) => {
+        const event = `${v.node}의 dockerd가 ${v.isActive ? '재시작' : '종료'}`
+        return v.containers
+          ? `${event}되면서 ${v.containers} 컨테이너가 중지되었습니다. 계속 실행하려면 live-restore가 필요합니다.`
+          : `${event}되었으며, 중지된 컨테이너는 없습니다.`
+      },
+    ],
+  }),
   'unlisted-pod': defineStep<{ node: string; name: string }>({
     subjects: ['node'],
     en: [

@@ -10,6 +10,7 @@ import {
   conditionOf,
   has,
   isLeaving,
+  items,
   mentions,
   ownerKindOf,
   quotes,
@@ -44,6 +45,8 @@ export const machineClaims: Claims<typeof machineSteps> = {
   evict: (_, w) => !!w.pod && isLeaving(w.pod) && !has(w.node, 'Ready'),
   stranded: (v, w) => !!w.pod && isLeaving(w.pod) && ownerKindOf(w.pod) === v.ownerKind,
   'node-restored': (v, w) => !hasFailure(v, w),
+  'kubelet-restarted': (v, w) =>
+    w.record('process')?.change === 'started' && at(operation(v, w, { type: /^(unit|signal)$/ }), 'type') === 'signal',
   'node-in-service': (v, w) => has(w.node, 'Ready') && isOn(v, w),
   'node-unready': (v, w) => !has(w.node, 'Ready') && runs(v, w, 'kubelet') === true,
   'node-down': (v, w) => (isCut(v, w) || !runs(v, w, 'kubelet')) && w.podsOn(v.node).length === v.pods,
@@ -158,6 +161,17 @@ export const runtimeClaims: Claims<typeof runtimeSteps> = {
   },
   'unmanaged-container': (v, w) =>
     (w.state.machines.get(v.node)?.containers ?? []).includes(v.container) === v.isRunning,
+  'docker-shutdown': (v, w) => {
+    const job = w.latest('state', ({ state }) => state['unit'] === 'docker.service' && !('isActive' in state))
+    const before = w.latest('state', ({ source, atMs }) => source === `report:${v.node}` && atMs < (job?.atMs ?? 0))
+    const stopped = listAt(before?.state, 'containers')
+      .filter((one) => !reportOf(v, w)?.containers.some(({ pid }) => pid === at(one, 'pid')))
+      .map((one) => at(one, 'name'))
+    return (
+      at(operation(v, w, { unit: 'docker.service' }), 'isActive') === v.isActive &&
+      (v.containers ? items(v.containers).every((name) => stopped.includes(name)) : stopped.length === 0)
+    )
+  },
   'unlisted-pod': (_, w) => !w.pod,
 }
 
@@ -213,5 +227,7 @@ export const kubeadmClaims: Claims<typeof kubeadmSteps> = {
   'node-upgraded': (v, w) =>
     kubeletVersion(w) === v.kubelet &&
     (!v.version || mentions(spec(w.get('Pod', `kube-apiserver-${v.node}`)), `:${v.version}`)),
+  'kubeadm-token': (v, w) =>
+    w.latest('write', ({ ref }) => ref.name.startsWith('bootstrap-token-'))?.verb === `${v.verb}d`,
   'kubeadm-done': (v, w) => !!operation(v, w, { command: v.command.replace(' phase', ''), phase: /finished$/ }),
 }

@@ -1,6 +1,6 @@
 // What the user last did to an object. Most fields have no place in the picture, so the latest edit is spelled out beside it.
 import { deepEqual } from '../../apimachinery/deep-equal.ts'
-import { listAt } from '../../apimachinery/json-value.ts'
+import { at, listAt } from '../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { ObjectView } from '../../contract/views.ts'
 import type { KnownObject } from '../known-object.ts'
@@ -15,7 +15,8 @@ const maxLines = 3
 
 /** Leaves out a change that something else has overwritten since. */
 export function viewEdit({ edit, object }: KnownObject): Pick<ObjectView, 'edit'> {
-  if (!edit) return {}
+  // Helm's record of a release changes with every operation, and is not the user's edit.
+  if (!edit || at(object, 'type') === 'helm.sh/release.v1') return {}
   const { atMs, before, after, deletedPods = [] } = edit
   const linesOf = (now: KubeObject): string[] =>
     [...differences(before ?? now, now, [])]

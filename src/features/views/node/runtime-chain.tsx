@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { nodeText } from '#src/i18n/bundled/views/node.ts'
 import { useText } from '#src/i18n/text.ts'
+import { useSpotlight } from '#src/state/narration/spotlight.ts'
 import { classNames } from '#src/ui/class-names.ts'
 import type { NodeModel } from '#workers/contract/view-models/node.ts'
 import { Card } from '../kit/card.tsx'
@@ -24,6 +25,8 @@ export function RuntimeChain({ model, hasFiles, isBrief }: RuntimeChainProps): R
   const text = useText(nodeText)
   const { machine, chain, staticPods, pods, starts } = model
   const shimCount = new Set(pods.flatMap(({ containers }) => containers.map(({ shimPid }) => shimPid))).size
+  // Its card is no target, so it does not highlight itself.
+  const isDockerSpotlit = useSpotlight(({ keys }) => keys.has(`component:${machine.name}/dockerd`))
   const [start] = starts
   const program = (name: keyof typeof text.roles, tone: Tone, state: string, isAbsent: boolean): ReactNode => (
     <Card
@@ -34,6 +37,7 @@ export function RuntimeChain({ model, hasFiles, isBrief }: RuntimeChainProps): R
         `is-${tone}`,
         isAbsent && 'is-absent',
         name === chain[1]?.name && 'is-cri',
+        name === 'dockerd' && isDockerSpotlit && 'view-highlight',
       )}
       name={<span title={`${state}. ${text.roles[name]}`}>{name}</span>}
       {...((name === 'kubelet' || name === 'containerd') &&

@@ -55,6 +55,14 @@ export function narrateFailure(story: Story, context: TraceContext, record: Trac
   const isCutWhileOff = actual === 'partitioned' && context.failures.get(node)?.has('off')
   if (!object || isCutWhileOff || (!isFailed && context.failures.has(node)))
     return story.once('machine', record, { node, actual, isFailed }, focus)
+  if (
+    !isFailed &&
+    actual === 'kubelet-down' &&
+    story.has('signal') &&
+    story.has('node-kubelet-down') &&
+    !story.has('unit-job')
+  )
+    return story.once('kubelet-restarted', record, { node }, { path: [`${node}/kubelet`], ...focus })
   if (!isFailed) return story.once('node-restored', record, { node, actual }, focus)
   story.once(`node-${actual}`, record, { node }, focus)
   // Without another control plane node, nothing is left to notice a machine that is off or cut off.

@@ -3,7 +3,7 @@ import type { Node, Pod } from '#workers/apis/core/types.ts'
 import type { OperationReport } from '#workers/component-base/operation-report.ts'
 import { isComponent } from '../../projection/end-names.ts'
 import { shortReason } from '../acts/refusals.ts'
-import { isReady } from '../object-facts.ts'
+import { isReady, shortList } from '../object-facts.ts'
 import { patience, type Result } from '../results/result.ts'
 import type { Focus } from '../story.ts'
 import type { RecordOf } from '../trace-context.ts'
@@ -13,6 +13,8 @@ import { awaitTool, endWith, type MachineTask, type Moment } from './machine-tas
 export type ContainerName = { readonly pod: string; readonly name: string }
 
 export function componentFocus(node: string, program: string): Focus {
+  // Only the node view has a card for dockerd, so no wire leads to it.
+  if (/^dockerd?$/.test(program)) return { keys: [`component:${node}/dockerd`], machines: [node] }
   return { path: isComponent(program) ? [`${node}/${program}`] : [], machines: [node] }
 }
 
@@ -22,15 +24,23 @@ export function narrateUnit(task: MachineTask, at: Moment, report: OperationRepo
   const program = report.unit.replace(/\.service$/, '')
   const focus = componentFocus(node, program)
   if (isActive !== undefined) {
-    if (!isComponent(program)) endWith(story, { key: 'unit-state', values: { node, program, isActive }, focus })
+    if (program === 'docker' && job === (isActive ? 'restart' : 'stop'))
+      endWith(story, { key: 'docker-shutdown', values: { node, isActive, containers: stoppedByDocker(task) }, focus })
+    else if (!isComponent(program)) endWith(story, { key: 'unit-state', values: { node, program, isActive }, focus })
     return
   }
   story.add('unit-job', at, { actor, node, program, job }, focus)
+  if (program === 'docker') task.dockerContainers = task.facts.dockerContainers(node)
   if (!isComponent(program)) return awaitTool(task, actor)
   // A kubelet that stops or returns has the story of a node failure. One that has been crashing may do so again.
   const returns = context.failures.has(node) && !task.facts.report(node)?.unitErrors['kubelet']
   if (program === 'kubelet' && context.find('Node', node) && (job === 'stop' || returns)) story.outcome = undefined
   else followComponent(task, program, { isExitAnnounced: /stop|restart/.test(job), willReturn: job !== 'stop' })
+}
+
+function stoppedByDocker({ facts, node, dockerContainers = [] }: MachineTask): string {
+  const running = new Set(facts.dockerContainers(node).map(({ pid }) => pid))
+  return shortList([...new Set(dockerContainers.filter(({ pid }) => !running.has(pid)).map(({ name }) => name))])
 }
 
 export function narrateSignal(task: MachineTask, at: Moment, report: OperationReport & { type: 'signal' }): void {

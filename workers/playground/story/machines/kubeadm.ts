@@ -21,10 +21,15 @@ const phaseSteps = [
 ] as const
 
 export function narrateKubeadm(task: MachineTask, at: Moment, report: Report): void {
-  const { story, node } = task
+  const { story, node, context } = task
   const { command, phase, version = '' } = report
   const focus = { machines: [node] }
   if (phase.endsWith('finished')) {
+    const verb = /^token (create|delete)/.exec(command)?.[1]
+    if (verb) {
+      const keys = context.instancesOf('kube-apiserver').map((id) => `component:${id}`)
+      story.once('kubeadm-token', at, { node, verb }, { ...focus, keys })
+    }
     story.outcome = () => ({ ...resultOf(task, report), focus })
     return
   }

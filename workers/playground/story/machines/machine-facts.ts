@@ -29,6 +29,18 @@ export class MachineFacts {
     return this.#states.get(`report:${node}`) as MachineReport | undefined
   }
 
+  /** Whether the kubelet's runtime is Docker. */
+  usesDocker(node: string): boolean {
+    return this.report(node)?.chain.some(({ name }) => name === 'cri-dockerd' || name === 'dockershim') === true
+  }
+
+  /** The running ones, without sandboxes. */
+  dockerContainers(node: string): MachineReport['containers'] {
+    return (this.report(node)?.containers ?? []).filter(({ pod, image, cgroup }) =>
+      pod ? image !== '' && this.usesDocker(node) : /\/docker[/-]/.test(cgroup),
+    )
+  }
+
   etcd(node: string): EtcdState {
     return this.#states.get(`${node}/etcd`) ?? {}
   }

@@ -1,3 +1,4 @@
+import type { ContainerProcess } from '#workers/contract/view-models/node.ts'
 import type { Result } from '../results/result.ts'
 import type { Story } from '../story.ts'
 import type { TraceContext } from '../trace-context.ts'
@@ -13,6 +14,8 @@ export type MachineTask = {
   readonly components: Map<string, boolean>
   /** kubeadm's command. Its phases stand for the many writes and restarts that they cause. */
   kubeadm?: string
+  /** Docker's containers before a job of its unit. */
+  dockerContainers?: readonly ContainerProcess[]
 }
 
 export type Moment = { readonly id: number; readonly atMs: number }

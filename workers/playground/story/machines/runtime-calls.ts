@@ -3,7 +3,7 @@ import type { StepValues } from '#wording/steps/table.ts'
 import { stringAt } from '#workers/apimachinery/json-value.ts'
 import type { OperationReport } from '#workers/component-base/operation-report.ts'
 import { shortReason } from '../acts/refusals.ts'
-import { type ContainerName, followContainer } from './components.ts'
+import { type ContainerName, componentFocus, followContainer } from './components.ts'
 import { awaitTool, endWith, type MachineTask, type Moment } from './machine-task.ts'
 
 type Call = OperationReport & { type: 'runtime' }
@@ -34,6 +34,8 @@ const imageVerbs: Verbs<StepValues['image-call']['verb']> = {
   RemoveImage: 'remove',
 }
 const maxNames = 2000
+/** containerd ends some errors with a struct as Go prints it. */
+const goStruct = /: &?\{.*\}$/
 
 export class RuntimeCalls {
   /** By ID. A client lists containers or images to resolve its argument, and then sends only the ID. */
@@ -66,7 +68,7 @@ export class RuntimeCalls {
     const { story, node } = task
     const { actor, request, response } = call
     if (response?.type === 'error') {
-      const values = { actor, node, message: shortReason(response.message) }
+      const values = { actor, node, message: shortReason(response.message.replace(goStruct, '')) }
       return endWith(story, { key: 'tool-failed', values, focus: { machines: [node] } })
     }
     if (request.type in imageVerbs) this.#narrateImage(task, at, call)
@@ -90,7 +92,12 @@ export class RuntimeCalls {
     awaitTool(task, actor)
     if (story.steps.some(({ key, values }) => key === 'container-call' && values.verb === verb)) return
     const values = { actor, node, daemon: daemonOf(task, actor), verb, name, container }
-    story.add('container-call', at, values, { ...focus, path: [`${node}/containerd`, ...(focus.path ?? [])] })
+    const { path = [], keys = [] } = componentFocus(node, values.daemon)
+    story.add('container-call', at, values, {
+      ...focus,
+      path: path.concat(focus.path ?? []),
+      keys: keys.concat(focus.keys ?? []),
+    })
   }
 
   #narrateImage(task: MachineTask, at: Moment, { actor, request, response }: Call): void {
@@ -104,13 +111,15 @@ export class RuntimeCalls {
     const image = (this.#names.get(reference)?.name || reference)
       .replace(/^docker\.io\/(library\/)?/, '')
       .replace(/(sha256:\w{12})\w+/, '$1')
-    const focus = { path: [`${node}/containerd`], machines: [node] }
+    const focus = componentFocus(node, daemonOf(task, actor))
     if (!response) {
       if (!story.steps.some(({ key, values }) => key === 'image-call' && values.verb === verb))
         story.add('image-call', at, { actor, node, daemon: daemonOf(task, actor), verb, image }, focus)
       return awaitTool(task, actor)
     }
-    const isInKubeletStore = usesDocker(task) ? actor === 'docker' : stringAt(request, 'namespace') === 'k8s.io'
+    const isInKubeletStore = task.facts.usesDocker(node)
+      ? actor === 'docker'
+      : stringAt(request, 'namespace') === 'k8s.io'
     const isForPods = actor === 'crictl' || isInKubeletStore
     const hasKubelet = context.running.has(`${node}/kubelet`) || context.find('Node', node) !== undefined
     endWith(story, { key: 'image-result', values: { node, verb, image, isForPods, hasKubelet }, focus })
@@ -121,12 +130,8 @@ function podKey({ namespace, name }: { readonly namespace: string; readonly name
   return `${namespace}/${name}`
 }
 
-function usesDocker({ facts, node }: MachineTask): boolean {
-  return facts.report(node)?.chain.some(({ name }) => name === 'cri-dockerd' || name === 'dockershim') === true
-}
-
 /** Podman has none. */
 function daemonOf(task: MachineTask, actor: string): string {
   if (actor === 'podman') return ''
-  return actor === 'docker' || (actor === 'crictl' && usesDocker(task)) ? 'dockerd' : 'containerd'
+  return actor === 'docker' || (actor === 'crictl' && task.facts.usesDocker(task.node)) ? 'dockerd' : 'containerd'
 }
