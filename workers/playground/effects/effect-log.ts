@@ -27,7 +27,7 @@ const maxLineLength = 500
 const maxRepeats = 20
 const maxCalls = 500
 /** Of one write to the terminal, so that a long listing does not displace the others. */
-const maxPrintedLines = 50
+const maxPrintedLines = 200
 /** A push takes several messages for each layer. */
 const maxHops = 500
 /** SIGINT and SIGPIPE: the reader has seen enough. */

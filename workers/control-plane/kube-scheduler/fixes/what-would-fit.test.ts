@@ -64,6 +64,10 @@ describe('the fix for an unschedulable Pod', () => {
     expect(found).toHaveLength(2)
   })
 
+  it('is none once the pod fits as it is', () => {
+    expect(fixes(pod('web', { nodeSelector: { 'kubernetes.io/hostname': 'n1' } }), node('n1'))).toEqual([])
+  })
+
   it('is a larger node if no node could ever fit it', () => {
     expect(suggestionsFor(pod('huge', {}, { memory: '10Gi' }), node('n1'))).toEqual([
       { change: { type: 'smaller-request', resource: 'memory', from: '10Gi', to: '8Gi' }, nodes: ['n1'] },

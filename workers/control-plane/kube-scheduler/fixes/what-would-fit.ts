@@ -25,6 +25,8 @@ const mostTries = 80
 
 export function whatWouldFit(pod: Pod, state: ClusterState): readonly Fix[] {
   const copy = cacheOf(state, pod)
+  // The scheduler has yet to try again, and any change would look like a fix.
+  if (fitting(copy, podInfo(pod)).length > 0) return []
   const found: Fix[] = []
   let tries = 0
   const candidates = [uncordons, tolerations, smallerRequests, nodeLabels, withoutDemands, fewerPods, anotherNode]

@@ -203,7 +203,11 @@ function isDeaf(survey: Survey, pod: Pod, port: number | undefined, hasOtherPort
     .find(({ containerPort }) => containerPort === port)
   const isSidePort = hasOtherPorts || /metrics|prom/.test(declared?.name ?? '')
   if (isSidePort && sockets.length > 0 && (declared || pod.spec.hostNetwork)) return false
+  // While the API server is down, only the machine knows of a restart.
+  const exits =
+    survey.reportOf(pod.spec.nodeName ?? '')?.exits.filter(({ podUid }) => podUid === pod.metadata.uid) ?? []
   const upMs = Math.min(
+    ...exits.map(({ atMs }) => survey.context.atMs - atMs),
     ...(pod.status?.containerStatuses ?? []).map(({ state }) => survey.since(state?.running?.startedAt)),
   )
   return upMs > (sockets.length > 0 || !declared ? listenMs : silentMs)
