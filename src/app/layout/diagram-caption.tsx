@@ -84,7 +84,7 @@ export function DiagramCaption(): ReactNode {
 
 /** An application has no steps, so the caption sums it up. After the steps of one workload, it does so if there is a problem. */
 function useOutcome(): 'none' | 'problems' | 'always' {
-  const hasApplied = useApplyOutcome(({ counts }) => counts !== undefined)
+  const hasApplied = useApplyOutcome(({ applied }) => applied !== undefined)
   const isOnMap = useShownView(({ name }) => /^app(:|$)/.test(name))
   const isPlaying = usePlayback(({ playing }) => playing)
   const isByMessage = useStepKind(({ kind }) => kind !== 'story') && !isPlaying

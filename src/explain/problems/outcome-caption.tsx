@@ -9,6 +9,7 @@ import { useText } from '../../i18n/text.ts'
 import { useApplyOutcome } from '../../state/input/apply-outcome.ts'
 import { useShownView } from '../../state/views/shown-view.ts'
 import { Button } from '../../ui/button.tsx'
+import { concernsFile } from './concerns-file.ts'
 import { MarkedSentence } from './marked-sentence.tsx'
 import { showProblems } from './show-problems.ts'
 import './problem-list.css'
@@ -23,18 +24,24 @@ const periodMs = 700
 
 export function OutcomeCaption({ isAlways, children }: Props): ReactNode {
   const text = useText(problemText)
-  const counts = useApplyOutcome((outcome) => outcome.counts)
+  const applied = useApplyOutcome((outcome) => outcome.applied)
   const view = useShownView(({ name }) => name)
   const isOnMap = /^app(:|$)/.test(view)
   const subject = isOnMap ? view.slice('app:'.length) : ''
   const query = useCallback(() => queryView({ type: 'app', subject }) as Promise<ViewResult<'app'>>, [subject])
   const result = useFrameQuery(query, periodMs)
-  const problems = result?.problems ?? []
+  const problems = (result?.problems ?? []).filter((problem) => !applied || concernsFile(problem, applied))
   const [first] = problems
   const replicas =
     result?.content?.model.cards.flatMap((card) => (card.type === 'workload' ? [card.replicas] : [])) ?? []
+  const outcomes = applied?.results.map(({ outcome }) =>
+    outcome === 'invalid' || outcome === 'failed' ? 'rejected' : outcome,
+  )
   const stored = (['created', 'configured', 'unchanged', 'rejected'] as const)
-    .flatMap((outcome) => (counts?.[outcome] ? text[outcome](counts[outcome]) : []))
+    .flatMap((outcome) => {
+      const count = outcomes?.filter((one) => one === outcome).length
+      return count ? text[outcome](count) : []
+    })
     .join(', ')
   if (!first && !(isAlways && replicas.length > 0)) return children
   return (

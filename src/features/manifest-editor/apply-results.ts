@@ -52,15 +52,7 @@ export async function applyActiveFile(dryRun: boolean): Promise<void> {
   try {
     results = await apply(file.text, file.name, dryRun)
     if (results.some(isRejected)) showPanel('right', 'editor')
-    const count = (outcome: DocumentResult['outcome']): number =>
-      results.filter((one) => one.outcome === outcome).length
-    const counts = {
-      created: count('created'),
-      configured: count('configured'),
-      unchanged: count('unchanged'),
-      rejected: results.filter(isRejected).length,
-    }
-    if (!dryRun) reportApplyOutcome(counts)
+    if (!dryRun) reportApplyOutcome({ file: file.name, results })
   } catch (error) {
     failure = error instanceof Error ? error.message : String(error)
     showPanel('right', 'editor')

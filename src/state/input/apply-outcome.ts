@@ -1,14 +1,15 @@
 // What the editor's latest Apply stored. It is forgotten at the user's next input.
 import { create } from 'zustand'
+import type { DocumentResult } from '#workers/contract/documents.ts'
 
-export type ApplyCounts = Readonly<Record<'created' | 'configured' | 'unchanged' | 'rejected', number>>
+export type AppliedFile = { readonly file: string; readonly results: readonly DocumentResult[] }
 
-export const useApplyOutcome = create<{ readonly counts: ApplyCounts | undefined }>(() => ({ counts: undefined }))
+export const useApplyOutcome = create<{ readonly applied: AppliedFile | undefined }>(() => ({ applied: undefined }))
 
 export function clearApplyOutcome(): void {
-  useApplyOutcome.setState({ counts: undefined })
+  useApplyOutcome.setState({ applied: undefined })
 }
 
-export function reportApplyOutcome(counts: ApplyCounts): void {
-  useApplyOutcome.setState({ counts })
+export function reportApplyOutcome(applied: AppliedFile): void {
+  useApplyOutcome.setState({ applied })
 }
