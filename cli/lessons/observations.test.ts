@@ -41,7 +41,7 @@ it('reports a missed outcome and an unforeseen one, and passes once the outcome 
   expect(learner.state.obstacles[0]?.deadEnd).toEqual({ type: 'missed' })
   expect(learner.state.results[0]?.conditions).toMatchObject([{ isMet: false, seen: { en: 'Too small.' } }])
   await resize(4)
-  expect(learner.state.obstacles[0]?.deadEnd).toEqual({ type: 'goal' })
+  expect(learner.state.obstacles[0]?.deadEnd).toEqual({ type: 'unseen' })
   await resize(6)
   expect(learner.state.attempt.passedAt?.[0]?.sighting).toEqual({ choice: 1, text: { en: 'It is 6.' } })
 })

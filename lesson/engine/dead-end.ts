@@ -56,7 +56,9 @@ export function findDeadEnd(
   const variable = unsetVariable(pages.slice(0, index + 1), given, typed)
   if (variable) return variable
 
-  if (isWaiting || conditions.some(({ seen, failedTests }) => seen ?? failedTests)) return undefined
+  if (conditions.some(({ seen, failedTests }) => seen ?? failedTests)) return undefined
+  if (unobserved && hasWaited) return { type: 'unseen' }
+  if (isWaiting) return undefined
   // A later change may be the repair, and an existing object that meets a goal may be the right one.
   const recent = failuresFrom(lastChange + 1)
   const failure =
@@ -68,7 +70,7 @@ export function findDeadEnd(
     ) ??
     (conditions.some(({ isMet }) => isMet) ? undefined : unexpectedFailure(page, recent, alreadyExists))
   if (failure) return { type: 'command', ...failure }
-  return hasWaited && (unobserved || hasRunAll(page, commands)) ? { type: 'goal' } : undefined
+  return hasWaited && hasRunAll(page, commands) ? { type: 'goal' } : undefined
 }
 
 /** Finds a variable that a command has used although the learner has left out the line that sets it. */

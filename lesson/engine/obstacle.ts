@@ -52,7 +52,7 @@ export function findObstacle(
     typed: typedText(inputs),
     hasWaited: nowMs - (last?.atMs ?? nowMs) >= (page.expectation?.waitMs ?? repairMs),
   })
-  const isExplained = result.conditions.some(({ seen, failedTests }) => seen ?? failedTests)
+  const isExplained = result.unobserved ?? result.conditions.some(({ seen, failedTests }) => seen ?? failedTests)
   // If the page's own commands do not solve it, neither would Show me.
   const solution = !page.file && (page.solution ?? page.commands)
   const hasRunSolution =
@@ -75,7 +75,7 @@ export function findObstacle(
     maySkip: isWaiting && (type === 'overdue' || inputs.slice(inputCount).some(isChange)),
   })
   if (deadEnd && (caused.length === 0 || isDiagnosis(lesson, index)))
-    return { ...obstacle('dead-end', []), deadEnd, maySkip: false }
+    return { ...obstacle('dead-end', []), deadEnd, maySkip: isWaiting && deadEnd.type === 'unseen' }
   // An imported scenario does not say whether its task is a diagnosis.
   if (isDiagnosis(lesson, index) || !lesson.isNative) {
     if (isWaiting && caused.length > 0 && waitedMs >= repairMs) return obstacle('problem', [])

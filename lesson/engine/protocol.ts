@@ -16,8 +16,11 @@ export type DeadEnd =
   | { readonly type: 'directory'; readonly line: string; readonly error: string; readonly directory: string }
   /** `line` is the lesson's command that sets it. */
   | { readonly type: 'variable'; readonly name: string; readonly line: string }
-  /** A goal stays open although nothing is left to do, or what the page is about has been missed. */
+  /** All of them have run, and a goal is still open. */
   | { readonly type: 'goal' }
+  /** The goals are met in a way that the page's observation does not know. */
+  | { readonly type: 'unseen' }
+  /** What the page is about can no longer happen. */
   | { readonly type: 'missed' }
 
 export type Obstacle = {

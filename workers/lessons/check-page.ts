@@ -1,5 +1,6 @@
 import { isChange } from '../../lesson/engine/learner-inputs.ts'
 import { defaultWaitMs, explainsChecks, unexpectedProblems } from '../../lesson/engine/obstacle.ts'
+import { isObserved } from '../../lesson/lesson-kind.ts'
 import type { CheckResult, Lesson, LessonPage, LessonScript } from '../contract/lesson.ts'
 import type { Playground } from '../playground/playground.ts'
 import { checkPrelude } from './check-prelude.ts'
@@ -112,7 +113,10 @@ export async function runCheck(
     timeoutMs,
     keepsPace,
     ...(lesson.isNative && {
-      prelude: (await checkPrelude(playground, script.text, sinceMs)) + sideEffectsPrelude(lesson, script),
+      prelude:
+        quickSsh(lesson, script) +
+        (await checkPrelude(playground, script.text, sinceMs)) +
+        sideEffectsPrelude(lesson, script),
     }),
   })
   const result = withSideEffects(grade(run?.exitCode ?? 1, run?.output ?? '', script.text), run?.output ?? '')
@@ -122,6 +126,11 @@ export async function runCheck(
   const { mistakes: _, conditions, ...rest } = result
   const features = needs.map(({ feature }) => feature)
   return { ...rest, conditions: conditions.filter(({ isMet }) => isMet), detail: '', needs: features }
+}
+
+/** A machine that the learner has powered off would hold up each check for minutes. */
+function quickSsh(lesson: Lesson, { text }: LessonScript): string {
+  return isObserved(lesson) && /\bssh /.test(text) ? 'ssh() { command ssh -o ConnectTimeout=2 "$@"; }; ' : ''
 }
 
 function verifyOf(lesson: Lesson, index: number): LessonScript {

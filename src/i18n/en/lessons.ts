@@ -88,6 +88,8 @@ export const lessons = {
       `This step needs ${object}, which no longer exists. Create it again, or start the step over.`,
     commandFailed: 'One of this step’s commands failed.',
     goalStaysOpen: 'A goal of this step is still open. Run its commands again in order, or start the step again.',
+    outcomeIsUnseen:
+      'Your run has not shown what this step is about yet. Read its instructions again, or restart the step.',
     outcomeIsMissed: 'What this step is about can no longer happen in this run.',
     unsetVariable: (name: string) => `The command needs the variable ${name}. Set it, and run the command again:`,
     wrongDirectory: (directory: string) =>

@@ -70,6 +70,7 @@ function DeadEndReason({ deadEnd }: { readonly deadEnd: DeadEnd }): ReactNode {
   const text = useText(lessonText).player
   if (deadEnd.type === 'missing') return <p>{text.objectIsGone(deadEnd.object)}</p>
   if (deadEnd.type === 'goal') return <p>{text.goalStaysOpen}</p>
+  if (deadEnd.type === 'unseen') return <p>{text.outcomeIsUnseen}</p>
   if (deadEnd.type === 'missed') return <p>{text.outcomeIsMissed}</p>
   if (deadEnd.type === 'variable')
     return (
