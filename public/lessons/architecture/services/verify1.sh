@@ -6,6 +6,6 @@ check 'You have called the pod' '파드의 주소 호출'
 check 'The pod is deleted' '파드 삭제'
 [ -n "$address" ] && [ "$address" != "$first" ] && [ $(($(date +%s) - $(date -d "$created" +%s))) -ge 10 ]
 eventually 'The replacement is running' '새 파드 실행'
-did 'delete pods default/shop-\S+' 'request [\d.]+:8080 (200|failed)'
+did 'delete pods default/shop-\S+|update deployments\S* default/shop' 'request [\d.]+:8080 (200|failed)'
 check 'You call again' '다시 호출'
 fact addresses "$first" "$address"

@@ -9,3 +9,4 @@ check 'Your changes are in cart.yaml' 'cart.yaml에 변경 내용 저장'
 fields='{.spec.type} {.spec.selector} {..port} {..targetPort}'
 file=$(kubectl create -f cart.yaml --dry-run=client -o jsonpath="$fields|{..nodePort}")
 if [[ $file = "$(kubectl get service cart -o jsonpath="$fields")|"* ]]; then fact file applied "${file#*|}"; else fact file differs; fi
+fact failed "$RECENTLY_FAILED"

@@ -31,3 +31,5 @@ available scheduler && [[ -n $nodes && $nodes != *control-plane* ]] && [[ $mispl
 check 'Your scheduler keeps pods off tainted nodes' '내 스케줄러가 테인트 있는 노드에 파드를 배치하지 않습니다'
 [ -n "$shared" ]
 check 'The two workers share all four pods' '두 워커가 파드 네 개를 나누어 실행합니다'
+grep -qs worker-2 /var/tmp/scheduler-test-$started
+mistake 'The check tainted `worker-2` for a moment, and your scheduler still placed pods there. Make `fits` skip a node with any taint, whatever the name of the node or the taint, and deploy again.' '검사에서 `worker-2`에 잠시 테인트를 걸었는데도 스케줄러가 그곳에 파드를 배치했습니다. 노드나 테인트의 이름과 상관없이 테인트가 있는 노드를 건너뛰도록 `fits`를 고치고 다시 배포하세요.'
