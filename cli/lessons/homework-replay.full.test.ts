@@ -217,3 +217,13 @@ it('verifies an incident, whose check counts requests', async () => {
   const copy = readLesson('incident', incidentFiles({ edition: currentEdition, difficulty: 'easy', seed: 3 }), 3)
   expect(await verdicts(await simulateWork(copy), copy)).toEqual(['verified'])
 })
+
+it.each([
+  [5, 'verified'],
+  [60, 'scripts'],
+])('judges a goal that holds %i seconds later under a changed check as %s', async (seconds, verdict) => {
+  const age = '$(date +%s) - $(date -d "$(field configmap/menu .metadata.creationTimestamp)" +%s)'
+  const verify = { name: 'verify2.sh', text: `((${age} >= ${seconds})); check Aged` }
+  const copy = { ...lesson, pages: lesson.pages.map((page, index) => (index === 1 ? { ...page, verify } : page)) }
+  expect(await verdicts(await simulateWork(lesson), copy)).toEqual(['verified', verdict, 'verified'])
+})

@@ -40,6 +40,8 @@ const learnerTypes: readonly RecordedInput['type'][] = [
 
 /** How long one input can be delayed. */
 const maxDelayMs = 1000
+/** How much later a page's goals can hold if the checks have changed, which shifts every random delay in the cluster. */
+const maxGraceMs = 15_000
 
 export async function verifyRuns(
   platform: Platform,
@@ -61,7 +63,7 @@ export async function verifyRuns(
     const verifier = new Verifier(platform, lesson, run, claims, scores)
     let found = await verifier.replay()
     // A recording does not say when a command ended, so an overlap may be the learner's own. The recorded times come first.
-    if (verifier.hasOverlap && !verifier.isDone) {
+    if ((verifier.hasOverlap || verifier.hasOtherChecks) && !verifier.isDone) {
       const delayed = new Verifier(platform, lesson, run, claims, scores)
       await delayed.replay({ waitsForCommands: true })
       if (delayed.isDone) found = undefined
@@ -78,6 +80,8 @@ export async function verifyRuns(
 class Verifier {
   /** An input was due while an earlier command was still running. */
   hasOverlap = false
+  /** A recorded check differs from the teacher's. */
+  hasOtherChecks = false
   readonly #surroundings: Surroundings
   readonly #playground: Playground
   readonly #lesson: Lesson
@@ -127,12 +131,14 @@ class Verifier {
       // Nothing comes before the first set-up.
       const from = page === 0 ? 0 : range.from
       if (!(await this.#play(recording.inputs.slice(next, from)))) return 'scripts'
+      await this.#repeatCheck(page - 1, recording.inputs[from]?.atMs ?? range.readyAtMs)
       if (this.isDone) return undefined
       if (!(await this.#setUp(page, { ...range, from }))) return 'scripts'
       next = range.to
     }
     if (!(await this.#play(recording.inputs.slice(next)))) return 'scripts'
     await advance(this.#playground, maxScriptWaitMs, () => this.#runningChecks === 0 || this.isDone)
+    await this.#repeatCheck(setUps.length - 1, recording.untilMs)
     const hasFailed = this.#successes.some((index) => this.#playground.inputs[index]?.result)
     return this.#doubt ?? (hasFailed || isInexact ? 'diverged' : undefined)
   }
@@ -162,6 +168,22 @@ class Verifier {
     await advance(this.#playground, maxDelayMs, () => !task.isRunning)
     this.#lagMs += (await virtualNow(this.#playground)) - fromMs
     return !task.isRunning
+  }
+
+  /** A recording has no check after the first that passed. `nextMs` is the recorded time of the input that has to wait. */
+  async #repeatCheck(page: number, nextMs: number): Promise<void> {
+    const playground = this.#playground
+    const verify = this.#lesson.pages[page]?.verify
+    const isOpen = (): boolean => !reaches(this.#scores[page], this.#claims[page] ?? 0)
+    if (!verify || !this.#waitsForCommands || !this.hasOtherChecks || !isOpen()) return
+    await advance(playground, maxScriptWaitMs, () => this.#runningChecks === 0)
+    const untilMs = (await virtualNow(playground)) + maxGraceMs
+    while (isOpen() && (await virtualNow(playground)) < untilMs) {
+      await advance(playground, maxDelayMs)
+      const { score } = await runCheck(playground, this.#lesson, verify, this.#sinceMs[page] ?? 0)
+      this.#scores[page] = Math.max(this.#scores[page] ?? 0, score)
+    }
+    this.#lagMs = Math.max(this.#lagMs, (await virtualNow(playground)) - nextMs)
   }
 
   /** False at an input that the teacher's copy would not have produced. */
@@ -249,7 +271,8 @@ class Verifier {
     const playground = this.#playground
     const verify = this.#lesson.pages[page]?.verify
     if (!verify) return true
-    if (!recorded.text.endsWith(verify.text)) this.#doubt ??= 'scripts'
+    this.hasOtherChecks ||= !recorded.text.endsWith(verify.text)
+    if (this.hasOtherChecks) this.#doubt ??= 'scripts'
     const { length } = playground.inputs
     let isOver = false
     this.#runningChecks++
