@@ -5,7 +5,7 @@ import { compilePattern } from './effect-patterns.ts'
 type Groups = Readonly<Record<string, string | undefined>>
 
 export const groupReference: RegExp = /\{([a-z]\w*)\}/g
-const maxQuoteLength = 80
+const maxQuoteLength = 140
 /** Of the values that one pattern is tried with. A loop of requests can give each line other groups. */
 const maxAttempts = 200
 
@@ -62,7 +62,7 @@ function quote({ en, ko }: Localized, groups: Groups): Localized {
   const fill = (text: string): string =>
     text.replace(groupReference, (_, name: string) => {
       const value = groups[name] ?? ''
-      return value.length > maxQuoteLength ? `${value.slice(0, maxQuoteLength)}…` : value
+      return value.length > maxQuoteLength ? `${value.slice(0, maxQuoteLength).replace(/ \S{0,20}$/, '')}…` : value
     })
   return { en: fill(en), ...(ko !== undefined && { ko: fill(ko) }) }
 }

@@ -70,7 +70,7 @@ export function findDeadEnd(
     ) ??
     (conditions.some(({ isMet }) => isMet) ? undefined : unexpectedFailure(page, recent, alreadyExists))
   if (failure) return { type: 'command', ...failure }
-  return hasWaited && hasRunAll(page, commands) ? { type: 'goal' } : undefined
+  return hasWaited && (hasRunAll(page, commands) || hasRunLast(page, commands)) ? { type: 'goal' } : undefined
 }
 
 /** Finds a variable that a command has used although the learner has left out the line that sets it. */
@@ -98,6 +98,23 @@ function hasRunAll({ commands = '', solution = '', file }: LessonPage, observed:
   const changes = linesOf(solution).filter(mayChange)
   const typed = observed.flatMap(({ line, outcome }) => (outcome === 'unfinished' ? [] : line)).join('\n')
   return file?.solution === undefined && changes.length > 0 && hasCommand(typed, [commands, ...changes].join('\n'))
+}
+
+/** Whether a guided step has come to its last command. The others may have been replaced by actions in the picture. */
+function hasRunLast(
+  { commands = '', solution = '', observation, hints }: LessonPage,
+  observed: readonly ObservedCommand[],
+): boolean {
+  const given = linesOf(commands)
+  const [last = '', typed] = [given.at(-1), observed.at(-1)]
+  const isFinal = given.indexOf(last) === given.length - 1 && linesOf(solution).at(-1) === last
+  return (
+    observation !== undefined &&
+    hints.length === 0 &&
+    isFinal &&
+    typed?.outcome !== 'unfinished' &&
+    hasCommand(typed?.line, last)
+  )
 }
 
 function leavesHome({ foreground, commands, solution, text }: LessonPage): boolean {

@@ -101,6 +101,12 @@ it.each<[string, ObservedCommand[], Options, string | undefined]>([
   ['an open goal after another order', [ok(apply), ok(create)], { seconds: 20 }, 'goal'],
   ['an open goal right after another order', [ok(apply), ok(create)], { seconds: 19 }, undefined],
   ['an open goal with a command to go', [ok('touch a'), ok(create)], { seconds: 60 }, undefined],
+  [
+    'an open goal after an action and the last command',
+    [forgot, ok(apply)],
+    { seconds: 20, page: { commands: `${create}\n${apply}`, observation: { goal: 'c', outcomes: [] } } },
+    'goal',
+  ],
   ['a variable that was never set', [ok('echo $IP')], { page: { commands: 'IP=1\necho $IP' } }, 'variable'],
   ['a variable that is set later', [ok('echo $IP'), ok('IP=2')], { page: { commands: 'IP=1\necho $IP' } }, undefined],
   ["one of the shell's variables", [ok('echo $HOME')], { page: { commands: 'echo $HOME' } }, undefined],

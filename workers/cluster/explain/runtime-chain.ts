@@ -27,9 +27,15 @@ export function runtimeChain({ processes, disk: { fs } }: Machine): Pick<NodeMod
   const hasDockershim =
     Number(/ v1\.(\d+)/.exec(fs.tryRead(kubeletPath) ?? '')?.[1]) <= 23 &&
     !settings.includes('container-runtime=remote')
+  // A kubelet that was upgraded past 1.23 with the flags of dockershim has no runtime.
+  const lacksDockershim =
+    settings.includes('--network-plugin') &&
+    !/container-runtime(=remote|-endpoint)|containerRuntimeEndpoint/.test(settings)
   const adapter = settings.includes('cri-dockerd.sock')
     ? link('cri-dockerd')
-    : hasDockershim && link('dockershim', 'kubelet')
+    : hasDockershim
+      ? link('dockershim', 'kubelet')
+      : lacksDockershim && link('dockershim')
   const path = /(?:--pod-manifest-path[= ]|staticPodPath"?: *"?)(\/[^\s",]+)/.exec(settings)?.[1]
   return {
     chain: [link('kubelet'), ...(adapter ? [adapter, link('dockerd')] : []), link('containerd')],

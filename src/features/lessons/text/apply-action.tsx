@@ -5,7 +5,6 @@ import { useLesson } from '#src/state/lessons/lesson.ts'
 import { useLessonFile } from '#src/state/lessons/lesson-file.ts'
 import { useIsPhone } from '#src/state/use-is-phone.ts'
 import { usePlayer } from '../player/player-store.ts'
-import { BlockOutput } from './block-output.tsx'
 import { captureOutput } from './block-output-store.ts'
 
 /** The editor's button in each language, as a lesson's text names it in bold. */
@@ -21,12 +20,9 @@ export function ApplyAction({ label, outputId }: { readonly label: string; reado
     void editor.apply(captureOutput(outputId, applyCommand(file, editor.text)))
   }
   return (
-    <>
-      <button type="button" className="markdown-apply" onClick={apply}>
-        <Play aria-hidden="true" />
-        {label}
-      </button>
-      <BlockOutput id={outputId} />
-    </>
+    <button type="button" className="markdown-apply" onClick={apply}>
+      <Play aria-hidden="true" />
+      {label}
+    </button>
   )
 }

@@ -103,13 +103,14 @@ function convert(element: Element, key: number, context: Context): ReactNode {
         isQuiet
       />
     )
-  if (tag === 'strong' && !context.isInline && applyLabels.includes(element.textContent ?? ''))
-    return (
-      <ApplyAction key={key} outputId={`${key} ${element.parentNode?.textContent}`} label={element.textContent ?? ''} />
-    )
+  if (isApply(element, context))
+    return <ApplyAction key={key} outputId={applyOutputId(element.parentNode)} label={element.textContent ?? ''} />
   if (tag === 'br' || tag === 'hr') return createElement(tag, { key })
   if (tag === 'img') return image(element, key, context)
   const children = childrenOf(element, context)
+  // The output follows the sentence, in which a Korean particle is attached to the button's name.
+  if ([...element.children].some((child) => isApply(child, context)))
+    children.push(<BlockOutput key="apply" id={applyOutputId(element)} />)
   if (tag === 'a') return link(element.getAttribute('href') ?? '', key, children)
   if (tag === 'table')
     return (
@@ -125,6 +126,14 @@ function convert(element: Element, key: number, context: Context): ReactNode {
     { key, start: number('start'), colSpan: number('colspan'), rowSpan: number('rowspan') },
     children,
   )
+}
+
+function isApply({ localName, textContent }: Element, { isInline }: Context): boolean {
+  return localName === 'strong' && !isInline && applyLabels.includes(textContent ?? '')
+}
+
+function applyOutputId(paragraph: Node | null): string {
+  return `apply ${paragraph?.textContent}`
 }
 
 function link(href: string, key: number, children: ReactNode): ReactNode {
