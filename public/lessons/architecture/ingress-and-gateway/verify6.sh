@@ -14,4 +14,4 @@ fi
 check 'Requests under /cart reach the cart' '/cart 아래의 요청을 cart로 전달'
 [ "$RECENTLY_FAILED" = 0 ] && curl -s -m 1 shop.example | grep -q '^shop'
 eventually 'Requests stop failing' '요청 실패 해소'
-if grep -q shop-v2 ~/route.yaml; then fact saved "$old" "$new"; else fact unsaved; fi
+if grep -q '^[^#]*shop-v2' ~/route.yaml && grep -q '^[^#]*/cart' ~/route.yaml; then fact saved "$old" "$new"; else fact unsaved; fi

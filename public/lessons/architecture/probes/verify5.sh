@@ -6,7 +6,10 @@ read -r restarted threshold ready _ < <(grep ' [1-9][0-9]*$' <<<"$pods")
 # A pod leaves the Service once its readiness probe has failed that many times. A refused connection is the restart's doing.
 failures=$(kubectl get events --field-selector "reason=Unhealthy,involvedObject.name=$restarted" -o json |
   jq '[.items[] | select(.message | test("^Readiness") and (test("refused") | not)) | .count] | add // 0')
-[ -n "$restarted" ] && [ "$failures" -lt "$threshold" ]
+[ -n "$restarted" ] && [ "$failures" -lt "$threshold" ] && early=1
+[ -n "$early" ] && ! kubectl get events --field-selector "reason=Killing,involvedObject.name=$restarted" | grep -q 'failed liveness' && crashed=1
+mistake 'A container exited without a failed liveness probe, which tests neither probe. Delete that pod, and break one with a request to /break.' '활성 프로브가 실패하지 않았는데 컨테이너가 종료되어 프로브를 시험하지 못했습니다. 그 파드를 삭제하고, /break 요청으로 파드 하나를 고장 내세요.'
+[ -n "$early" ] && [ -z "$crashed" ]
 mistake 'The broken pod got requests until it was restarted. Its readiness probe must fail sooner than its liveness probe.' '고장 난 파드가 재시작될 때까지 요청을 받았습니다. 준비성 프로브가 활성 프로브보다 먼저 실패해야 합니다.'
 [ -n "$readiness" ] && [ -n "$liveness" ]
 check 'Both probes ask the program' '두 프로브가 모두 프로그램에 직접 묻게 하기'

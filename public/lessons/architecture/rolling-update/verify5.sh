@@ -7,4 +7,4 @@ mistake 'The liveness probe restarted a container that was still starting. Give 
 check 'cart asks for version 2, with its liveness probe' '활성 프로브를 둔 채 cart에 버전 2 적용'
 [ "$(grep -c '^example/shop:2 true' <<<"$pods")" = 2 ] && ! grep -q shop:1 <<<"$pods"
 eventually 'Both pods are replaced, and no request fails' '요청 실패 없이 두 파드 교체'
-if grep -q shop:2 ~/cart.yaml && grep -qE '(readiness|startup)Probe' ~/cart.yaml; then fact saved "$SUCCEEDED"; else fact unsaved; fi
+if grep -q shop:2 ~/cart.yaml && grep -qE '(readiness|startup)Probe' ~/cart.yaml; then fact saved; else fact unsaved; fi

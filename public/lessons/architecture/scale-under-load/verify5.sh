@@ -7,4 +7,4 @@ mistake 'The request of logs is so large that the overloaded pod looks idle. Tha
 check 'The autoscaler has what it needs' '오토스케일러에 필요한 정보 채우기'
 [ -n "$scaled" ] && [ "$RECENTLY_FAILED" = 0 ]
 eventually 'It adds pods, and no request fails' '파드 증가와 요청 실패 해소'
-if [ "$type" = ContainerResource ] || [ "$(grep -c resources ~/cart.yaml)" -ge 2 ]; then fact saved "$RECENTLY_SUCCEEDED"; else fact unsaved; fi
+if [ "$type" = ContainerResource ] || [ "$(grep -c resources ~/cart.yaml)" -ge 2 ]; then fact saved; else fact unsaved; fi

@@ -14,4 +14,7 @@ check 'A drain may take some pods, but not all' '드레인이 파드의 일부�
 ! same_pods deployment/tickets && rolled_out tickets && [ "$RECENTLY_FAILED" = 0 ]
 eventually 'The new pods serve every request' '새 파드가 모든 요청에 응답'
 if ! { grep -Eq '^[^#]*(readiness|startup)Probe' ~/tickets.yaml && grep -q '^[^#]*preStop' ~/tickets.yaml; }; then fact file stale; fi
-fact ready "$(field deployment/tickets .status.readyReplicas)"
+fact "$(kubectl get deployment tickets -o json | jq -r '.status.readyReplicas as $ready | .spec | .strategy.rollingUpdate.maxUnavailable as $most
+  | if .strategy.type == "Recreate" or $most == "100%" or (($most | type) == "number" and $most >= .replicas) then "unsafe strategy"
+    elif .template.spec.terminationGracePeriodSeconds == 0 then "unsafe grace"
+    else "ready \($ready)" end')"

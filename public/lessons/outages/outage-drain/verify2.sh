@@ -6,4 +6,4 @@ check 'A budget covers the pods of the shop' 'shop에 예산 적용'
 check 'The drain has started' '드레인 시작'
 [ "$(kubectl get pods -l app=shop -o jsonpath='{..nodeName} {..ready}')" = 'worker-3 worker-3 true true' ]
 eventually 'Both pods are ready on worker-3' '두 파드가 worker-3에서 준비 완료'
-fact answered "$SUCCEEDED"
+fact answered

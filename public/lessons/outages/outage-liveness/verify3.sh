@@ -6,4 +6,4 @@ check 'The liveness probe waits longer' '활성 프로브가 더 오래 기다�
 pods=$(kubectl get pods -l app=shop -o jsonpath='{range .items[*]}{..livenessProbe.failureThreshold} {..ready}{"\n"}{end}')
 ! grep -qvE '^[0-9]{2,} true' <<<"$pods" && [ "$RECENTLY_FAILED" = 0 ]
 eventually 'The rollout finishes' '롤아웃 완료'
-fact recovered "${template%% *}" "$(wc -l <<<"$pods")" "$RECENTLY_SUCCEEDED" $FAILURE_CAUSES
+fact recovered "${template%% *}" "$(wc -l <<<"$pods")" $FAILURE_CAUSES

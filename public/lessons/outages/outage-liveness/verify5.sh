@@ -13,4 +13,4 @@ pods=$(kubectl get pods -l app=cart -o jsonpath='{range .items[*]}{..ready} {..r
 started=$(kubectl get pods -l app=cart -o jsonpath='{..running.startedAt}' | tr ' ' '\n' | sort | tail -1)
 ! grep -qvx 'true 0' <<<"$pods" && [ "$RECENTLY_FAILED" = 0 ] && [ $(($(date +%s) - $(date -d "$started" +%s))) -ge 30 ]
 eventually 'Its pods run for 30 seconds without a restart' '파드가 재시작 없이 30초 동안 실행'
-if grep -q livenessProbe ~/cart.yaml && ! grep -q '^[^#]*reviews' ~/cart.yaml; then fact saved "$RECENTLY_SUCCEEDED"; else fact unsaved; fi
+if grep -q livenessProbe ~/cart.yaml && ! grep -q '^[^#]*reviews' ~/cart.yaml; then fact saved; else fact unsaved; fi

@@ -9,3 +9,9 @@ mistake 'The audit outranks the shop and may preempt it, so it takes the place o
 check 'The audit has a pod that ranks above the report' '감사 잡의 파드에 보고서보다 높은 우선순위 지정'
 kubectl get events --field-selector reason=FailedScheduling -o name | grep -q audit && [ "$(kubectl get deployment shop -o jsonpath='{.status.readyReplicas}')" = 2 ]
 eventually 'It waits, and the shop keeps both pods' '감사 잡은 대기, shop 파드는 둘 다 유지'
+# The Job in the file may name a class from the file or from the cluster. The file's definition counts first.
+if [ -n "$priority" ] && { kubectl create -f ~/audit.yaml --dry-run=client -o json && kubectl get priorityclasses -o json; } | jq -es '
+  [.[] | (.items // [.])[]] | (map(select(.kind == "Job"))[0].spec.template.spec.priorityClassName) as $name
+  | map(select(.kind == "PriorityClass" and .metadata.name == $name))[0]
+  | .value > 100 and (.value <= 1000 or .preemptionPolicy == "Never")'
+then fact saved "$priority"; else fact unsaved; fi
