@@ -1,5 +1,5 @@
 rules=$(ssh worker-2 iptables -S INPUT)
-! grep -q -- '--dport 23 -j DROP' <<<"$rules"
+[ -n "$rules" ] && ! grep -q -- '--dport 23 -j DROP' <<<"$rules"
 mistake 'The rule that blocks Telnet is gone.' '텔넷을 막는 규칙이 사라졌습니다.'
 sed '/--dport 23 -j DROP/q' <<<"$rules" | grep -Eqx -- '-A INPUT (-p tcp )?-j ACCEPT'
 mistake 'A rule above the Telnet block accepts Telnet too.' '텔넷 차단 규칙보다 앞에 있는 규칙이 텔넷까지 허용합니다.'

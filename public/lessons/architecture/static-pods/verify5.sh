@@ -1,4 +1,4 @@
-files=$(ssh worker-1 ls /etc/kubernetes/manifests); listed=$?
+files=$(ssh worker-1 "find /etc/kubernetes/manifests -maxdepth 1 ! -type d ! -name '.*'"); listed=$?
 [ -n "$files" ] && did 'delete pods'
 mistake 'kubectl deletes only the mirror pod. The shop runs for as long as a file describes it.' 'kubectl은 미러 파드만 지웁니다. 파일에 적혀 있는 한 shop은 계속 실행됩니다.'
 ssh control-plane "grep -rq 'name: kube-apiserver' /etc/kubernetes/manifests"
