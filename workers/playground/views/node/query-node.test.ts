@@ -21,6 +21,14 @@ it('lists the static pod files of a control plane', async () => {
   expect(await model('nowhere')).toBeUndefined()
 })
 
+it('shows that dockershim is missing if the kubelet is still configured for it', async () => {
+  const own = await TestRun.start(1)
+  await own.sh(`ssh worker-1 'cd /var/lib/kubelet; sed -i /containerRuntimeEndpoint/d *.yaml
+    echo KUBELET_KUBEADM_ARGS=--network-plugin=cni > kubeadm-flags.env; systemctl stop kubelet'; sleep 3`)
+  const { content } = await own.api.view({ type: 'node', subject: 'worker-1' })
+  expect(chainOf(content?.model as NodeModel).slice(0, 2)).toEqual(['kubelet stopped', 'dockershim missing'])
+})
+
 it('shows containers that outlive the kubelet, the end of its heartbeat, and the same when rewound', async () => {
   await run.sh(`kubectl run web --image=nginx --overrides='{"spec":{"nodeName":"worker-1"}}'
     kubectl expose pod web --port 80; kubectl wait pod/web --for=condition=Ready; sleep 3`)
