@@ -1,5 +1,5 @@
 import { Ellipsis, Undo2 } from 'lucide-react'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import type { Target } from '../../workers/contract/target.ts'
 import { CommandText } from '../explain/command-text.tsx'
 import { actionText } from '../i18n/bundled/actions.ts'
@@ -9,12 +9,11 @@ import { Button } from '../ui/button.tsx'
 import { classNames } from '../ui/class-names.ts'
 import { Menu } from '../ui/menu.tsx'
 import type { MenuItem } from '../ui/popups.tsx'
+import { CardDetails } from './card-details.tsx'
 import { type DirectAction, lineOf, type Prompt } from './direct-action.ts'
 import { cancelAction, type Receipt, runAction, undoAction } from './run-action.ts'
 import { useActions } from './use-actions.ts'
 import './actions.css'
-
-const foldAfterMs = 1200
 
 export function menuItems(actions: readonly DirectAction[], choose: (action: DirectAction) => void): MenuItem[] {
   return actions.map((action) => ({
@@ -46,77 +45,71 @@ export function ActionBar({
   const [pointedName, setPointed] = useState('')
   const [askingName, setAsking] = useState(asked)
   const [pointed, asking] = [pointedName, askingName].map((name) => actions.find((one) => one.name === name))
-  // On a touch screen the card is tall. It folds once the presses have stopped, to uncover their result.
-  const [presses, setPresses] = useState(0)
-  const [isFolded, setFolded] = useState(receipt?.state === 'running')
-  useEffect(() => {
-    const timer = presses > 0 ? setTimeout(() => setFolded(true), foldAfterMs) : undefined
-    return () => clearTimeout(timer)
-  }, [presses])
+  // The buttons keep their places and widths: one that no longer applies is disabled, and a new action goes in the menu.
+  const [slots] = useState(() => actions.filter(({ isMain }) => isMain))
+  const buttons = slots.map((slot) => ({
+    firstLabel: slot.symbol ?? slot.label,
+    action: actions.find(({ name }) => name === slot.name) ?? { ...slot, isDisabled: true },
+  }))
+  const others = actions.filter(({ name }) => !slots.some((slot) => slot.name === name))
   const choose = (action: DirectAction): void => {
-    setPresses(presses + 1)
     setPointed('')
     setAsking('prompt' in action ? action.name : '')
     if (!('prompt' in action)) void runAction(targetKey(target), action)
     if ('open' in action || 'opensTab' in action) onLeave()
   }
   return (
-    <div className={classNames('action-bar', isFolded && 'is-folded')}>
+    <div className="action-bar">
       <div className="action-buttons">
-        {actions
-          .filter(({ isMain }) => isMain)
-          .map((action) => (
-            <button
-              key={action.name}
-              type="button"
-              className={classNames('ui-button is-normal is-small', action.symbol && 'is-symbol')}
-              aria-label={action.label}
-              aria-description={lineOf(action)}
-              disabled={action.isDisabled}
-              onPointerEnter={({ pointerType }) => pointerType === 'mouse' && setPointed(action.name)}
-              onPointerLeave={() => setPointed('')}
-              onFocus={({ currentTarget }) => currentTarget.matches(':focus-visible') && setPointed(action.name)}
-              onBlur={() => setPointed('')}
-              onClick={() => choose(action)}
-            >
-              <span>{action.symbol ?? action.label}</span>
-              <code>
-                <CommandText>{lineOf(action)}</CommandText>
-              </code>
-            </button>
-          ))}
-        {actions.some(({ isMain }) => !isMain) && (
+        {buttons.map(({ action, firstLabel }) => (
+          <button
+            key={action.name}
+            type="button"
+            className={classNames('ui-button is-normal is-small', action.symbol && 'is-symbol')}
+            data-first-label={firstLabel}
+            aria-label={action.label}
+            aria-description={lineOf(action)}
+            disabled={action.isDisabled}
+            onPointerEnter={({ pointerType }) => pointerType === 'mouse' && setPointed(action.name)}
+            onPointerLeave={() => setPointed('')}
+            onFocus={({ currentTarget }) => currentTarget.matches(':focus-visible') && setPointed(action.name)}
+            onBlur={() => setPointed('')}
+            onClick={() => choose(action)}
+          >
+            <span>{action.symbol ?? action.label}</span>
+          </button>
+        ))}
+        {others.length > 0 && (
           <Menu
             label={text.all}
             icon={<Ellipsis />}
             className="ui-button is-quiet is-small"
-            items={menuItems(
-              actions.filter(({ isMain }) => !isMain),
-              choose,
-            )}
+            items={menuItems(others, choose)}
           />
         )}
       </div>
-      {asking && 'prompt' in asking ? (
-        <PromptForm
-          key={asking.name}
-          prompt={asking.prompt}
-          onSubmit={(line, value) => choose({ name: asking.name, label: asking.label, line, value })}
-        />
-      ) : (
-        <div className="action-command" role="status">
-          {pointed && lineOf(pointed) ? (
-            <code>
-              $ <CommandText>{lineOf(pointed)}</CommandText>
-            </code>
-          ) : receipt ? (
-            <ReceiptLine receipt={receipt} />
-          ) : (
-            <p>{text.hint}</p>
-          )}
-        </div>
-      )}
-      {receipt && !asking && <Output receipt={receipt} />}
+      <div className="action-command" role="status">
+        {pointed && lineOf(pointed) ? (
+          <code>
+            $ <CommandText>{lineOf(pointed)}</CommandText>
+          </code>
+        ) : receipt ? (
+          <ReceiptLine receipt={receipt} />
+        ) : (
+          <p>{text.hint}</p>
+        )}
+      </div>
+      <CardDetails>
+        {asking && 'prompt' in asking ? (
+          <PromptForm
+            key={asking.name}
+            prompt={asking.prompt}
+            onSubmit={(line, value) => choose({ name: asking.name, label: asking.label, line, value })}
+          />
+        ) : (
+          receipt && <Output receipt={receipt} />
+        )}
+      </CardDetails>
     </div>
   )
 }
@@ -188,7 +181,7 @@ export function ReceiptLine({ receipt }: { readonly receipt: Receipt }): ReactNo
       <span className={`action-state is-${state}`} role="img" aria-label={text.states[state]}>
         {{ running: '…', done: '✓', failed: '✗' }[state]}
       </span>
-      <code>
+      <code title={lineOf(action)}>
         <CommandText>{lineOf(action) || action.label}</CommandText>
       </code>
       {state === 'running' && receipt.output !== '' ? (

@@ -3,13 +3,13 @@
 
 import { type ReactNode, useEffect } from 'react'
 import { flushSync } from 'react-dom'
+import { useLesson } from '../state/lessons/lesson.ts'
 import { select, targetKey, targetOf, useSelection } from '../state/views/selection.ts'
 import { useShownView } from '../state/views/shown-view.ts'
 import { ActionPopup } from './action-popup.tsx'
-import { type OpenPopup, showActions, useActionPopup } from './action-popup-store.ts'
+import { boxWithRoom, type OpenPopup, showActions, useActionPopup } from './action-popup-store.ts'
 
 const longPressMs = 500
-const minRoomPx = 170
 const slopPx = 8
 
 /** `early` is a gesture that was made while this code was loading. */
@@ -23,6 +23,14 @@ export function ActionGestures({
   const popup = useActionPopup((state) => state.popup)
   useEffect(() => listen(root, early.current), [root, early])
   return popup && <ActionPopup key={`${targetKey(popup.target)} ${popup.form}`} popup={popup} root={root} />
+}
+
+/** An element's box. That of a large pod tile includes the pods stacked above it, so that a card does not hide them. */
+function withStack(element: Element): DOMRect {
+  const { x, y, width, bottom } = element.getBoundingClientRect()
+  const tiles = element.parentElement?.querySelectorAll(':scope > .pod-tile.detail-words') ?? []
+  const top = Math.min(y, ...[...tiles].map((tile) => tile.getBoundingClientRect().top))
+  return new DOMRect(x, top, width, bottom - top)
 }
 
 function listen(root: HTMLElement, early: Event | undefined): () => void {
@@ -43,9 +51,8 @@ function listen(root: HTMLElement, early: Event | undefined): () => void {
     const show = (): void => {
       // A second click must reach the target, and a ship's pods show what its actions do.
       const whole = target.type === 'machine' && form === 'card' ? '.react-flow__node, .chart-node' : '.object-group'
-      const box = element.closest(whole)?.getBoundingClientRect()
-      const leavesRoom = box && Math.max(box.top, innerHeight - box.bottom) > minRoomPx
-      if (element.isConnected) showActions({ target, form, box: leavesRoom ? box : element.getBoundingClientRect() })
+      const box = boxWithRoom(element.closest(whole)) ?? withStack(element)
+      if (element.isConnected) showActions({ target, form, box })
     }
     // The click may unfold the target's group, or replace the view.
     if (form === 'card') requestAnimationFrame(() => flushSync(show))
@@ -95,7 +102,12 @@ function listen(root: HTMLElement, early: Event | undefined): () => void {
   if (early?.type === 'pointerdown') startPress(early as PointerEvent)
   else if (early) open(early, early.type === 'click' ? 'card' : 'menu')
   const unsubscribe = useShownView.subscribe(({ name }, before) => name !== before.name && showActions(undefined))
+  // A selection is outlined, so in a puzzle's next step it would look like one of its subjects.
+  const unsubscribeSteps = useLesson.subscribe(({ isPuzzle, stepStartMs }, before) => {
+    if (isPuzzle && stepStartMs !== before.stepStartMs) select(undefined)
+  })
   return () => {
+    unsubscribeSteps()
     listening.abort()
     endPress()
     unsubscribe()

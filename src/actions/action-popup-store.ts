@@ -14,6 +14,14 @@ export type OpenPopup = {
 
 export const useActionPopup = create<{ readonly popup: OpenPopup | undefined }>(() => ({ popup: undefined }))
 
+const minRoomPx = 170
+
+/** An element's box, if a card fits above or below it. */
+export function boxWithRoom(element: Element | null | undefined): DOMRect | undefined {
+  const box = element?.getBoundingClientRect()
+  return box && Math.max(box.top, innerHeight - box.bottom) > minRoomPx ? box : undefined
+}
+
 export function showActions(popup: OpenPopup | undefined): void {
   useActionPopup.setState({ popup })
 }

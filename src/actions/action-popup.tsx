@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { Popover } from 'radix-ui'
-import { type CSSProperties, type ReactNode, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { actionText } from '../i18n/bundled/actions.ts'
 import { useText } from '../i18n/text.ts'
 import { currentCluster } from '../state/cluster/cluster-store.ts'
@@ -15,12 +15,23 @@ import { runAction } from './run-action.ts'
 import { objectOf } from './table/actions-of.ts'
 import { useActions } from './use-actions.ts'
 
-const cardHeightPx = 290
+const cardHeightPx = 145
 
-/** The height that a card leaves free at the bottom of the window for the caption, if it then still fits beside `box`. */
+/** The height that a card leaves free at the bottom of the window for the request chart and the caption, if it then still fits beside `box`. */
 function captionClearance(box: DOMRect): number {
-  const top = document.querySelector('.diagram-bar')?.getBoundingClientRect().top ?? innerHeight
+  const bars = [...document.querySelectorAll('.diagram-bar, .traffic.is-slim')].map((bar) =>
+    bar.getBoundingClientRect(),
+  )
+  const top = Math.min(innerHeight, ...bars.filter(({ height }) => height > 0).map((bar) => bar.top))
   return top > box.top && Math.max(box.top, top - box.bottom) > cardHeightPx ? Math.max(0, innerHeight - top) : 0
+}
+
+/** A card is as wide as a phone's picture, so it opens over the lesson's text below, if that is shown. */
+function phoneAnchor(): DOMRect | undefined {
+  const panel = document.querySelector('.phone-workspace .lesson')?.getBoundingClientRect()
+  return panel && Math.min(panel.top, panel.height) > cardHeightPx
+    ? new DOMRect(panel.x, panel.y - 4, panel.width, 0)
+    : undefined
 }
 
 /** The card or the menu beside a target. `root` gets the focus back. */
@@ -30,7 +41,8 @@ export function ActionPopup({ popup, root }: { readonly popup: OpenPopup; readon
   const { actions, receipt } = useActions(target)
   // The title outlasts an object that is deleted.
   const [object] = useState(() => objectOf(target, currentCluster()))
-  const [reserved] = useState(() => captionClearance(box))
+  const [anchor] = useState(phoneAnchor)
+  const [reserved] = useState(() => (anchor ? 0 : captionClearance(box)))
   const name = object?.name ?? targetKey(target).replace(/.*[:/]/, '')
   const close = (): void => {
     if (useActionPopup.getState().popup === popup) showActions(undefined)
@@ -57,13 +69,12 @@ export function ActionPopup({ popup, root }: { readonly popup: OpenPopup; readon
       />
     )
   return (
-    <PopupLayer anchor={root} box={box}>
+    <PopupLayer anchor={root} box={anchor ?? box}>
       {(standIn) => (
         <Popover.Root open onOpenChange={close}>
           <Popover.Anchor style={standIn} />
           <Popover.Content
             className="action-card"
-            style={{ '--reserved': `${reserved}px` } as CSSProperties}
             aria-label={text.of(name)}
             align="end"
             sideOffset={7}

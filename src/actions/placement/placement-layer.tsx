@@ -7,7 +7,7 @@ import { actionText } from '#src/i18n/bundled/actions.ts'
 import { useText } from '#src/i18n/text.ts'
 import { currentCluster, useObject } from '#src/state/cluster/cluster-store.ts'
 import { showPlacement, usePlacement } from '#src/state/views/placement.ts'
-import { showActions } from '../action-popup-store.ts'
+import { boxWithRoom, showActions } from '../action-popup-store.ts'
 import { bindAction } from '../table/placement.ts'
 import { dragPods } from './drag-pods.ts'
 import { PlacementCard, runPlacementAction } from './placement-card.tsx'
@@ -32,7 +32,9 @@ export function PlacementLayer({ layout }: { readonly layout: Layout }): ReactNo
     // The card opens clear of the pointer.
     const box = new DOMRect(at.x - 16, at.y - 16, 32, 32)
     const action = bindAction(dropped, machine, cluster, text)
-    if (action) runPlacementAction(uid, action, box)
+    // The result must not cover the ship on which the pod lands.
+    const ship = document.getElementById(`machine:${machine}`)?.closest('.react-flow__node, .chart-node')
+    if (action) runPlacementAction(uid, action, boxWithRoom(ship) ?? box)
     else showPlacement({ uid, machine, box })
     return action !== undefined
   })

@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'react'
 import { returnTo } from '../../bridge/fork.ts'
 import { useLazyText } from '../../i18n/lazy-text.ts'
 import { useConnection } from '../../state/cluster/connection.ts'
+import { useLesson } from '../../state/lessons/lesson.ts'
 import { dismissNotice, useBranches } from '../../state/time/branches.ts'
 import { timeText } from '../../state/time/time-text.ts'
 import { Button } from '../../ui/button.tsx'
@@ -24,6 +25,8 @@ export function BranchNotice() {
     const timer = setInterval(() => element.current?.matches(':hover, :focus-within') || dismissNotice(), shownMs)
     return () => clearInterval(timer)
   }, [notice, isLive])
+  const isInLesson = useLesson(({ mode }) => mode !== 'none')
+  useEffect(() => useLesson.subscribe((now, before) => now.stepStartMs !== before.stepStartMs && dismissNotice()), [])
   if (!text || !notice || !kept) return null
   const said = {
     forked: text.forked(timeText(notice.atMs)),
@@ -31,7 +34,7 @@ export function BranchNotice() {
     returned: text.returned(current),
   }[notice.type]
   return (
-    <div ref={element} className="branch-notice" role="status">
+    <div ref={element} className="branch-notice" data-in-lesson={isInLesson || undefined} role="status">
       <GitBranch aria-hidden="true" />
       <span>
         {said} {notice.type !== 'returned' && text.kept(kept.name)}
