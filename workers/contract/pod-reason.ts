@@ -39,6 +39,7 @@ export type PodReason =
   | 'exiting'
   | 'init'
   | 'out-of-memory'
+  | 'starting'
   | 'readiness'
   | 'liveness'
   | 'startup'

@@ -56,6 +56,7 @@ export const diagram = {
     exiting: 'Keeps exiting',
     init: 'Init fails',
     'out-of-memory': 'Out of memory',
+    starting: 'Not ready yet',
     readiness: 'Readiness fails',
     liveness: 'Liveness fails',
     startup: 'Startup fails',
@@ -86,6 +87,7 @@ export const diagram = {
   outage: {
     machine: 'Machine:',
     api: 'API:',
+    down: 'down',
     actual: { off: 'off', partitioned: 'cut off', 'kubelet-down': 'no kubelet' },
     next: { 'not-ready': (time: string) => `NotReady in ${time}`, eviction: (time: string) => `Eviction in ${time}` },
   },

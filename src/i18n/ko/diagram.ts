@@ -53,6 +53,7 @@ export const diagram: Messages['diagram'] = {
     exiting: '종료 반복',
     init: '초기화 실패',
     'out-of-memory': '메모리 초과',
+    starting: '준비 중',
     readiness: '준비성 검사 실패',
     liveness: '활성 검사 실패',
     startup: '시작 검사 실패',
@@ -83,6 +84,7 @@ export const diagram: Messages['diagram'] = {
   outage: {
     machine: '머신:',
     api: 'API:',
+    down: '중지됨',
     actual: { off: '꺼짐', partitioned: '단절됨', 'kubelet-down': 'kubelet 중지' },
     next: { 'not-ready': (time) => `${time} 후 NotReady`, eviction: (time) => `${time} 후 축출` },
   },

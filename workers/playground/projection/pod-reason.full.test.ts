@@ -23,6 +23,7 @@ const faults: readonly (readonly [reason: PodReason, container: string, spec?: s
   ['crashing', shell('exit 1')],
   ['exiting', shell('exit 0')],
   ['init', nginx, `initContainers: [{name: first, ${shell('exit 1')}}]`],
+  ['starting', `image: 'example/shop:2', readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}`],
   ['readiness', probe('readiness')],
   ['liveness', probe('liveness')],
   ['startup', probe('startup')],
@@ -46,7 +47,7 @@ beforeAll(async () => {
 }, 120_000)
 
 it.each(faults.map(([reason]) => reason))('gives a pod the reason %s and no other', (reason) => {
-  expect(seen.get(reason)).toEqual(new Set([reason]))
+  expect(seen.get(reason)).toEqual(new Set(reason === 'readiness' ? ['starting', reason] : [reason]))
 })
 
 it('gives a healthy pod no reason, and the verdicts that placed it', async () => {

@@ -7,8 +7,11 @@ import { epochMs } from '../../simulation/process-host.ts'
 
 type Probe = 'readiness' | 'liveness' | 'startup'
 
+/** A container that refuses its readiness probe's connection this soon after its start may only be slow to listen. */
+const startingMs = 15_000
+
 /** What the scheduler and Events add to a pod's status. A probe has the virtual time of its latest failure. */
-export type PodEvidence = Readonly<Partial<Record<`${Probe} ${string}`, number>>> & {
+export type PodEvidence = Readonly<Partial<Record<`${Probe | 'refused'} ${string}`, number>>> & {
   readonly rejection?: NodeRejection | undefined
   readonly setUp?: PodReason
 }
@@ -20,7 +23,9 @@ export function evidenceOf({ reason, message = '', involvedObject }: Event, atMs
   if (reason !== 'Unhealthy' && reason !== 'Killing') return undefined
   // Liveness and startup probes may fail a few times without effect, so only the kill counts.
   const probe = /^Readiness|(liveness|startup)(?= probe, will)/.exec(message)?.[0].toLowerCase()
-  return probe ? { [`${probe} ${involvedObject.fieldPath?.split(/[{}]/)[1]}`]: atMs } : undefined
+  if (!probe) return undefined
+  const name = involvedObject.fieldPath?.split(/[{}]/)[1]
+  return { [`${probe} ${name}`]: atMs, ...(message.includes('connection refused') && { [`refused ${name}`]: atMs }) }
 }
 
 export function podReason({ metadata, spec, status = {} }: Pod, evidence: PodEvidence = {}): PodView['why'] {
@@ -58,7 +63,13 @@ function containerReason(
   const ended = isLooping ? lastState?.terminated : state?.terminated
   const startedAtMs = Date.parse((state?.running ?? ended)?.startedAt ?? '') - epochMs
   const hasFailed = (probe: Probe): boolean => (evidence[`${probe} ${name}`] ?? Number.NaN) >= startedAtMs
-  if (!ended) return hasFailed('readiness') ? 'readiness' : undefined
+  if (!ended) {
+    if (!hasFailed('readiness')) return undefined
+    const failedAtMs = evidence[`readiness ${name}`] ?? 0
+    return evidence[`refused ${name}`] === failedAtMs && failedAtMs - startedAtMs < startingMs
+      ? 'starting'
+      : 'readiness'
+  }
   if (ended.reason === 'OOMKilled') return 'out-of-memory'
   if (ended.reason === 'StartError') return 'start'
   if (hasFailed('liveness')) return 'liveness'

@@ -34,6 +34,9 @@ export type ObjectsCard = CardBox & ObjectMode & { readonly isBelow: boolean }
 
 export type Machine = { readonly name: string; readonly role: MachineRole }
 
+/** The traffic generator's program. Where a lesson closes parts, it is drawn apart from the machine that it runs on. */
+export const trafficClient = 'traffic-client'
+
 /** The inside of a machine's card, in card coordinates. */
 export type MachineParts = Size & {
   /** `row` spreads the parts horizontally; `column` stacks them to fit a narrow card. */
@@ -87,6 +90,8 @@ export type End = {
   readonly name: string
   readonly box: Rect
   readonly isClosed?: boolean
+  /** Where a wire passes the pods that are stacked above this one. */
+  readonly bypassX?: number
 }
 
 /** The parts of the cluster store that determine where objects are drawn. */

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { neighbor } from '../viewport/neighbor.ts'
-import type { Rect } from './geometry.ts'
+import { contains, type Rect } from './geometry.ts'
 import { layOut } from './layout.ts'
-import type { SceneSource } from './model.ts'
+import { type End, type SceneSource, trafficClient } from './model.ts'
 import { endOf, objectRows, podBox, selectablesOf } from './scene.ts'
 import { panes } from './testing/panes.ts'
 import { pointAt } from './wires/wire-path.ts'
@@ -135,6 +135,32 @@ describe('message paths', () => {
     const [there, back] = [pathBetween(kubelet, hub), pathBetween(hub, kubelet)]
     expect(there.length).toBeCloseTo(back.length, 3)
   })
+
+  test.each([390, 980])(
+    'with closed parts, a request crosses neither the control plane nor another pod at %i px',
+    (width) => {
+      const machines = [...layout.machines.values()].filter(
+        ({ name, role }) => role !== 'worker' || /-[12]$/.test(name),
+      )
+      const closed = layOut(
+        [...machines, { name: trafficClient, role: 'visitors' }],
+        { width, height: 420 },
+        { drawnParts: [] },
+      )
+      const uids = [...'abcde']
+      const stacked = {
+        ...source,
+        holds: new Map([['worker-1', uids]]),
+        holdOf: new Map(uids.map((uid) => [uid, 'worker-1'])),
+      }
+      const end = (id: string): End => endOf(closed, stacked, id) as End
+      expect(end('pod:e').box.y).toBeLessThan(end('pod:a').box.y)
+      const path = pathBetween(end('control-plane/traffic-client'), end('pod:a'))
+      const points = Array.from({ length: 201 }, (_, index) => pointAt(path, index / 200))
+      const ids = ['control-plane/etcd', ...uids.map((uid) => `pod:${uid}`)]
+      expect(ids.filter((id) => points.some((point) => contains(end(id).box, point)))).toEqual(['pod:a'])
+    },
+  )
 
   test('a program without a card is at its machine', () => {
     expect(endOf(layout, source, 'worker-1/something')?.box).toEqual(layout.machines.get('worker-1')?.podArea)

@@ -2,10 +2,10 @@
 
 import { backendsOf } from '#src/state/cluster/gateways.ts'
 import type { ServiceView } from '#workers/contract/views.ts'
-import { move, type Rect } from './geometry.ts'
+import { move, type Rect, right } from './geometry.ts'
 import { componentEnd } from './machines/closed-parts.ts'
 import { tagBoxes } from './machines/tag-area.ts'
-import type { End, Layout, SceneSource } from './model.ts'
+import { type End, type Layout, type SceneSource, trafficClient } from './model.ts'
 import { objectColumn } from './objects/object-column.ts'
 import { arrangePods, podListOf } from './pods/groups.ts'
 import { podGrid, slotBox } from './pods/pod-grid.ts'
@@ -15,6 +15,8 @@ export type Selectable = { readonly key: string; readonly box: Rect; readonly is
 
 /** How many of a pod's Services are highlighted with it. */
 const maxServices = 3
+/** Lower tiles are too many to route around in every frame. */
+const minBypassHeight = 15
 
 export function podBox(layout: Layout, source: SceneSource, uid: string): Rect | undefined {
   const machine = source.holdOf.get(uid)
@@ -75,8 +77,16 @@ export function endOf(layout: Layout, source: SceneSource, id: string): End | un
     const uid = id.slice(4)
     const machine = layout.machines.get(source.holdOf.get(uid) ?? '')
     const box = podBox(layout, source, uid)
-    return machine && box ? { machine, name: id, box } : undefined
+    if (!machine || !box) return undefined
+    const pods = box.height < minBypassHeight ? undefined : podsOn(layout, source, machine.name)
+    const others = pods?.uids.flatMap((_, index) => pods.boxAt(index) ?? []) ?? []
+    const isCovered = others.some(({ x, y }) => x === box.x && y < box.y)
+    const gap = others.some(({ x }) => x > box.x) ? 1.5 : 8
+    return { machine, name: id, box, ...(isCovered && { bypassX: right(box) + gap }) }
   }
+  if (layout.drawnParts && id.endsWith(`/${trafficClient}`))
+    for (const machine of layout.machines.values())
+      if (machine.role === 'visitors') return componentEnd(machine, 'visitors')
   const slash = id.indexOf('/')
   const machine = layout.machines.get(slash < 0 ? id : id.slice(0, slash))
   if (!machine) return undefined
@@ -92,6 +102,7 @@ export function selectablesOf(
 ): readonly Selectable[] {
   const items: Selectable[] = []
   for (const machine of layout.machines.values()) {
+    if (machine.name === trafficClient) continue
     const { nameplate } = machine.parts
     if (nameplate) items.push({ key: `machine:${machine.name}`, box: move(nameplate, machine) })
     for (const [name, box] of Object.entries(machine.cards))

@@ -3,6 +3,7 @@ import { controlPlaneComponents, type Parts } from '#lesson/parts.ts'
 import { currentCluster, type ReadonlyMirror, useCluster } from '#src/state/cluster/cluster-store.ts'
 import { useLesson } from '#src/state/lessons/lesson.ts'
 import { usePreferences } from '#src/state/preferences.ts'
+import { usePlayback } from '#src/state/time/playback.ts'
 import { useDrawnParts } from '#src/state/views/drawn-parts.ts'
 import { useWorkspace } from '#src/state/workspace.ts'
 import { useFocusedObjects } from '../viewport/focused-objects.ts'
@@ -10,7 +11,7 @@ import type { Size } from './geometry.ts'
 import { layOut } from './layout.ts'
 import { zoneLabel } from './machines/machine-tags.ts'
 import { useShipOptions } from './machines/use-ship-options.ts'
-import type { Layout, View } from './model.ts'
+import { type Layout, type Machine, trafficClient, type View } from './model.ts'
 
 /** The layout for the current machines, pane size and view options. It is empty until the pane has been measured. */
 export function useLayout(pane: RefObject<HTMLElement | null>, view: View): Layout {
@@ -20,6 +21,7 @@ export function useLayout(pane: RefObject<HTMLElement | null>, view: View): Layo
   const showsSystem = useWorkspace((workspace) => view === 'cluster' && workspace.showsSystem)
   const textScale = usePreferences((preferences) => preferences.scale)
   const drawnParts = useDrawnParts()
+  const hasClients = usePlayback(({ hasTraffic }) => hasTraffic && drawnParts !== undefined)
   const conceals = useLesson(({ hidesProblems, isPredicting }) =>
     hidesProblems ? (isPredicting ? 'faults' : 'facts') : undefined,
   )
@@ -39,7 +41,9 @@ export function useLayout(pane: RefObject<HTMLElement | null>, view: View): Layo
   )
   return useMemo(() => {
     if (!size) return layOut([], { width: 960, height: 470 })
-    const machines = names.flatMap((name) => currentCluster().machines.get(name) ?? [])
+    const machines: Machine[] = names.flatMap((name) => currentCluster().machines.get(name) ?? [])
+    if (hasClients && !machines.some(({ role }) => role === 'visitors'))
+      machines.push({ name: trafficClient, role: 'visitors' })
     const zones = new Map(zoneKey.split(',').map((zone, index) => [names[index] ?? '', zone]))
     return layOut(machines, size, {
       ...shipOptions,
@@ -70,6 +74,7 @@ export function useLayout(pane: RefObject<HTMLElement | null>, view: View): Layo
     editsSinceMs,
     needsObjects,
     shipOptions,
+    hasClients,
   ])
 }
 

@@ -1,6 +1,7 @@
+import { Users } from 'lucide-react'
 import { useText } from '#src/i18n/text.ts'
 import { boxStyle } from '../../layout/geometry.ts'
-import type { PlacedMachine } from '../../layout/model.ts'
+import { type PlacedMachine, trafficClient } from '../../layout/model.ts'
 import { ComponentCard } from '../components/component-card.tsx'
 import { MachineTags } from './machine-tags.tsx'
 import { useNameplate } from './use-nameplate.ts'
@@ -11,6 +12,15 @@ export function ExternalCard({ placed }: { readonly placed: PlacedMachine }) {
   const { name, role, parts } = placed
   const text = useText('diagram')
   const selectable = useNameplate(name)
+  if (name === trafficClient)
+    return (
+      <div className="card-item component-card" style={{ ...boxStyle(parts.podArea), pointerEvents: 'none' }}>
+        <span className="component-name">
+          <Users />
+          {text.visitors}
+        </span>
+      </div>
+    )
   return (
     <>
       {parts.nameplate && (

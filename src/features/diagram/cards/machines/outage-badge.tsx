@@ -2,6 +2,7 @@ import type { CSSProperties } from 'react'
 import { useText } from '#src/i18n/text.ts'
 import type { NodeOutage } from '#workers/contract/story.ts'
 import { useShown } from '../use-shown.ts'
+import { useIsApiDown } from './use-machine-state.ts'
 import './outage-badge.css'
 
 /** `name` is the node's, where the plate covers it. */
@@ -15,7 +16,8 @@ export function OutageBadge({
   hasTimer = true,
 }: BadgePlacement & { readonly outage: NodeOutage }) {
   const text = useText('diagram').outage
-  const { actual, reported, next } = outage
+  const { actual, next } = outage
+  const reported = useIsApiDown() ? text.down : outage.reported
   const seconds = useShown(next !== undefined, (nowMs) => Math.max(0, Math.ceil(((next?.atMs ?? 0) - nowMs) / 1000)))
   return (
     <div className="outage-badge card-label" style={style}>

@@ -1,5 +1,5 @@
 import { useText } from '#src/i18n/text.ts'
-import { useMachine, useNode } from '#src/state/cluster/cluster-store.ts'
+import { useCluster, useMachine, useNode } from '#src/state/cluster/cluster-store.ts'
 import { useIsOpening } from '#src/state/cluster/connection.ts'
 import { useNodeOutage } from '#src/state/cluster/node-outages.ts'
 import type { NodeOutage } from '#workers/contract/story.ts'
@@ -12,16 +12,31 @@ type MachineState = {
   readonly outage: NodeOutage | undefined
 }
 
+/** While no API server runs, a node's stored status is only its last report. */
+export function useIsApiDown(isNeeded = true): boolean {
+  return useCluster(
+    ({ machineNames, components }) =>
+      isNeeded && !machineNames.some((name) => components.get(`${name}/kube-apiserver`)?.alive),
+  )
+}
+
 export function useMachineState(name: string): MachineState {
   const text = useText('diagram')
   const machine = useMachine(name)
   const node = useNode(name)?.node
   const outage = useNodeOutage(name)
+  const isApiDown = useIsApiDown(!machine?.on && node !== undefined)
   const isCordoned = node?.unschedulable ?? false
   if (useIsOpening() && node?.ready !== 'True')
     return { tone: 'plain', status: text.booting, isCordoned, outage: undefined }
   const reported = node ? (node.ready === 'True' ? text.ready : text.notReady) : text.notANode
-  if (!machine?.on) return { tone: 'off', status: `${text.off} · ${text.outage.api} ${reported}`, isCordoned, outage }
+  if (!machine?.on)
+    return {
+      tone: 'off',
+      status: `${text.off} · ${text.outage.api} ${isApiDown ? text.outage.down : reported}`,
+      isCordoned,
+      outage,
+    }
   const isPartitioned = machine.partition !== 'none'
   const network = isPartitioned ? text.cut : machine.extraLatencyMs > 0 && text.slow
   const status = [network, reported, isCordoned && text.cordoned].filter(Boolean).join(' · ')

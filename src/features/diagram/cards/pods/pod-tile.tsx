@@ -51,6 +51,7 @@ export const PodTile = memo(function PodTile(props: {
   const isOld = useCluster((cluster) => isOutdated(cluster, pod))
   const isFlying = useCluster((cluster) => cluster.flights.some((flight) => flight.uid === uid))
   const look: Look = pod?.pod?.look ?? 'orphan'
+  const isGhost = props.isGhost || (pod?.pod?.status === 'Running' && hasCrashed(sandbox))
   const goneAtMs = look === 'terminating' ? pod?.goneAtMs : undefined
   const secondsLeft = useShown(goneAtMs !== undefined, (nowMs) =>
     Math.max(0, Math.ceil(((goneAtMs ?? 0) - nowMs) / 1000)),
@@ -66,12 +67,12 @@ export const PodTile = memo(function PodTile(props: {
   const isTight = detail === 'words' && props.box.width < tightWidth
   const textRoom = props.box.width - (isTight ? 9 : 13)
   const knownReason = usePodReason(uid)
-  const reason = pull || props.isGhost ? undefined : knownReason
+  const reason = pull || isGhost ? undefined : knownReason
   const labels = useSpotlight(({ subjects }) =>
     detail === 'words' && subjects.includes(`detail:${uid}/labels`) ? labelText(pod?.labels ?? {}) : '',
   )
   const status =
-    props.isGhost && look !== 'terminating'
+    isGhost && look !== 'terminating'
       ? text.podStopped
       : labels || reason || shortWord(text, look, word, isOld, isTight, textRoom)
   const description = [reason, labels].filter(Boolean).join(' · ')
@@ -98,7 +99,7 @@ export const PodTile = memo(function PodTile(props: {
         `look-${look}`,
         `detail-${detail}`,
         isTight && 'is-tight',
-        props.isGhost && 'is-ghost',
+        isGhost && 'is-ghost',
         isOld && 'is-old',
         isSibling && 'is-kin',
         isInShade && 'is-dimmed',
@@ -112,9 +113,9 @@ export const PodTile = memo(function PodTile(props: {
         ['--owner' as string]: `var(--owner-${color})`,
         ['--fill' as string]: `${pull ? pulled : fillOf(look, sandbox)}%`,
       }}
-      aria-label={`${text.pod(name, word)}${standIn}${props.isGhost ? `, ${text.ghost}` : ''}`}
+      aria-label={`${text.pod(name, word)}${standIn}${isGhost ? `, ${text.ghost}` : ''}`}
       aria-description={description || undefined}
-      data-tooltip={`${name} · ${word}${description && ` · ${description}`}${standIn}`}
+      data-tooltip={`${name} · ${word}${isGhost ? ` (${text.ghost})` : ''}${description && ` · ${description}`}${standIn}`}
     >
       {(detail === 'word' || (detail === 'glyph' && look !== 'ready')) && <PodGlyph look={look} />}
       {(detail === 'words' || detail === 'word') && (
@@ -122,7 +123,7 @@ export const PodTile = memo(function PodTile(props: {
           <PodName width={nameRoom} parts={[shownStem, saysOld ? `\u00a0· ${text.old}` : ending]} />
           {detail === 'words' && (
             <span className="pod-state">
-              {keepsGlyph(status, textRoom) && <PodGlyph look={props.isGhost && look === 'ready' ? 'failed' : look} />}
+              {keepsGlyph(status, textRoom) && <PodGlyph look={isGhost && look === 'ready' ? 'failed' : look} />}
               <span className="pod-status">{status}</span>
             </span>
           )}
@@ -149,6 +150,11 @@ function PodName({
       {keepsEnding(stem, ending, width) && <span>{ending}</span>}
     </span>
   )
+}
+
+/** The machine knows this before the API does, which needs both the kubelet and the API server. */
+function hasCrashed({ containers = [] }: Partial<SandboxView> = {}): boolean {
+  return containers.some(({ exitCode }) => exitCode) && containers.every(({ state }) => state === 'exited')
 }
 
 /** Without the labels that controllers add. */

@@ -40,7 +40,8 @@ export function controlPlaneTier(
     }
     y += height + gap
   }
-  if (!hasSide) addRow(externals, spacing >= 0.5 ? 36 : 24)
+  // Requests pass the control plane on the left, so the clients come first.
+  if (!hasSide) addRow([...new Set([...withRole('visitors'), ...externals])], spacing >= 0.5 ? 36 : 24)
   addRow(members, spacing >= 0.5 ? 53 : 39)
 
   const step = (width + gap) / Math.max(1, planes.length)

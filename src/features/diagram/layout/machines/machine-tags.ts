@@ -1,5 +1,4 @@
 // What a machine has besides pods. What every cluster comes with is listed only while it is a subject.
-import { cpuText } from '#src/state/views/quantity-text.ts'
 import type { SceneSource } from '../model.ts'
 
 export type MachineTag = {
@@ -50,7 +49,7 @@ export function machineTags(source: TagSource, machine: string, subjects = none)
       (sum, pod) => sum + (pod.phase === 'Succeeded' || pod.phase === 'Failed' ? 0 : pod.cpuMillis),
       0,
     )
-    add('cpu', cpuText(Math.max(0, node.allocatableCpuMillis - used)), `detail:${uid}/cpu`)
+    add('cpu', String(Math.max(0, node.allocatableCpuMillis - used) / 1000), `detail:${uid}/cpu`)
   }
   return tags
 }

@@ -1,5 +1,6 @@
 // The rows of one group at each level of detail.
 import type { ObjectView } from '#workers/contract/views.ts'
+import { hasOldImages } from '../pods/groups.ts'
 import { textWidth } from '../text-width.ts'
 import { isWorkload } from './listed-objects.ts'
 import type { ObjectGroup } from './object-groups.ts'
@@ -76,7 +77,9 @@ export function groupRows(
   const { subjects, latest, conceals } = options
   const byUid = new Map(members.map((one) => [one.uid, one]))
   const isRevision = ({ kind, owner }: ObjectView): boolean => kind === 'ReplicaSet' && byUid.has(owner)
-  const isRollout = members.filter(isRevision).length > 1
+  const isRollout = members
+    .filter(isRevision)
+    .some((one, index) => index > 0 || hasOldImages(one, byUid.get(one.owner)))
   const wanted = members.filter(({ uid }) => subjects.has(uid))
   // A Deployment says all that its only ReplicaSet does.
   const usual = level === 'full' || isRollout ? members : members.filter((one) => !isRevision(one))

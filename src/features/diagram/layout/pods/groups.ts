@@ -95,11 +95,17 @@ function groupNamed({ objects }: GroupSource, grouping: Grouping, key: string, u
 /** Whether a pod belongs to an older revision than its workload's. */
 export function isOutdated({ objects }: Pick<ReadonlyMirror, 'objects'>, pod: ObjectView | undefined): boolean {
   const owner = objects.get(pod?.owner ?? '')
+  const deployment = objects.get(owner?.owner ?? '')
+  if (hasOldImages(owner, deployment)) return true
   // A Deployment's pods have the revision of their ReplicaSet.
-  const [own, wanted] = pod?.revision
-    ? [pod.revision, owner?.revision]
-    : [owner?.revision, objects.get(owner?.owner ?? '')?.revision]
+  const [own, wanted] = pod?.revision ? [pod.revision, owner?.revision] : [owner?.revision, deployment?.revision]
   return own !== undefined && wanted !== undefined && own !== wanted
+}
+
+/** Whether a ReplicaSet lags its Deployment. Their revisions still agree while the controller is stopped or the rollout paused. */
+export function hasOldImages(set: ObjectView | undefined, owner: ObjectView | undefined): boolean {
+  const wanted = (owner?.kind === 'Deployment' && owner.workload?.containers) || []
+  return wanted.some(({ image }, index) => image !== set?.workload?.containers[index]?.image)
 }
 
 /** The color of a Service, as a token's name: that of the pods behind it, unless they are the system's. */

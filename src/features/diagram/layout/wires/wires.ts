@@ -61,10 +61,12 @@ function isApiEndpoint({ name }: End): boolean {
 }
 
 /** From the edge of a card to the point from which the wire runs vertically to the bus. */
-function exit({ machine, name, box, isClosed }: End, other: End): readonly Point[] {
+function exit({ machine, name, box, isClosed, bypassX }: End, other: End): readonly Point[] {
   const { gutterX, role, parts, cards, scale } = machine
   const middle = center(box)
   if (gutterX === undefined) return [{ x: middle.x, y: bottom(box) }]
+  if (role === 'worker' && bypassX !== undefined)
+    return [right(box) - box.width / 8, bypassX].map((x) => ({ x, y: middle.y }))
   if (role === 'worker' && (!(name in cards) || (name === 'kubelet' && parts.form === 'row')))
     return [{ x: middle.x, y: box.y }]
   if (role === 'control-plane') {
