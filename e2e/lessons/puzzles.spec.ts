@@ -29,9 +29,18 @@ function act(name: string, label: string, isInMenu = false): Move {
     const card = page.getByRole('dialog', { name: /^Actions for/ })
     const press = page.viewportSize()?.width === 390 ? 'tap' : 'click'
     await find(page, name).first()[press]()
+    const places = (): Promise<string[]> =>
+      card
+        .locator('[data-first-label], header button')
+        .evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())))
+    await expect(card).toBeInViewport()
+    const before = await places()
     await card.getByRole('button', { name: isInMenu ? 'More actions' : label, exact: true })[press]()
     if (isInMenu) await page.getByRole('menuitem', { name: new RegExp(`^${label}`) })[press]()
-    if (label === 'Drain') await expect(card).toContainText('✓', slow)
+    if (label !== 'Delete') {
+      await expect(card).toContainText(label === 'Drain' ? '✓' : /[✓✗]/, slow)
+      expect(await places()).toEqual(before)
+    }
     // The card of a deleted pod closes by itself.
     if (label === 'Delete') await page.keyboard.press('Escape')
     else await card.getByRole('button', { name: 'Close' })[press]()
@@ -57,6 +66,10 @@ function see(name: string, count: number): Move {
 
 function ready(prefix: string, count: number): Move {
   return (page) => expect(find(page, `Pod ${prefix}`).and(page.locator('.look-ready'))).toHaveCount(count, slow)
+}
+
+function shows(text: string): Move {
+  return (page) => expect(diagram(page)).toContainText(text, slow)
 }
 
 const remove = (pod: string): Move => act(`Pod ${pod}`, 'Delete', true)
@@ -90,11 +103,11 @@ const puzzles: Readonly<Record<string, Puzzle>> = {
   },
   'wire-the-service': {
     isPhone: true,
-    command: 'kubectl label pod/green app=shop',
+    command: 'kubectl label pod/new app=shop',
     rounds: [
       [join('shop-1'), join('shop-2')],
       [act(`Pod ${impostor}`, 'Logs'), leave(impostor)],
-      [join('green'), leave('blue')],
+      [join('new'), leave('old')],
       [up('web'), up('web')],
     ],
   },
@@ -102,9 +115,9 @@ const puzzles: Readonly<Record<string, Puzzle>> = {
     command: 'kubectl scale replicaset/v3 --replicas=0',
     rounds: [
       [up('v2'), up('v2'), ready('v2', 2), down('v1'), down('v1')],
-      [down('v1'), up('v2'), ready('v2', 1), down('v1'), up('v2')],
-      [up('v3'), see('Pod v3.*Running', 1), down('v3')],
-      [act(manager, 'Start')],
+      [down('v1'), up('v2'), shows('Not ready yet'), ready('v2', 1), down('v1'), up('v2')],
+      [up('v3'), shows('Readiness fails'), down('v3')],
+      [(page) => expect(page.locator('.pod-tile.is-old')).toHaveCount(2), act(manager, 'Start')],
     ],
   },
   'service-every-ship': {
@@ -120,7 +133,7 @@ const puzzles: Readonly<Record<string, Puzzle>> = {
     command: 'systemctl stop kubelet',
     rounds: [
       [manager, scheduler, ...essential].map((id) => act(id, 'Stop')),
-      [up('shop'), act('Pod shop', 'Crash')],
+      [shows('Clients'), shows('API: down'), up('shop'), act('Pod shop', 'Crash'), shows('Stopped')],
       essential.map((id) => act(id, 'Start')),
       [act(manager, 'Start'), act(scheduler, 'Start')],
     ],

@@ -6,5 +6,5 @@ mistake 'No pod is left to copy. A real controller keeps a template for this.' '
 mistake 'A pod with another label still takes up room. Delete the pods that you do not need.' '레이블이 달라도 파드는 자리를 차지합니다. 필요 없는 파드는 삭제하세요.'
 [ "$(grep -c . <<<"$pods")" = 3 ]
 check 'There are exactly three shop pods' 'shop 파드를 정확히 세 개로 맞추기'
-[ "$(grep -c true <<<"$pods")" = 3 ]
+[ "$(grep -c true <<<"$pods")" = 3 ] && [ "$(kubectl get pods -l app=shop -o name | wc -l)" = 3 ]
 eventually 'All three are ready' '세 개 모두 준비 완료'

@@ -9,5 +9,7 @@ kubectl get events --field-selector reason=Started -o name | grep -q /v3-
 tried=$?
 [ $tried = 0 ]
 check 'A pod of v3 has started' 'v3 파드 실행해 보기'
-[[ $tried = 0 && $sets = *v2=2/2* && $sets = *v3=0/* ]]
-check 'Only two pods are left, and both are ready' '준비된 파드 두 개만 남기기'
+[[ $tried = 0 && $sets = *v2=2/* && $sets = *v3=0/* ]]
+check 'You ask for two working pods, and no others' '정상 버전의 파드 두 개만 요청'
+[[ $tried = 0 && $sets = *v2=2/2* ]] && [ -z "$(kubectl get pods -l version=v3 -o name)" ]
+eventually 'Only those two are left' '그 두 파드만 남음'

@@ -10,5 +10,7 @@ rebooted=$?
 check 'worker-1 is drained' 'worker-1 비우기'
 [ $rebooted = 0 ]
 check 'It is powered off and on again' '전원을 껐다가 다시 켜기'
-[ $rebooted = 0 ] && node_ready worker-1 && holds node/worker-1 '.spec.unschedulable | not'
+[ $rebooted = 0 ] && holds node/worker-1 '.spec.unschedulable | not'
 check 'It accepts pods again' '다시 파드를 받게 하기'
+[ $rebooted = 0 ] && node_ready worker-1
+eventually 'It reports Ready' 'Ready 상태로 복귀'

@@ -1,2 +1,2 @@
-kubectl label pod green app=shop --overwrite
-kubectl label pod blue app-
+kubectl label pod new app=shop --overwrite
+kubectl label pod old app-

@@ -5,7 +5,7 @@ mistake 'Leave the Service as it is, and change the labels of the pods.' '서비
 selected=$(kubectl get pods -l app=shop -o jsonpath='{.items[*].metadata.name}')
 [ "$FAILED" -gt 0 ]
 mistake 'For a moment, the Service had no working pod. Connect the new one before you disconnect the old one.' '잠시 서비스에 응답할 파드가 없었습니다. 새 파드를 먼저 연결한 뒤에 이전 파드를 빼세요.'
-[ "$selected" = green ]
-check 'The Service selects only green' '서비스가 green만 선택'
+[ "$selected" = new ]
+check 'The Service selects only `new`' '서비스가 `new`만 선택'
 [ "$RECENTLY_FAILED" = 0 ] && [ "$RECENTLY_SUCCEEDED" -gt 0 ]
 eventually 'Every request is answered' '모든 요청에 정상 응답'
