@@ -10,9 +10,9 @@ it('does not blame a Service for a container that restarts while the API server 
   await learner.enter(0)
   await learner.type(lesson.pages[0]?.solution)
   const causes = new Set()
-  for (let second = 0; second < 15; second++) {
-    await learner.wait(1000)
+  for (let waitedMs = 0; waitedMs < 15_000; waitedMs += 100) {
     for (const { cause } of await learner.problems()) causes.add(cause)
+    await learner.wait(100)
   }
   expect([...causes]).toEqual(['component-down'])
 })

@@ -81,6 +81,8 @@ export class Process implements ChildProcess {
   #exchanges: Set<Connection> | undefined
   #ends: Map<string, End> | undefined
   #lastEnd: End | undefined
+  /** It has received SIGTERM. */
+  isStopping: true | undefined
   #signalHandlers: Record<string, (() => void) | undefined> | undefined
   /** While the process is stopped: what it will do on SIGCONT. */
   #deferred: (() => void)[] | undefined
@@ -232,6 +234,7 @@ export class Process implements ChildProcess {
 
   signal(name: string): void {
     if (name === 'KILL') return this.kill()
+    if (name === 'TERM') this.isStopping = true
     if (name === 'CONT') {
       for (const piece of this.#deferred ?? []) this.machine.network.agenda.soon(piece)
       this.#deferred = undefined

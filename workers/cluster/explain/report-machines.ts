@@ -128,7 +128,7 @@ export function reportMachines({ simulation, machines }: Cluster): void {
 
 /** Returns the same object as long as nothing has changed. Undefined unless `process` is a child of a shim. */
 function sample(process: Process, samples: WeakMap<Process, Sample>, nowMs: number): ContainerProcess | undefined {
-  const { parent, container, pid } = process
+  const { parent, container, pid, isStopping } = process
   if (parent?.name !== 'containerd-shim' || !container) return undefined
   // The pause container has no Shim of its own.
   const { config, cpu, memoryBytes = 0, standIn, lastError } = container as Partial<Shim>
@@ -137,7 +137,13 @@ function sample(process: Process, samples: WeakMap<Process, Sample>, nowMs: numb
   const [atMs, cpuMs] = isFresh ? [old.atMs, old.cpuMs] : [nowMs, cpu?.peekMs(nowMs) ?? 0]
   const rate = !old || isFresh ? (old?.view.cpuMillis ?? 0) : ((cpuMs - old.cpuMs) * 1000) / (nowMs - old.atMs)
   const cpuMillis = Math.round(Math.min(rate, config?.cpuLimitMillis || rate))
-  if (old && old.config === config && old.standIn === standIn && old.lastError === lastError) {
+  if (
+    old &&
+    old.config === config &&
+    old.standIn === standIn &&
+    old.lastError === lastError &&
+    old.view.isStopping === isStopping
+  ) {
     const isSame = old.view.cpuMillis === cpuMillis && old.view.memoryBytes === memoryBytes
     old.view = isSame ? old.view : { ...old.view, cpuMillis, memoryBytes }
     old.atMs = atMs
@@ -152,6 +158,7 @@ function sample(process: Process, samples: WeakMap<Process, Sample>, nowMs: numb
     shimPid: parent.pid,
     isStandIn: about.isStandIn === true,
     ...(standIn?.isReady === false && { isStarting: true }),
+    ...(isStopping && { isStopping }),
     ...(standIn?.listen && { guessesPorts: true }),
     ...(lastError && { log: lastLine(lastError) }),
     namespaces: { net, uts, ipc, pid: pids, mnt },

@@ -23,6 +23,8 @@ export type ContainerProcess = {
   readonly isStandIn: boolean
   /** A stand-in that is waiting out its start delay. */
   readonly isStarting?: true
+  /** It has received SIGTERM. */
+  readonly isStopping?: true
   /** A stand-in that listens on whatever port it is expected to. */
   readonly guessesPorts?: true
   /** Its latest error, if it has written one. */

@@ -196,7 +196,8 @@ function isDeaf(survey: Survey, pod: Pod, port: number | undefined, hasOtherPort
   const sockets = survey.socketsOf(pod)
   if (sockets.some((socket) => socket.port === port && !socket.bind.startsWith('127.'))) return false
   // A server that is being stopped or restarted has closed its sockets, while its pod is still Ready.
-  if (sockets.length === 0 && (pod.metadata.deletionTimestamp || survey.lastEvent(pod, /^Killing$/))) return false
+  const isStopping = pod.metadata.deletionTimestamp || processes.some((one) => one.isStopping)
+  if (sockets.length === 0 && (isStopping || survey.lastEvent(pod, /^Killing$/))) return false
   // The models of images leave out side ports, such as those for metrics.
   const declared = pod.spec.containers
     .flatMap(({ ports = [] }) => ports)
