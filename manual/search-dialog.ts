@@ -45,13 +45,13 @@ export function enableSearch(): void {
 }
 
 function summaryOf(count: number): string {
-  if (count === 0) return 'No section has all of these words.'
+  if (count === 0) return 'No section has any of these words.'
   return count > maxResults ? `The best ${maxResults} of ${count} sections` : `${count} section${count > 1 ? 's' : ''}`
 }
 
 function resultOf({ id, page, title, text, terms }: Match, query: string): HTMLElement {
-  // Terms have only letters and digits.
-  const pattern = new RegExp(`\\b(${terms.join('|')})\\b`, 'i')
+  // Terms are stems, and have only letters and digits.
+  const pattern = new RegExp(`\\b((?:${terms.join('|')})[a-z]{0,4})\\b`, 'i')
   const phraseAt = text.toLowerCase().indexOf(query.trim().toLowerCase())
   const start = text.lastIndexOf(' ', (phraseAt < 0 ? text.search(pattern) : phraseAt) - 40) + 1
   const end = text.indexOf(' ', start + excerptLength)

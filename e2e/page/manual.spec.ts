@@ -1,13 +1,24 @@
 import { violationsOf } from '../axe.ts'
 import { expect, test } from '../visit.ts'
 
-test('the manual is searched by keyboard, runs an example, and is linked from Help', async ({ page, troubles: _ }) => {
+test('the manual is searched by keyboard, runs an example, and is linked from the page', async ({
+  page,
+  troubles: _,
+}) => {
   await page.goto('docs/')
   const title = page.getByRole('heading', { level: 1 })
   await expect(title).toHaveText('Wheelhouse manual')
   await page.keyboard.press('/')
-  await page.keyboard.insertText('<img src=x> (zzzz')
-  await expect(page.getByRole('status')).toHaveText('No section has all of these words.')
+  await page.keyboard.insertText('<zzzz qqqq=zzzz> (zzzz')
+  await expect(page.getByRole('status')).toHaveText('No section has any of these words.')
+  for (const [question, section] of [
+    ['Is there a timed CKA mock exam?', '#exams'],
+    ['Is it free, what license?', '#contents'],
+    ['Canvas', '#teaching/learning-platforms'],
+  ] as const) {
+    await page.getByRole('textbox').fill(question)
+    await expect(page.getByRole('dialog').getByRole('link').first()).toHaveAttribute('href', section)
+  }
   await page.getByRole('textbox').fill('minikub and kind')
   await page.keyboard.press('ArrowDown')
   await page.keyboard.press('Enter')
@@ -19,6 +30,13 @@ test('the manual is searched by keyboard, runs an example, and is linked from He
   await page.getByRole('link', { name: 'Run in the playground' }).click()
   const playground = await opening
   await expect(playground.locator('.xterm-rows')).toContainText('deployment.apps/web created', { timeout: 90_000 })
+  await playground.getByRole('button', { name: 'Menu', exact: true }).click()
+  const [manual] = await Promise.all([
+    page.context().waitForEvent('page'),
+    playground.getByRole('menuitem', { name: 'Manual' }).click(),
+  ])
+  await expect(manual).toHaveTitle(/Wheelhouse manual/)
+  await manual.close()
   await playground.locator('#diagram').press('?')
   for (const [name, text] of [
     ['Manual', '<title>Wheelhouse manual'],

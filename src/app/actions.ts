@@ -202,6 +202,12 @@ const overlayActions: readonly Action[] = [
   { name: 'tour', label: (text) => text.app.actionTour, group: 'help', perform: startTour },
   { name: 'article', label: (text) => text.app.actionArticle, group: 'help', perform: openArticle },
   { name: 'offline', label: (text) => text.app.actionOffline, group: 'help', perform: () => openOverlay('offline') },
+  {
+    name: 'manual',
+    label: (text) => text.app.actionManual,
+    group: 'help',
+    perform: () => void window.open('docs/index.html', '_blank', 'noopener'),
+  },
   { name: 'glossary', label: (text) => text.app.actionGlossary, group: 'help', perform: () => openOverlay('glossary') },
   { name: 'help', label: (text) => text.app.actionHelp, keys: '?', group: 'help', perform: () => openOverlay('help') },
   {

@@ -16,7 +16,7 @@ export function HeaderMenus({ isPhone }: { readonly isPhone: boolean }): ReactNo
   const mode = useLesson((lesson) => lesson.mode)
   const isConcealed = useLesson((lesson) => lesson.isConcealed)
   const settings = section('theme language preferences')
-  const help = section('tour article help glossary offline')
+  const help = section('tour article help manual glossary offline')
   const menu = (label: string, ...items: MenuEntry[]): ReactNode => (
     <Menu label={label} isLabeled align="end" items={items} />
   )

@@ -62,6 +62,7 @@ export const app = {
   actionHelp: 'Help: shortcuts, legend, glossary',
   actionOffline: 'Make available offline',
   actionArticle: 'How Kubernetes works',
+  actionManual: 'Manual',
   actionGlossary: 'Glossary',
   actionClearSelection: 'Clear selection',
   actionSearch: 'Search objects',

@@ -64,6 +64,7 @@ export const app: Messages['app'] = {
   actionHelp: '도움말: 단축키, 범례, 용어집',
   actionOffline: '오프라인 사용 설정',
   actionArticle: '쿠버네티스는 어떻게 동작할까',
+  actionManual: '매뉴얼(영문)',
   actionGlossary: '용어집',
   actionClearSelection: '선택 해제',
   actionSearch: '오브젝트 검색',
