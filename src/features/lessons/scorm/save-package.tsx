@@ -22,6 +22,11 @@ export function SavePackage({ assignment }: { readonly assignment: Assignment })
   const [result, setResult] = useState<{ readonly message: string; readonly isError?: boolean }>()
   const controller = useRef<AbortController>(undefined)
   useEffect(() => () => controller.current?.abort(), [])
+  // Ends the run at once. Files that are still being compressed must not affect the next one.
+  const stop = (): void => {
+    controller.current?.abort()
+    setPercent(undefined)
+  }
   const save = async (): Promise<void> => {
     controller.current = new AbortController()
     const { signal } = controller.current
@@ -34,24 +39,23 @@ export function SavePackage({ assignment }: { readonly assignment: Assignment })
         onProgress: (done, total) => setPercent(Math.floor((100 * done) / total)),
         signal,
       })
+      signal.throwIfAborted()
       const zip = new Blob([bytes], { type: 'application/zip' })
       const name = `${fileStem(assignment.title, 'scorm')}.zip`
       saveFile(zip, name)
       setResult({ message: text.packed(name, (zip.size / 1e6).toFixed(1)) })
     } catch (error) {
       if (!signal.aborted) setResult({ message: text.packFailed((error as Error).message), isError: true })
-      // The other downloads would go on reporting progress.
-      controller.current.abort()
     }
-    setPercent(undefined)
+    if (!signal.aborted) stop()
   }
   const isPacking = percent !== undefined
   return (
     <>
-      <Button icon={<Package />} onClick={() => (isPacking ? controller.current?.abort() : void save())}>
+      <Button icon={<Package />} onClick={() => (isPacking ? stop() : void save())}>
         {isPacking ? cancel : text.save}
       </Button>
-      {isPacking && <progress aria-label={text.save} max={100} value={percent} />}
+      {isPacking && <progress className="homework-packing" aria-label={text.save} max={100} value={percent} />}
       {!result && <small>{isPacking ? text.packing(percent) : text.purpose}</small>}
       <span role="status" className={result?.isError ? 'lesson-box is-danger' : undefined}>
         {result?.message}
