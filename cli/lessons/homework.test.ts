@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { assignmentQuery, examItem, examOf, partsOf, readAssignment } from '../../lesson/homework/assignment.ts'
 import { classCsv, gradeBookCsv, separatorOf } from '../../lesson/homework/class-csv.ts'
-import { commonMistakes, stuckSteps, tallies } from '../../lesson/homework/class-statistics.ts'
+import { commonMistakes, incompleteRows, stuckSteps, tallies } from '../../lesson/homework/class-statistics.ts'
 import { classTable, type Submission } from '../../lesson/homework/class-table.ts'
 import { Duplicates } from '../../lesson/homework/duplicates.ts'
 import { type HandIn, handInFileName } from '../../lesson/homework/hand-in.ts'
@@ -287,6 +287,14 @@ describe('the class table', () => {
       { column: { page: 1 }, opened: 2, stuck: 2, signs: Object.entries({ unsolved: 1, showMe: 1, mistakes: 1 }) },
       { column: { page: 0 }, opened: 2, stuck: 1, signs: [['hints', 1]] },
     ])
+  })
+
+  it('counts hand-ins that stop early or await verification', () => {
+    const handIn = (pages: readonly number[]) =>
+      submission({ lessons: [{ ...work, steps: pages.map((page) => ({ ...step, page })) }] })
+    const table = classTable([handIn([0]), handIn([0, 1, 2])], [copy])
+    expect(incompleteRows(table, new Map())).toEqual({ unfinished: 1, pending: 2 })
+    expect(incompleteRows(table, { get: () => ({ scores: [1, 1, 1] }) })).toEqual({ unfinished: 1, pending: 0 })
   })
 
   it('counts a disproved score as unsolved, but not one that the replay cannot decide', () => {

@@ -83,6 +83,7 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   await student.getByLabel('Your name').fill('=학생 <b>1</b>')
   await student.getByLabel('Student ID').fill('A07')
   await expect(student.locator('.homework-hand-in')).toContainText('2 of 3 steps solved')
+  await expect(student.locator('.homework-hand-in')).toContainText('The file lacks “Your first pod”.')
   expect(await violationsOf(student)).toEqual([])
   const honest = await download(student, 'Save the file')
   expect(honest.name).toBe('Week-3-학생-b-1-b.hand-in.json')

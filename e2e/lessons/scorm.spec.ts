@@ -86,6 +86,10 @@ test('a package loses no work to a failed commit, a second student or another co
   await button(app, 'It is stored').click()
   await exec(app, 'kubectl apply -f menu.yaml')
   await expect.poll(() => scoreOf('A')).toBe('66.67')
+  await button(app, 'Lesson options').click()
+  await app.getByRole('menuitem', { name: 'Hand in' }).click()
+  await expect(app.locator('.homework-hand-in')).toContainText('2 of 3 steps solved')
+  await expect(app.locator('.homework-hand-in')).not.toContainText('the browser where you did it')
   expect([...hosts].filter(Boolean)).toEqual([new URL(platform.launchUrl).host])
   await page.close()
 
@@ -93,6 +97,8 @@ test('a package loses no work to a failed commit, a second student or another co
   await other.goto(platform.playerUrl('A'))
   await expect(appOf(other).locator('.homework-assignment')).toContainText(/66\.67%.*still count.*In progress, 2\/3/)
   expect(platform.records.get('A')?.core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '66.67' } })
+  await button(appOf(other), 'Hand in').click()
+  await expect(appOf(other).locator('.homework-hand-in')).toContainText('the browser where you did it')
   await other.close()
 })
 

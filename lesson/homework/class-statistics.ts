@@ -76,6 +76,17 @@ export function stuckSteps({ columns, rows }: ClassTable, verifications: Verific
     .sort((a, b) => b.stuck - a.stuck)
 }
 
+/** Counts the hand-ins that {@link stuckSteps} does not fully cover: those with unopened steps, and those awaiting a replay. */
+export function incompleteRows(
+  { rows }: ClassTable,
+  verifications: Verifications,
+): { unfinished: number; pending: number } {
+  return {
+    unfinished: rows.filter(({ cells }) => cells.some(({ step }) => !step)).length,
+    pending: rows.filter(({ handIn }) => handIn.lessons.some((work) => !verifications.get(work))).length,
+  }
+}
+
 export type CommonMistake = {
   readonly column: Column
   readonly students: number

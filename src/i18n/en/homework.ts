@@ -59,8 +59,9 @@ export const homework = {
     aided: (steps: number) =>
       `Your score leaves out ${count(steps, 'step')} with Show me. To try again, restart the lesson.`,
     nothing: 'There is nothing to hand in yet. Start a lesson, or finish the exam.',
-    omittedLessons: (numbers: readonly number[]) =>
-      `The file lacks ${numbers.length === 1 ? 'item' : 'items'} ${numbers.join(', ')} of the assignment. Only work in this browser is included.`,
+    omittedLessons: (titles: string) => `The file lacks ${titles}. Only work in this browser is included.`,
+    elsewhere:
+      'Your learning platform has results that this browser has no recording of. To hand in that work, open the assignment in the browser where you did it.',
     omittedExam: 'The file lacks the exam, which is included once it has been graded.',
     noRecording: 'This browser no longer has the recording, so your teacher cannot verify it.',
     showFile: (size: string) => `Show the file (${size})`,
@@ -155,6 +156,8 @@ export const homework = {
     example: 'For example:',
     noReplay: 'The file has no recording of this step.',
     stuck: 'Where most got stuck',
+    unfinished: (count: number, total: number) => `Hand-ins with steps that were never opened: ${count} of ${total}.`,
+    provisional: 'Verification has not finished, so this may change.',
     nobodyStuck: 'Nobody left a step unsolved, needed help or made a mistake.',
     stuckCount: (stuck: number, opened: number) => `${stuck} of ${opened}`,
     signs: {

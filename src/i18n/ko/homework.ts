@@ -54,8 +54,9 @@ export const homework: typeof english = {
     solved: (solved, total) => `${total}단계 중 ${solved}단계 해결`,
     aided: (steps) => `풀이 보기를 쓴 단계 ${steps}개는 점수에서 빠집니다. 다시 풀려면 레슨을 다시 시작하세요.`,
     nothing: '아직 제출할 내용이 없습니다. 레슨을 시작하거나 시험을 마치세요.',
-    omittedLessons: (numbers) =>
-      `과제의 ${numbers.join(', ')}번 항목이 파일에 없습니다. 이 브라우저에서 한 작업만 포함됩니다.`,
+    omittedLessons: (titles) => `${titles} 항목이 파일에 없습니다. 이 브라우저에서 한 작업만 포함됩니다.`,
+    elsewhere:
+      '학습 플랫폼에 저장된 결과 중 이 브라우저에 기록이 없는 것이 있습니다. 그 작업을 제출하려면 작업했던 브라우저에서 과제를 여세요.',
     omittedExam: '시험이 파일에 없습니다. 시험은 채점을 마쳐야 포함됩니다.',
     noRecording: '이 브라우저에 기록이 남아 있지 않아 선생님이 검증할 수 없습니다.',
     showFile: (size) => `파일 내용 보기 (${size})`,
@@ -149,6 +150,8 @@ export const homework: typeof english = {
     example: '예:',
     noReplay: '파일에 이 단계의 기록이 없습니다.',
     stuck: '많이 막힌 곳',
+    unfinished: (count, total) => `제출 파일 ${total}개 중 ${count}개에 열지 않은 단계가 있습니다.`,
+    provisional: '검증이 끝나지 않아 결과가 달라질 수 있습니다.',
     nobodyStuck: '해결하지 못했거나 도움을 받았거나 실수한 학생이 없습니다.',
     stuckCount: (stuck, opened) => `${opened}명 중 ${stuck}명`,
     signs: {

@@ -4,11 +4,9 @@ import { Check, Send, Trash2 } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import type { ExamLink } from '#lesson/exam-draws/exam-link.ts'
 import { type Assignment, examOfItem, isAddress, isPackedItem, seedOfItem } from '#lesson/homework/assignment.ts'
-import { parseIncidentKey } from '#lesson/incidents/incident-key.ts'
 import { scormLaunch } from '#lesson/scorm/launch.ts'
 import { countMarks } from '#lesson/scorm/marks.ts'
 import { homeworkText } from '#src/i18n/bundled/homework.ts'
-import { incidentText } from '#src/i18n/bundled/incidents.ts'
 import { lessonText } from '#src/i18n/bundled/lessons.ts'
 import { scormText } from '#src/i18n/bundled/scorm.ts'
 import { useText } from '#src/i18n/text.ts'
@@ -24,9 +22,9 @@ import { findAttempts } from '../player/stored-attempt.ts'
 import { useLmsReport } from '../scorm/lms-report.ts'
 import { LmsStatus } from '../scorm/lms-status.tsx'
 import { useLibrary } from '../sources/library.ts'
-import { useLocalize } from '../text/localize.ts'
 import { removeAssignment } from './assignment-store.ts'
 import { HandInDialog } from './hand-in-dialog.tsx'
+import { itemTitle } from './item-title.ts'
 import { keysOfSource } from './lesson-source.ts'
 import { isExamOf } from './student-work.ts'
 import { useMinutes } from './use-minutes.ts'
@@ -107,9 +105,7 @@ function LessonItem(props: { readonly number: number; readonly source: string; r
   const { number, source, seed } = props
   const text = useText(homeworkText).list
   const { catalog, imports: importText } = useText(lessonText)
-  const incidentLabels = useText(incidentText)
-  const localize = useLocalize()
-  const { siteCards, imports } = useLibrary()
+  const { imports } = useLibrary()
   const allProgress = useProgress()
   const loading = useCatalog((state) => state.loading)
   const [keys, setKeys] = useState<readonly string[]>()
@@ -125,12 +121,7 @@ function LessonItem(props: { readonly number: number; readonly source: string; r
   const { elsewhere } = useText(scormText)
   const progress = marks && (found || marks.finished > 0) ? { solved: marks.finished, total: marks.total } : own
   const status = progress ? catalog.started(progress.solved, progress.total) : found ? text.saved : text.notStarted
-  const cards = [...siteCards, ...imports.flatMap(({ sections }) => sections.flatMap(({ lessons }) => lessons))]
-  const card = cards.find((one) => one.key === key)
-  const incident = parseIncidentKey(source)
-  const title = incident
-    ? `${incidentLabels.name(incident.seed)} · ${incidentLabels.names[incident.difficulty]}`
-    : localize(card?.title ?? { en: source })
+  const title = itemTitle(source, key)
   const url = isAddress(source) && URL.canParse(source) ? new URL(source) : undefined
   const importAndStart = async (): Promise<void> => {
     setDownload('running')

@@ -1,6 +1,6 @@
 import { Check } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { commonMistakes, stuckSteps, type Tally, tallies } from '#lesson/homework/class-statistics.ts'
+import { commonMistakes, incompleteRows, stuckSteps, type Tally, tallies } from '#lesson/homework/class-statistics.ts'
 import type { ClassTable } from '#lesson/homework/class-table.ts'
 import { MarkedSentence } from '#src/explain/problems/marked-sentence.tsx'
 import { homeworkText } from '#src/i18n/bundled/homework.ts'
@@ -79,10 +79,13 @@ function StuckSteps({ table }: { readonly table: ClassTable }): ReactNode {
   const text = useText(homeworkText).results
   const verifications = useResults((results) => results.verifications)
   const stuck = stuckSteps(table, verifications).slice(0, maxStuckSteps)
+  const { unfinished, pending } = incompleteRows(table, verifications)
   return (
     <section className="lesson-stack" aria-label={text.stuck}>
       <h3>{text.stuck}</h3>
-      {stuck.length === 0 && <p className="catalog-note">{text.nobodyStuck}</p>}
+      {unfinished > 0 && <p className="catalog-note">{text.unfinished(unfinished, table.rows.length)}</p>}
+      {pending > 0 && <p className="catalog-note">{text.provisional}</p>}
+      {stuck.length + unfinished + pending === 0 && <p className="catalog-note">{text.nobodyStuck}</p>}
       <ol className="homework-bars">
         {stuck.map(({ column, stuck: students, opened, signs }) => (
           <li key={table.columns.indexOf(column)}>

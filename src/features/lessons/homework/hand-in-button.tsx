@@ -2,6 +2,8 @@
 
 import { Send } from 'lucide-react'
 import { lazy, type ReactNode, useEffect, useState } from 'react'
+import { type Assignment, readAssignment } from '#lesson/homework/assignment.ts'
+import { scormLaunch } from '#lesson/scorm/launch.ts'
 import { lessonText } from '#src/i18n/bundled/lessons.ts'
 import { useText } from '#src/i18n/text.ts'
 import { isEmbedded } from '#src/state/lessons/lesson.ts'
@@ -14,19 +16,21 @@ import { assignedSeed } from './assignment-store.ts'
 
 const HandInDialog = lazy(async () => ({ default: (await import('./hand-in-dialog.tsx')).HandInDialog }))
 
-/** `open` hands in the open lesson, or shows the assignment that it belongs to. Render `dialog`. */
+/** `open` hands in the open lesson, or shows the assignment that it belongs to. A package has one assignment, which it hands in. Render `dialog`. */
 export function useHandIn(): { readonly open: () => Promise<void>; readonly dialog: ReactNode } {
-  const [isOpen, setIsOpen] = useState(false)
-  const close = (): void => setIsOpen(false)
+  const [form, setForm] = useState<{ readonly assignment?: Assignment }>()
+  const close = (): void => setForm(undefined)
   const open = async (): Promise<void> => {
     const { key = '', seed } = usePlayer.getState().attempt ?? {}
-    if (isEmbedded() || (await assignedSeed(key, seed)) === undefined) return setIsOpen(true)
+    if (isEmbedded() || (await assignedSeed(key, seed)) === undefined) return setForm({})
+    const launch = scormLaunch()
+    if (launch) return setForm({ assignment: readAssignment(launch.query) })
     selectCatalogTab('homework')
     openOverlay('lessons')
   }
-  const dialog = isOpen && (
+  const dialog = form && (
     <LazyBoundary onError={close}>
-      <HandInDialog assignment={undefined} onClose={close} />
+      <HandInDialog assignment={form.assignment} onClose={close} />
     </LazyBoundary>
   )
   return { open, dialog }

@@ -6,7 +6,7 @@ import { cleanName } from '#lesson/homework/clean-name.ts'
 import { type HandIn, handInFileName, handInFormat, handInText, handInVersion } from '#lesson/homework/hand-in.ts'
 import type { HandInError } from '#lesson/homework/hand-in-error.ts'
 import { homeworkLimits } from '#lesson/homework/limits.ts'
-import { type OmittedItems, omittedItems } from '#lesson/homework/omitted-items.ts'
+import { omittedItems } from '#lesson/homework/omitted-items.ts'
 import { readHandIn } from '#lesson/homework/read-hand-in.ts'
 import { scormLaunch } from '#lesson/scorm/launch.ts'
 import { homeworkText } from '#src/i18n/bundled/homework.ts'
@@ -18,7 +18,10 @@ import { Button } from '#src/ui/button.tsx'
 import { Dialog } from '#src/ui/dialog.tsx'
 import { saveText } from '#src/ui/save-file.ts'
 import { version as release } from '../../../../package.json'
+import { useLmsReport } from '../scorm/lms-report.ts'
 import { useLocalize } from '../text/localize.ts'
+import { itemTitle } from './item-title.ts'
+import { keysOfSource } from './lesson-source.ts'
 import { type CollectedWork, collectWork } from './student-work.ts'
 import './homework.css'
 
@@ -41,6 +44,7 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
   useEffect(() => {
     collectWork(assignment).then(setCollected, ({ message }: Error) => setError(message))
   }, [assignment])
+  const hasWorkElsewhere = useLmsReport((report) => report.hasWorkElsewhere) && assignment !== undefined
   const hasHost = isEmbedded() && window.parent !== window
   const studentId = cleanName(id) || undefined
   const lessons = collected?.map(({ work }) => work) ?? []
@@ -105,7 +109,10 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
           />
         </label>
         {collected ? <WorkList collected={collected} /> : !error && <progress aria-label={text.preparing} />}
-        {assignment && isReady && <Omissions {...omittedItems(assignment, handIn.lessons)} />}
+        {(hasWorkElsewhere || collected?.length === 0) && (
+          <p className="lesson-box is-warning">{hasWorkElsewhere ? text.elsewhere : text.nothing}</p>
+        )}
+        {assignment && isReady && <Omissions assignment={assignment} handIn={handIn} />}
         <h3>{text.contains}</h3>
         <ul className="homework-contents">
           {text.contents.map((line) => (
@@ -142,7 +149,7 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
 function WorkList({ collected }: { readonly collected: readonly CollectedWork[] }): ReactNode {
   const text = useText(homeworkText).handIn
   const localize = useLocalize()
-  if (collected.length === 0) return <p className="lesson-box is-warning">{text.nothing}</p>
+  if (collected.length === 0) return null
   return (
     <ul className="lesson-box">
       {collected.map(({ lesson, work: { source, task, steps, runs } }) => {
@@ -164,12 +171,18 @@ function WorkList({ collected }: { readonly collected: readonly CollectedWork[] 
   )
 }
 
-function Omissions({ lessons, isExamOmitted }: OmittedItems): ReactNode {
+function Omissions({ assignment, handIn }: { readonly assignment: Assignment; readonly handIn: HandIn }): ReactNode {
   const text = useText(homeworkText).handIn
+  const { items } = assignment
+  const [keys, setKeys] = useState<readonly string[][]>()
+  useEffect(() => void Promise.all(items.map(keysOfSource)).then(setKeys, () => setKeys([])), [items])
+  if (!keys) return null
+  const { lessons, isExamOmitted } = omittedItems(assignment, handIn.lessons)
+  const titles = items.flatMap((item, at) => (lessons.includes(at + 1) ? `“${itemTitle(item, keys[at]?.[0])}”` : []))
   if (lessons.length === 0 && !isExamOmitted) return null
   return (
     <div className="lesson-box is-warning" role="alert">
-      {lessons.length > 0 && <p>{text.omittedLessons(lessons)}</p>}
+      {lessons.length > 0 && <p>{text.omittedLessons(titles.join(', '))}</p>}
       {isExamOmitted && <p>{text.omittedExam}</p>}
     </div>
   )

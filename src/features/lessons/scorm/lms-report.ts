@@ -21,6 +21,8 @@ type LmsReport = {
   /** The one that the LMS has confirmed. */
   readonly score: number | undefined
   readonly hasFailed: boolean
+  /** The LMS has better marks than this browser's attempts, so a hand-in from here lacks work. */
+  readonly hasWorkElsewhere: boolean
 }
 
 const marksKey = 'wheelhouse.scorm-marks'
@@ -29,7 +31,12 @@ const lessons = new Map<string, { readonly keys: readonly string[]; readonly les
 let queue = Promise.resolve()
 let lastSent: string | undefined
 
-export const useLmsReport = create<LmsReport>(() => ({ items: [], score: undefined, hasFailed: false }))
+export const useLmsReport = create<LmsReport>(() => ({
+  items: [],
+  score: undefined,
+  hasFailed: false,
+  hasWorkElsewhere: false,
+}))
 
 export function startReporting(): void {
   for (const store of [useProgress, useExam, useAssignments]) store.subscribe(enqueue)
@@ -60,6 +67,8 @@ async function report(): Promise<void> {
   const local = readLocal(marksKey)
   const items = mergeMarks(mergeMarks(own, typeof local === 'string' ? local : ''), lms.saved.suspendData)
   const next = reportOf(items)
+  const hasWorkElsewhere = reportOf(mergeMarks(own, lms.saved.suspendData)).suspendData !== reportOf(own).suspendData
+  useLmsReport.setState({ hasWorkElsewhere })
   // A commit blocks the page until the LMS responds.
   if (next.suspendData === lastSent) return
   lastSent = next.suspendData
