@@ -19,7 +19,7 @@ type Situation = {
 
 // A program reports its errors only as text.
 const notFound = /\(NotFound\)/
-const alreadyExists = /\(AlreadyExists\)|" already exists|already has a value/
+const alreadyExists = /\(AlreadyExists\)|" already exists|already has a value|File exists/
 const missingPath = /no such file or directory|path .* (does not exist|not found)/i
 
 export function findDeadEnd(

@@ -30,6 +30,7 @@ type Options = {
   readonly isBroken?: boolean
   readonly hasSkipped?: boolean
   readonly isExam?: boolean
+  readonly retries?: number
   readonly page?: Partial<LessonPage>
 }
 
@@ -40,7 +41,12 @@ function obstacleAfter(commands: readonly ObservedCommand[], options: Options) {
     from: { inputCount: 0, atMs: 0 },
     result: { problems: [], faultAtMs: undefined, readyAtMs: 0, inputCount: 0, subjects: ['Pod/shop'] },
   }
-  const attempt = { ...newAttempt('toy', lesson, isExam), entries: [entry, entry], passed: hasSkipped ? [] : [0] }
+  const attempt = {
+    ...newAttempt('toy', lesson, isExam),
+    entries: [entry, entry],
+    retries: { 1: options.retries ?? 0 },
+    passed: hasSkipped ? [] : [0],
+  }
   const result: CheckResult = {
     isPassed: false,
     score: 0,
@@ -67,6 +73,7 @@ it.each<[string, ObservedCommand[], Options, string | undefined]>([
   ['a short wait', [ok(create)], { goals: 'Ce', seconds: 89 }, undefined],
   ['a long wait', [ok(create)], { goals: 'Ce', seconds: 90 }, 'overdue'],
   ['a dropped flag', [forgot, exists], {}, 'command'],
+  ['a mistyped route', [forgot, failed(create, 'RTNETLINK answers: File exists')], {}, 'command'],
   ['a dropped flag and a look', [forgot, exists, ok('kubectl get pods')], {}, 'command'],
   ['a dropped flag and a repair', [forgot, exists, ok('kubectl delete deploy web')], {}, undefined],
   ['an equivalent command', [forgot, exists], { goals: 'Cc' }, undefined],
@@ -120,4 +127,8 @@ it('offers a skipped step when a command lacks its object', () => {
     earlierPage: 0,
     deadEnd: { line: logs, error: notFound.output },
   })
+})
+
+it('offers the previous step only once a retry has ended the same way', () => {
+  expect([0, 1].map((retries) => obstacleAfter([notFound], { retries })?.earlierPage)).toEqual([undefined, 0])
 })

@@ -130,7 +130,7 @@ export async function runCheck(
 
 /** A machine that the learner has powered off would hold up each check for minutes. */
 function quickSsh(lesson: Lesson, { text }: LessonScript): string {
-  return isObserved(lesson) && /\bssh /.test(text) ? 'ssh() { command ssh -o ConnectTimeout=2 "$@"; }; ' : ''
+  return /\bssh /.test(text) && isObserved(lesson) ? 'ssh() { command ssh -o ConnectTimeout=2 "$@"; }; ' : ''
 }
 
 function verifyOf(lesson: Lesson, index: number): LessonScript {
