@@ -87,6 +87,18 @@ it('explains a dropped flag, another directory and a deleted object', async () =
   expect(await deadEndAfter(`kubectl delete secret db\n${apply}`)).toEqual({ type: 'missing', object: 'Secret/db' })
 })
 
+it('explains a command that fails in a shell on another machine, until the learner leaves it', async () => {
+  const learner = await SimulatedLearner.begin(lessonWith({}), nodePlatform)
+  await learner.enter(0)
+  const deadEnds = []
+  for (const line of ['ssh worker-1', solution, 'exit']) {
+    await learner.type(line)
+    await learner.check(0)
+    deadEnds.push(learner.state.obstacles[0]?.deadEnd?.type)
+  }
+  expect(deadEnds).toEqual([undefined, 'shell', undefined])
+})
+
 it('warns about a problem that shows for only a few seconds before the pass', async () => {
   const script = "kubectl get pod web --no-headers | grep -Eq ' (1[5-9]|[2-9][0-9])s$'; eventually Ages"
   const lesson = lessonWith({ solution: `(sleep 3; ${solution.replace('web', 'bad')}:none) & ${solution}` }, script)

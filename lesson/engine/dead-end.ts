@@ -23,7 +23,7 @@ const alreadyExists = /\(AlreadyExists\)|" already exists|already has a value|Fi
 const missingPath = /no such file or directory|path .* (does not exist|not found)/i
 
 export function findDeadEnd(
-  { pages }: Lesson,
+  { pages, cluster }: Lesson,
   index: number,
   { observed, conditions, unobserved }: CheckResult,
   { subjects, isIdle, isWaiting, hasWaited, typed }: Situation,
@@ -44,6 +44,10 @@ export function findDeadEnd(
   const object = subjects.find((subject) => !observed.subjects.includes(subject))
   const hasDeleted = commands.some(({ line }) => /\b(delete|del|drain|uninstall)\b/.test(line) && !isGiven(line))
   if (object && hasDeleted && (isIdle || failuresFrom(lastChange + 1).length > 0)) return { type: 'missing', object }
+
+  const isInOwnShell = !cluster.login && !pages.slice(0, index + 1).some(opensShell)
+  if (isInOwnShell && failuresFrom(-1).some((one) => one.isNested && !isIntendedFailure(page, one)))
+    return { type: 'shell' }
 
   const directory = commands.findLast(({ outcome }) => outcome !== 'unfinished')?.directory ?? '~'
   if (directory !== '~' && !pages.slice(0, index + 1).some(leavesHome)) {
@@ -115,6 +119,10 @@ function hasRunLast(
     typed?.outcome !== 'unfinished' &&
     hasCommand(typed?.line, last)
   )
+}
+
+function opensShell({ foreground, commands, solution }: LessonPage): boolean {
+  return /\bssh( -t)? \S+$| -(it|ti)\b|^(sudo -[is]|(sudo )?su)\b/m.test([foreground, commands, solution].join('\n'))
 }
 
 function leavesHome({ foreground, commands, solution, text }: LessonPage): boolean {

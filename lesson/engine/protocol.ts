@@ -14,6 +14,8 @@ export type DeadEnd =
   | { readonly type: 'missing'; readonly object: string }
   | { readonly type: 'command'; readonly line: string; readonly error: string }
   | { readonly type: 'directory'; readonly line: string; readonly error: string; readonly directory: string }
+  /** One has failed in a shell that the learner has left open. */
+  | { readonly type: 'shell' }
   /** `line` is the lesson's command that sets it. */
   | { readonly type: 'variable'; readonly name: string; readonly line: string }
   /** All of them have run, and a goal is still open. */

@@ -232,6 +232,8 @@ export type ObservedCommand = TypedCommand & {
   readonly output: string
   /** The working directory after it, as a prompt shows it. */
   readonly directory: string
+  /** It was typed at the prompt of a command such as ssh, which is still running. */
+  readonly isNested?: true
 }
 
 export type FailedTest = { readonly input: string; readonly expected: string; readonly found: string }

@@ -9,6 +9,7 @@ import { typedCommands } from './typed-commands.ts'
 const failure = /^(failed|refused|request \S+ (failed|[45]\d\d)) /
 
 export async function observeCommands(playground: Playground, sinceMs: number): Promise<ObservedCommand[]> {
+  const isInShell = playground.inputs.findLast(({ type }) => type === 'exec')?.result === undefined
   return typedCommands(playground.inputs, sinceMs, await virtualNow(playground)).map(
     ({ input, line, outcome }, index, all) => {
       const logged = playground.commandLog.find(input.type === 'exec' ? input.line : input.text, input.atMs)
@@ -22,6 +23,7 @@ export async function observeCommands(playground: Playground, sinceMs: number): 
           failures: playground.effects(input.atMs, all[index + 1]?.input.atMs).filter((effect) => failure.test(effect)),
         }),
         directory: logged?.directory ?? '~',
+        ...(input.type === 'stdin' && isInShell && { isNested: true }),
       }
     },
   )

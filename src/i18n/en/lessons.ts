@@ -90,6 +90,8 @@ export const lessons = {
     goalStaysOpen: 'A goal of this step is still open. Run its commands again in order, or start the step again.',
     outcomeIsUnseen:
       'Your run has not shown what this step is about yet. Read its instructions again, or restart the step.',
+    otherShell:
+      'This command is meant for the laptop’s shell, but the terminal is in another one. Leave it, and run the command again:',
     outcomeIsMissed: 'What this step is about can no longer happen in this run.',
     unsetVariable: (name: string) => `The command needs the variable ${name}. Set it, and run the command again:`,
     wrongDirectory: (directory: string) =>

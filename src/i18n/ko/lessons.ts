@@ -95,6 +95,7 @@ export const lessons: typeof english = {
       '아직 이루지 못한 목표가 있습니다. 이 단계의 명령을 순서대로 다시 실행하거나 단계를 다시 시작하세요.',
     outcomeIsUnseen:
       '이 단계에서 보려는 일이 아직 나타나지 않았습니다. 안내를 다시 읽어 보거나 단계를 다시 시작하세요.',
+    otherShell: '노트북의 셸에서 실행할 명령인데 터미널이 다른 셸에 들어가 있습니다. 나온 뒤 명령을 다시 실행하세요.',
     outcomeIsMissed: '지금 상태에서는 이 단계에서 보려는 일이 일어날 수 없습니다.',
     unsetVariable: (name) => `이 명령에는 ${name} 변수가 필요합니다. 변수를 설정한 뒤 명령을 다시 실행하세요.`,
     wrongDirectory: (directory) =>

@@ -72,11 +72,18 @@ function DeadEndReason({ deadEnd }: { readonly deadEnd: DeadEnd }): ReactNode {
   if (deadEnd.type === 'goal') return <p>{text.goalStaysOpen}</p>
   if (deadEnd.type === 'unseen') return <p>{text.outcomeIsUnseen}</p>
   if (deadEnd.type === 'missed') return <p>{text.outcomeIsMissed}</p>
-  if (deadEnd.type === 'variable')
+  if (deadEnd.type === 'variable' || deadEnd.type === 'shell')
     return (
       <p className="markdown">
-        {text.unsetVariable(deadEnd.name)}{' '}
-        <CodeAction block={{ code: deadEnd.line, language: '', action: 'exec', isInline: true }} />
+        {deadEnd.type === 'shell' ? text.otherShell : text.unsetVariable(deadEnd.name)}{' '}
+        <CodeAction
+          block={{
+            code: deadEnd.type === 'shell' ? 'exit' : deadEnd.line,
+            language: '',
+            action: 'exec',
+            isInline: true,
+          }}
+        />
       </p>
     )
   return (
