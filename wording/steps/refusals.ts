@@ -100,11 +100,13 @@ export const refusalSteps = {
     weight: 'surprise',
     en: [
       'The API server is unreachable',
-      (v) => `${en.actor(v)} cannot reach the API server: ${v.address} refuses the connection.`,
+      (v) =>
+        `${en.actor(v)} cannot reach the API server: ${v.address.replace(/^:(\d+)/, 'local port $1')} refuses the connection.`,
     ],
     ko: [
       'API 서버 연결 실패',
-      (v) => josa`${ko.actor(v)}가 API 서버에 연결하지 못합니다. ${v.address}에서 연결을 거부합니다.`,
+      (v) =>
+        josa`${ko.actor(v)}가 API 서버에 연결하지 못합니다. ${v.address.replace(/^:(\d+)/, '로컬 $1 포트')}에서 연결을 거부합니다.`,
     ],
   }),
   'eviction-refused': defineStep<{ name: string; budget: string; needed: number; healthy: number }>({

@@ -21,7 +21,7 @@ import { narrateKubelet, narrateRuntime, narrateWarning } from './acts/container
 import { narrateFailure, narrateLink, narrateProcess, trackMachines } from './acts/machines.ts'
 import { narrateChange } from './acts/narrate-change.ts'
 import { narrateScheduling } from './acts/pods.ts'
-import { narrateResponse } from './acts/refusals.ts'
+import { narrateResponse, withdrawRefusal } from './acts/refusals.ts'
 import { startFromLookup, startFromMessage } from './acts/requests.ts'
 import { isWebhookCall, narrateReviews, noteReview } from './acts/webhooks.ts'
 import { ApplicationDetector } from './application-detector.ts'
@@ -353,6 +353,8 @@ export class Narrator {
     const request = action.requests.get(exchange)
     if (!request) return
     action.requests.delete(exchange)
+    const shown = this.book.cues.at(-1)?.story
+    if (shown && shown !== action.story) withdrawRefusal(shown, request, message)
     const story = this.#ownStory(action, message)
     if (story) narrateResponse(story, this.#context, { request, response: message, deniedUser: action.deniedUser })
   }

@@ -465,3 +465,17 @@ describe('applying several workloads', () => {
     expect(lists.filter(({ id }) => id === application?.id)).toMatchObject(namespaces ? [{ kind: 'change' }] : [])
   })
 })
+
+it('withdraws a refusal once the same request succeeds, and names no address that was not dialed', async () => {
+  const { playground, run } = await boot()
+  // The last writes of the boot would withdraw the caption too.
+  await playground.seek(60_000)
+  for (const [line, step] of [
+    ['ssh worker-1 kubectl get nodes', { key: 'unreachable', values: { address: ':8080' } }],
+    ['kubectl get nodes --as nobody', { key: 'forbidden' }],
+  ] as const) {
+    const { id, steps, isStale } = await run(line)
+    expect([steps.at(-1), isStale]).toMatchObject([step, false])
+    expect(await run('kubectl get nodes', 1000)).toMatchObject({ id, isStale: true })
+  }
+})

@@ -31,7 +31,7 @@ export function narrateResponse(story: Story, context: TraceContext, exchange: E
     return story.once(
       'unreachable',
       response,
-      { actor, address: request.to.address },
+      { actor, address: refusingAddress(request) },
       { machines: [request.to.machine] },
     )
   const { status, body } = response.payload as KubeApiResponse
@@ -96,6 +96,25 @@ export function narrateResponse(story: Story, context: TraceContext, exchange: E
     story.add('request', request, values, { ...subject, path, message: context.viewOf(request) })
   narrateReviews(story)
   story.once(key, response, values, { ...focus, ...subject })
+}
+
+/** The trace records a loopback address as the host's own, so only `:PORT` is known of a local connection. */
+function refusingAddress({ from, to }: Message): string {
+  const [ip, port] = to.address.split(':')
+  return ip === from.address.split(':')[0] ? `:${port}` : to.address
+}
+
+/** Withdraws the story's final refusal once a request of the same kind has got past it. */
+export function withdrawRefusal({ steps, staleFromMs }: Story, request: Message, response: Message): void {
+  const last = steps.at(-1)
+  if (!last || response.part !== 'response' || staleFromMs.has(steps.length - 1)) return
+  if (last.key === 'forbidden' || last.key === 'unauthenticated') {
+    const { verb, resource, subresource } = parseRequestPath(request.payload as KubeApiRequest)
+    const isAlike =
+      verb === last.values.verb && last.values.resource === (subresource ? `${resource}/${subresource}` : resource)
+    if ((response.payload as KubeApiResponse).status >= 400 || (last.key === 'forbidden' && !isAlike)) return
+  } else if (last.key !== 'unreachable') return
+  staleFromMs.set(steps.length - 1, response.atMs)
 }
 
 function keyOf(
