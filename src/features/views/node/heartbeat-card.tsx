@@ -1,13 +1,11 @@
 import type { ReactNode } from 'react'
 import { type NodeText, nodeText } from '#src/i18n/bundled/views/node.ts'
 import { useText } from '#src/i18n/text.ts'
-import type { Heartbeat, NodeModel } from '#workers/contract/view-models/node.ts'
+import type { NodeModel } from '#workers/contract/view-models/node.ts'
 import { Card } from '../kit/card.tsx'
 import { Gauge } from '../kit/gauge.tsx'
 import { Status } from '../kit/status.tsx'
-
-/** The kubelet renews its Lease every 10 s, with some jitter. */
-const overdueSeconds = 12
+import { overdueSeconds, silentSeconds } from './staleness.ts'
 
 export const heartbeatAnchor = 'heartbeat'
 
@@ -25,6 +23,7 @@ export function HeartbeatCard(props: {
   const sentence = isQuiet && summary === text.healthy ? '' : summary
   const seconds = heartbeat ? silentSeconds(heartbeat, atMs) : 0
   const age = Number.isFinite(seconds) ? text.lastHeartbeat(seconds) : text.noHeartbeat
+  const readyTone = seconds > overdueSeconds ? 'neutral' : 'good'
   return (
     <div className="nodeview-top">
       <Card
@@ -33,7 +32,7 @@ export function HeartbeatCard(props: {
         name={text.apiServer}
         {...(heartbeat && { target: { type: 'object', uid: heartbeat.nodeUid } })}
         aside={
-          <Status tone={!heartbeat ? 'neutral' : heartbeat.ready === 'True' ? 'good' : 'bad'}>
+          <Status tone={!heartbeat ? 'neutral' : heartbeat.ready === 'True' ? readyTone : 'bad'}>
             {heartbeat ? text.readiness[heartbeat.ready] : text.notJoined}
           </Status>
         }
@@ -61,10 +60,6 @@ export function HeartbeatCard(props: {
       </p>
     </div>
   )
-}
-
-function silentSeconds({ renewedAtMs = Number.NEGATIVE_INFINITY }: Heartbeat, atMs: number): number {
-  return Math.max(0, Math.floor((atMs - renewedAtMs) / 1000))
 }
 
 function summaryOf({ machine, heartbeat, chain, pods }: NodeModel, atMs: number, text: NodeText): string {

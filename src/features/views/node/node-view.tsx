@@ -20,6 +20,7 @@ import { layOutNode } from './layout.ts'
 import { NodeActions } from './node-actions.tsx'
 import { MorePods, moreAnchor, PodBox } from './pod-box.tsx'
 import { filesAnchor, RuntimeChain } from './runtime-chain.tsx'
+import { hasStaleStatus } from './staleness.ts'
 import './node.css'
 
 export const nodeView: ViewDefinition<'node'> = { Body: NodeBody, Actions: NodeActions }
@@ -99,7 +100,9 @@ function NodeBody({ model, atMs }: ViewProps<'node'>): ReactNode {
             {shown.map((pod) => (
               <PodBox key={pod.key} pod={pod} machine={machine.name} isSpotlit={isSpotlit(pod)} onOpen={open} />
             ))}
-            {hidden.length > 0 && <MorePods pods={hidden} onOpen={open} />}
+            {hidden.length > 0 && (
+              <MorePods pods={hidden} isStale={hasStaleStatus(hidden, heartbeat, atMs)} onOpen={open} />
+            )}
             {model.pods.length === 0 && <p className="view-note">{text.noPods}</p>}
           </div>
         </div>

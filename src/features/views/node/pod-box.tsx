@@ -57,9 +57,11 @@ export function PodBox({ pod, machine, isSpotlit, onOpen }: PodBoxProps): ReactN
 /** Stands for the pods that do not fit. */
 export function MorePods(props: {
   readonly pods: readonly NodePod[]
+  readonly isStale: boolean
   readonly onOpen: (key: string) => void
 }): ReactNode {
-  const { pods, onOpen } = props
+  const { pods, isStale, onOpen } = props
+  const { staleStatus } = useText(nodeText)
   const { more } = useText(kitText)
   const running = pods.find(({ containers }) => containers.length > 0)
   return (
@@ -67,7 +69,11 @@ export function MorePods(props: {
       <button type="button" className="view-card-title" disabled={!running} onClick={() => onOpen(running?.key ?? '')}>
         <strong>{more(pods.length)}</strong>
       </button>
-      <PodCounts pods={pods.flatMap(({ summary }) => summary ?? [])} />
+      {isStale ? (
+        <Status tone="neutral">{staleStatus}</Status>
+      ) : (
+        <PodCounts pods={pods.flatMap(({ summary }) => summary ?? [])} />
+      )}
     </div>
   )
 }

@@ -84,3 +84,9 @@ it('keeps a container that has exited until it runs again', async () => {
   await run.sh('ssh worker-2 sudo systemctl start kubelet; sleep 20')
   expect(await shop()).not.toHaveProperty('exited')
 })
+
+it('lists a pod that has crashed first, even once it runs again', async () => {
+  await run.sh('ssh control-plane sudo pkill -9 kube-scheduler; sleep 20')
+  const [first] = (await model('control-plane')).pods
+  expect([first?.name, first?.containers.length]).toEqual(['kube-scheduler-control-plane', 2])
+})

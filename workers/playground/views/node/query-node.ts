@@ -10,6 +10,9 @@ import { servicesSelecting, trafficTargetsOf } from '../traffic-targets.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 
 const startsShownMs = 3000
+const crashShownMs = 60_000
+/** Longer than the kubelet's longest back-off, so that a crash-looping pod keeps its place. */
+const crashLoopShownMs = 360_000
 const systemPodKey = /^(kube-|local-path-storage\/)/
 
 export function queryNode(context: ViewContext, subject: string): ViewContent<NodeModel> | undefined {
@@ -80,7 +83,13 @@ function podsOf(context: ViewContext, bound: readonly Pod[], { containers, exits
     const known = pods.get(key) ?? { key, name, isPod, isStatic: false, containers: [] }
     pods.set(key, { ...known, containers: [...known.containers, container] })
   }
-  const rank = ({ key, isStatic }: NodePod): number => (systemPodKey.test(key) ? (isStatic ? 1 : 2) : 0)
+  const crashes = exits.filter(
+    ({ code, atMs, count }) => code !== 0 && context.atMs - atMs < (count > 1 ? crashLoopShownMs : crashShownMs),
+  )
+  const rank = ({ key, isStatic, exited }: NodePod): number => {
+    if (exited || crashes.some(({ pod }) => pod === key)) return -1
+    return systemPodKey.test(key) ? (isStatic ? 1 : 2) : 0
+  }
   return [...pods.values()].sort((a, b) => rank(a) - rank(b))
 }
 
