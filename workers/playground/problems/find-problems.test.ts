@@ -312,6 +312,13 @@ it('checks the addresses that a stand-in never calls', async () => {
   ])
 })
 
+it('does not take a ping to a Service for a wrong port', async () => {
+  const run = await TestRun.restore(empty)
+  await run.sh(`kubectl run web --image=nginx -l app=web; kubectl wait pod/web --for=condition=Ready
+    kubectl create service clusterip web --tcp=80 --clusterip=10.96.0.80; ssh worker-1 ping -c 6 -W 1 10.96.0.80 || true`)
+  expect(await run.api.problems()).toEqual([])
+})
+
 it('finds the missing TLS Secret of an Ingress, and adds a certificate for its hosts', async () => {
   const text = file(
     deployment('web', 'image: nginx'),

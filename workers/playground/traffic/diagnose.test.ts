@@ -3,7 +3,7 @@ import type { Hop } from '../../simulation/net/packet.ts'
 import { diagnose } from './diagnose.ts'
 import type { KnownPod, Sighting } from './request-tracker.ts'
 
-const web: KnownPod = { uid: '1', name: 'web', node: 'worker-2', isTerminating: false }
+const web: KnownPod = { uid: '1', name: 'web', node: 'worker-2', nodeAddress: '192.168.1.102', isTerminating: false }
 const stopping: KnownPod = { ...web, isTerminating: true }
 const proxy: KnownPod = { ...web, uid: '2', name: 'proxy' }
 const hop = (type: Hop['type'], values: Hop['values'] = {}): Hop => ({ type, machine: 'worker-1', values })
@@ -26,4 +26,12 @@ it.each<[string, KnownPod[], number | Sighting['stop'], string]>([
   const sighting = { pods, stop, machine: 'worker-1', address: '', isClosed: false }
   const { cause, stage } = diagnose({ status, error: '' }, sighting, pods[0] === proxy)
   expect(`${cause} at ${stage}`).toBe(expected)
+})
+
+it.each([
+  ['192.168.1.102', { cause: 'node-unreachable', machine: 'worker-2' }],
+  ['192.168.1.120', { cause: 'dropped', machine: 'worker-1' }],
+])('diagnoses a silent gateway at %s', (gateway, expected) => {
+  const sighting = { pods: [web], stop: hop('no-host'), gateway, machine: 'worker-1', address: '', isClosed: false }
+  expect(diagnose({ status: 0, error: '' }, sighting, false)).toMatchObject(expected)
 })

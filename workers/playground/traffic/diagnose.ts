@@ -14,7 +14,7 @@ export type Symptom = {
 /** Names the cause of a failed request, and the stage at which it stopped. */
 export function diagnose(
   { status, error, cause: known }: Symptom,
-  { pods, machine, stop }: Sighting,
+  { pods, machine, stop, gateway }: Sighting,
   hasProxy: boolean,
   lacksBackend = false,
 ): RequestFailure {
@@ -46,8 +46,8 @@ export function diagnose(
       return found(pod.isTerminating ? 'pod-terminating' : 'not-listening', 'pod')
     default:
       if (pod?.isTerminating) return found('pod-terminating', 'pod')
-      // The next hop, the pod's node, does not answer ARP.
-      if (pod && stop?.type === 'no-host' && pod.node !== stop.machine)
+      // The next hop, the pod's node, does not answer ARP. Any other gateway means a wrong route.
+      if (pod && stop?.type === 'no-host' && pod.node !== stop.machine && (!gateway || gateway === pod.nodeAddress))
         return { ...found('node-unreachable', 'network'), machine: pod.node }
       if (!pod && stop?.type === 'rule-reject' && isFromKubeProxy(stop.values['chain'] ?? ''))
         return found('no-endpoints', hasProxy ? 'entry' : 'service')

@@ -8,6 +8,7 @@ export type KnownPod = {
   readonly uid: string
   readonly name: string
   readonly node: string
+  readonly nodeAddress: string
   readonly isTerminating: boolean
 }
 
@@ -19,6 +20,8 @@ export type Sighting = {
   machine: string
   /** The address that its latest connection was sent to, after translation. */
   address: string
+  /** The gateway or tunnel endpoint of the latest route that it took, unless that was the default route. */
+  gateway?: string | undefined
   /** Whether a server ended the connection without a response. */
   isClosed: boolean
   /** Why its latest connection did not get through. */
@@ -98,6 +101,8 @@ export class RequestTracker {
   #seeRoute({ sighting, podIndex }: Connection, hops: readonly Hop[] | undefined, address: string): void {
     const target = hops?.findLast(({ type }) => type === 'dnat')?.values['to'] ?? address
     if (target) sighting.address = target
+    const route = hops?.findLast(({ type }) => type === 'route' || type === 'tunnel')?.values
+    if (route) sighting.gateway = route['route'] === '0.0.0.0/0' ? undefined : (route['remote'] ?? route['via'])
     const pod = this.#podsByAddress.get(target.replace(/:\d+$/, ''))
     if (pod) sighting.pods[podIndex] = pod
   }
@@ -116,7 +121,13 @@ export class RequestTracker {
     const isTerminating = isDeleted || metadata.deletionTimestamp !== undefined
     const owner = this.#podsByAddress.get(status.podIP)
     if (isTerminating && owner && owner.uid !== uid) return
-    this.#podsByAddress.set(status.podIP, { uid, name: metadata.name, node: spec.nodeName ?? '', isTerminating })
+    this.#podsByAddress.set(status.podIP, {
+      uid,
+      name: metadata.name,
+      node: spec.nodeName ?? '',
+      nodeAddress: status.hostIP ?? '',
+      isTerminating,
+    })
   }
 }
 

@@ -62,7 +62,7 @@ const en = {
     'node-unreachable': ({ machine }: Where) =>
       `The request was sent to ${machine}, which was off or cut off from the network.`,
     dropped: ({ machine }: Where) =>
-      `A firewall rule, a missing route or a closed port on ${machine} stopped the request.`,
+      `A firewall rule, a missing or wrong route or a closed port on ${machine} stopped the request.`,
     'not-listening': ({ pod }: Where) =>
       `The Service sent the request to pod ${pod}, but nothing there listened on the target port. A readiness probe keeps a pod out until it responds.`,
     'pod-terminating': ({ pod }: Where) =>
@@ -135,7 +135,7 @@ export const trafficText: BundledTexts<typeof en> = {
       policy: ({ policy }) => `네트워크 정책 ${policy}에 이 연결을 허용하는 규칙이 없어 차단되었습니다.`,
       'node-unreachable': ({ machine }) =>
         josa`요청이 ${machine}로 향했지만, 이 노드는 꺼져 있거나 네트워크가 끊겨 있었습니다.`,
-      dropped: ({ machine }) => `${machine}에서 방화벽 규칙, 없는 경로, 닫힌 포트 중 하나에 막혔습니다.`,
+      dropped: ({ machine }) => `${machine}에서 방화벽 규칙, 없거나 잘못된 라우트, 닫힌 포트 중 하나에 막혔습니다.`,
       'not-listening': ({ pod }) =>
         `서비스가 요청을 ${pod} 파드로 보냈지만 대상 포트를 연 프로세스가 없었습니다. 준비성 프로브가 있으면 응답할 수 있을 때까지 파드에 요청을 보내지 않습니다.`,
       'pod-terminating': ({ pod }) =>

@@ -37,7 +37,8 @@ export function* connectionProblems(survey: Survey): Iterable<Finding> {
 
 export function missingServicePort(service: Service, port: number): Omit<Finding, 'evidence'> | undefined {
   const ports = (service.spec.ports ?? []).map((one) => one.port)
-  if (ports.includes(port)) return undefined
+  // A ping has no port, and is recorded with 0.
+  if (port === 0 || ports.includes(port)) return undefined
   return {
     ...because('service-port', { service: service.metadata.name, port, ports }),
     object: keyFor(service),
