@@ -1,6 +1,6 @@
 // What the picture is about. Every view lays out the subjects first and never folds them.
 // Keys are `targetKey`s (`component:worker-1/kubelet`, `machine:worker-1`, `object:UID`), `container:MACHINE/NAME` for a
-// container outside of a pod, `key:KEY` for an etcd key, and `detail:UID/labels`, `/taints` or `/cpu`.
+// container outside of a pod, `key:KEY` for an etcd key, and `detail:UID/labels`, `/taints`, `/routes` or `/cpu`.
 import { create } from 'zustand'
 import { targetKey, useSelection } from '../views/selection.ts'
 

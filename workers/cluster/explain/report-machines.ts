@@ -8,6 +8,7 @@ import type { ContainerIsolation } from '../../os/kernel/namespaces.ts'
 import type { Shim } from '../../runtime/containerd/runc/shim.ts'
 import type { Gap } from '../../simulation/gap.ts'
 import type { Machine } from '../../simulation/machine.ts'
+import type { Route } from '../../simulation/net/network-stack.ts'
 import type { Process } from '../../simulation/process.ts'
 import type { Cluster } from '../cluster.ts'
 import {
@@ -31,6 +32,8 @@ export type MachineReport = Pick<NodeModel, 'chain' | 'staticPods'> & {
   readonly gaps?: readonly ContainerGap[]
   /** By unit, why a daemon of the runtime chain has just exited. */
   readonly unitErrors: Readonly<Record<string, string>>
+  /** Absent in a large cluster, where the history of every routing table would take too much memory. */
+  readonly routes?: readonly Route[]
   readonly proxy?: { readonly mode: string; readonly total: number; readonly rules: readonly ServicePortRule[] }
 }
 
@@ -47,6 +50,7 @@ type Sample = {
 
 const usagePeriodMs = 2000
 const maxRules = 4
+const maxRoutedMachines = 10
 const noExits: readonly ContainerExit[] = []
 
 export function reportMachines({ simulation, machines }: Cluster): void {
@@ -69,12 +73,14 @@ export function reportMachines({ simulation, machines }: Cluster): void {
     const sockets = listeningSockets(machine)
     const exits = exitsByMachine.get(machine.name) ?? noExits
     const gaps = gapsByMachine.get(machine.name)
+    const routes = machines.size <= maxRoutedMachines ? machine.stack.routes : undefined
     const isSettled = old && !parts.has('daemons') && Object.keys(old.unitErrors).length === 0
     const errors = isSettled ? old.unitErrors : unitErrors(machine, chain)
     const hasSameEvidence =
       sockets === old?.sockets &&
       exits === old.exits &&
       gaps === old.gaps &&
+      routes === old.routes &&
       (isSettled || JSON.stringify(errors) === JSON.stringify(old.unitErrors))
     if (isSame && hasSameDaemons && hasSameEvidence && !parts.has('rules')) return
     const proxy = old && !parts.has('rules') ? old.proxy : proxyOf(machine)
@@ -84,6 +90,7 @@ export function reportMachines({ simulation, machines }: Cluster): void {
       sockets,
       exits,
       unitErrors: errors,
+      ...(routes && { routes }),
       ...(gaps && { gaps }),
       ...(staticPods && { staticPods }),
       ...(proxy && { proxy }),

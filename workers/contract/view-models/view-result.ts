@@ -42,6 +42,8 @@ export type ViewContent<Model> = {
   readonly subject?: ObjectName
   /** What traffic for this view can be sent to, such as `service/default/shop`. */
   readonly trafficTargets?: readonly string[]
+  /** Of the Service view: each machine's routes, for the subject `Node:routes`. */
+  readonly routes?: Readonly<Record<string, readonly string[]>>
 }
 
 export type ViewResult<Type extends ViewType = ViewType> = {

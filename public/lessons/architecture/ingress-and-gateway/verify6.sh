@@ -14,4 +14,6 @@ fi
 check 'Requests under /cart reach the cart' '/cart 아래의 요청을 cart로 전달'
 [ "$RECENTLY_FAILED" = 0 ] && curl -s -m 1 shop.example | grep -q '^shop'
 eventually 'Requests stop failing' '요청 실패 해소'
+((new > 0))
+check 'route.yaml does all of this' 'route.yaml로 위 조건 모두 충족'
 if grep -q '^[^#]*shop-v2' ~/route.yaml && grep -q '^[^#]*/cart' ~/route.yaml; then fact saved "$old" "$new"; else fact unsaved; fi

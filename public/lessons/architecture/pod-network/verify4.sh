@@ -7,3 +7,4 @@ if holds networkpolicy/deny-all '.spec | (.podSelector == {} or .podSelector == 
 else
   fact edited
 fi
+if [ "$RECENTLY_FAILED" != 0 ] && ! ssh worker-1 ip route | grep -q '^10.244.2.0/24 '; then fact unrouted; fi

@@ -17,7 +17,9 @@ export function SubjectCards({ type, result }: { readonly type: ViewType; readon
   const text = useText(kitText)
   const subjects = useSpotlight(({ authored }) => authored)
   const cluster = useCluster((current) => subjects.length > 0 && current)
-  const cards = cluster ? undrawnSubjects(subjects, drawableKeys(type, result), cluster.objects) : []
+  const cards = cluster
+    ? undrawnSubjects(subjects, drawableKeys(type, result), cluster.objects, result.content?.routes)
+    : []
   if (cards.length === 0) return null
   return (
     <ul className="view-subjects" aria-label={text.stepObjects}>
@@ -29,7 +31,7 @@ export function SubjectCards({ type, result }: { readonly type: ViewType; readon
   )
 }
 
-function SubjectCard({ object, name, tags, pods, freeCpuMillis }: UndrawnSubject) {
+function SubjectCard({ object, name, tags, pods, freeCpuMillis, routes }: UndrawnSubject) {
   const text = useText(kitText)
   const { uid, kind, pod, node, fact, replicas } = object
   const note = pods ? pods.join(', ') || text.noAppPods : pod ? pod.ip : !replicas && fact
@@ -38,10 +40,11 @@ function SubjectCard({ object, name, tags, pods, freeCpuMillis }: UndrawnSubject
       <Card anchor={uid} kind={text.kind(kind)} name={pod ? shortName(name) : name} target={{ type: 'object', uid }}>
         {' '}
         <ObjectStatus object={object} />{' '}
-        {tags.map((tag) => (
+        {[...tags, ...(routes ?? [])].map((tag) => (
           <code key={tag}>{tag} </code>
         ))}
-        {tags.length === 0 && note && <span className="view-note">{note} </span>}
+        {routes?.length === 0 && <span className="view-note">{text.noRoutes} </span>}
+        {tags.length === 0 && !routes && note && <span className="view-note">{note} </span>}
         {freeCpuMillis !== undefined && <code>{text.freeCpu(freeCpuMillis / 1000)}</code>}
       </Card>
     </li>

@@ -20,7 +20,9 @@ const objects = new Map(
 )
 
 const cardsOf = (name: string, ...drawn: string[]) =>
-  undrawnSubjects(resolveSubjects([name, name], { ...createMirror(), objects }), new Set(drawn), objects)
+  undrawnSubjects(resolveSubjects([name, name], { ...createMirror(), objects }), new Set(drawn), objects, {
+    'worker-1': ['a via b'],
+  })
 
 it.each([
   [
@@ -38,6 +40,7 @@ it.each([
   ['Namespace/dev', [{ pods: [] }]],
   ['Pod/dev/shop-a', []],
   ['key:shop', []],
+  ['Node/worker-1:routes', [{ routes: ['a via b'] }]],
   ['Node/worker-1:cpu', [{ freeCpuMillis: 1700 }]],
   ['Node/worker-1:taints', [{ tags: ['a:NoSchedule'] }]],
 ])('lists %s once', (name, expected) => {

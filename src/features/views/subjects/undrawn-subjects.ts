@@ -11,6 +11,8 @@ export type UndrawnSubject = {
   readonly pods?: readonly string[]
   /** Of a node: the CPU that no pod requests, if that is a subject. */
   readonly freeCpuMillis?: number
+  /** Of a node: its routes, if they are a subject and the view reports them. */
+  readonly routes?: readonly string[] | undefined
 }
 
 /** A bare kind can stand for any number of objects, which would leave the view no room. */
@@ -21,6 +23,7 @@ export function undrawnSubjects(
   subjects: readonly string[],
   drawn: ReadonlySet<string>,
   objects: ReadonlyMap<string, ObjectView>,
+  routes?: Readonly<Record<string, readonly string[]>>,
 ): UndrawnSubject[] {
   const all = [...objects.values()]
   const objectOf = (key: string): ObjectView | undefined =>
@@ -39,6 +42,7 @@ export function undrawnSubjects(
         ...(has('labels') ? Object.entries(labels).map((pair) => pair.join('=')) : []),
         ...((has('taints') && node?.taints) || []),
       ],
+      ...(has('routes') && { routes: routes?.[node?.machine ?? name] }),
       ...(has('cpu') && { freeCpuMillis: freeCpuMillis(object, all) }),
       ...((node || kind === 'Namespace') && { pods: countByWorkload(all.filter(contains), objects) }),
     }

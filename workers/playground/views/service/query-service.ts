@@ -9,6 +9,7 @@ import { trafficTargetsOf } from '../traffic-targets.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 import { entriesOf } from './entries.ts'
 import { compareLabels, nearMissesOf } from './near-misses.ts'
+import { nodeRoutes } from './node-routes.ts'
 
 const maxNearMisses = 4
 
@@ -85,7 +86,12 @@ export function queryService(context: ViewContext, subject: string): ViewContent
     policies,
     isPolicyEnforced: policies.length > 0 && context.list<Pod>('Pod').some(isPolicyAgent),
   }
-  return { model, ...(found && { subject: owner }), trafficTargets: trafficTargetsOf(context, service) }
+  return {
+    model,
+    ...(found && { subject: owner }),
+    routes: nodeRoutes(context),
+    trafficTargets: trafficTargetsOf(context, service),
+  }
 }
 
 function isUnfinished({ status }: Pod): boolean {
