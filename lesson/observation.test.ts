@@ -33,3 +33,17 @@ it('tries a later match of the first pattern, and keeps the order', () => {
   expect(matchInOrder(patterns, ['answer a', 'start a', 'start b', 'answer b'])).toEqual({ pod: 'b' })
   expect(matchInOrder(patterns, ['answer a', 'start a'])).toBeUndefined()
 })
+
+it('ticks a goal by a fact while another is open, but gives a fact as a reason only at the end', () => {
+  const outcomes = [true, false].map((passes) => ({
+    patterns: [`fact ${passes}`],
+    text: { en: 'Seen' },
+    passes,
+    choice: 0,
+  }))
+  const goalAfter = (fact: string, isPassed: boolean) =>
+    withObservation({ ...passed, isPassed, facts: [fact] }, { goal: 'Visit', outcomes }, []).conditions[0]
+  expect(goalAfter('fact true', false)?.isMet).toBe(true)
+  expect(goalAfter('fact false', false)).toEqual({ ...passed.conditions[0], isMet: false })
+  expect(goalAfter('fact false', true)?.seen).toEqual({ en: 'Seen' })
+})

@@ -14,13 +14,16 @@ export function withObservation(
   { goal, outcomes }: Observation,
   events: readonly string[],
 ): CheckResult {
-  // Until the goals are met, a fact may describe a state that is only passing.
-  const lines = [...events, ...((result.isPassed && result.facts) || [])]
-  const [outcome] = outcomes.flatMap(({ patterns, text, ...rest }) => {
-    const groups = matchInOrder(patterns, lines)
-    return groups ? { ...rest, text: quote(text, groups) } : []
-  })
-  if (outcome?.passes) return { ...result, sighting: { text: outcome.text, choice: outcome.choice } }
+  const firstOutcome = (lines: readonly string[]) =>
+    outcomes.flatMap(({ patterns, text, ...rest }) => {
+      const groups = matchInOrder(patterns, lines)
+      return groups ? { ...rest, text: quote(text, groups) } : []
+    })[0]
+  const found = firstOutcome([...events, ...(result.facts ?? [])])
+  if (found?.passes) return { ...result, sighting: { text: found.text, choice: found.choice } }
+  // Until the goals are met, a fact may describe unfinished work, which is no reason to show.
+  const outcome = result.isPassed || !result.facts ? found : firstOutcome(events)
+  if (outcome?.passes) return result
   const conditions = result.conditions.map((condition) =>
     condition.text.en === goal ? { ...condition, isMet: false, ...(outcome && { seen: outcome.text }) } : condition,
   )
