@@ -131,4 +131,5 @@ it('offers a skipped step when a command lacks its object', () => {
 
 it('offers the previous step only once a retry has ended the same way', () => {
   expect([0, 1].map((retries) => obstacleAfter([notFound], { retries })?.earlierPage)).toEqual([undefined, 0])
+  expect(obstacleAfter([ok(create)], { goals: 'Ce', seconds: 90, retries: 1 })?.earlierPage).toBe(0)
 })

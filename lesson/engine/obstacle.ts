@@ -58,7 +58,8 @@ export function findObstacle(
   const hasRunSolution =
     attempt.shown?.includes(index) || (!isExplained && solution && hasCommand(typedText(own), solution))
   const { source, skipped, previous } = suspectPages(lesson, attempt, index, result)
-  const hasRetryFailed = deadEnd && deadEnd.type !== 'shell' && (attempt.retries?.[index] ?? 0) > 0
+  const hasRetryFailed =
+    (deadEnd ? deadEnd.type !== 'shell' : isWaiting && isOverdue) && (attempt.retries?.[index] ?? 0) > 0
   const earlierPage = source ?? (hasRunSolution || hasRetryFailed ? previous : deadEnd && skipped)
   const hasSolutionFailed =
     last?.type === 'exec' && (last.result ?? 0) !== 0 && page.solution?.trim().endsWith(last.line.trim()) === true
