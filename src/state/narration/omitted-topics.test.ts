@@ -45,7 +45,7 @@ it.each([en, ko])('names a closed component only where its own state is the subj
   const names =
     /API server|API 서버|etcd|scheduler|스케줄러|kubelet|containerd|kube-proxy|(Deployment|ReplicaSet|EndpointSlice) controller|(디플로이먼트|레플리카셋) 컨트롤러/
   const naming = (Object.keys(text.sentences) as StepKey[])
-    .map((key) => ({ key, values: { ...values, node: 'worker-1' } }))
+    .map((key) => ({ key, values: { ...values, node: 'worker-1', address: '192.168.1.10:6443' } }))
     .filter(
       (step) =>
         !isMerged(step, []) &&
