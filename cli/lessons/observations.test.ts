@@ -74,6 +74,13 @@ it('lists each failing test below the next goal', async () => {
   })
 })
 
+it.each(['fact', 'test_case'])('lets a check call a program named %s', async (name) => {
+  const lesson = lessonWith([{}], `[ "$(${name} 5)" = 120 ]; check Answers`)
+  const path = `/usr/local/bin/${name}`
+  const { state } = await after(`printf '#!/bin/sh\\necho 120\\n' | sudo tee ${path}; sudo chmod +x ${path}`, lesson)
+  expect(state.attempt.passed).toEqual([0])
+})
+
 it('never runs a proof in the learner’s cluster', async () => {
   const learner = await after(create(3), lessonWith([{ predict, proof: 'kubectl delete configmap web; happened 1' }]))
   expect((await learner.check(0)).isPassed).toBe(true)

@@ -34,9 +34,11 @@ export async function checkPrelude(playground: Playground, script: string, since
     eventually: () => reporter('eventually'),
     mistake: () => reporter('mistake'),
     happened: () => reporter('happened', 'check', choicePrefix),
-    fact: () => `fact() { printf '\\n${conditionMarker}fact %s\\n' "$(printf '%s ' "$@" | tr '\\n' ' ')"; }`,
+    // A lesson of an earlier release may have a program with one of these two names.
+    fact: () =>
+      `command -v fact > /dev/null || fact() { printf '\\n${conditionMarker}fact %s\\n' "$(printf '%s ' "$@" | tr '\\n' ' ')"; }`,
     test_case: () =>
-      `test_case() { [ "$2" = "$3" ] || printf '\\n${conditionMarker}test\\t%s\\t%s\\t%s\\n' "$1" "$2" "$3"; }`,
+      `command -v test_case > /dev/null || test_case() { [ "$2" = "$3" ] || printf '\\n${conditionMarker}test\\t%s\\t%s\\t%s\\n' "$1" "$2" "$3"; }`,
     ran: () => matcher('ran', commandsSince(playground, sinceMs)),
     ran_ok: () => matcher('ran_ok', linesThat('succeeded')),
     ran_failed: () => matcher('ran_failed', linesThat('failed')),
