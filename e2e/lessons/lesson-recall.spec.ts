@@ -48,6 +48,16 @@ test('a server shows its responses and keeps its edit, and a known command is as
   await expect.poll(() => exec(page, 'grep -q redis server.js && grep -q "my edit" server.js'), slow).toBe(0)
 })
 
+test('edits that conflict with the next step’s program can still be copied', async ({ page, troubles: _ }) => {
+  await page.goto('?lesson=own-server&seed=1')
+  await page.locator('.lesson-file .view-line', { hasText: 'response.end' }).click(slow)
+  await page.keyboard.press('ControlOrMeta+a')
+  await page.keyboard.insertText('// <b>mine</b> `x`{{exec}}')
+  await skipTo(page, 1, 4)
+  await page.getByText('Show your version').click(slow)
+  await expect(page.locator('details[open] pre')).toHaveText('// <b>mine</b> `x`{{exec}}')
+})
+
 test('the first chapter has basic controls, and ends with a missed prediction and a task @long', async ({
   page,
   troubles: _,

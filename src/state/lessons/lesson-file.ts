@@ -5,6 +5,8 @@ export type LessonFileState = {
   readonly text: string
   /** The lines to mark, from 1. A new list comes with each text that the learner did not type. */
   readonly lines: readonly number[]
+  /** The learner's version from the previous step, if its edits conflict with this step's file. */
+  readonly replacedText?: string | undefined
   /** Reads the file from the machine's disk, where the terminal may have changed it. */
   reload(): Promise<void>
   /** Writes `text` to the machine's disk, if it has changed. */
@@ -23,7 +25,11 @@ export const useLessonFile = create<LessonFileState>(() => ({
 }))
 
 export function connectLessonFile(handlers: Pick<LessonFileState, 'reload' | 'save' | 'apply'>): void {
-  useLessonFile.setState(handlers)
+  useLessonFile.setState({ ...handlers, replacedText: undefined })
+}
+
+export function keepReplacedText(replacedText: string): void {
+  useLessonFile.setState({ replacedText })
 }
 
 export function loadLessonFile(text: string, lines: readonly number[]): void {

@@ -21,6 +21,7 @@ import { usePlayer } from './player-store.ts'
 import { PredictionForm, PredictionResult } from './prediction.tsx'
 import { QuizForm } from './quiz-form.tsx'
 import { useScrollTo } from './reading-position.ts'
+import { ReplacedFile } from './replaced-file.tsx'
 import { SeeItAgain } from './see-it-again.tsx'
 
 export type PageProps = { readonly lesson: Lesson; readonly attempt: Attempt; readonly page: LessonPage }
@@ -74,6 +75,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
       {prediction && (isAsking || choice !== undefined) && <PredictionForm prediction={prediction} choice={choice} />}
       {action && !isAsking && <Markdown text={action} />}
       {page.file && !isAsking && <FileExcerpt />}
+      {page.file && <ReplacedFile />}
       <div className="lesson-stack" aria-live="polite">
         {hints.map((hint, at) => (
           <div key={at} ref={at === hints.length - 1 ? lastHint : undefined} className="lesson-box lesson-hint">

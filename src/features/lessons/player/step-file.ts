@@ -4,7 +4,7 @@ import { isProgram } from '#lesson/file-language.ts'
 import { lessonApi, machineDetails } from '#src/bridge/commands.ts'
 import { typeOnLessonMachine } from '#src/state/input/command-request.ts'
 import { hideStepFile, showStepFile } from '#src/state/lessons/lesson.ts'
-import { connectLessonFile, loadLessonFile, useLessonFile } from '#src/state/lessons/lesson-file.ts'
+import { connectLessonFile, keepReplacedText, loadLessonFile, useLessonFile } from '#src/state/lessons/lesson-file.ts'
 import { changeWorkspace, useWorkspace } from '#src/state/workspace.ts'
 import type { Lesson, LessonFile } from '#workers/contract/lesson.ts'
 import { reportFailure, returnToPresent } from './run-control.ts'
@@ -61,7 +61,9 @@ export async function keepingEdits(openPage: () => Promise<void>): Promise<void>
   if (!given || !isProgram(given.name) || edited === given.text || next?.file.name !== given.name) return
   const { carryEdits } = await import('#lesson/carry-edits.ts')
   const text = carryEdits(given.text, edited, next.file.text)
-  if (text !== undefined && open === next && useLessonFile.getState().text === next.file.text) await replaceText(text)
+  if (open !== next || edited === next.file.text) return
+  if (text !== undefined && useLessonFile.getState().text === next.file.text) await replaceText(text)
+  else keepReplacedText(edited)
 }
 
 /** Puts a text into the editor and onto the disk. */

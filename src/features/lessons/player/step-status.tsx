@@ -40,7 +40,14 @@ export function StepStatus({ lesson, attempt, page }: PageProps): ReactNode {
     : []
   const isWaiting = states.includes('waiting') || (states.length === 0 && isSettling && !result?.mistakes && !obstacle)
   const skip = (
-    <Button size="small" variant="quiet" icon={<FastForward />} onClick={() => void skipWait()}>
+    <Button
+      size="small"
+      variant="quiet"
+      icon={<FastForward />}
+      // The button disappears after the wait, so the focus stays in the terminal or the editor.
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={() => void skipWait()}
+    >
       {activity === 'checking' ? text.skipping : text.skipWait}
     </Button>
   )
