@@ -28,7 +28,7 @@ export function MissedPredictions({ missed }: { readonly missed: readonly Answer
         <cite>{localize(lesson.title)}</cite>
         <Markdown text={{ en: withoutActions(localize(splitAtPrediction(page.text)[0])) }} />
       </blockquote>
-      <fieldset className="lesson-prediction">
+      <fieldset className="lesson-choices">
         <legend>
           <Markdown text={prediction.question} />
         </legend>

@@ -30,7 +30,7 @@ export function PredictionForm({ prediction, choice }: Props): ReactNode {
     })
   }
   return (
-    <fieldset className="lesson-prediction">
+    <fieldset className="lesson-choices lesson-prediction">
       <legend>
         <small>{text.predict}</small>
         <Markdown text={prediction.question} />
