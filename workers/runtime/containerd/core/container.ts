@@ -155,13 +155,20 @@ export class RunningContainer {
       this.#watch(process)
     } catch (error) {
       if (!(error instanceof InitError)) throw error
-      const message = `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ${error.message}: unknown`
-      this.#finish(128, 'StartError', message)
-      throw new ContainerError('Unknown', message)
+      throw this.failStart(
+        `OCI runtime create failed: runc create failed: unable to start container process: error during container init: ${error.message}: unknown`,
+      )
     }
     log.open()
     this.#value = { ...this.#value, startedAtMs: startedAtMs || this.#host.clock.unixMs(), state: 'CONTAINER_RUNNING' }
     this.save()
+  }
+
+  /** Ends a container whose process never ran. */
+  failStart(cause: string): ContainerError {
+    const message = `failed to create containerd task: failed to create shim task: ${cause}`
+    this.#finish(128, 'StartError', message)
+    return new ContainerError('Unknown', message)
   }
 
   /** Subscribes to the output of the first process; returns a function that unsubscribes. */

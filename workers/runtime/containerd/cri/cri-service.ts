@@ -406,6 +406,7 @@ export class CriService {
         `failed to generate container "${id}" spec: failed to generate spec: no command specified`,
       )
     this.#host.clock.after(this.#host.random.between(30, 60), () => {
+      if (exchange.closed) return
       if (this.#sandboxes.get(sandboxId) !== sandbox)
         return reject(exchange, 'NotFound', `sandbox "${sandboxId}": not found`)
       const container: Container = {
@@ -448,7 +449,8 @@ export class CriService {
     const sandbox = this.#sandboxes.get(sandboxId)
     if (!sandbox || state !== 'CONTAINER_CREATED')
       return reject(exchange, 'Unknown', `container "${id}" is not in created state`)
-    const error = this.#launch(container, contents)
+    // A restarted kubelet replaces a container that is only created, so both would run.
+    const error = exchange.closed ? container.failStart('context canceled') : this.#launch(container, contents)
     if (error) return reject(exchange, error.code, error.message)
     this.#publish(sandbox, id, 'started')
     exchange.respond({ type: 'OK' })
