@@ -1,9 +1,12 @@
 // Starts a walkthrough from a button.
+
 import { create } from 'zustand'
 import type { ScenarioKind } from '../../workers/contract/story.ts'
+import { whenFrame } from '../bridge/await-playback.ts'
 import * as commands from '../bridge/commands.ts'
 import { resumeCluster } from '../bridge/story.ts'
 import { currentCluster, onFrame } from '../state/cluster/cluster-store.ts'
+import { usePlayback } from '../state/time/playback.ts'
 import { changeWorkspace, showPanel } from '../state/workspace.ts'
 import { scenarioOf } from './scenario-actions.ts'
 
@@ -22,7 +25,11 @@ onFrame(({ frame }) => frame === 0 && useScenario.setState({ command: '', hasFai
 /** Plays a walkthrough at Auto speed, from the present. `command` replaces the scenario's own. */
 export async function startScenario(kind: ScenarioKind, command?: string): Promise<void> {
   await commands.setSpeed('story')
+  // The action depends on what exists now, and the picture may still be behind that.
+  const { headMs } = currentCluster()
+  if (usePlayback.getState().isTrailing) await commands.moveStory({ type: 'skip' })
   await resumeCluster()
+  await whenFrame(() => currentCluster().nowMs >= Math.min(headMs, currentCluster().headMs))
   const action = command ?? scenarioOf(kind, currentCluster())
   if (action === undefined) return
   showPanel('right', 'steps', true)
