@@ -13,6 +13,7 @@ it.each([
   ['7d506bd/saved/jobs', 5],
   ['7d506bd/saved/replicas', 6],
   ['ab1cb6d/saved/Week-5-Student-1', 2],
+  ['0.6.0/saved/Week-6', 1],
 ])('verifies the built-in lesson of %s with %i steps', async (name, steps) => {
   const [work] = readHandIn('file', Buffer.from(fixture(`${name}.hand-in.json`))).lessons
   if (!work?.runs) throw new Error('the hand-in has no recording')

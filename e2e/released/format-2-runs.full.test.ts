@@ -1,4 +1,5 @@
-// Runs saved by releases 0.2.0 (12b69d0), 0.3.0 (e4981b1), 0.4.0 (7d506bd) and 0.5.0 (also ab1cb6d) have to open whole. Never regenerate these files.
+// Runs saved by releases 0.2.0 (12b69d0), 0.3.0 (e4981b1), 0.4.0 (7d506bd), 0.5.0 (also ab1cb6d) and 0.6.0 have to open whole.
+// Never regenerate these files.
 import { describe, expect, it } from 'vitest'
 import { createCluster } from '../../cli/node-sdk.ts'
 import type { Recording } from '../../workers/contract/recording.ts'
@@ -27,6 +28,7 @@ const runs = {
   '7d506bd': ['cloned-repository', 'described-stand-ins', 'no-effect-from-checkpoint'],
   '0.5.0': ['built-express-redis', 'scheduler-from-checkpoint'],
   ab1cb6d: ['controller-from-checkpoint', 'express-redis-built', 'stand-in-layers-described-cluster'],
+  '0.6.0': ['kind-chart-waves'],
 }
 
 describe.each(Object.entries(runs).flatMap(([release, names]) => names.map((name) => [name, release] as const)))(

@@ -18,11 +18,11 @@ export function savedFiles(release: string) {
   const linkIn = (name: string) => read(name).replace('https://example.org/wheelhouse/', './')
 
   /** Writes the saved storage before the page loads, with as much time left in the exam as when it was saved. */
-  async function restoreStorage(page: Page, overrides: Readonly<Record<string, string>> = {}) {
+  async function restoreStorage(page: Page, overrides: Readonly<Record<string, string>> = {}, site?: string) {
     await page.route('**/blank', (route) =>
       route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }),
     )
-    await page.goto('blank')
+    await page.goto(site ? new URL('blank', site).href : 'blank')
     await page.evaluate(
       async ({ text, overrides }) => {
         const saved = JSON.parse(text, (_, value) => {
