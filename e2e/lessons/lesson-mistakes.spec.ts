@@ -32,6 +32,34 @@ test('a rejected Apply is explained, and trying again keeps the edit', async ({ 
   await expect.poll(() => exec(page, 'grep -q replicsa shop.yaml'), { timeout: 30_000 }).toBe(0)
 })
 
+test('a reload keeps unapplied edits, but does not undo a later command or a reset', async ({ page, troubles: _ }) => {
+  const slow = { timeout: 90_000 }
+  const editor = page.locator('.lesson-file .view-lines')
+  const type = async (text: string) => {
+    await editor.locator('.view-line', { hasText: 'image:' }).click(slow)
+    await page.keyboard.press('End')
+    await page.keyboard.insertText(text)
+    await expect(editor).toContainText(text)
+  }
+  await page.goto('?lesson=rolling-update&seed=1')
+  await page.locator('.lesson-prediction button').first().click(slow)
+  await type(' #typed')
+  await page.reload()
+  await expect(editor).toContainText('#typed', slow)
+
+  await expect.poll(() => exec(page, 'grep -q typed shop.yaml && sed -i s/typed/replaced/ shop.yaml'), slow).toBe(0)
+  await exec(page, 'sleep 3')
+  await page.reload()
+  await expect(editor).toContainText('#replaced', slow)
+
+  await type(' #again')
+  await page.getByRole('button', { name: 'Lesson options' }).click()
+  await page.getByRole('menuitem', { name: /^Reset/ }).click()
+  await expect(editor).not.toContainText('#again', slow)
+  await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', slow)
+  expect(await exec(page, 'sleep 2; grep -qE "#(again|replaced)" shop.yaml')).toBe(1)
+})
+
 test('a dropped flag is explained, and only a command that succeeds gets a tick', async ({ page, troubles: _ }) => {
   const slow = { timeout: 90_000 }
   await page.goto('?lesson=why-orchestration&seed=1')

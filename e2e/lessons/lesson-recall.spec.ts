@@ -54,6 +54,8 @@ test('edits that conflict with the next step’s program can still be copied', a
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.insertText('// <b>mine</b> `x`{{exec}}')
   await skipTo(page, 1, 4)
+  await page.getByText('Show your version').waitFor(slow)
+  await page.reload()
   await page.getByText('Show your version').click(slow)
   await expect(page.locator('details[open] pre')).toHaveText('// <b>mine</b> `x`{{exec}}')
 })

@@ -23,17 +23,18 @@ export function enterPage(
   dispatch: (event: LessonEvent) => Promise<void>,
 ): void {
   const page = lesson.pages[index]
-  if (!page) return
-  const inputCount = usePlayer.getState().attempt?.entries[index]?.result?.inputCount ?? 0
+  const { attempt } = usePlayer.getState()
+  if (!page || !attempt) return
+  const inputCount = attempt.entries[index]?.result?.inputCount ?? 0
   resetPageActivity(hasActed(snapshot().inputs, inputCount))
-  const isTalk = usePlayer.getState().attempt?.isTalk
+  const { isTalk } = attempt
   // The closing page keeps the picture of what the learner has built.
   const keepsView = page.type === 'finish' && !isTalk
   showView(page.view ?? (keepsView ? lesson.pages[index - 1]?.view : undefined))
   // The worker may be replaced meanwhile, and the page is then entered again.
   if (lesson.isNative) void pacePage(index).catch(() => undefined)
   const file = isTalk ? page.file : fileOfPage(lesson.pages, index)
-  if (file) openFile(lesson, file)
+  if (file) openFile(lesson, attempt, file)
   if (page.file) showPanel('bottom', 'file', true)
   if (page.pane === 'terminal' || page.pane === 'problems') showPanel('bottom', 'terminal', true)
   stopCheck?.()

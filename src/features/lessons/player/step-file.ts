@@ -1,5 +1,7 @@
 // Keeps the editor's text and the file on the lesson's machine the same.
+
 import { applyCommand, markedLines } from '#lesson/editor-file.ts'
+import type { Attempt } from '#lesson/engine/attempt.ts'
 import { isProgram } from '#lesson/file-language.ts'
 import { lessonApi, machineDetails } from '#src/bridge/commands.ts'
 import { typeOnLessonMachine } from '#src/state/input/command-request.ts'
@@ -8,12 +10,19 @@ import { connectLessonFile, keepReplacedText, loadLessonFile, useLessonFile } fr
 import { changeWorkspace, useWorkspace } from '#src/state/workspace.ts'
 import type { Lesson, LessonFile } from '#workers/contract/lesson.ts'
 import { reportFailure, returnToPresent } from './run-control.ts'
+import { changeDraft, closeDraft, draftKey, loadDraft, textToRestore } from './step-draft.ts'
 
-let open: { readonly file: LessonFile; savedText: string } | undefined
+let open: { readonly file: LessonFile; readonly key: string; savedText: string } | undefined
 let saving: Promise<void> = Promise.resolve()
 
-export function openFile(lesson: Lesson, file: LessonFile): void {
-  const own = { file, savedText: file.text }
+useLessonFile.subscribe(({ text }, before) => {
+  if (open && text !== before.text)
+    changeDraft(open.key, { text: text === open.savedText ? undefined : text, overwrites: undefined })
+})
+
+export function openFile(lesson: Lesson, attempt: Attempt, file: LessonFile): void {
+  const own = { file, key: draftKey(attempt), savedText: file.text }
+  const draft = loadDraft(own.key)
   const { login } = lesson.cluster
   const isSaved = (): boolean => open !== own || useLessonFile.getState().text === own.savedText
   const write = async (): Promise<void> => {
@@ -23,7 +32,11 @@ export function openFile(lesson: Lesson, file: LessonFile): void {
     await lessonApi().writeLessonFile(lesson, file.name, text)
     own.savedText = text
   }
-  const save = (): Promise<void> => (saving = saving.then(write).catch(reportFailure))
+  const save = (): Promise<void> => {
+    if (!isSaved()) changeDraft(own.key, { overwrites: own.savedText })
+    saving = saving.then(write).catch(reportFailure)
+    return saving
+  }
   const reload = async (): Promise<void> => {
     const path = `${login ? '/root' : '/home/user'}/${file.name}`
     const found = await machineDetails(login ?? 'laptop', { type: 'path', path }).catch(() => undefined)
@@ -36,14 +49,22 @@ export function openFile(lesson: Lesson, file: LessonFile): void {
     await save()
     if (isSaved()) typeOnLessonMachine(applyCommand(file, own.savedText), staysInText)
   }
-  open = own
+  const restore = async (): Promise<void> => {
+    await reload()
+    const text = textToRestore(draft, own.savedText)
+    if (open === own && isSaved() && text !== undefined) await replaceText(text)
+  }
   connectLessonFile({ reload, save, apply })
-  showText(file.text)
+  // Before the file is open, so that the stored draft stays until it has been restored.
+  loadLessonFile(file.text, markedLines(file.text, file.marks))
+  open = own
+  if (draft.replacedText !== undefined) keepReplacedText(draft.replacedText)
   showStepFile(file.name)
-  void reload()
+  void restore()
 }
 
 export function closeFile(): void {
+  if (open) closeDraft(open.key)
   open = undefined
   hideStepFile()
   if (useWorkspace.getState().bottom === 'file') changeWorkspace({ bottom: 'terminal' })
@@ -62,8 +83,9 @@ export async function keepingEdits(openPage: () => Promise<void>): Promise<void>
   const { carryEdits } = await import('#lesson/carry-edits.ts')
   const text = carryEdits(given.text, edited, next.file.text)
   if (open !== next || edited === next.file.text) return
-  if (text !== undefined && useLessonFile.getState().text === next.file.text) await replaceText(text)
-  else keepReplacedText(edited)
+  if (text !== undefined && useLessonFile.getState().text === next.file.text) return replaceText(text)
+  keepReplacedText(edited)
+  changeDraft(next.key, { replacedText: edited })
 }
 
 /** Puts a text into the editor and onto the disk. */
