@@ -1,4 +1,5 @@
 // The pure parts of homework: links, the hand-in format, duplicates and the CSV. homework-replay.full.test.ts has the replays.
+
 import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
@@ -6,6 +7,7 @@ import { assignmentQuery, examItem, examOf, partsOf, readAssignment } from '../.
 import { classCsv, gradeBookCsv, separatorOf } from '../../lesson/homework/class-csv.ts'
 import { commonMistakes, incompleteRows, stuckSteps, tallies } from '../../lesson/homework/class-statistics.ts'
 import { classTable, type Submission } from '../../lesson/homework/class-table.ts'
+import { combineRows, rowsOfStudent } from '../../lesson/homework/combine-rows.ts'
 import { Duplicates } from '../../lesson/homework/duplicates.ts'
 import { type HandIn, handInFileName } from '../../lesson/homework/hand-in.ts'
 import { homeworkLimits } from '../../lesson/homework/limits.ts'
@@ -248,6 +250,36 @@ describe('the class table', () => {
     expect(table.rows.map((row) => summarize(table, row, { get: () => ({ scores: [], doubt }) }))).toMatchObject([
       { examPercent, claimedExamPercent: 100 },
     ])
+  })
+
+  it('combines a student’s files by the verified score of each lesson, and takes an exam from one file', () => {
+    const task = { ...lesson, domain: 'storage', pages: lesson.pages.slice(0, 1) } as const
+    const copies = [copy, { ...copy, source: 'other' }, ...[0, 1, 2].map((at) => ({ ...copy, task: at, lesson: task }))]
+    const solved = (source: string, ...pages: number[]) => ({
+      ...work,
+      source,
+      steps: pages.map((page) => ({ ...step, page })),
+    })
+    const assignment = `${file.assignment}&item=other`
+    const school = submission({ assignment, lessons: [solved('settings', 0, 1), { ...work, task: 0 }] }, 1)
+    const lessons = [solved('settings', 0, 1, 2), solved('other', 0), { ...work, task: 1 }, { ...work, task: 2 }]
+    const home = submission(
+      { assignment, version: 2, studentId: 'A07', savedAt: '2026-03-03T09:30:00.000Z', lessons },
+      2,
+    )
+    const [forged, ...honest] = home.handIn.lessons
+    const verifications = { get: (one: unknown) => (one === forged ? first : all) }
+    const table = classTable([school, home], copies)
+    const handIn = { ...home.handIn, lessons: [school.handIn.lessons[0], ...honest] }
+    expect(table.rows.map((row) => combineRows(table, row, verifications))).toEqual(
+      [1, 2].map((id) => ({ id, fileName: '2.json + 1.json', handIn })),
+    )
+  })
+
+  it('never combines two students with the same name and different IDs', () => {
+    const withId = (id: number) => submission({ version: 2, studentId: `A0${id}` }, id)
+    const table = classTable([submission({}), withId(1), withId(2)], [copy])
+    expect(table.rows.map((row) => rowsOfStudent(table, row).map(({ id }) => id))).toEqual([[0], [0, 1], [0, 2]])
   })
 
   it('suggests the separator of the locale', () => {

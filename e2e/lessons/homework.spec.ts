@@ -150,6 +150,15 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   await expect(page.locator('.homework-replay')).toContainText('Replay of =학생 <b>1</b>')
   await button(page, 'Back to class results').click()
   await expect(rows).toHaveCount(3)
+
+  const unsolved = handIn.lessons.map((work) => ({ ...work, steps: [] }))
+  const later = changed('later', { ...handIn, lessons: unsolved, savedAt: '2099-01-01T00:00:00.000Z' })
+  await page.locator('.homework-results input[type=file]').setInputFiles(later)
+  await expect(rows).toHaveCount(4)
+  await button(page, 'Combine 2 files').last().click(slow)
+  await expect(rows.locator('.homework-score')).toHaveText(['1/7', '1/7', '–at least 1'])
+  await expect(page.locator('.homework-table')).toBeFocused()
+
   await page.getByLabel('Assignment', { exact: true }).selectOption({ index: 1 })
   await expect(rows.locator('.homework-verdict')).toHaveText([/^Unverified.*you have no copy/])
   expect(foreign).toEqual([])

@@ -78,7 +78,7 @@ function withSortedKeys(_: string, value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
-function isSameStudent(a: HandIn, b: HandIn): boolean {
+export function isSameStudent(a: HandIn, b: HandIn): boolean {
   return a.studentId && b.studentId ? a.studentId === b.studentId : a.student === b.student
 }
 

@@ -13,7 +13,7 @@ const en = {
   absent:
     'No learning platform responded, so your score is not reported. Your work stays in this browser. Use Hand in to save it for your teacher.',
   failed:
-    'Your latest progress has not reached your learning platform. Your work stays in this browser. Try again, or hand it in as a file.',
+    'Your latest progress has not reached your learning platform. Your work stays in this browser. Try again, reopen the activity from the platform, or hand in a file.',
   retry: 'Try again',
   elsewhere: 'Your finished steps still count. In this browser, the lesson starts from the beginning.',
   ask: {
@@ -37,7 +37,7 @@ const ko: typeof en = {
   absent:
     '응답하는 학습 플랫폼이 없어 점수를 전송하지 않습니다. 작업은 이 브라우저에 남습니다. 파일로 저장해 선생님께 제출하세요.',
   failed:
-    '최근 진행 상황을 학습 플랫폼에 전송하지 못했습니다. 작업은 이 브라우저에 남습니다. 다시 시도하거나 파일로 제출하세요.',
+    '최근 진행 상황을 학습 플랫폼에 전송하지 못했습니다. 작업은 이 브라우저에 남습니다. 다시 시도하거나, 플랫폼에서 활동을 다시 열거나, 파일로 제출하세요.',
   retry: '다시 시도',
   elsewhere: '이미 마친 단계는 그대로 인정됩니다. 이 브라우저에서는 레슨이 처음부터 시작됩니다.',
   ask: {

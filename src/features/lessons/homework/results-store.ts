@@ -3,6 +3,7 @@
 import { create } from 'zustand'
 import { partsOf, readAssignment } from '#lesson/homework/assignment.ts'
 import { type ClassTable, classTable, groupOf, type Submission } from '#lesson/homework/class-table.ts'
+import { combineRows, rowsOfStudent } from '#lesson/homework/combine-rows.ts'
 import { Duplicates } from '#lesson/homework/duplicates.ts'
 import type { LessonWork, Part } from '#lesson/homework/hand-in.ts'
 import { HandInError } from '#lesson/homework/hand-in-error.ts'
@@ -78,6 +79,20 @@ export function removeSubmission(id: number): Promise<void> {
   return change(() => {
     useResults.setState(({ submissions }) => ({ submissions: submissions.filter((one) => one.id !== id) }))
     return showTables()
+  })
+}
+
+/** Replaces all files of a row's student with one submission. */
+export function combineSubmissions(id: number): Promise<void> {
+  return change(async () => {
+    const { tables, submissions, verifications } = useResults.getState()
+    const table = tables.find(({ rows }) => rows.some((one) => one.id === id))
+    const row = table?.rows.find((one) => one.id === id)
+    if (!table || !row) return
+    const replaced = new Set(rowsOfStudent(table, row).map((one) => one.id))
+    const others = submissions.filter((one) => !replaced.has(one.id))
+    useResults.setState({ submissions: [...others, combineRows(table, row, verifications)] })
+    await showTables()
   })
 }
 

@@ -30,6 +30,7 @@ import { Badge } from '#src/ui/badge.tsx'
 import { IconButton } from '#src/ui/icon-button.tsx'
 import { useLocalize } from '../text/localize.ts'
 import { columnName, stepName } from './column-name.ts'
+import { CombineButton } from './combine-button.tsx'
 import { removeSubmission, useResults } from './results-store.ts'
 import { StepDialog } from './step-dialog.tsx'
 
@@ -144,6 +145,7 @@ const StudentRow = memo(function StudentRow({ table, row }: { readonly table: Cl
           </small>
         )}
         {isNameShared && <small>{time}</small>}
+        <CombineButton table={table} row={row} />
       </th>
       <td className="homework-score">
         <strong>{score === undefined ? '–' : `${score}/${steps}`}</strong>
