@@ -262,7 +262,11 @@ describe('the class table', () => {
     })
     const assignment = `${file.assignment}&item=other`
     const school = submission({ assignment, lessons: [solved('settings', 0, 1), { ...work, task: 0 }] }, 1)
-    const lessons = [solved('settings', 0, 1, 2), solved('other', 0), { ...work, task: 1 }, { ...work, task: 2 }]
+    const lessons = [
+      solved('settings', 0, 1, 2),
+      solved('other', 0),
+      ...[1, 2].map((at) => ({ ...work, task: at, seed: 7 + at })),
+    ]
     const home = submission(
       { assignment, version: 2, studentId: 'A07', savedAt: '2026-03-03T09:30:00.000Z', lessons },
       2,
