@@ -1,5 +1,7 @@
 // Enters the attempt's page once it is ready, and leaves it when it no longer is.
+
 import type { Lesson, LessonPage } from '../../workers/contract/lesson.ts'
+import { fileOfPage } from '../editor-file.ts'
 import { hasActed } from './learner-inputs.ts'
 import { activityOf, type Effect, type LessonState, type Run, type Step } from './protocol.ts'
 import { checkEffect } from './reconcile.ts'
@@ -15,7 +17,8 @@ export function stage(lesson: Lesson, state: LessonState, run: Run): Step {
   if (!intent || state.connection !== 'live') return { state: step.state, effects: [...before, ...step.effects] }
   const text = intent.type === 'solve' ? (page.file?.solution ?? page.file?.text) : intent.text
   const effects = [...before, ...step.effects]
-  if (page.file && text !== undefined) effects.push({ type: 'writeFile', name: page.file.name, text })
+  const file = fileOfPage(lesson.pages, attempt.page)
+  if (file && text !== undefined) effects.push({ type: 'writeFile', name: file.name, text })
   if (intent.type === 'solve')
     effects.push({ type: 'type', script: intent.script ?? page.solution ?? page.commands ?? '', role: 'solution' })
   return { state: { ...step.state, intent: undefined }, effects }

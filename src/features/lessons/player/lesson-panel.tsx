@@ -14,6 +14,7 @@ import {
   SkipForward,
 } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
+import { fileOfPage } from '#lesson/editor-file.ts'
 import { isSolved } from '#lesson/engine/attempt.ts'
 import { isPresentable } from '#lesson/lesson-kind.ts'
 import { type LessonLabels, lessonText } from '#src/i18n/bundled/lessons.ts'
@@ -170,7 +171,7 @@ function LessonMenu(): ReactNode {
   const items = [
     attempt?.isConcealed && item(text.reveal, <Eye />, reveal),
     isReady && item(text.tryAgain, <RotateCcw />, tryAgain),
-    isReady && lesson.pages[attempt.page]?.file && item(text.reset, <FileX />, () => resetPage()),
+    isReady && fileOfPage(lesson.pages, attempt.page) && item(text.reset, <FileX />, () => resetPage()),
     isReady &&
       attempt.page < lesson.pages.length - 1 &&
       item(text.skip, <SkipForward />, () => openPage(attempt.page + 1)),

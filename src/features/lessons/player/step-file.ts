@@ -3,7 +3,7 @@
 import { applyCommand, markedLines } from '#lesson/editor-file.ts'
 import type { Attempt } from '#lesson/engine/attempt.ts'
 import { isProgram } from '#lesson/file-language.ts'
-import { lessonApi, machineDetails } from '#src/bridge/commands.ts'
+import { keepRun, lessonApi, machineDetails } from '#src/bridge/commands.ts'
 import { typeOnLessonMachine } from '#src/state/input/command-request.ts'
 import { hideStepFile, showStepFile } from '#src/state/lessons/lesson.ts'
 import { connectLessonFile, keepReplacedText, loadLessonFile, useLessonFile } from '#src/state/lessons/lesson-file.ts'
@@ -31,6 +31,8 @@ export function openFile(lesson: Lesson, attempt: Attempt, file: LessonFile): vo
     await returnToPresent()
     await lessonApi().writeLessonFile(lesson, file.name, text)
     own.savedText = text
+    // A hidden script would otherwise wait for the periodic autosave.
+    await keepRun()
   }
   const save = (): Promise<void> => {
     if (!isSaved()) changeDraft(own.key, { overwrites: own.savedText })
