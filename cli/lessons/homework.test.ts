@@ -48,6 +48,11 @@ const submission = (change: object, id = 0): Submission => ({
 })
 const copy = { source: 'settings', seed: 7, lesson }
 
+function filesPerStudent(first: object, others: object[]) {
+  const table = classTable([submission(first), ...others.map((change, at) => submission(change, at + 1))], [copy])
+  return table.rows.toSorted((a, b) => a.id - b.id).map((row) => rowsOfStudent(table, row).length)
+}
+
 describe('an assignment', () => {
   it('round-trips through its link, and gives each exam task the same seed as the exam does', () => {
     const exam = { name: 'ckad', scope: 'short', draw: 2 } as const
@@ -162,7 +167,12 @@ describe('a hand-in', () => {
       { studentId: '3' },
       { studentId: '1', student: 'Another' },
     ]
-    expect(changes.map((change) => duplicates.add(submission(change))?.type)).toEqual([undefined, 'recording', 'name'])
+    expect(changes.map((change) => duplicates.add(submission(change))?.type)).toEqual([
+      undefined,
+      'recording',
+      undefined,
+    ])
+    expect(filesPerStudent({ studentId: '1' }, changes)).toEqual([2, 1, 1, 2])
   })
 
   it.each([
@@ -192,10 +202,11 @@ describe('a hand-in', () => {
     ]
     expect(changes.map((change, at) => duplicates.add(submission(change, at + 1))?.type)).toEqual([
       'file',
-      'name',
+      undefined,
       'recording',
       undefined,
     ])
+    expect(filesPerStudent({}, changes.slice(1))).toEqual([2, 2, 1, 1])
   })
 })
 

@@ -155,7 +155,10 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   const later = changed('later', { ...handIn, lessons: unsolved, savedAt: '2099-01-01T00:00:00.000Z' })
   await page.locator('.homework-results input[type=file]').setInputFiles(later)
   await expect(rows).toHaveCount(4)
+  const warning = page.getByText('the same name or ID: =학생 <b>1</b> (A07).')
+  await expect(warning).toBeVisible()
   await button(page, 'Combine 2 files').last().click(slow)
+  await expect(warning).toBeHidden()
   await expect(rows.locator('.homework-score')).toHaveText(['1/7', '1/7', '–at least 1'])
   await expect(page.locator('.homework-table')).toBeFocused()
 

@@ -9,10 +9,9 @@ import { readableRuns } from './packed-runs.ts'
 export type Duplicate = {
   /**
    * - `file`: the same student's same work, which is left out.
-   * - `name`: other work under the same ID, or the same name if an ID is missing.
    * - `recording`: the same recording from another student.
    */
-  readonly type: 'file' | 'name' | 'recording'
+  readonly type: 'file' | 'recording'
   readonly of: Submission
 }
 
@@ -35,8 +34,7 @@ export class Duplicates {
     const runs = fingerprintsOf(handIn)
     const original = runs.map((one) => this.#byRuns.get(one)).find((one) => one && !isSameStudent(one.handIn, handIn))
     for (const one of runs) if (!this.#byRuns.has(one)) this.#byRuns.set(one, submission)
-    if (original) return { type: 'recording', of: original }
-    return namesakes[0] && { type: 'name', of: namesakes[0] }
+    return original && { type: 'recording', of: original }
   }
 }
 

@@ -93,11 +93,11 @@ export const homework = {
     honesty:
       'The score counts the steps that pass your own copy of the check in a replay, without Show me. A replay does not prove who typed, or when. Answers, hints, mistakes and Show me are self-reported.',
     messages: (files: number) => `${count(files, 'message')} about the files`,
+    severalFiles: (students: string) =>
+      `Several files have the same name or ID: ${students}. Each has its own score, also in a saved CSV file. Combine one student’s files to keep the best result of each lesson.`,
     combine: (files: number) => `Combine ${files} files`,
     duplicates: {
       file: (other: string) => `the same work as ${other}, so it is left out`,
-      name: (other: string) =>
-        `${other} has the same student name or ID. If both are from one student, Combine keeps the best result of each lesson`,
       recording: (other: string) => `it has the same recording as ${other}, under another name or ID`,
     } satisfies Record<Duplicate['type'], (other: string) => string>,
     tooMany: (limit: number) => `the table holds at most ${limit} files, so this one and the rest are left out`,

@@ -88,11 +88,11 @@ export const homework: typeof english = {
     honesty:
       '점수는 풀이 보기 없이 해결했고, 재생했을 때 선생님이 가진 레슨의 검사를 통과한 단계의 수입니다. 재생은 누가 언제 입력했는지는 증명하지 못합니다. 답, 힌트, 실수, 풀이 보기는 학생 쪽에서 보고한 값입니다.',
     messages: (files) => `파일에 관한 메시지 ${files}개`,
+    severalFiles: (students) =>
+      `이름이나 학번이 같은 파일이 있습니다: ${students}. 점수는 CSV 파일에서도 따로 계산됩니다. 같은 학생의 파일을 합치면 레슨마다 가장 좋은 결과가 남습니다.`,
     combine: (files) => `파일 ${files}개 합치기`,
     duplicates: {
       file: (other) => `${other} 파일과 내용이 같아 제외했습니다`,
-      name: (other) =>
-        `${other} 파일과 학생 이름이나 학번이 같습니다. 같은 학생의 파일이면 합치세요. 레슨마다 가장 좋은 결과가 남습니다`,
       recording: (other) => `이름이나 학번은 다르지만 ${other} 파일과 기록이 같습니다`,
     },
     tooMany: (limit) => `표에는 파일을 ${limit}개까지 넣을 수 있어 이 파일부터 제외했습니다`,

@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { isPackedItem } from '#lesson/homework/assignment.ts'
 import { classCsv, gradeBookCsv, type Separator, separatorOf } from '#lesson/homework/class-csv.ts'
 import type { ClassTable } from '#lesson/homework/class-table.ts'
+import { rowsOfStudent } from '#lesson/homework/combine-rows.ts'
 import { fileStem } from '#lesson/homework/hand-in.ts'
 import { homeworkText } from '#src/i18n/bundled/homework.ts'
 import { textOf, useText } from '#src/i18n/text.ts'
@@ -89,9 +90,23 @@ export function ResultsTab(): ReactNode {
             {isPackedItem(source) ? text.noPackedCopy(localize(title)) : text.noCopy(source)}
           </p>
         ))}
+      {table && <SeveralFiles table={table} />}
       {table && <ResultsTable table={table} />}
       {table && <ClassStatistics table={table} />}
     </div>
+  )
+}
+
+function SeveralFiles({ table }: { readonly table: ClassTable }): ReactNode {
+  const text = useText(homeworkText).results
+  const students = table.rows
+    .filter((row) => rowsOfStudent(table, row).length > 1)
+    .map(({ handIn: { student, studentId } }) => (studentId ? `${student} (${studentId})` : student))
+  if (students.length === 0) return null
+  return (
+    <p className="lesson-box is-warning" role="alert">
+      {text.severalFiles([...new Set(students)].join(', '))}
+    </p>
   )
 }
 
