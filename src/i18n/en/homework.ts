@@ -94,7 +94,7 @@ export const homework = {
       'The score counts the steps that pass your own copy of the check in a replay, without Show me. A replay does not prove who typed, or when. Answers, hints, mistakes and Show me are self-reported.',
     messages: (files: number) => `${count(files, 'message')} about the files`,
     severalFiles: (students: string) =>
-      `Several files have the same name or ID: ${students}. Each has its own score, also in a saved CSV file. Combine one student’s files to keep the best result of each lesson.`,
+      `Several files have the same name or ID: ${students}. Each has its own score, also in a saved CSV file. After verification, combine one student’s files to keep the best result of each lesson.`,
     combine: (files: number) => `Combine ${files} files`,
     duplicates: {
       file: (other: string) => `the same work as ${other}, so it is left out`,
