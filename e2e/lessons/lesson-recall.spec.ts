@@ -88,6 +88,34 @@ test('edits to an earlier step’s file survive a retry, and a reload in another
   await expect(editor).toContainText('//first //second', slow)
 })
 
+test('a closed tab’s draft is offered, and does not overwrite another tab’s edit', async ({
+  page,
+  context,
+  troubles: _,
+}) => {
+  test.setTimeout(180_000)
+  const line = (tab: Page) => tab.locator('.lesson-file .view-line', { hasText: 'image:' })
+  const type = async (tab: Page, text: string) => {
+    await line(tab).click(slow)
+    await tab.keyboard.press('End')
+    await tab.keyboard.insertText(text)
+  }
+  const other = await context.newPage()
+  for (const tab of [page, other]) {
+    await tab.goto('?lesson=rolling-update&seed=1')
+    await line(tab).waitFor(slow)
+  }
+  await type(page, ' #saved')
+  await page.locator('.lesson-prediction button').first().click()
+  await expect.poll(() => exec(page, 'grep -q saved shop.yaml'), slow).toBe(0)
+  await type(other, ' #draft')
+  await other.close()
+  await page.reload()
+  await page.getByText('Show your version').click(slow)
+  await expect(page.locator('details[open] pre')).toContainText('#draft')
+  await expect(line(page)).toContainText('#saved', slow)
+})
+
 test('the first chapter has basic controls, and ends with a missed prediction and a task @long', async ({
   page,
   troubles: _,

@@ -75,7 +75,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
       {prediction && (isAsking || choice !== undefined) && <PredictionForm prediction={prediction} choice={choice} />}
       {action && !isAsking && <Markdown text={action} />}
       {page.file && !isAsking && <FileExcerpt />}
-      {page.file && <ReplacedFile />}
+      <ReplacedFile />
       <div className="lesson-stack" aria-live="polite">
         {hints.map((hint, at) => (
           <div key={at} ref={at === hints.length - 1 ? lastHint : undefined} className="lesson-box lesson-hint">

@@ -4,8 +4,9 @@ import { readLocal, updateLocal, writeLocal } from '#src/state/storage/local-jso
 
 export type StepDraft = {
   readonly text?: string | undefined
-  /** Set once `text` has been sent to the machine: the text that it overwrites there. */
-  readonly overwrites?: string | undefined
+  /** The text on the machine's disk that `text` is an edit of. */
+  readonly base?: string
+  readonly status?: 'typed' | 'sent'
   readonly replacedText?: string | undefined
 }
 
@@ -24,11 +25,6 @@ export function changeDraft(key: string, change: StepDraft): void {
 
 /** Keeps only a text that never reached the machine, as when the worker crashes during typing. */
 export function closeDraft(key: string): void {
-  const { text, overwrites } = loadDraft(key)
-  if (text === undefined || overwrites !== undefined) writeLocal(key, undefined)
-}
-
-/** The page may have closed before a write was stored. Any other text on the disk is newer than a draft that was sent. */
-export function textToRestore({ text, overwrites }: StepDraft, diskText: string): string | undefined {
-  return overwrites === undefined || overwrites === diskText ? text : undefined
+  const { text, status } = loadDraft(key)
+  if (text === undefined || status === 'sent') writeLocal(key, undefined)
 }

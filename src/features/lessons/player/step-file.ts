@@ -10,14 +10,14 @@ import { connectLessonFile, keepReplacedText, loadLessonFile, useLessonFile } fr
 import { changeWorkspace, useWorkspace } from '#src/state/workspace.ts'
 import type { Lesson, LessonFile } from '#workers/contract/lesson.ts'
 import { reportFailure, returnToPresent } from './run-control.ts'
-import { changeDraft, closeDraft, draftKey, loadDraft, textToRestore } from './step-draft.ts'
+import { changeDraft, closeDraft, draftKey, loadDraft } from './step-draft.ts'
 
 let open: { readonly file: LessonFile; readonly key: string; savedText: string } | undefined
 let saving: Promise<void> = Promise.resolve()
 
 useLessonFile.subscribe(({ text }, before) => {
   if (open && text !== before.text)
-    changeDraft(open.key, { text: text === open.savedText ? undefined : text, overwrites: undefined })
+    changeDraft(open.key, { text: text === open.savedText ? undefined : text, base: open.savedText, status: 'typed' })
 })
 
 export function openFile(lesson: Lesson, attempt: Attempt, file: LessonFile): void {
@@ -35,7 +35,7 @@ export function openFile(lesson: Lesson, attempt: Attempt, file: LessonFile): vo
     await keepRun()
   }
   const save = (): Promise<void> => {
-    if (!isSaved()) changeDraft(own.key, { overwrites: own.savedText })
+    if (!isSaved()) changeDraft(own.key, { status: 'sent' })
     saving = saving.then(write).catch(reportFailure)
     return saving
   }
@@ -53,8 +53,11 @@ export function openFile(lesson: Lesson, attempt: Attempt, file: LessonFile): vo
   }
   const restore = async (): Promise<void> => {
     await reload()
-    const text = textToRestore(draft, own.savedText)
-    if (open === own && isSaved() && text !== undefined) await replaceText(text)
+    const { text, base, status } = draft
+    if (open !== own || text === undefined || text === own.savedText) return
+    if (base === own.savedText && isSaved()) return replaceText(text)
+    // Another tab or a command has changed the file. A text that was sent is already in a run.
+    if (status === 'typed') offerReplacedText(own.key, text)
   }
   connectLessonFile({ reload, save, apply })
   // Before the file is open, so that the stored draft stays until it has been restored.
@@ -86,8 +89,12 @@ export async function keepingEdits(openPage: () => Promise<void>): Promise<void>
   const text = carryEdits(given.text, edited, next.file.text)
   if (open !== next || edited === next.file.text) return
   if (text !== undefined && useLessonFile.getState().text === next.file.text) return replaceText(text)
-  keepReplacedText(edited)
-  changeDraft(next.key, { replacedText: edited })
+  offerReplacedText(next.key, edited)
+}
+
+function offerReplacedText(key: string, replacedText: string): void {
+  keepReplacedText(replacedText)
+  changeDraft(key, { replacedText })
 }
 
 /** Puts a text into the editor and onto the disk. */
