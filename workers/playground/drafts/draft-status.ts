@@ -98,7 +98,8 @@ function comparedPart(object: KubeObject): object {
 }
 
 function* differences(live: unknown, draft: unknown, path: readonly string[]): Generator<FieldChange> {
-  if (live === draft || (isAbsent(live) && isAbsent(draft))) return
+  // Free-form data keeps both a null and an empty list.
+  if (live === draft || (live === undefined && isAbsent(draft)) || (draft === undefined && isAbsent(live))) return
   if (Array.isArray(live) && Array.isArray(draft) && live.length === draft.length)
     for (const [i, item] of draft.entries()) yield* differences(live[i], item, path)
   else if (isObject(live) && isObject(draft))

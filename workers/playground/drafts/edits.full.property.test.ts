@@ -178,4 +178,14 @@ describe.each(samples.map(([name, sample], seed) => ({ name, sample, seed })))('
       ),
     300_000,
   )
+
+  it('has a status without any one of its fields', async () => {
+    const manifest = next('note')
+    await run.apply(printManifest(manifest))
+    const [edit, shown] = await open(manifest)
+    for (const path of pathsOf(shown).filter(([first]) => first !== 'metadata')) {
+      const status = await run.statusOf(printManifest(changed(shown, path, undefined)), edit)
+      expect(status?.type, path.join('.')).toMatch(/same|edited|rejected/)
+    }
+  })
 })

@@ -230,7 +230,7 @@ function validateStatus({ spec, status }: CustomResourceDefinition): FieldError[
   for (const { name, storage } of spec.versions ?? [])
     if (storage && !stored.includes(name)) errors.push(invalid(path, stored, `must have the storage version ${name}`))
   for (const [i, name] of stored.entries()) {
-    if (spec.versions.some((version) => version.name === name)) continue
+    if (spec.versions?.some((version) => version.name === name)) continue
     const detail = `missing from spec.versions; ${name} was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in ${name} and removes ${name} from status.storedVersions`
     errors.push(invalid(`${path}[${i}]`, name, detail))
   }
