@@ -28,12 +28,21 @@ test('the first screen has at most 6 menus with 60 items', async ({ page, troubl
   expect(items.length, items.join(', ')).toBeLessThanOrEqual(60)
 })
 
-test("the palette finds pods by label and status, and has the terminal's tools", async ({ page, troubles: _ }) => {
+test("the palette keeps what is typed while it loads, finds pods by label and status, and has the terminal's tools", async ({
+  page,
+  troubles: _,
+}) => {
   await page.goto('')
   await clusterIsUp(page)
   await expect(pods(page, 'shop-')).toHaveCount(3)
+  // Outside the palette, several of these letters are shortcuts.
+  await page.route('**/palette-overlay-*.js', async (route) => {
+    await page.keyboard.type('app=shop runningg')
+    await page.keyboard.press('Backspace')
+    await route.continue()
+  })
   await page.keyboard.press('/')
-  await page.getByRole('combobox').fill('app=shop running')
+  await expect(page.getByRole('combobox')).toHaveValue('app=shop running')
   await page.getByRole('group', { name: 'Matching objects (3)' }).getByRole('option').first().click()
   await expect(actionBar(page)).toContainText(/shop-.*Pod Running/)
   await chooseMenuItem(page, 'View', 'Workload shop')

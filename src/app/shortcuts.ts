@@ -2,13 +2,15 @@
 
 import type { Action } from '../state/action.ts'
 import { isAvailable } from '../state/action.ts'
-import { useRequests } from '../state/requests.ts'
-import { useWorkspace } from '../state/workspace.ts'
+import { enqueueRequest, takeRequests, useRequests } from '../state/requests.ts'
+import { closeOverlay, useWorkspace } from '../state/workspace.ts'
 
 export function listenToShortcuts(actions: readonly Action[]): () => void {
   const byKeys = new Map(actions.flatMap((action) => (action.keys ? [[action.keys, action] as const] : [])))
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.defaultPrevented || event.isComposing) return
+    if (useWorkspace.getState().overlay === 'palette' && !isTyping(event.target) && !isModified(event))
+      return holdForPalette(event)
     const keys = keysOf(event)
     const edit = actions.find(({ editKeys }) =>
       editKeys?.includes(event.shiftKey ? keys.replace(' ', ' Shift ') : keys),
@@ -25,6 +27,17 @@ export function listenToShortcuts(actions: readonly Action[]): () => void {
   }
   document.addEventListener('keydown', onKeyDown)
   return () => document.removeEventListener('keydown', onKeyDown)
+}
+
+/** Until the palette's field has the focus, the letters of a query must not act as shortcuts. */
+function holdForPalette(event: KeyboardEvent): void {
+  if (event.key === 'Escape') {
+    takeRequests('paletteKey')
+    closeOverlay()
+  } else if (event.key.length === 1 || event.key === 'Backspace') {
+    event.preventDefault()
+    enqueueRequest('paletteKey', event.key, Number.POSITIVE_INFINITY)
+  }
 }
 
 /** Whether the user has asked for the terminal, which will take the focus once it has loaded. */

@@ -36,6 +36,8 @@ type Requests = {
   lessonLine: number
   browserUrl: string
   problemList: true
+  /** A character or `Backspace`, typed while the palette loads. */
+  paletteKey: string
   view: ViewRequest
 }
 type Queue = { readonly [Type in keyof Requests]?: readonly Requests[Type][] | undefined }

@@ -5,6 +5,7 @@ import { commonText } from '../../i18n/core/common.ts'
 import { paletteText } from '../../i18n/panels/palette.ts'
 import { useText } from '../../i18n/text.ts'
 import type { Action } from '../../state/action.ts'
+import { useRequestHandler } from '../../state/requests.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Kbd } from '../../ui/kbd.tsx'
 import { keyNames } from '../../ui/key-names.ts'
@@ -21,6 +22,9 @@ export function Palette({ actions, onClose }: { readonly actions: readonly Actio
   const [query, setQuery] = useState('')
   // Runs after the dialog opens, because opening focuses its first element.
   useEffect(() => field.current?.focus(), [])
+  useRequestHandler('paletteKey', (key) =>
+    setQuery((typed) => (key === 'Backspace' ? typed.slice(0, -1) : (typed + key).slice(0, longestQuery))),
+  )
   const groups = entryGroups(query, actions)
   const choose = (entry: Entry) => {
     onClose()
