@@ -34,8 +34,8 @@ test('the status beside Apply follows edits, Apply and Undo', async ({ page, tro
   await expect(status).toContainText('Apply will be rejected: data.password')
   await apply(page)
   await expect(results(page)).toContainText('illegal base64')
-  await page.getByRole('button', { name: '1 problem' }).click()
-  await expect(page.getByRole('list', { name: 'Problems' })).toContainText('line 6')
+  await page.getByRole('button', { name: '1 error' }).click()
+  await expect(page.getByRole('list', { name: 'Errors and warnings' })).toContainText('line 6')
 
   await replaceText(page, secret('YQ=='))
   await apply(page)

@@ -50,8 +50,8 @@ test('a rejected document is marked on its line, the others are applied, and no 
   await expect(results(page)).toContainText('`selector` does not match template `labels`')
   await expect(page.locator('.editor-result.is-created')).toHaveCount(1)
   await expect(page.locator('.editor-result.is-invalid')).toHaveCount(1)
-  await page.getByRole('button', { name: /1 problem/ }).click()
-  await expect(page.getByRole('list', { name: 'Problems' })).toContainText('line 19')
+  await page.getByRole('button', { name: /1 error/ }).click()
+  await expect(page.getByRole('list', { name: 'Errors and warnings' })).toContainText('line 19')
   await expect(page.locator('.editor-host')).toContainText('name: wrong')
 })
 
@@ -61,8 +61,8 @@ test('the editor reports errors before anything is applied', async ({ page, trou
     page,
     'apiVersion: apps/v1\nkind: PetSet\nmetadata:\n  name: db\n---\napiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  containers:\n    - name: web\n      imagee: nginx\n',
   )
-  await page.getByRole('button', { name: '2 problems' }).click()
-  const problems = page.getByRole('list', { name: 'Problems' }).getByRole('listitem')
+  await page.getByRole('button', { name: '2 errors' }).click()
+  const problems = page.getByRole('list', { name: 'Errors and warnings' }).getByRole('listitem')
   await expect(problems).toContainText([/Unknown kind.*line 2/, /Unknown field imagee.*line 13/])
   await problems.nth(1).getByRole('button').click()
   await expect(page.getByText('Ln 13, Col 7')).toBeVisible()

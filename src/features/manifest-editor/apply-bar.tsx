@@ -45,7 +45,8 @@ export function ApplyBar({ goTo }: { readonly goTo: (line: number, column: numbe
     batch.includes(active) ? files.filter(({ id }) => batch.includes(id)).length : 0,
   )
   const [isListOpen, setIsListOpen] = useState(false)
-  const hasErrors = problems.some((problem) => problem.severity === 'error')
+  const errorCount = problems.filter((problem) => problem.severity === 'error').length
+  const hasErrors = errorCount > 0
   return (
     <footer className="editor-bar">
       {isListOpen && problems.length > 0 && (
@@ -97,7 +98,7 @@ export function ApplyBar({ goTo }: { readonly goTo: (line: number, column: numbe
             onClick={() => setIsListOpen(!isListOpen)}
           >
             {hasErrors ? <CircleAlert /> : <TriangleAlert />}
-            {text.problems(String(problems.length))}
+            {hasErrors ? text.errors(errorCount) : text.warnings(problems.length)}
           </button>
         )}
         <span className="editor-position">{text.position(String(line), String(column))}</span>
