@@ -51,7 +51,7 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   await visit(page, { query: '&lesson=course.zip', speed: 1 })
   await page.evaluate(() => window.wheelhouse.pause())
   await page.getByRole('tab', { name: 'For teachers' }).click()
-  await page.getByRole('tab', { name: 'Homework' }).click()
+  await page.getByRole('tab', { name: 'Assign homework' }).click()
   await page.getByLabel('Title').fill('Week 3')
   await page.getByRole('checkbox', { name: 'Your first pod' }).check()
   await page.locator('summary', { hasText: 'course.zip' }).click()
@@ -87,6 +87,10 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   expect(await violationsOf(student)).toEqual([])
   const honest = await download(student, 'Save the file')
   expect(honest.name).toBe('Week-3-학생-b-1-b.hand-in.json')
+  // A teacher who tries the link finds the form in the same place.
+  await student.keyboard.press('Escape')
+  for (const name of ['For teachers', 'Assign homework']) await student.getByRole('tab', { name }).click()
+  await expect(student.getByLabel('Title')).toBeVisible()
   await home.close()
 
   const handIn = readHandIn(honest.name, honest.buffer)
@@ -293,7 +297,7 @@ test("a teacher's own lesson is included in the assignment, and is verified with
   await button(page, 'Turn this run into a lesson').click()
   await page.getByLabel('Title', { exact: true }).fill('Menus')
   await button(page, 'Add a step').click()
-  await page.getByLabel('kubectl delete configmap menu').selectOption('Step 2')
+  await page.getByLabel('kubectl delete configmap menu', { exact: true }).selectOption('Step 2')
   await page.getByLabel('Add a check…').first().selectOption('ConfigMap menu exists')
   await page.getByLabel('Add a check…').last().selectOption('ConfigMap menu no longer exists')
   await page.getByLabel('Explanation after the step').first().fill('It is in etcd now.')

@@ -35,7 +35,7 @@ test('a package loses no work to a failed commit, a second student or another co
   await button(page, 'Lesson options').click()
   await page.getByRole('menuitem', { name: 'All lessons' }).click()
   await page.getByRole('tab', { name: 'For teachers' }).click()
-  await page.getByRole('tab', { name: 'Homework' }).click()
+  await page.getByRole('tab', { name: 'Assign homework' }).click()
   await page.locator('summary', { hasText: 'settings.zip' }).click()
   await page.getByRole('checkbox', { name: 'Settings', exact: true }).check()
   await page.evaluate(() => window.wheelhouse.pause())
@@ -43,7 +43,7 @@ test('a package loses no work to a failed commit, a second student or another co
   // The first request gets no response, so there is time to cancel.
   await page.route('**/files.json', () => undefined, { times: 1 })
   await Promise.all([page.waitForRequest('**/files.json'), button(page, 'Save as SCORM package').click()])
-  await button(page.getByRole('tabpanel', { name: 'Homework' }), 'Cancel').click()
+  await button(page.getByRole('tabpanel', { name: 'Assign homework' }), 'Cancel').click()
   await page.unrouteAll()
   const zip = await download(page, button(page, 'Save as SCORM package'))
   expect(zip.length).toBeLessThan(15e6)

@@ -56,7 +56,6 @@ test.describe('browser-storage.json', () => {
     await restoreStorage(page)
     await visit(page)
     await button(page, 'Lessons').click()
-    await page.getByRole('tab', { name: 'For teachers' }).click()
     await page.getByRole('tab', { name: 'Homework' }).click()
     await button(page, 'Continue: Menus').click()
     await isReady(page)

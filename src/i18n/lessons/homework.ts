@@ -11,10 +11,9 @@ const en = {
   about: (duration: string) => `About ${duration}`,
   atLeast: (duration: string) => `At least ${duration}`,
   make: {
-    title: 'Make an assignment',
     intro: 'An assignment is a link. Everybody who opens it gets the same lessons and faults, and hands in one file.',
     name: 'Title',
-    namePlaceholder: 'Week 3',
+    namePlaceholder: 'For example, Week 3',
     incidents: 'Incidents',
     exam: 'Exam',
     noExam: 'No exam',
@@ -185,10 +184,9 @@ const ko: typeof en = {
   about: (duration) => `약 ${duration}`,
   atLeast: (duration) => `${duration} 이상`,
   make: {
-    title: '과제 만들기',
     intro: '과제는 링크 하나입니다. 링크를 연 학생은 모두 같은 레슨과 장애를 받고, 파일 하나를 제출합니다.',
     name: '제목',
-    namePlaceholder: '3주차',
+    namePlaceholder: '예: 3주차',
     incidents: '장애 대응',
     exam: '시험',
     noExam: '시험 없음',

@@ -52,7 +52,7 @@ const en = {
     unsaved:
       'Browser storage is full or unavailable. This import lasts until you close the page. Earlier imports are kept.',
   },
-  homework: { tab: 'Homework', results: 'Class results', handIn: 'Hand in' },
+  homework: { tab: 'Homework', assign: 'Assign homework', results: 'Class results', handIn: 'Hand in' },
   player: {
     opening: 'Opening the lesson…',
     settingUp: 'Setting up the cluster…',
@@ -405,7 +405,7 @@ const ko: typeof en = {
     unsaved:
       '브라우저 저장 공간이 가득 찼거나 사용할 수 없습니다. 이번에 가져온 레슨은 페이지를 닫으면 사라지고, 이전에 가져온 레슨은 유지됩니다.',
   },
-  homework: { tab: '과제', results: '학급 결과', handIn: '제출하기' },
+  homework: { tab: '과제', assign: '과제 만들기', results: '학급 결과', handIn: '제출하기' },
   player: {
     opening: '레슨을 여는 중…',
     settingUp: '클러스터를 준비하는 중…',

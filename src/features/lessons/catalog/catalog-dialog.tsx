@@ -37,10 +37,11 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
   const { tab: chosen, problem } = useCatalog()
   const isPackage = scormLaunch() !== undefined
   const hasExam = useExam(({ exam }) => exam !== undefined)
-  const tab = isPackage && !(hasExam && chosen === 'exam') ? 'homework' : chosen
+  const isStudent = useAssignments(({ assignments }) => assignments.length > 0)
+  const available = chosen === 'homework' && !isStudent ? 'site' : chosen
+  const tab = isPackage && !(hasExam && chosen === 'exam') ? 'homework' : available
   const { site, siteCards } = useLibrary()
   const isOpening = usePlayer((player) => player.isOpening)
-  const isStudent = useAssignments(({ assignments }) => assignments.length > 0)
   const [filter, setFilter] = useState('')
   useEffect(() => void loadSiteCatalog().catch(showProblem), [])
   const body = useRef<HTMLDivElement>(null)
@@ -64,7 +65,7 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
   const homework = { name: 'homework', label: text.homework.tab }
   const teacherTabs = [
     { name: 'imports', label: text.imports.tab },
-    ...(isStudent ? [] : [homework]),
+    { name: 'assign', label: text.homework.assign },
     { name: 'results', label: text.homework.results },
   ]
   const isForTeachers = teacherTabs.some(({ name }) => name === tab)
@@ -80,7 +81,7 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
       {tab === 'incidents' && <IncidentsTab />}
       {tab === 'imports' && <ImportsTab filter={filter} />}
       <LazyBoundary key={tab}>
-        {tab === 'homework' && <HomeworkTab />}
+        {(tab === 'homework' || tab === 'assign') && <HomeworkTab isForTeachers={isForTeachers} />}
         {tab === 'results' && <ResultsTab />}
       </LazyBoundary>
       {tab === 'exam' && site && <ExamTab cards={siteCards} />}

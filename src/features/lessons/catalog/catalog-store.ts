@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import type { ExamLink } from '#common/lesson/exam-draws/exam-link.ts'
 
 export type CatalogState = {
-  /** `site`, `incidents`, `exam`, `imports`, `homework` or `results`. */
+  /** `site`, `incidents`, `exam`, `homework`, `imports`, `assign` or `results`. */
   readonly tab: string
   readonly problem: string | undefined
   /** A URL on another site, which the user has yet to confirm. */

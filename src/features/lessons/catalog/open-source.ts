@@ -140,7 +140,7 @@ export async function importAndStart(
 
 export async function importAndAssign(tree: Tree): Promise<void> {
   const key = await importTree(async () => tree).catch(showProblem)
-  if (key !== undefined) showCatalog({ tab: 'homework', lessonToAssign: key })
+  if (key !== undefined) showCatalog({ tab: 'assign', lessonToAssign: key })
 }
 
 /** Returns the key of the import's lesson if it has only one. */

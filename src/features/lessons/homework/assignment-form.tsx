@@ -27,7 +27,7 @@ type Group = { readonly title: string; readonly options: readonly Option[] }
 
 const examFormats = examNames.flatMap((name) => (['short', 'full'] as const).map((scope) => ({ name, scope })))
 
-export function AssignmentForm({ firstChoice }: { readonly firstChoice?: string }): ReactNode {
+export function AssignmentForm({ firstChoice }: { readonly firstChoice: string | undefined }): ReactNode {
   const lessonLabels = useText(lessonText)
   const text = useText(homeworkText).make
   const openingCount = useLibrary(({ site = [] }) => openingChapters(site).length)
@@ -58,7 +58,6 @@ export function AssignmentForm({ firstChoice }: { readonly firstChoice?: string 
     setChosen(chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id])
   return (
     <section className="lesson-stack homework-form">
-      <h3>{text.title}</h3>
       <p>{text.intro}</p>
       <div className="lesson-row is-bottom">
         <label className="lesson-field">
