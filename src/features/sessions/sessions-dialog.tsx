@@ -59,6 +59,7 @@ export function SessionsDialog(props: { readonly onClose: () => void; readonly o
           <OpenFile text={text} onTrouble={setTrouble} onOpened={onClose} />
           <Menu
             label={text.fresh}
+            isLabeled
             icon={<FilePlus2 />}
             className="ui-button is-normal is-medium"
             items={[...topologyKinds, 'upgrade' as const].map((topology) => ({
@@ -69,9 +70,7 @@ export function SessionsDialog(props: { readonly onClose: () => void; readonly o
                 onClose()
               },
             }))}
-          >
-            {text.fresh}
-          </Menu>
+          />
         </CurrentRun>
         {trouble !== '' && (
           <p className="sessions-trouble" role="alert">
