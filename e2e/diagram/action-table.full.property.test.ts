@@ -124,7 +124,7 @@ function scenariosOf({ kind, word, text, number }: Values): Scenario[] {
       ],
     },
     {
-      setUp: `kubectl cordon worker-2; ${createWorkload('Deployment', 'mover')}; sleep 5; kubectl uncordon worker-2`,
+      setUp: `kubectl cordon worker-2; ${createWorkload('Deployment', 'mover')}; kubectl rollout status deploy/mover; kubectl uncordon worker-2`,
       steps: [
         step('Pod/mover', 'replace', '<worker-2>', mover),
         step('machine/worker-1', 'cordon', '<>', get('node/worker-1', '.spec.unschedulable')),

@@ -155,7 +155,7 @@ test('a clip opens on its own action, with automatic captions, the author’s or
   }
   const authored = await save('authored')
   expect(authored.map(({ caption }) => caption)).toEqual(Array(10).fill('Ask for <b>two</b>.'))
-  expect(authored[0]?.console).toMatch(/^\$ kubectl scale .*sleep 3$/)
+  expect(authored[0]?.console).toMatch(/^\$ kubectl scale .*sleep 3\n$/)
   expect(authored[9]?.console).toContain('deployment.apps/web scaled')
 
   await dialog.getByLabel(/^Caption at/).clear()
