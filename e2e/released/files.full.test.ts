@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { builtInLesson } from '../../cli/lessons/simulated-class.ts'
 import { nodePlatform } from '../../cli/lessons/test-directory.ts'
 import { invoke } from '../../cli/testing/invoke.ts'
+import { readPuzzle } from '../../cli/testing/play-puzzle.ts'
 import { readHandIn } from '../../common/lesson/homework/read-hand-in.ts'
 import { claimsOf } from '../../common/lesson/homework/verdict.ts'
 import { lessonMarks, mergeMarks, reportOf } from '../../common/lesson/scorm/marks.ts'
@@ -23,6 +24,14 @@ it.each([
   const claims = claimsOf(lesson, work)
   expect(claims.filter((claim) => claim === 1)).toHaveLength(steps)
   expect(await verifyRuns(nodePlatform, lesson, work.runs, claims)).toMatchObject({ scores: claims })
+})
+
+it.each(['scheduler', 'service'] as const)('verifies a round of the %s puzzle of 0.7.0', async (name) => {
+  const { lessons } = readHandIn('file', Buffer.from(fixture('0.7.0/saved/Week-7.hand-in.json')))
+  const work = lessons.find(({ source }) => source === `puzzle-${name}`)
+  if (!work?.runs) throw new Error('the hand-in has no recording')
+  const lesson = readPuzzle({ name }, work.seed)
+  expect(await verifyRuns(nodePlatform, lesson, work.runs, claimsOf(lesson, work))).toEqual({ scores: [1, 0, 0, 0] })
 })
 
 it("reads the marks in a platform's record of 0.6.0", () => {

@@ -1,5 +1,5 @@
-// Runs saved by releases 0.2.0 (12b69d0), 0.3.0 (e4981b1), 0.4.0 (7d506bd), 0.5.0 (also ab1cb6d) and 0.6.0 (also ff975c8) have
-// to open whole. Never regenerate these files.
+// Runs saved by releases 0.2.0 (12b69d0), 0.3.0 (e4981b1), 0.4.0 (7d506bd), 0.5.0 (also ab1cb6d), 0.6.0 (also ff975c8) and
+// 0.7.0 have to open whole. Never regenerate these files.
 import { describe, expect, it } from 'vitest'
 import { createCluster } from '../../cli/node-sdk.ts'
 import type { Recording } from '../../workers/contract/recording.ts'
@@ -30,6 +30,7 @@ const runs = {
   ab1cb6d: ['controller-from-checkpoint', 'express-redis-built', 'stand-in-layers-described-cluster'],
   '0.6.0': ['kind-chart-waves'],
   ff975c8: ['dock-from-checkpoint', 'shop-by-hand'],
+  '0.7.0': ['minikube-databases'],
 }
 
 describe.each(Object.entries(runs).flatMap(([release, names]) => names.map((name) => [name, release] as const)))(
