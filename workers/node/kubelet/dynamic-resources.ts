@@ -32,6 +32,8 @@ export class DynamicResources {
   readonly #client: RestClient
   /** By `namespace/name`. */
   readonly #claims: Map<string, Prepared>
+  /** A restarted kubelet prepares its claims again, because a reboot deletes the drivers' CDI files. */
+  readonly #fromEarlierRun: Set<string>
 
   readonly #nodeName: string
   /** The registered drivers, as last observed. */
@@ -42,6 +44,7 @@ export class DynamicResources {
     this.#client = client
     this.#nodeName = nodeName
     this.#claims = new Map((host.disk.read(stateFile) as readonly [string, Prepared][] | undefined) ?? [])
+    this.#fromEarlierRun = new Set(this.#claims.keys())
   }
 
   /** Undefined on success; otherwise why a claim cannot be used on this node. */
@@ -146,7 +149,8 @@ export class DynamicResources {
         `old ResourceClaim with same name ${name} and different UID ${known.claim.uid} still exists (previous pod force-deleted?!)`,
       )
     const pods = [...new Set([...(known?.pods ?? []), pod.metadata.uid ?? ''])]
-    if (known) this.#claims.set(key, { ...known, pods })
+    const isStale = this.#fromEarlierRun.has(key) && this.#host.applies('claims-after-reboot')
+    if (known && !isStale) this.#claims.set(key, { ...known, pods })
     else {
       const devices: Record<string, readonly PreparedDevice[]> = {}
       for (const driver of driversOf({ metadata, ...claim })) {
@@ -154,6 +158,7 @@ export class DynamicResources {
         devices[driver] = claims[uid]?.devices ?? []
       }
       this.#claims.set(key, { claim: { namespace, name, uid }, pods, devices })
+      this.#fromEarlierRun.delete(key)
     }
     this.#save()
   }
