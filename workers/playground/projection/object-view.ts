@@ -199,7 +199,9 @@ function lookOf(pod: Pod, status: string, ready: number, containers: number): Po
   if (/BackOff|^Err|Error|OOMKilled|CreateContainerConfigError|InvalidImageName/.test(status)) return 'backoff'
   if (!pod.spec.nodeName) return 'pending'
   if (pod.status?.phase !== 'Running') return 'creating'
-  return ready === containers ? 'ready' : 'running'
+  // On a lost node, the containers' last report still says ready while the pod's condition does not.
+  const isUnready = pod.status.conditions?.some((one) => one.type === 'Ready' && one.status !== 'True')
+  return ready === containers && !isUnready ? 'ready' : 'running'
 }
 
 /** The API's reason why a pod is not running. */

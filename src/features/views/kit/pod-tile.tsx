@@ -58,7 +58,7 @@ function appearanceOf({ atMs, ...props }: PodTileProps): string {
 function PodTileContent({ pod, size, atMs, isOld, detail, problem, isAnchored = true }: PodTileProps): ReactNode {
   const text = useText(kitText)
   const run = useRunCommand()
-  const look = lookOf(pod)
+  const { look } = pod
   const isExact = podTones[look] === 'bad' || pod.status.startsWith('Init:')
   const state = isExact ? pod.status : look === 'creating' && pod.isPulling ? text.pod.pulling : text.pod[look]
   const secondsLeft = pod.goneAtMs === undefined ? 0 : Math.ceil((pod.goneAtMs - atMs) / 1000)
@@ -140,7 +140,7 @@ function splitName(name: string): readonly [string, string] {
 /** How many pods are in each state, for when there are too many to label. */
 export function PodCounts({ pods }: { readonly pods: readonly PodSummary[] }): ReactNode {
   const text = useText(kitText)
-  const looks = pods.map(lookOf)
+  const looks = pods.map(({ look }) => look)
   return (
     <p className="view-pod-counts">
       {(Object.keys(podTones) as PodLook[])
@@ -152,11 +152,6 @@ export function PodCounts({ pods }: { readonly pods: readonly PodSummary[] }): R
         ))}
     </p>
   )
-}
-
-/** On a lost node, the containers' last report still says ready while the pod's condition does not. */
-function lookOf({ look, isReady }: PodSummary): PodLook {
-  return look === 'ready' && !isReady ? 'running' : look
 }
 
 /** Without the ReplicaSet's hash or the CronJob's time: `shop-7d876db474-k2x7p` becomes `shop-k2x7p`. */

@@ -106,7 +106,7 @@ export const PodTile = memo(function PodTile(props: {
       detail={detail}
       color={color}
       name={[shownStem, keepsEnding(shownStem, shownEnding, nameRoom) ? shownEnding : '']}
-      sign={hasSign ? podSigns[isGhost && look === 'ready' ? 'failed' : sign] : undefined}
+      sign={hasSign ? podSigns[isGhost && (look === 'ready' || look === 'running') ? 'failed' : sign] : undefined}
       status={status}
       restarts={restarts}
       {...selectable}
