@@ -126,6 +126,7 @@ it('reaches backends through an Ingress and a Gateway', async () => {
   expect(Object.keys((await during('sleep 1', {}, 'ingress/hello')).causes)).toEqual(['no-endpoints'])
   await run(`kubectl patch service web --type=merge -p '{"spec":{"ports":[{"port":81}]}}'; sleep 5`)
   expect(Object.keys((await during('sleep 1', {}, 'ingress/hello')).causes)).toEqual(['no-backend'])
+  expect(Object.keys((await during('sleep 1', { port: 8080 }, 'service/web')).causes)).toEqual(['no-backend'])
 })
 
 it('succeeds through TLS, redirects and patterns, and fails once the backend is gone', async () => {

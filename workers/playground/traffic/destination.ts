@@ -20,7 +20,7 @@ export type Destination = {
   readonly isTls: boolean
   /** Whether a proxy pod stands between the client and the backend. */
   readonly hasProxy: boolean
-  /** The rule of the Ingress names a Service or a port that does not exist. */
+  /** The request, or the rule of its Ingress, names a Service or a port that does not exist. */
   readonly lacksBackend?: boolean
 } & Route
 
@@ -53,6 +53,8 @@ export function destinationOf(fault: TrafficFault, list: ListObjects): Destinati
       servicePort: port,
       isTls: isHttpsPort(servicePort ?? { port }),
       hasProxy: false,
+      // A headless or ExternalName Service does not restrict the port.
+      ...(!servicePort && (service.spec.clusterIP || 'None') !== 'None' && { lacksBackend: true }),
       ...routeTo(service, fault.port, list, fault.skipsDns),
     }
   }

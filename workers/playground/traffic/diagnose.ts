@@ -28,6 +28,7 @@ export function diagnose(
   })
   const pod = backend ?? pods[0]
   if (known) return found(known, 'pod')
+  if (lacksBackend && !hasProxy && !pod) return found('no-backend', 'service')
   switch (stop?.type) {
     case undefined:
       if (status === 0) return found('timeout', 'pod')
