@@ -73,6 +73,8 @@ it.each([
   ['why is my pod stuck in pending', /^questions.*pod-not-start/],
   ['which CKA topics are covered', /^exams.html#topics/],
   ['will my work still be there if I close the tab', /^questions.*lose-my-work/],
+  ['hide the terminal in the embed', /^questions.*what-a-figure-shows/],
+  ['classroom has no internet', /#a-room-without-internet/],
   ['Canvas', /^teaching.html#learning-platforms/],
   ['minikub on another cluster', /#on-another-cluster/],
 ])('finds the answer to "%s" first', (question, url) => {

@@ -17,6 +17,15 @@ const stopWords = new Set(
   there this to use we what when where which who why will with work you your am but did doesn don get has into just need possible see so some still t
   their them they want was way would`.split(/\s+/),
 )
+/** From a stem in the manual to the stems that readers use for it. */
+const synonyms: ReadonlyMap<string, readonly string[]> = new Map([
+  ['figur', ['embed', 'widget']],
+  ['class', ['classroom']],
+  ['clock', ['timer']],
+  ['completion', ['autocomplet']],
+  ['homework', ['assignment']],
+  ['vi', ['vim']],
+])
 /** Most readers want to use Wheelhouse, not to change it. Long reference tables contain some words of any question. */
 const pageWeights: Readonly<Record<string, number>> = {
   questions: 1.15,
@@ -65,6 +74,8 @@ export function createSearch(all: readonly Section[]): Search {
 /** The stem, then the whole word for a query that is still being typed. A stem is a prefix, so that an excerpt can find it. */
 function formsOf(term: string): string[] {
   const word = term.toLowerCase()
-  const stem = word.replace(/(?<=.{3})(ings?|ies|ed|es|e|y|(?<!s)s)$/, '')
-  return stopWords.has(word) ? [] : [...new Set([stem, word])]
+  const stem = word
+    .replace(/(?<=.{3})(ings?|ies|(?<!e|mb)ed|es|e|y|(?<!s)s)$/, '')
+    .replace(/(?<=..)([dgmnpt])\1$/, '$1')
+  return stopWords.has(word) ? [] : [...new Set([stem, word, ...(synonyms.get(stem) ?? [])])]
 }
