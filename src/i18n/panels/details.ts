@@ -23,7 +23,7 @@ const en = {
   tight: (most: number, least: number) =>
     `The rollout is at its maximum of ${most} pods and its minimum of ${least} available. Waiting for:`,
   untilAvailable: 'Waiting for these pods to become available:',
-  untilCreated: 'Waiting for new pods to be created.',
+  untilScaled: 'Waiting for the number of pods to match the desired count.',
   untilGone: 'Waiting for these pods to terminate:',
   byHand: 'With OnDelete, an old pod is replaced only when you delete it.',
   availableIn: (time: string) => `ready; available in ${time}`,
@@ -92,7 +92,7 @@ const ko: Translated<typeof en> = {
   delete: (names) => `삭제: ${names}`,
   tight: (most, least) => `최대 파드 수(${most}개)와 최소 가용 파드 수(${least}개)에 도달해 다음 파드를 기다립니다:`,
   untilAvailable: '다음 파드가 사용 가능해지기를 기다립니다:',
-  untilCreated: '새 파드가 생성되기를 기다립니다.',
+  untilScaled: '파드 수가 원하는 수와 같아지기를 기다립니다.',
   untilGone: '다음 파드가 종료되기를 기다립니다:',
   byHand: 'OnDelete 전략에서는 이전 파드를 직접 삭제해야 교체됩니다.',
   availableIn: (time) => `Ready, ${time} 뒤 사용 가능`,

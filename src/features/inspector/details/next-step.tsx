@@ -43,7 +43,7 @@ function contentOf(step: RolloutStep, text: DetailsText, why: string | undefined
         </>
       )
     case 'wait':
-      if (step.pods.length === 0 && step.until !== 'gone') return <p>{text.untilCreated}</p>
+      if (step.pods.length === 0 && step.until !== 'gone') return <p>{text.untilScaled}</p>
       return (
         <>
           <p>{step.until === 'gone' ? text.untilGone : (why ?? text.untilAvailable)}</p>

@@ -96,7 +96,7 @@ export function BoardBar(props: PageProps): ReactNode {
           {text.undo}
         </Button>
         {help && (
-          <Button icon={<Lightbulb />} onClick={help.perform}>
+          <Button icon={<Lightbulb />} disabled={entered === undefined} onClick={help.perform}>
             {help.label}
           </Button>
         )}
