@@ -1,5 +1,5 @@
 import { Maximize, Pause, Play, RotateCcw, StepBack, StepForward, Sun } from 'lucide-react'
-import { type MouseEvent, type ReactNode, useEffect, useState } from 'react'
+import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useState } from 'react'
 import { TalkSteps } from '../../explain/talk-steps.tsx'
 import { type PresenterText, presenterText } from '../../i18n/lessons/presenter.ts'
 import { useText } from '../../i18n/text.ts'
@@ -59,7 +59,8 @@ function Desk({ text, state, channel, markdown }: Props & { readonly text: Prese
     setIsListOpen(false)
     send({ type: 'talk', command: index })
   }
-  useEffect(() => {
+  // Before the paint, so that Space does what the button shows.
+  useLayoutEffect(() => {
     if (talk)
       return listenToTalkKeys((command) => {
         // The audience does not see this window's list.

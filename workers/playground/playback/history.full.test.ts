@@ -132,6 +132,7 @@ describe('the displayed state at a given time', () => {
     const { playground, page } = await open({ ...recording, inputs: inputsBy(upMs + 20_000), untilMs: upMs + 20_000 })
     const { shown } = page
     await playground.setSpeed(10)
+    await expect.poll(() => page.last).toMatchObject({ playing: false, speed: 10 })
     await playground.seek(upMs + 2_000)
     expect(page.last).toMatchObject({ nowMs: upMs + 2_000, headMs: upMs + 20_000, playing: false, isJump: true })
     await playground.play()

@@ -175,6 +175,9 @@ export class Timekeeper {
   }
 
   setSpeed(speed: Speed): void {
+    // A paused cluster sends no other frame that would show the new speed.
+    if (!this.#playing && this.#frameNumber > 0 && speed !== this.pacer.speed)
+      void this.inTurn(async () => this.sendFrame())
     this.pacer.speed = speed
     this.pacer.reset(this.#surroundings.nowMs())
     this.#wake?.()
