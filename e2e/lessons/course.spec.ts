@@ -4,7 +4,7 @@ import { lessonsIn, readLessonDirectory } from '../../cli/lessons/lesson-directo
 import { drawSample } from '../../cli/testing/draw-sample.ts'
 import { isTeaching } from '../../common/lesson/lesson-kind.ts'
 import { readLesson } from '../../common/lesson/read-lesson.ts'
-import type { LessonPage } from '../../workers/contract/lesson.ts'
+import type { LessonPage, StepControl } from '../../workers/contract/lesson.ts'
 import { diagram, expect, test } from '../visit.ts'
 
 const lessons = lessonsIn('public/lessons')
@@ -47,6 +47,20 @@ async function takeStep(page: Page, { view, prediction, verify, quizzes }: Lesso
   else await expect(diagram(page)).toBeInViewport()
 }
 
+/** The control goes back to its former value if its command fails. */
+async function tryControl(page: Page, { type, initial }: StepControl): Promise<void> {
+  const control = page.locator('.lesson-experiment')
+  const button = control.locator('button:not([aria-disabled])').last()
+  const terminal = page.locator('.terminal-panel')
+  const commandEnd = (await button.getAttribute('data-tooltip'))?.split(' ').at(-1) ?? ''
+  await button.click()
+  await expect(terminal).toContainText(commandEnd)
+  await page.evaluate(() => window.wheelhouse.setSpeed(10).then(() => window.wheelhouse.exec('sleep 10')))
+  await expect(terminal).toHaveAttribute('data-running', '', { timeout: 120_000 })
+  if (type === 'switch') await expect(button).toBeChecked({ checked: initial === 0 })
+  else await expect(control.locator('output')).not.toHaveText(String(initial))
+}
+
 for (const { id, pages } of lessons)
   test(`${id} shows each step's subject, question and Next`, { tag: tags[id] ?? '@soak' }, async ({
     page,
@@ -61,6 +75,7 @@ for (const { id, pages } of lessons)
         const next = page.locator('.lesson-footer .is-primary')
         await expect(next).toBeInViewport({ ratio: 0.99 })
         await takeStep(page, step.type === 'finish' ? { ...step, view: pages[index - 1]?.view } : step)
+        if (step.control) await tryControl(page, step.control)
         if (index < pages.length - 1) await next.click()
       })
     await expect(page.locator('.lesson-complete')).toBeAttached()
