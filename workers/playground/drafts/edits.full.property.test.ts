@@ -148,7 +148,7 @@ describe.each(samples.map(([name, sample], seed) => ({ name, sample, seed })))('
           const left = at((await open(manifest))[1], ...path)
           if (jsonEqual(left, at(draft, ...path))) return
           // What is left must be a default: the server also fills it in when the object is replaced without it.
-          const without = printManifest(changed(await get(manifest), path, undefined))
+          const without = printManifest(changed(await get(shown), path, undefined))
           expect(await run.sh(`kubectl replace -f - <<'EOF'\n${without}EOF`)).toMatch(/replaced$/)
           expect(at((await open(manifest))[1], ...path), path.join('.')).toEqual(left)
         }),

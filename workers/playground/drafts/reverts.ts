@@ -27,7 +27,9 @@ export function revertsOf({ kind, preview, object }: Draft): Revert[] {
   const reverts = inMap([last, file, withStringData(live), withStringData(object)], patchTypeOfObject(live), [])
   // Apply replaces a custom resource's lists whole, and the server then fills in the defaults of their items again.
   if (!kind) return reverts.filter(({ path, value }) => !isPartOf(at(file, ...path), value))
-  // Admission does the same for a pod's tolerations.
+  // The server ignores changes to this spec.
+  if (kind.kind === 'CertificateSigningRequest') return reverts.filter(({ path }) => path[0] !== 'spec')
+  // Admission fills in a pod's tolerations again.
   return reverts.filter(({ name }) => kind.kind !== 'Pod' || name !== 'tolerations')
 }
 
