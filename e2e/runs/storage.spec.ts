@@ -104,7 +104,7 @@ test('a draft survives Try it and a reload, and says when storage is full', asyn
   await isReady(page)
   await button(page, 'Back to editing').click()
   await expect(title).toHaveValue('My lesson', { timeout: 90_000 })
-  await expect(page.getByLabel('kubectl create namespace mine')).toBeVisible()
+  await expect(page.getByRole('combobox', { name: 'kubectl create namespace mine' })).toBeVisible()
 
   await fillStorage(page)
   await title.fill('My lesson, with a title that needs more room than is left')
