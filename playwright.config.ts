@@ -29,6 +29,7 @@ export default defineConfig({
     baseURL,
     viewport: { width: 1440, height: 900 },
     locale: 'en-US',
+    screenshot: 'only-on-failure',
     // The service worker would download the whole build in every test. offline.spec.ts allows it.
     serviceWorkers: 'block',
     launchOptions: {

@@ -1,8 +1,9 @@
 // `npm test [-- STEP…]`: runs the named steps, or the default ones. `npm run test:full` names the rest, except those of `test:soak`.
 // The last line is `N passed, N failed`, followed by `, N flaky` when a test needed a retry.
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { undrawnTests } from './browser-sample.mjs'
 import { isSiteCurrent } from './build-stamp.mjs'
 import { playwrightResults, summary, vitestResults } from './test-reports.mjs'
 import { checkTypes, root, run } from './tools.mjs'
@@ -46,6 +47,14 @@ const sandboxTests = ['cli/conformance/sandboxed-kubectl.test.ts']
 
 /** Playwright matches this against file names, titles and tags. */
 const core = String.raw`@core|\b(main-way|first-load|terminal|data-loss)\.spec\.ts`
+const outsideFull = `${core}|@long|@soak`
+
+/** @param {string} report */
+function startSample(report) {
+  const list = join(reports, 'undrawn.txt')
+  writeFileSync(list, undrawnTests(outsideFull).join('\n'))
+  return playwright('--grep-invert', outsideFull, '--test-list-invert', list).start(report)
+}
 
 const steps = {
   lockfile: { start: () => run(['node', 'scripts/check-lock.mjs']) },
@@ -60,7 +69,8 @@ const steps = {
   'unit-full': vitest('node', [allCores, slowMark], {}, process.env.UNIT_FULL_NODE),
   sandbox: vitest('node', sandboxTests),
   package: { needs: 'build', ...vitest('package', [allCores]) },
-  'e2e-full': playwright('--grep-invert', `${core}|@long|@soak`),
+  'e2e-sample': { ...playwright(), start: startSample },
+  'e2e-full': playwright('--grep-invert', outsideFull),
   'e2e-long': playwright('--grep', '@long'),
   soak: { needs: 'build', ...vitest('soak', [allCores]) },
   'soak-e2e': playwright('--grep', '@soak'),
@@ -78,7 +88,7 @@ const total = { passed: 0, flaky: [], failed: [] }
 const timings = []
 
 process.env.SAMPLE_SEED ||= commitSeed()
-const seedLine = `Lessons and tasks are sampled with SAMPLE_SEED=${process.env.SAMPLE_SEED}`
+const seedLine = `Lessons, tasks and browser tests are sampled with SAMPLE_SEED=${process.env.SAMPLE_SEED}`
 console.log(seedLine)
 
 mkdirSync(reports, { recursive: true })

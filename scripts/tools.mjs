@@ -1,5 +1,5 @@
 // Runs development tools without a shell, so that scripts behave the same on Linux, macOS and Windows.
-import { spawnSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -19,6 +19,15 @@ export function run([tool, ...args], env = {}, node = process.execPath) {
   const PATH = `${join(root, 'node_modules', '.bin')}${delimiter}${process.env.PATH}`
   const options = { cwd: root, stdio: 'inherit', env: { ...process.env, PATH, ...env } }
   return spawnSync(node, tool === 'node' ? args : [executable(tool), ...args], options).status === 0
+}
+
+/**
+ * The standard output of an installed tool. Throws if the tool fails.
+ * @param {readonly string[]} command
+ * @returns {string}
+ */
+export function outputOf([tool, ...args]) {
+  return execFileSync(process.execPath, [executable(tool), ...args], { cwd: root, encoding: 'utf8' })
 }
 
 /** @param {string} tool */

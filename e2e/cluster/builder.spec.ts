@@ -9,7 +9,10 @@ async function openBuilder(page: Page): Promise<Locator> {
   return page.getByRole('dialog', { name: 'Cluster builder' })
 }
 
-test('machines are added and removed during a run, and the changes survive a reload', async ({ page, troubles: _ }) => {
+test('machines are added and removed during a run, and the changes survive a reload', { tag: '@always' }, async ({
+  page,
+  troubles: _,
+}) => {
   await visit(page)
   const builder = await openBuilder(page)
   await builder.getByRole('button', { name: 'Add machine' }).click()

@@ -23,7 +23,9 @@ async function mockInternet(page: Page): Promise<string[]> {
   return requests
 }
 
-test('a real file is downloaded only with consent, and a link replays it offline', async ({ page }) => {
+test('a real file is downloaded only with consent, and a link replays it offline', { tag: '@always' }, async ({
+  page,
+}) => {
   const requests = await mockInternet(page)
   await visit(page)
   const rows = await openTerminal(page)
@@ -94,7 +96,7 @@ test('a repository is cloned after one prompt, and consent can be withdrawn @lon
   await expect(dialog).toBeVisible()
 })
 
-test('the consent prompt names the lesson whose setup requests the download', async ({ page }) => {
+test('the consent prompt names the lesson whose setup requests the download', { tag: '@always' }, async ({ page }) => {
   await mockInternet(page)
   const index = { title: 'Day one', details: { intro: { text: 'a.md', background: 'a.sh' } } }
   const files = { 'index.json': JSON.stringify(index), 'a.md': 'A', 'a.sh': 'curl https://files.example.dev/a' }

@@ -3,7 +3,10 @@ import { exec, expect, openExample, openSessions, replaceText, test, visit } fro
 
 const example = readFileSync('public/manifests/server.js', 'utf8')
 
-test('a server is deployed and used, and its error leads to the line', async ({ page, troubles: _ }) => {
+test('a server is deployed and used, and its error leads to the line', { tag: '@always' }, async ({
+  page,
+  troubles: _,
+}) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   const bar = page.locator('.deploy-bar')
   const site = page.frameLocator('.browser iframe')

@@ -76,7 +76,11 @@ test('Details and the buttons stay in place, and the past has no result of Apply
   await expect(results(page)).toHaveCount(0)
 })
 
-test('a paste during Add is kept, wherever the focus is', async ({ page, context, troubles: _ }) => {
+test('a paste during Add is kept, wherever the focus is', { tag: '@always' }, async ({
+  page,
+  context,
+  troubles: _,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await visit(page)
   let finishLoading = (): void => undefined
@@ -92,7 +96,10 @@ test('a paste during Add is kept, wherever the focus is', async ({ page, context
   await expect(page.locator('.view-lines')).toContainText('password')
 })
 
-test('text typed while Monaco loads is kept with its cursor, and can be undone', async ({ page, troubles: _ }) => {
+test('text typed while Monaco loads is kept with its cursor, and can be undone', { tag: '@always' }, async ({
+  page,
+  troubles: _,
+}) => {
   let release = (): void => undefined
   const released = new Promise<void>((resolve) => {
     release = resolve

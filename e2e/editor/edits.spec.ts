@@ -5,7 +5,7 @@ import { apply, clusterIsUp, diagram, editor, exec, expect, results, test, visit
 const lens = (page: Page): Locator => page.locator('.codelens-decoration').first()
 const line = (page: Page, text: string): Locator => page.locator('.view-line', { hasText: text }).first()
 
-test('Apply names what it would reset, and waits for Add', async ({ page, troubles: _ }) => {
+test('Apply names what it would reset, and waits for Add', { tag: '@always' }, async ({ page, troubles: _ }) => {
   await visit(page)
   const bar = page.locator('.editor-bar')
   const button = bar.getByRole('button', { name: 'Apply', exact: true })
@@ -60,7 +60,7 @@ test('Edit YAML removes a deleted variable, also after a reload', async ({ page,
   expect(await exec(page, `test "$(kubectl get deploy/cart -o jsonpath='{..env[*].value}')" = '$(PORT)'`)).toBe(0)
 })
 
-test('a lesson offers back the edits that the next step, trying again and Show me replace', async ({
+test('a lesson offers back the edits that the next step, trying again and Show me replace', { tag: '@always' }, async ({
   page,
   troubles: _,
 }) => {

@@ -170,7 +170,7 @@ test('with all parts and no view it follows the steps, and a view has its faults
   await expect(frame.locator('#diagram')).toBeFocused()
 })
 
-test('errors show inside the widget, as text', async ({ page }) => {
+test('errors show inside the widget, as text', { tag: '@always' }, async ({ page }) => {
   const frame = await openArticle(
     page,
     'manifest="missing.yaml" to="soon" traffic="shop" lang="en" theme="dark" sandbox="allow-scripts"',

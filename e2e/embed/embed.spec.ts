@@ -98,7 +98,7 @@ test('the widget captures neither the scroll wheel nor the focus', async ({ page
   await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(200)
 })
 
-test('the widget runs in a sandboxed frame without origin or storage, and starts on click', async ({
+test('the widget runs in a sandboxed frame without origin or storage, and starts on click', { tag: '@always' }, async ({
   page,
   baseURL,
   troubles: _,
@@ -157,7 +157,11 @@ test('a link transfers a run between articles, and a broken link is reported @lo
   await expect(page.frameLocator('iframe').getByRole('button')).toContainText('Its link holds no run that can be read.')
 })
 
-test('every released attribute, view, verb and event works', async ({ page, baseURL, troubles: _ }) => {
+test('every released attribute, view, verb and event works', { tag: '@always' }, async ({
+  page,
+  baseURL,
+  troubles: _,
+}) => {
   const views = {
     terminal: '.xterm-rows',
     diagram: '#diagram',

@@ -1,6 +1,6 @@
 import { diagram, exec, expect, setSpeed, test } from '../visit.ts'
 
-test('a diagnosis names a taint only where the learner asks kubectl or reads the YAML', async ({
+test('a diagnosis names a taint only where the learner asks kubectl or reads the YAML', { tag: '@always' }, async ({
   page,
   troubles: _,
 }) => {

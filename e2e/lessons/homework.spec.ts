@@ -41,7 +41,7 @@ async function passAndGoOn(page: Page | FrameLocator): Promise<void> {
   await page.locator('.lesson').getByRole('button', { name: 'Next', exact: true }).click()
 }
 
-test('an assignment goes out as a link, comes back as files, and is verified by replay', async ({
+test('an assignment goes out as a link, comes back as files, and is verified by replay', { tag: '@always' }, async ({
   page,
   browser,
   troubles: _,
@@ -172,7 +172,12 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => /attempt|progress/.test(key)))).toEqual([])
 })
 
-test('neither a second tab nor a restart lowers what is handed in', async ({ page, context, baseURL, troubles: _ }) => {
+test('neither a second tab nor a restart lowers what is handed in', { tag: '@always' }, async ({
+  page,
+  context,
+  baseURL,
+  troubles: _,
+}) => {
   test.slow()
   await publishLesson(context)
   const link = `?assignment=A&seed=7&item=${encodeURIComponent(`${baseURL}course.zip#settings`)}`
@@ -209,7 +214,11 @@ test('neither a second tab nor a restart lowers what is handed in', async ({ pag
   await expectHandIn(page, '0/3')
 })
 
-test('an embedded lesson sends the hand-in to its host page', async ({ page, baseURL, troubles: _ }) => {
+test('an embedded lesson sends the hand-in to its host page', { tag: '@always' }, async ({
+  page,
+  baseURL,
+  troubles: _,
+}) => {
   const index = {
     title: 'Quiz',
     details: { steps: [{ text: 'a.md' }] },

@@ -15,7 +15,10 @@ test('a mistyped image is named, and the step can be tried again @soak', async (
   await expect(status).toContainText('The check passed.', { timeout: 90_000 })
 })
 
-test('a rejected Apply is explained, and trying again keeps the edit', async ({ page, troubles: _ }) => {
+test('a rejected Apply is explained, and trying again keeps the edit', { tag: '@always' }, async ({
+  page,
+  troubles: _,
+}) => {
   await page.goto('?lesson=rolling-update&seed=1')
   const status = page.locator('.lesson-status')
   await page.locator('.lesson-prediction button').first().click({ timeout: 90_000 })
@@ -33,7 +36,10 @@ test('a rejected Apply is explained, and trying again keeps the edit', async ({ 
   await expect.poll(() => exec(page, 'grep -q replicsa shop.yaml'), { timeout: 30_000 }).toBe(0)
 })
 
-test('a reload keeps unapplied edits, but does not undo a later command or a reset', async ({ page, troubles: _ }) => {
+test('a reload keeps unapplied edits, but does not undo a later command or a reset', { tag: '@always' }, async ({
+  page,
+  troubles: _,
+}) => {
   const slow = { timeout: 90_000 }
   const editor = page.locator('.lesson-file .view-lines')
   const type = async (text: string) => {

@@ -48,7 +48,10 @@ test('a server shows its responses and keeps its edit, and a known command is as
   await expect.poll(() => exec(page, 'grep -q redis server.js && grep -q "my edit" server.js'), slow).toBe(0)
 })
 
-test('edits that conflict with the next step’s program can still be copied', async ({ page, troubles: _ }) => {
+test('edits that conflict with the next step’s program can still be copied', { tag: '@always' }, async ({
+  page,
+  troubles: _,
+}) => {
   await page.goto('?lesson=own-server&seed=1')
   await page.locator('.lesson-file .view-line', { hasText: 'response.end' }).click(slow)
   await page.keyboard.press('ControlOrMeta+a')
@@ -60,7 +63,10 @@ test('edits that conflict with the next step’s program can still be copied', a
   await expect(page.locator('details[open] pre')).toHaveText('// <b>mine</b> `x`{{exec}}')
 })
 
-test('edits to an earlier step’s file survive a retry, and a reload in another step', async ({ page, troubles: _ }) => {
+test('edits to an earlier step’s file survive a retry, and a reload in another step', { tag: '@always' }, async ({
+  page,
+  troubles: _,
+}) => {
   const editor = page.locator('.lesson-file .view-lines')
   const type = async (text: string) => {
     await page.getByRole('tab', { name: 'server.js' }).click(slow)
@@ -88,7 +94,7 @@ test('edits to an earlier step’s file survive a retry, and a reload in another
   await expect(editor).toContainText('//first //second', slow)
 })
 
-test('a closed tab’s draft is offered, and does not overwrite another tab’s edit', async ({
+test('a closed tab’s draft is offered, and does not overwrite another tab’s edit', { tag: '@always' }, async ({
   page,
   context,
   troubles: _,

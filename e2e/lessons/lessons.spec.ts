@@ -197,10 +197,9 @@ test("a step marks its manifest, applies the learner's edit, and is compared wit
   await expect(page.getByRole('region', { name: 'Without a probe' })).toBeVisible({ timeout: 90_000 })
 })
 
-test('a troubleshooting lesson hides the diagram until it is solved, and then replays the cause', async ({
-  page,
-  troubles: _,
-}) => {
+test('a troubleshooting lesson hides the diagram until it is solved, and then replays the cause', {
+  tag: '@always',
+}, async ({ page, troubles: _ }) => {
   await page.goto('?lesson=service-without-endpoints&seed=1')
   await isReady(page)
   await page.reload()
@@ -280,10 +279,9 @@ test('canceling a review ends its worker and keeps the commands, and it can be c
 test.describe('without the Content-Security-Policy, so that only the sanitizer protects', () => {
   test.use({ bypassCSP: true })
 
-  test('a Killercoda scenario runs from a zip in a root shell, and its text runs no script', async ({
-    page,
-    troubles: _,
-  }) => {
+  test('a Killercoda scenario runs from a zip in a root shell, and its text runs no script', {
+    tag: '@always',
+  }, async ({ page, troubles: _ }) => {
     const requests: string[] = []
     await page.route('https://images.test/**', (route) => route.abort())
     page.on('request', (request) => requests.push(new URL(request.url()).hostname))
@@ -317,7 +315,10 @@ test.describe('without the Content-Security-Policy, so that only the sanitizer p
   })
 })
 
-test('nothing is requested from another site or from GitHub until the user confirms', async ({ page, troubles: _ }) => {
+test('nothing is requested from another site or from GitHub until the user confirms', { tag: '@always' }, async ({
+  page,
+  troubles: _,
+}) => {
   const requests: string[] = []
   const server = createServer((request, response) => {
     requests.push(request.url ?? '')
@@ -365,10 +366,9 @@ test('nothing is requested from another site or from GitHub until the user confi
   }
 })
 
-test('an exam keeps its tasks over a reload, gives partial credit when time is up, and replays an attempt', async ({
-  page,
-  troubles: _,
-}) => {
+test('an exam keeps its tasks over a reload, gives partial credit when time is up, and replays an attempt', {
+  tag: '@always',
+}, async ({ page, troubles: _ }) => {
   const task = (domain: string): Map<string, Uint8Array> => {
     const index = {
       title: `About ${domain}`,

@@ -24,7 +24,7 @@ async function download(page: Page, trigger: Locator): Promise<Buffer> {
 let platform: Platform
 test.afterEach(() => platform?.close())
 
-test('a package loses no work to a failed commit, a second student or another computer', async ({
+test('a package loses no work to a failed commit, a second student or another computer', { tag: '@always' }, async ({
   page,
   browser,
   troubles: _,

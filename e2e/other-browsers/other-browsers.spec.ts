@@ -26,7 +26,7 @@ for (const browser of [firefox, webKit])
       passed,
     })
 
-    test('applies manifests, runs kubectl and keeps the run over a reload', async () => {
+    test('applies manifests, runs kubectl and keeps the run over a reload', { tag: '@always' }, async () => {
       expect(await runJourney(browser, '?seed=1', applyAndReload)).toEqual(
         report(['boot', 'supported', 'apply', 'guestbook', 'map', 'request', 'autosave', 'reload', 'same pods']),
       )
@@ -53,7 +53,7 @@ for (const browser of [firefox, webKit])
       expect(await runJourney(browser, 'post.html', runFence)).toEqual(report(['page', 'figure', 'dark', 'picture']))
     })
 
-    test('follows links and forms in the Browser panel, and runs no script', async () => {
+    test('follows links and forms in the Browser panel, and runs no script', { tag: '@always' }, async () => {
       expect(await runJourney(browser, '?seed=1', browseSite)).toEqual(
         report(['set-up', 'image', 'style', 'no real URL', 'notice', 'no script', 'link', 'form']),
       )

@@ -227,7 +227,7 @@ test('Make available offline can be canceled and retried, and persists after an 
   await expectEverythingOffline(page)
 })
 
-test('a visitor of a release that cached everything keeps everything', async ({ page, site }) => {
+test('a visitor of a release that cached everything keeps everything', { tag: '@always' }, async ({ page, site }) => {
   // Like the service worker of 0.2.0, with none of this build's files.
   site.replaced['service-worker.js'] = `
     oninstall = (event) => event.waitUntil(caches.open('wheelhouse ${site.url} old').then((cache) => cache.add('icon.svg')))

@@ -17,7 +17,10 @@ async function edit(page: Page, command: string) {
   await expect(buffer(page)).toBeFocused()
 }
 
-test('tabs have their own shells, can be maximized, and survive a reload', async ({ page, troubles: _ }) => {
+test('tabs have their own shells, can be maximized, and survive a reload', { tag: '@always' }, async ({
+  page,
+  troubles: _,
+}) => {
   await visit(page)
   const rows = await openTerminal(page)
   await keys(page, 'x=1; kubectl get cm -w\n')
@@ -73,7 +76,10 @@ test('a machine shows its files, units and processes, and a machine or pod opens
   await expect(rows).toContainText('42')
 })
 
-test('vi is modal, and keeps its text over a failed write and a reload', async ({ page, troubles: _ }) => {
+test('vi is modal, and keeps its text over a failed write and a reload', { tag: '@always' }, async ({
+  page,
+  troubles: _,
+}) => {
   page.on('dialog', (dialog) => void dialog.accept())
   await visit(page)
   const rows = await openTerminal(page)

@@ -1,10 +1,9 @@
 import { showView } from '../views/views.ts'
 import { exec, expect, test, visit } from '../visit.ts'
 
-test('a rehearsal finds a budget that blocks the drain, and can be watched without losing the run', async ({
-  page,
-  troubles: _,
-}) => {
+test('a rehearsal finds a budget that blocks the drain, and can be watched without losing the run', {
+  tag: '@always',
+}, async ({ page, troubles: _ }) => {
   test.slow()
   await visit(page)
   await exec(

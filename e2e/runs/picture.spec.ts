@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { apply, chooseMenuItem, diagram, exec, expect, openExample, pods, test, visit } from '../visit.ts'
 
-test('a saved picture shows the diagram, and restores its run when dropped on the page', async ({
+test('a saved picture shows the diagram, and restores its run when dropped on the page', { tag: '@always' }, async ({
   page,
   troubles: _,
 }) => {

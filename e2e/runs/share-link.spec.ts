@@ -13,7 +13,7 @@ import {
   visit,
 } from '../visit.ts'
 
-test('a link opens the identical run in another browser, with the file and the view', async ({
+test('a link opens the identical run in another browser, with the file and the view', { tag: '@always' }, async ({
   page,
   browser,
   troubles: _,
@@ -75,7 +75,11 @@ test('opening a link preserves the user’s current run @long', async ({ page, t
   await expect(page.getByText('Reopened “My own”.')).toBeVisible({ timeout: 60_000 })
 })
 
-test('a link with no run, or with a run from another version, is reported', async ({ page, context, troubles: _ }) => {
+test('a link with no run, or with a run from another version, is reported', { tag: '@always' }, async ({
+  page,
+  context,
+  troubles: _,
+}) => {
   await visit(page, { seed: 13, speed: 1 })
   await exec(page, 'true')
   const link = await linkOf(page)

@@ -36,7 +36,7 @@ async function arrives(page: Page) {
   }
 }
 
-test('a run can be rewound, branched, compared and returned to', async ({ page, troubles: _ }) => {
+test('a run can be rewound, branched, compared and returned to', { tag: '@always' }, async ({ page, troubles: _ }) => {
   await visit(page)
   await openExample(page, 'Hello, web')
   const second = async () => Number(await track(page).getAttribute('aria-valuenow'))
@@ -176,7 +176,7 @@ test('acting in the past keeps the picture, the clock and the terminal until the
   await expect(pods(page, 'web-')).toHaveCount(1)
 })
 
-test('canceling the replay for a new branch returns to the old one, without the action', async ({
+test('canceling the replay for a new branch returns to the old one, without the action', { tag: '@always' }, async ({
   page,
   troubles: _,
 }) => {

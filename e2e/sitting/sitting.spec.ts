@@ -47,5 +47,3 @@ for (const [device, fixedSeed] of [
         }
       })
   })
-
-test.use({ screenshot: 'only-on-failure' })

@@ -15,7 +15,7 @@ const lessons = lessonsIn('public/lessons')
   .filter((lesson) => isTeaching(lesson) && !lesson.puzzle)
 /** The talk on containerd types behind ssh. */
 const tags: Record<string, string[]> = { containerd: ['@long'] }
-for (const { id } of drawSample(lessons, 1)) tags[id] = []
+for (const { id } of drawSample(lessons, 1)) tags[id] = ['@always']
 
 test.use({ viewport: { width: 1920, height: 1080 }, reducedMotion: 'reduce' })
 
@@ -84,11 +84,9 @@ test('fast presses all count, and PageUp seeks in the past without a new worker,
   expect(workers).toBe(0)
 })
 
-test('both windows drive the talk, a detour is undone, and the teacher’s own progress stays', async ({
-  page,
-  context,
-  troubles: _,
-}) => {
+test('both windows drive the talk, a detour is undone, and the teacher’s own progress stays', {
+  tag: '@always',
+}, async ({ page, context, troubles: _ }) => {
   test.setTimeout(300_000)
   const progress = (): Promise<string | null> => page.evaluate(() => localStorage.getItem('wheelhouse.lesson-progress'))
   const question = numberOf('rolling-update', 0, 'question')
