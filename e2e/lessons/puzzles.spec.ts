@@ -4,7 +4,7 @@ import { puzzleFiles } from '../../common/lesson/puzzles/puzzle-files.ts'
 import { type PuzzleChoice, type PuzzleName, puzzleKey, puzzleNames } from '../../common/lesson/puzzles/puzzle-key.ts'
 import { readLesson } from '../../common/lesson/read-lesson.ts'
 import { violationsOf } from '../axe.ts'
-import { expect, test } from '../visit.ts'
+import { clusterIsUp, expect, test } from '../visit.ts'
 import { type Device, playRound, press } from './play-round.ts'
 
 const slow = { timeout: 90_000 }
@@ -85,4 +85,12 @@ test('an assignment of release 0.6.0 keeps its rounds', { tag: '@long' }, async 
   await expect(page.getByRole('dialog')).toContainText('Be the scheduler')
   await page.goto('?lesson=be-the-scheduler')
   await expect(page.locator('.lesson[data-ready=true]')).toContainText('Make them fit', slow)
+})
+
+test('the speed of a board ends with it', async ({ page, troubles: _ }) => {
+  await page.goto('?lesson=puzzle-scheduler-easy-1')
+  await whenReady(page)
+  await page.getByRole('button', { name: /^Leave/ }).click()
+  await clusterIsUp(page)
+  await expect(page.locator('.transport-speed')).toContainText('Auto')
 })

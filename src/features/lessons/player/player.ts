@@ -45,6 +45,7 @@ import {
 import { isLive, reportFailure } from './run-control.ts'
 import { runHost } from './run-host.ts'
 import { leaveStage } from './stage.ts'
+import { applySpeedReset, endStepSpeed } from './step-speed.ts'
 import { findAttempts, forgetAttempt, loadAttempt, removeAttempt, saveAttempt, saveProgress } from './stored-attempt.ts'
 
 type Options = {
@@ -67,7 +68,9 @@ let begunSessionId = ''
 
 usePlayer.subscribe(publish)
 usePlayer.subscribe(({ lesson }, before) => {
-  if (before.lesson && lesson !== before.lesson) leaveStage()
+  if (!before.lesson || lesson === before.lesson) return
+  leaveStage()
+  endStepSpeed(before)
 })
 usePreferences.subscribe(publish)
 useLibrary.subscribe(publish)
@@ -77,6 +80,7 @@ usePlayback.subscribe(
 )
 useConnection.subscribe(({ connection }, before) => {
   if (connection === before.connection) return
+  applySpeedReset()
   if (isLive()) void resumeOnCluster()
   else if (usePlayer.getState().lesson) {
     logOut()
