@@ -59,6 +59,10 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   expect(await violationsOf(page)).toEqual([])
   const link = await page.getByLabel('Link for your students').inputValue()
   expect(new URL(link).searchParams.getAll('item')).toEqual(['first-pod', `${new URL('course.zip', link)}#settings`])
+  await page.keyboard.press('Escape')
+  await button(page, 'Lessons').click()
+  for (const name of ['For teachers', 'Assign homework']) await page.getByRole('tab', { name }).click()
+  await expect(page.getByLabel('Link for your students')).toHaveValue(link)
 
   const home = await browser.newContext({ serviceWorkers: 'block' })
   await publishLesson(home)

@@ -1,6 +1,17 @@
 import { create } from 'zustand'
 import type { ExamLink } from '#common/lesson/exam-draws/exam-link.ts'
 
+type AssignmentDraft = {
+  readonly title?: string
+  readonly seed?: string
+  /** The IDs of the form's options. That of a lesson is its key. */
+  readonly chosen?: readonly string[]
+  /** The lesson that Assign it has added, which is listed first. */
+  readonly firstChoice?: string
+  readonly exam?: string
+  readonly hidesShowMe?: boolean
+}
+
 export type CatalogState = {
   /** `site`, `incidents`, `exam`, `homework`, `imports`, `assign` or `results`. */
   readonly tab: string
@@ -10,8 +21,8 @@ export type CatalogState = {
   /** An import that is under way. */
   readonly loading: { readonly files: number; cancel(): void } | undefined
   readonly examLink: ExamLink | undefined
-  /** The key of the lesson that a new assignment starts with. */
-  readonly lessonToAssign?: string | undefined
+  /** The teacher's form, which outlives the dialog. */
+  readonly assignmentDraft: AssignmentDraft
 }
 
 export const useCatalog = create<CatalogState>(() => ({
@@ -20,6 +31,7 @@ export const useCatalog = create<CatalogState>(() => ({
   unconfirmedUrl: undefined,
   loading: undefined,
   examLink: undefined,
+  assignmentDraft: {},
 }))
 
 export function selectCatalogTab(tab: string): void {
@@ -58,4 +70,14 @@ export function prepareCatalog(content: Partial<Omit<CatalogState, 'loading'>>):
 
 export function consumeExamLink(): void {
   useCatalog.setState({ examLink: undefined })
+}
+
+export function editAssignmentDraft(change: AssignmentDraft): void {
+  useCatalog.setState(({ assignmentDraft }) => ({ assignmentDraft: { ...assignmentDraft, ...change } }))
+}
+
+/** Replaces the lesson that was added in this way before, which is usually an earlier version. */
+export function assignOwnLesson(key: string): void {
+  const { chosen = [], firstChoice } = useCatalog.getState().assignmentDraft
+  editAssignmentDraft({ firstChoice: key, chosen: [...chosen.filter((id) => id !== firstChoice), key] })
 }

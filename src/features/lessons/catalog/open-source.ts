@@ -18,6 +18,7 @@ import { directoryTree, listDirectory, zipTree } from '../sources/local-tree.ts'
 import { type ImportControl, type Tree, treeOf } from '../sources/tree.ts'
 import { webTree } from '../sources/web-tree.ts'
 import {
+  assignOwnLesson,
   beginImport,
   type CatalogState,
   endImport,
@@ -140,7 +141,9 @@ export async function importAndStart(
 
 export async function importAndAssign(tree: Tree): Promise<void> {
   const key = await importTree(async () => tree).catch(showProblem)
-  if (key !== undefined) showCatalog({ tab: 'assign', lessonToAssign: key })
+  if (key === undefined) return
+  assignOwnLesson(key)
+  showCatalog({ tab: 'assign' })
 }
 
 /** Returns the key of the import's lesson if it has only one. */

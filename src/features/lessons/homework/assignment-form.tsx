@@ -10,6 +10,7 @@ import { homeworkText } from '#src/i18n/lessons/homework.ts'
 import { incidentText } from '#src/i18n/lessons/incidents.ts'
 import { lessonText } from '#src/i18n/lessons/lessons.ts'
 import { useText } from '#src/i18n/text.ts'
+import { editAssignmentDraft, useCatalog } from '../catalog/catalog-store.ts'
 import { formatLabel } from '../exam/format-label.ts'
 import { randomSeed } from '../player/player.ts'
 import { CopyField } from '../player/share-lesson.tsx'
@@ -27,16 +28,15 @@ type Group = { readonly title: string; readonly options: readonly Option[] }
 
 const examFormats = examNames.flatMap((name) => (['short', 'full'] as const).map((scope) => ({ name, scope })))
 
-export function AssignmentForm({ firstChoice }: { readonly firstChoice: string | undefined }): ReactNode {
+export function AssignmentForm(): ReactNode {
   const lessonLabels = useText(lessonText)
   const text = useText(homeworkText).make
   const openingCount = useLibrary(({ site = [] }) => openingChapters(site).length)
   const hasExams = useLibrary(({ siteCards }) => siteCards.some(({ domain }) => domain))
-  const [title, setTitle] = useState('')
-  const [seed, setSeed] = useState(() => String(randomSeed()))
-  const [chosen, setChosen] = useState<readonly string[]>(firstChoice === undefined ? [] : [firstChoice])
-  const [exam, setExam] = useState('')
-  const [hidesShowMe, setHidesShowMe] = useState(false)
+  const draft = useCatalog(({ assignmentDraft }) => assignmentDraft)
+  const [firstSeed] = useState(() => String(randomSeed()))
+  const { title = '', seed = firstSeed, chosen = [], exam = '', hidesShowMe = false, firstChoice } = draft
+  useEffect(() => editAssignmentDraft({ seed }), [seed])
   const hasFirstChoice = (group: Group): boolean => group.options.some(({ id }) => id === firstChoice)
   const groups = useGroups(Number(seed)).sort((a, b) => Number(hasFirstChoice(b)) - Number(hasFirstChoice(a)))
   const options = groups.flatMap((group) => group.options).filter(({ id }) => chosen.includes(id))
@@ -55,7 +55,7 @@ export function AssignmentForm({ firstChoice }: { readonly firstChoice: string |
   const linkProblem =
     problem || (fragment !== '' && link.length > maxLinkLength && text.tooLong(link.length, maxLinkLength))
   const toggle = (id: string): void =>
-    setChosen(chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id])
+    editAssignmentDraft({ chosen: chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id] })
   return (
     <section className="lesson-stack homework-form">
       <p>{text.intro}</p>
@@ -67,7 +67,7 @@ export function AssignmentForm({ firstChoice }: { readonly firstChoice: string |
             placeholder={text.namePlaceholder}
             maxLength={homeworkLimits.nameLength}
             value={title}
-            onChange={({ target }) => setTitle(target.value)}
+            onChange={({ target }) => editAssignmentDraft({ title: target.value })}
           />
         </label>
         <label className="lesson-field">
@@ -76,13 +76,17 @@ export function AssignmentForm({ firstChoice }: { readonly firstChoice: string |
             className="lesson-input"
             inputMode="numeric"
             value={seed}
-            onChange={({ target }) => setSeed(target.value)}
+            onChange={({ target }) => editAssignmentDraft({ seed: target.value })}
           />
         </label>
         {hasExams && (
           <label className="lesson-field">
             {text.exam}
-            <select className="lesson-input" value={exam} onChange={({ target }) => setExam(target.value)}>
+            <select
+              className="lesson-input"
+              value={exam}
+              onChange={({ target }) => editAssignmentDraft({ exam: target.value })}
+            >
               <option value="">{text.noExam}</option>
               {examFormats.map((format) => (
                 <option key={format.name + format.scope} value={examItem({ ...format, draw: currentDraw })}>
@@ -95,7 +99,11 @@ export function AssignmentForm({ firstChoice }: { readonly firstChoice: string |
       </div>
       <div className="homework-options">
         <label>
-          <input type="checkbox" checked={hidesShowMe} onChange={({ target }) => setHidesShowMe(target.checked)} />
+          <input
+            type="checkbox"
+            checked={hidesShowMe}
+            onChange={({ target }) => editAssignmentDraft({ hidesShowMe: target.checked })}
+          />
           {text.hideShowMe}
         </label>
       </div>

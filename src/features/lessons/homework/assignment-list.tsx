@@ -122,7 +122,7 @@ function LessonItem(props: { readonly number: number; readonly source: string; r
   const { elsewhere } = useText(scormText)
   const progress = marks && (found || marks.finished > 0) ? { solved: marks.finished, total: marks.total } : own
   const status = progress ? catalog.started(progress.solved, progress.total) : found ? text.saved : text.notStarted
-  const title = itemTitle(source, key)
+  const title = keys || !isPackedItem(source) ? itemTitle(source, key) : '…'
   const url = isAddress(source) && URL.canParse(source) ? new URL(source) : undefined
   const importAndStart = async (): Promise<void> => {
     setDownload('running')

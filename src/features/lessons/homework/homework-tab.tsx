@@ -1,6 +1,5 @@
-import { type ReactNode, useEffect, useState } from 'react'
+import type { ReactNode } from 'react'
 import { assignmentQuery } from '#common/lesson/homework/assignment.ts'
-import { prepareCatalog, useCatalog } from '../catalog/catalog-store.ts'
 import { AssignmentForm } from './assignment-form.tsx'
 import { AssignmentList } from './assignment-list.tsx'
 import { useAssignments } from './assignment-store.ts'
@@ -8,8 +7,6 @@ import './homework.css'
 
 export function HomeworkTab({ isForTeachers }: { readonly isForTeachers: boolean }): ReactNode {
   const { assignments } = useAssignments()
-  const [lessonToAssign] = useState(() => useCatalog.getState().lessonToAssign)
-  useEffect(() => prepareCatalog({ lessonToAssign: undefined }), [])
-  if (isForTeachers) return <AssignmentForm firstChoice={lessonToAssign} />
+  if (isForTeachers) return <AssignmentForm />
   return assignments.map((assignment) => <AssignmentList key={assignmentQuery(assignment)} assignment={assignment} />)
 }
