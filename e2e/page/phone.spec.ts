@@ -1,3 +1,5 @@
+import { checkSettledScreen } from '../sitting/check-screen.ts'
+import { installWorkerProbe } from '../sitting/worker-probe.ts'
 import { actionBar, apply, diagram, exec, expect, pods, test, visit } from '../visit.ts'
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
@@ -39,4 +41,23 @@ test('a tap on a problem leads to its remedy, and Details moves no tab', async (
   await expect(page.getByRole('tabpanel', { name: 'Inspector' })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Panels' })).toContainText('Inspector')
   expect(await terminal.boundingBox()).toEqual(box)
+})
+
+test('the diagram and the bar return from another tab as they were', async ({ page, troubles: _ }) => {
+  await page.setViewportSize({ width: 390, height: 750 })
+  await page.addInitScript(installWorkerProbe)
+  await visit(page)
+  await exec(page, 'kubectl create deployment web --image=nginx --replicas=9')
+  await expect(pods(page, 'web-')).toHaveCount(9)
+  await exec(page, 'kubectl scale deployment web --replicas=3')
+  await expect(pods(page, 'web-', '')).toHaveCount(3)
+  await diagram(page)
+    .locator('[id="machine:worker-1"]')
+    .tap({ position: { x: 30, y: 10 } })
+  await actionBar(page).getByRole('button', { name: 'Cordon', exact: true }).tap()
+  await expect(actionBar(page).getByRole('button', { name: 'Uncordon' })).toBeVisible()
+  const { screen } = await checkSettledScreen(page)
+  for (const name of ['Manifests', 'Diagram']) await page.getByRole('tab', { name }).tap()
+  await expect(actionBar(page).getByRole('button', { name: 'Uncordon' })).toBeVisible()
+  expect((await checkSettledScreen(page, screen, 'nothing')).violations).toEqual([])
 })

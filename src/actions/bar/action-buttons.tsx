@@ -1,5 +1,5 @@
 import { Ellipsis, ScanSearch } from 'lucide-react'
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import type { Target } from '#workers/contract/target.ts'
 import { actionText } from '../../i18n/explain/actions.ts'
 import { useText } from '../../i18n/text.ts'
@@ -12,8 +12,11 @@ import { classNames } from '../../ui/class-names.ts'
 import { Menu } from '../../ui/menu.tsx'
 import { chooseAction, menuItems } from '../choose-action.tsx'
 import { type DirectAction, lineOf } from '../direct-action.ts'
+import { useSlots } from './use-slots.ts'
 
 type Props = {
+  /** Changes when the buttons may be laid out again. */
+  readonly id: string
   readonly target: Target
   readonly actions: readonly DirectAction[]
   /** Gets the name of the action under the pointer or the focus, or ''. */
@@ -22,16 +25,10 @@ type Props = {
   readonly onLeave: () => void
 }
 
-/** The buttons keep their places and widths: one that no longer applies is disabled, and a new action goes in the menu. */
-export function ActionButtons({ target, actions, onPoint, onLeave }: Props): ReactNode {
+export function ActionButtons({ id, target, actions, onPoint, onLeave }: Props): ReactNode {
   const text = useText(actionText)
   const hasPanels = useCan('openPanels')
-  const main = actions.filter(({ isMain }) => isMain)
-  const [slots, setSlots] = useState(main)
-  if (slots.length === 0 && main.length > 0) setSlots(main)
-  const others = actions.filter(({ name }) => !slots.some((slot) => slot.name === name))
-  // A menu that appeared later would move Details.
-  const [hasMenu] = useState(others.length > 0 || (hasPanels && main.length > 0))
+  const { slots, others, hasMenu } = useSlots(id, actions, hasPanels)
   const choose = (action: DirectAction): void => {
     onPoint('')
     if (!action.isDisabled) chooseAction(target, action)
@@ -63,7 +60,7 @@ export function ActionButtons({ target, actions, onPoint, onLeave }: Props): Rea
           )
         })}
       </div>
-      {(hasMenu || others.length > 0) && (
+      {hasMenu && (
         <Menu
           label={text.all}
           icon={<Ellipsis />}

@@ -46,6 +46,7 @@ export function BarContent({ root, resultSlot, early, invitation }: Props): Reac
   const key = targetKey(target)
   // A view gives its subject more main actions, which need places of their own.
   const hasContext = useBar(({ contexts }) => key in contexts)
+  const actionsId = useSession(({ id }) => `${id} ${key} ${hasContext}`)
   // An earlier command would seem to explain the present state.
   const receipt = useReceipts((all) =>
     all[key]?.state === 'running' ? all[key] : Object.values(all).find(({ isLast }) => isLast),
@@ -60,7 +61,7 @@ export function BarContent({ root, resultSlot, early, invitation }: Props): Reac
       {placement && placed ? (
         <PlacementChoice pod={placed} request={placement} root={root} />
       ) : target ? (
-        <Actions key={`${key} ${hasContext}`} target={target} root={root} />
+        <Actions key={actionsId} id={actionsId} target={target} root={root} />
       ) : (
         <ProblemCount>{invitation}</ProblemCount>
       )}
@@ -77,7 +78,9 @@ export function BarContent({ root, resultSlot, early, invitation }: Props): Reac
   )
 }
 
-function Actions({ target, root }: { readonly target: Target; readonly root: HTMLElement }): ReactNode {
+type ActionsProps = { readonly id: string; readonly target: Target; readonly root: HTMLElement }
+
+function Actions({ id, target, root }: ActionsProps): ReactNode {
   const text = useText(actionText)
   const actions = useActions(target)
   const askingName = useBar(({ asking }) => asking)
@@ -101,7 +104,7 @@ function Actions({ target, root }: { readonly target: Target; readonly root: HTM
     )
   return (
     <>
-      <ActionButtons target={target} actions={actions} onPoint={setPointed} onLeave={leave} />
+      <ActionButtons id={id} target={target} actions={actions} onPoint={setPointed} onLeave={leave} />
       {pointed && !('open' in pointed) && (
         <Preview line={lineOf(pointed)} note={'fault' in pointed ? text.noCommand : ''} />
       )}

@@ -1,5 +1,6 @@
-import { useMemo, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import { type ReadonlyMirror, useCluster } from '#src/state/cluster/cluster-store.ts'
+import { usePlayback } from '#src/state/time/playback.ts'
 import type { Load } from '#src/state/views/drawn-parts.ts'
 import { isSystemObject } from './pods/groups.ts'
 
@@ -7,14 +8,19 @@ import { isSystemObject } from './pods/groups.ts'
 const maxHolds = 24
 const maxCount = 60
 
+/** On a phone, another tab unmounts the diagram, which must return with the same layout. */
+let last: (Load & { readonly seed: number }) | undefined
+
 /** What the cluster needs room for. */
 export function useLoad(): Load {
-  const pods = usePeak((cluster) =>
+  const seed = usePlayback((playback) => playback.seed)
+  const retained = last?.seed === seed ? last : undefined
+  const pods = usePeak(retained?.pods, (cluster) =>
     cluster.holds.size > maxHolds
       ? 0
       : Math.max(0, ...[...cluster.holds].map(([hold, uids]) => (hold ? countOwn(cluster, uids) : 0))),
   )
-  const rows = usePeak((cluster) =>
+  const rows = usePeak(retained?.rows, (cluster) =>
     countOwn(
       cluster,
       ['deployments', 'statefulsets', 'daemonsets', 'cronjobs', 'jobs', 'services'].flatMap(
@@ -22,6 +28,9 @@ export function useLoad(): Load {
       ),
     ),
   )
+  useEffect(() => {
+    last = { seed, pods, rows }
+  }, [seed, pods, rows])
   return useMemo(() => ({ pods, rows }), [pods, rows])
 }
 
@@ -32,12 +41,12 @@ function countOwn({ objects }: ReadonlyMirror, uids: readonly string[]): number 
 }
 
 /** Follows a count up in steps, and down only once it has halved, so that a rollout does not move the picture back and forth. */
-function usePeak(count: (cluster: ReadonlyMirror) => number): number {
+function usePeak(initial: number | undefined, count: (cluster: ReadonlyMirror) => number): number {
   const current = useCluster((cluster) => {
     const exact = count(cluster)
     return [2, 4, 6, 8, 12, 16, 24, 40].find((step) => step >= exact) ?? maxCount
   })
-  const [peak, setPeak] = useState(current)
+  const [peak, setPeak] = useState(initial ?? current)
   if (current > peak || current < peak / 2) setPeak(current)
   return peak
 }
