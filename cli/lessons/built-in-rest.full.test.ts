@@ -7,13 +7,13 @@ const rest = lessonsIn('public/lessons').filter(({ id }) => !sampleLessons.inclu
 const examTasks = rest.filter(({ directory }) => /[\\/]exams[\\/]/.test(directory))
 // The puzzles on disk are the frozen rounds of release 0.6.0.
 const playedBriefly = rest.filter(({ directory }) => /[\\/](own-code|puzzles)[\\/]/.test(directory))
+const course = rest.filter((lesson) => !examTasks.includes(lesson) && !playedBriefly.includes(lesson))
+const drawn = drawSample(course, course.length / 4)
 
 // The soak test plays the derived mistakes.
-playLessons(
-  rest.filter((lesson) => !examTasks.includes(lesson) && !playedBriefly.includes(lesson)),
-  ['--skip-derived'],
-)
+playLessons(drawn, ['--skip-derived'])
 // The soak test plays all of them, with their alternatives and wrong solutions.
 describe('solutions only', () => {
-  playLessons([...drawSample(examTasks, examTasks.length / 4), ...playedBriefly], ['--quick'])
+  const undrawn = course.filter((lesson) => !drawn.includes(lesson))
+  playLessons([...undrawn, ...drawSample(examTasks, examTasks.length / 4), ...playedBriefly], ['--quick'])
 })
