@@ -55,7 +55,7 @@ const en = {
       'The commands and edits of attempts that you abandoned',
       'A recording of your best attempt at each lesson: every command, edit and file in its cluster, also in other branches',
     ],
-    solved: (solved: number, total: number) => `${solved} of ${count(total, 'step')} solved`,
+    solved: (solved: number, total: number) => `${solved} of ${count(total, 'graded step')} solved`,
     aided: (steps: number) =>
       `Your score leaves out ${count(steps, 'step')} with Show me. To try again, restart the lesson.`,
     nothing: 'There is nothing to hand in yet. Start a lesson, or finish the exam.',
@@ -228,7 +228,7 @@ const ko: typeof en = {
       '중단한 시도에서 쓴 명령과 편집',
       '레슨별로 가장 잘한 시도의 기록: 클러스터에서 쓴 모든 명령, 편집, 파일(다른 분기 포함)',
     ],
-    solved: (solved, total) => `${total}단계 중 ${solved}단계 해결`,
+    solved: (solved, total) => `채점 대상 ${total}단계 중 ${solved}단계 해결`,
     aided: (steps) => `풀이 보기를 쓴 단계 ${steps}개는 점수에서 빠집니다. 다시 풀려면 레슨을 다시 시작하세요.`,
     nothing: '아직 제출할 내용이 없습니다. 레슨을 시작하거나 시험을 마치세요.',
     omittedLessons: (titles) => `${titles} 항목이 파일에 없습니다. 이 브라우저에서 한 작업만 포함됩니다.`,

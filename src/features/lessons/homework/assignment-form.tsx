@@ -19,7 +19,7 @@ import { maxLinkLength, pageUrl } from '../sources/lesson-link.ts'
 import { isImported, keysOf, useLibrary } from '../sources/library.ts'
 import { useLocalize } from '../text/localize.ts'
 import { sourceOf } from './lesson-source.ts'
-import { fragmentOf, isKeptCopy, type PackedLesson, packLesson } from './packed-lessons.ts'
+import { fragmentOf, isDuplicateCopy, isKeptCopy, type PackedLesson, packLesson } from './packed-lessons.ts'
 import { useMinutes } from './use-minutes.ts'
 
 /** `item` is undefined for a lesson that has no address, and travels in the link. */
@@ -170,8 +170,10 @@ function useGroups(seed: number): Group[] {
   const [imports] = useState(() => useLibrary.getState().imports)
   const [sources, setSources] = useState<ReadonlyMap<string, string>>(new Map())
   useEffect(() => {
-    const entries = imports.flatMap(keysOf).map(async (key) => [key, await sourceOf(key)] as const)
-    void Promise.all(entries).then((all) => setSources(new Map(all)))
+    const entries = imports
+      .flatMap(keysOf)
+      .map(async (key) => ((await isDuplicateCopy(key)) ? [] : [[key, await sourceOf(key)] as const]))
+    void Promise.all(entries).then((all) => setSources(new Map(all.flat())))
   }, [imports])
   const group = ({ title, lessons }: CatalogSection, untitled: string): Group => ({
     title: localize(title) || untitled,
@@ -188,9 +190,9 @@ function useGroups(seed: number): Group[] {
   const all = useText(lessonText).catalog.all
   return [
     ...site.map((section) => group(section, all)),
-    ...(sources.size === 0 ? [] : imports).flatMap(({ name, sections }) =>
-      sections.map((section) => group(section, name)),
-    ),
+    ...imports
+      .filter((one) => keysOf(one).some((key) => sources.has(key)))
+      .flatMap(({ name, sections }) => sections.map((section) => group(section, name))),
     { title: text.incidents, options: incidents },
   ]
 }

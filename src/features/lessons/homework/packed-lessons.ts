@@ -68,6 +68,12 @@ export function isKeptCopy(key: string): boolean {
   return / \([0-9a-f]{12}\)\/$/.test(key)
 }
 
+/** Whether the lesson with this key is a kept copy whose original is still stored, unchanged. */
+export async function isDuplicateCopy(key: string): Promise<boolean> {
+  const files = isKeptCopy(key) && (await loadFiles(key).catch(() => undefined))
+  return files ? !(await keysOfPackedItem(packedItem(files))).every(isKeptCopy) : false
+}
+
 function suffixOf(item: string): string {
   return `(${item.slice(packedItemPrefix.length).slice(0, 12)})`
 }
