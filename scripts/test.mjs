@@ -1,9 +1,10 @@
 // `npm test [-- STEP…]`: runs the named steps, or the default ones. `npm run test:full` names the rest, except those of `test:soak`.
 // The last line is `N passed, N failed`, followed by `, N flaky` when a test needed a retry.
+// A sampled step does not start after `SAMPLE_DEADLINE`, in seconds since the epoch, and is then listed as not run.
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { undrawnTests } from './browser-sample.mjs'
+import { always, undrawnTests } from './browser-sample.mjs'
 import { isSiteCurrent } from './build-stamp.mjs'
 import { playwrightResults, summary, vitestResults } from './test-reports.mjs'
 import { checkTypes, root, run } from './tools.mjs'
@@ -42,6 +43,8 @@ const allCores = '--maxWorkers=100%'
 /** A file of the `node` project with this in its name is slow, and `unit` leaves it to `unit-full`. */
 const slowMark = '.full.'
 
+const lessonTests = 'cli/lessons/built-in-rest.full.test.ts'
+
 /** These need bubblewrap, which cannot run in a default Docker container, so they have their own step. */
 const sandboxTests = ['cli/conformance/sandboxed-kubectl.test.ts']
 
@@ -52,8 +55,9 @@ const outsideFull = `${core}|@long|@soak`
 /** @param {string} report */
 function startSample(report) {
   const list = join(reports, 'undrawn.txt')
-  writeFileSync(list, undrawnTests(outsideFull).join('\n'))
-  return playwright('--grep-invert', outsideFull, '--test-list-invert', list).start(report)
+  const excluded = `${outsideFull}|${always}`
+  writeFileSync(list, undrawnTests(excluded).join('\n'))
+  return playwright('--grep-invert', excluded, '--test-list-invert', list).start(report)
 }
 
 const steps = {
@@ -66,10 +70,12 @@ const steps = {
   browser: vitest('browser', ['--retry', '1']),
   build: { start: () => run(['node', 'scripts/build.mjs']) },
   e2e: playwright('--grep', core, '--grep-invert', '@soak'),
-  'unit-full': vitest('node', [allCores, slowMark], {}, process.env.UNIT_FULL_NODE),
+  'unit-full': vitest('node', [allCores, slowMark], { WHEELHOUSE_EXCLUDE: lessonTests }, process.env.UNIT_FULL_NODE),
   sandbox: vitest('node', sandboxTests),
   package: { needs: 'build', ...vitest('package', [allCores]) },
-  'e2e-sample': { ...playwright(), start: startSample },
+  'e2e-always': playwright('--grep', always, '--grep-invert', outsideFull),
+  lessons: { isSampled: true, ...vitest('node', [lessonTests], {}, process.env.UNIT_FULL_NODE) },
+  'e2e-sample': { isSampled: true, ...playwright(), start: startSample },
   'e2e-full': playwright('--grep-invert', outsideFull),
   'e2e-long': playwright('--grep', '@long'),
   soak: { needs: 'build', ...vitest('soak', [allCores]) },
@@ -83,6 +89,11 @@ if (unknown !== undefined) {
   console.error(`error: unknown step "${unknown}". Steps: ${Object.keys(steps).join(', ')}`)
   process.exit(1)
 }
+const deadlineMs = Number(process.env.SAMPLE_DEADLINE || Number.POSITIVE_INFINITY) * 1000
+if (Number.isNaN(deadlineMs)) {
+  console.error(`error: SAMPLE_DEADLINE must be in seconds since the epoch, got "${process.env.SAMPLE_DEADLINE}"`)
+  process.exit(1)
+}
 const selected = new Set(isSiteCurrent() ? requested : requested.flatMap((name) => [name, steps[name].needs]))
 const total = { passed: 0, flaky: [], failed: [] }
 const timings = []
@@ -94,6 +105,10 @@ console.log(seedLine)
 mkdirSync(reports, { recursive: true })
 for (const [name, step] of Object.entries(steps)) {
   if (!selected.has(name) || total.failed.includes(step.needs)) continue
+  if (step.isSampled && Date.now() > deadlineMs) {
+    timings.push(`NOT RUN ${name}: out of time. Run it with SAMPLE_SEED=${process.env.SAMPLE_SEED} npm test -- ${name}`)
+    continue
+  }
   console.log(`\n— ${name}`)
   const startMs = Date.now()
   const { passed, flaky, failed } = runStep(name, step)

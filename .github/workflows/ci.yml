@@ -17,7 +17,7 @@ jobs:
       matrix:
         include:
           - {name: core, setup: --browser, steps: ''}
-          - {name: unit-full, setup: --full, steps: unit-full package}
+          - {name: unit-full, setup: --full, steps: unit-full package lessons}
           - {name: e2e-full, setup: --full, steps: e2e-full}
           - {name: e2e-long, setup: --full, steps: e2e-long}
     runs-on: ubuntu-latest
