@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { bundleLessons } from '../../cli/lessons/bundle.ts'
 import { type CatalogSection, catalogPath } from '../../common/lesson/catalog.ts'
 import { violationsOf } from '../axe.ts'
-import { expect, test } from '../visit.ts'
+import { exec, expect, test, visit } from '../visit.ts'
 
 const sections: CatalogSection[] = JSON.parse(
   new TextDecoder().decode(bundleLessons('public/lessons').get(catalogPath)),
@@ -28,6 +28,50 @@ test('the catalog starts the first puzzle from the keyboard, and then continues 
   await action(page, 'Leave the puzzle').click()
   await action(page, 'Lessons').click()
   await expect(action(page, `Continue: ${titleOf('be-the-scheduler')}`)).toBeFocused()
+})
+
+test('leaving a puzzle returns to the earlier run and its speed, even after a reload @always', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page, { query: '&workers=1' })
+  await exec(page, 'kubectl create configmap mine')
+  await page.evaluate(async () => {
+    await window.wheelhouse.setSpeed(5)
+    await window.wheelhouse.play()
+  })
+  await action(page, 'Lessons').click()
+  await action(page, `Start: ${titleOf('be-the-scheduler')}`).click()
+  await expect(page.locator('.board')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
+  await page.reload()
+  await expect(page.locator('.board')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
+  await action(page, 'Leave the puzzle').click()
+  await expect(page.locator('.xterm-rows')).toContainText('configmap/mine created')
+  await expect(page.getByRole('button').filter({ hasText: '5×' })).toBeVisible()
+  await expect(page.getByRole('button', { name: /^Pause/ })).toBeVisible()
+})
+
+test('the homework form survives a reload, shows its earlier choices and clears them @always', async ({
+  page,
+  troubles: _,
+}) => {
+  const openForm = async () => {
+    await page.goto('?lessons')
+    await page.getByRole('tab', { name: 'For teachers' }).click()
+    await page.getByRole('tab', { name: 'Assign homework' }).click()
+  }
+  await openForm()
+  await page.getByLabel('Title', { exact: true }).fill('Week 2')
+  const last = page.locator('.homework-form details', { hasText: /^Incidents/ })
+  await last.locator('summary').click()
+  await last.getByRole('checkbox').first().check()
+  const field = page.getByLabel('Link for your students')
+  const link = await field.inputValue()
+  await openForm()
+  await expect(field).toHaveValue(link)
+  await expect(last.getByRole('checkbox', { checked: true })).toBeInViewport()
+  await action(page, 'Clear 1 chosen').click()
+  await expect(field).toBeHidden()
 })
 
 for (const viewport of [

@@ -17,13 +17,19 @@ import { takeSession } from '../features/sessions/keep-session.ts'
 import { continueSession, openFresh } from '../features/sessions/open-run.ts'
 import { loadSession, removeSession } from '../features/sessions/session-store.ts'
 import { changeWorkspace, openOverlay } from '../state/workspace.ts'
-import { defaultRecording } from './runs/default-recording.ts'
+import { rememberPlayground, returnToPlayground } from './runs/playground-return.ts'
 import { type FirstRun, runOfSession } from './runs/restore-run.ts'
 
 setRunHost({
-  open: openFresh,
-  openDefault: () => openFresh(defaultRecording('')),
-  resume: continueSession,
+  open(recording, name, sessionId) {
+    rememberPlayground()
+    return openFresh(recording, name, sessionId)
+  },
+  resume(sessionId) {
+    rememberPlayground()
+    return continueSession(sessionId)
+  },
+  returnToPlayground,
   load: loadSession,
   remove: removeSession,
 })

@@ -26,14 +26,15 @@ export async function openSession(id: string): Promise<boolean> {
 }
 
 /** Opens a stored session without a notice or its view, and waits for it. False: it is gone or unreadable. */
-export async function continueSession(id: string): Promise<boolean> {
+export async function continueSession(id: string, onReplayed?: (replayed: Replayed) => void): Promise<boolean> {
   const session = await loadSession(id)
   if (!session) return false
   await leaveCurrent(async () => {
     // Leaving has stored the current run, which may be this session.
     const stored = (await loadSession(id)) ?? session
     switchTo(stored.head.name, stored)
-    await startOver(stored.recording)
+    const replayed = await startOver(stored.recording)
+    if (replayed) onReplayed?.(replayed)
   })
   return true
 }

@@ -24,6 +24,7 @@ const en = {
     tooLong: (length: number, limit: number) =>
       `The link would have ${length.toLocaleString('en')} characters, and the limit is ${limit.toLocaleString('en')}. Choose fewer of your own lessons, or publish them and import their URL.`,
     chosen: (items: number) => `${items} chosen`,
+    clearChosen: (items: number) => `Clear ${items} chosen`,
     link: 'Link for your students',
     choose: 'Choose at least one lesson, incident or exam to get the link.',
     tooMany: (limit: number) => `An assignment can have at most ${limit} items.`,
@@ -197,6 +198,7 @@ const ko: typeof en = {
     tooLong: (length, limit) =>
       `링크가 ${length.toLocaleString('ko')}자로, 한도인 ${limit.toLocaleString('ko')}자를 넘습니다. 직접 만든 레슨을 줄이거나, 웹에 게시한 뒤 URL로 가져오세요.`,
     chosen: (items) => `${items}개 선택`,
+    clearChosen: (items) => `${items}개 선택 해제`,
     link: '학생용 링크',
     choose: '레슨, 장애, 시험 중 하나 이상을 선택하면 링크가 나타납니다.',
     tooMany: (limit) => `과제 하나에는 항목을 ${limit}개까지 넣을 수 있습니다.`,

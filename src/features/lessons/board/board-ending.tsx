@@ -1,5 +1,5 @@
 import { ArrowRight, BookOpen, Dices } from 'lucide-react'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { difficulties } from '#common/lesson/incidents/incident-key.ts'
 import { lastBoard, nextBoardKey, parsePuzzleKey, puzzleKey } from '#common/lesson/puzzles/puzzle-key.ts'
 import { scormLaunch } from '#common/lesson/scorm/launch.ts'
@@ -10,7 +10,7 @@ import { useText } from '#src/i18n/text.ts'
 import { Button } from '#src/ui/button.tsx'
 import { Segmented } from '#src/ui/segmented.tsx'
 import { showProblem } from '../catalog/open-source.ts'
-import { assignedSeed } from '../homework/assignment-store.ts'
+import { useIsAssigned } from '../homework/use-is-assigned.ts'
 import type { PageProps } from '../player/page-body.tsx'
 import { openCatalog } from '../player/page-footer.tsx'
 import { startLesson } from '../player/player.ts'
@@ -29,10 +29,7 @@ export function BoardEnding({ lesson, attempt: { key, seed } }: PageProps): Reac
   const [difficulty, setDifficulty] = useState(puzzle && lastBoard(puzzle, seed).difficulty)
   const next = useNextLesson(puzzle ? puzzleKey({ name: puzzle.name }) : key)
   const deeper = useLibrary(({ siteCards }) => siteCards.find((card) => card.key === lesson.puzzle?.lesson))
-  const [isAssigned, setIsAssigned] = useState(false)
-  useEffect(() => {
-    assignedSeed(key, seed).then((assigned) => setIsAssigned(assigned !== undefined), reportError)
-  }, [key, seed])
+  const isAssigned = useIsAssigned({ key, seed })
   const start = (wanted: string) => (): void => void startLesson(wanted).catch(showProblem)
   const onward =
     isAssigned || !next

@@ -40,7 +40,10 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
   const isStudent = useAssignments(({ assignments }) => assignments.length > 0)
   const available = chosen === 'homework' && !isStudent ? 'site' : chosen
   const tab = isPackage && !(hasExam && chosen === 'exam') ? 'homework' : available
-  const { site, siteCards } = useLibrary()
+  const { site, siteCards, imports } = useLibrary()
+  const imported = imports.flatMap(({ name, sections }) =>
+    sections.map((section) => (section.title.en ? section : { ...section, title: { en: name } })),
+  )
   const isOpening = usePlayer((player) => player.isOpening)
   const [filter, setFilter] = useState('')
   useEffect(() => void loadSiteCatalog().catch(showProblem), [])
@@ -90,7 +93,7 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
         (filter.trim() === '' ? (
           <LessonPath sections={site} />
         ) : (
-          <LessonList sections={site} filter={filter} untitled={frame.catalog} />
+          <LessonList sections={[...site, ...imported]} filter={filter} untitled={frame.catalog} />
         ))}
     </div>
   )

@@ -1,13 +1,14 @@
 import { create } from 'zustand'
 import type { ExamLink } from '#common/lesson/exam-draws/exam-link.ts'
+import { readTabValue, writeTabValue } from '#src/state/storage/tab-json.ts'
 
 type AssignmentDraft = {
   readonly title?: string
   readonly seed?: string
   /** The IDs of the form's options. That of a lesson is its key. */
   readonly chosen?: readonly string[]
-  /** The lesson that Assign it has added, which is listed first. */
-  readonly firstChoice?: string
+  /** The lesson that Assign it has added. */
+  readonly ownLesson?: string
   readonly exam?: string
   readonly hidesShowMe?: boolean
 }
@@ -21,9 +22,11 @@ export type CatalogState = {
   /** An import that is under way. */
   readonly loading: { readonly files: number; cancel(): void } | undefined
   readonly examLink: ExamLink | undefined
-  /** The teacher's form, which outlives the dialog. */
+  /** The teacher's form, which outlives the dialog and a reload. */
   readonly assignmentDraft: AssignmentDraft
 }
+
+const draftKey = 'wheelhouse.assignment-draft'
 
 export const useCatalog = create<CatalogState>(() => ({
   tab: 'site',
@@ -31,7 +34,7 @@ export const useCatalog = create<CatalogState>(() => ({
   unconfirmedUrl: undefined,
   loading: undefined,
   examLink: undefined,
-  assignmentDraft: {},
+  assignmentDraft: readTabValue(draftKey) ?? {},
 }))
 
 export function selectCatalogTab(tab: string): void {
@@ -74,10 +77,11 @@ export function consumeExamLink(): void {
 
 export function editAssignmentDraft(change: AssignmentDraft): void {
   useCatalog.setState(({ assignmentDraft }) => ({ assignmentDraft: { ...assignmentDraft, ...change } }))
+  writeTabValue(draftKey, useCatalog.getState().assignmentDraft)
 }
 
 /** Replaces the lesson that was added in this way before, which is usually an earlier version. */
 export function assignOwnLesson(key: string): void {
-  const { chosen = [], firstChoice } = useCatalog.getState().assignmentDraft
-  editAssignmentDraft({ firstChoice: key, chosen: [...chosen.filter((id) => id !== firstChoice), key] })
+  const { chosen = [], ownLesson } = useCatalog.getState().assignmentDraft
+  editAssignmentDraft({ ownLesson: key, chosen: [...chosen.filter((id) => id !== ownLesson), key] })
 }

@@ -10,6 +10,7 @@ import { homeworkText } from '#src/i18n/lessons/homework.ts'
 import { incidentText } from '#src/i18n/lessons/incidents.ts'
 import { lessonText } from '#src/i18n/lessons/lessons.ts'
 import { useText } from '#src/i18n/text.ts'
+import { Button } from '#src/ui/button.tsx'
 import { editAssignmentDraft, useCatalog } from '../catalog/catalog-store.ts'
 import { formatLabel } from '../exam/format-label.ts'
 import { randomSeed } from '../player/player.ts'
@@ -35,10 +36,13 @@ export function AssignmentForm(): ReactNode {
   const hasExams = useLibrary(({ siteCards }) => siteCards.some(({ domain }) => domain))
   const draft = useCatalog(({ assignmentDraft }) => assignmentDraft)
   const [firstSeed] = useState(() => String(randomSeed()))
-  const { title = '', seed = firstSeed, chosen = [], exam = '', hidesShowMe = false, firstChoice } = draft
+  const { title = '', seed = firstSeed, chosen = [], exam = '', hidesShowMe = false } = draft
   useEffect(() => editAssignmentDraft({ seed }), [seed])
-  const hasFirstChoice = (group: Group): boolean => group.options.some(({ id }) => id === firstChoice)
-  const groups = useGroups(Number(seed)).sort((a, b) => Number(hasFirstChoice(b)) - Number(hasFirstChoice(a)))
+  // Earlier choices come first, so that none gets into the link unseen.
+  const [chosenEarlier] = useState(chosen)
+  const hasEarlierChoice = (group: Group): boolean => group.options.some(({ id }) => chosenEarlier.includes(id))
+  const groups = useGroups(Number(seed))
+  const listedGroups = [...groups].sort((a, b) => Number(hasEarlierChoice(b)) - Number(hasEarlierChoice(a)))
   const options = groups.flatMap((group) => group.options).filter(({ id }) => chosen.includes(id))
   const packed = usePacked(options.flatMap(({ id, item }) => (item ? [] : id)))
   const lessonItems = options.flatMap(({ id, item }) => item ?? packed?.lessons.get(id)?.item ?? [])
@@ -107,10 +111,14 @@ export function AssignmentForm(): ReactNode {
           {text.hideShowMe}
         </label>
       </div>
-      {groups.map((group, index) => {
+      {listedGroups.map((group, index) => {
         const count = group.options.filter(({ id }) => chosen.includes(id)).length
         return (
-          <details key={group.options[0]?.id} className="lesson-box" open={index <= openingCount}>
+          <details
+            key={group.options[0]?.id}
+            className="lesson-box"
+            open={index <= openingCount || hasEarlierChoice(group)}
+          >
             <summary>
               {group.title} {count > 0 && <small>{text.chosen(count)}</small>}
             </summary>
@@ -135,6 +143,9 @@ export function AssignmentForm(): ReactNode {
           <div className="lesson-row">
             <SavePackage key={link} assignment={assignment} />
             <strong className="homework-minutes">{minutes}</strong>
+            <Button size="small" onClick={() => editAssignmentDraft({ chosen: [], exam: '' })}>
+              {text.clearChosen(items.length)}
+            </Button>
           </div>
         )}
       </div>

@@ -6,6 +6,7 @@ import { scormLaunch } from '#common/lesson/scorm/launch.ts'
 import { lessonText } from '#src/i18n/lessons/lessons.ts'
 import { useText } from '#src/i18n/text.ts'
 import type { Lesson } from '#workers/contract/lesson.ts'
+import { useIsAssigned } from '../homework/use-is-assigned.ts'
 import { useLibrary } from '../sources/library.ts'
 import { useLocalize } from '../text/localize.ts'
 import { Markdown } from '../text/markdown.tsx'
@@ -18,6 +19,7 @@ export function LessonEnding({ lesson, attempt }: { readonly lesson: Lesson; rea
   const { player: text, catalog } = useText(lessonText)
   const localize = useLocalize()
   const next = useNextLesson(attempt.key)
+  const isAssigned = useIsAssigned(attempt)
   const chapter = useLibrary(({ site = [] }) => site.find(({ lessons }) => lessons.at(-1)?.key === attempt.key))
   // A package leads back to its assignment.
   const endsChapter = chapter !== undefined && !scormLaunch()
@@ -52,7 +54,7 @@ export function LessonEnding({ lesson, attempt }: { readonly lesson: Lesson; rea
         </div>
       )}
       {lesson.puzzle && <PuzzleEnding deeperKey={lesson.puzzle.lesson} />}
-      {next && (
+      {next && !isAssigned && (
         <p className="lesson-up-next">
           <small>
             {text.upNext}

@@ -13,6 +13,7 @@ import { IconButton } from '#src/ui/icon-button.tsx'
 import { selectCatalogTab } from '../catalog/catalog-store.ts'
 import { showProblem } from '../catalog/open-source.ts'
 import { useAllowsShowMe } from '../homework/use-allows-show-me.ts'
+import { useIsAssigned } from '../homework/use-is-assigned.ts'
 import { isImported } from '../sources/library.ts'
 import { check, openPage, showHint, showSolution, tryAgain } from './page-actions.ts'
 import type { PageProps } from './page-body.tsx'
@@ -26,6 +27,7 @@ export function PageFooter({ lesson, attempt, page }: PageProps): ReactNode {
   const activity = usePlayer((player) => player.activity)
   const nextKey = useNextLesson(attempt.key)?.key
   const allowsShowMe = useAllowsShowMe(attempt)
+  const isAssigned = useIsAssigned(attempt)
   const index = attempt.page
   const isDone = isSolved(lesson, attempt, index)
   const hintsLeft = page.hints.length - (attempt.hints[index] ?? 0)
@@ -43,7 +45,7 @@ export function PageFooter({ lesson, attempt, page }: PageProps): ReactNode {
       }
     if (!isDone) return { label: text.player.toQuestion, icon: <ArrowDown />, perform: showOpenQuestion }
     if (index < lesson.pages.length - 1) return next(text.player.next, () => openPage(index + 1))
-    if (scormLaunch()) return next(text.homework.tab, () => openCatalog('homework'))
+    if (isAssigned || scormLaunch()) return next(text.homework.tab, () => openCatalog('homework'))
     if (parseIncidentKey(attempt.key)) return next(another, () => openCatalog('incidents'))
     if (nextKey) return next(text.player.nextLesson, () => void startLesson(nextKey).catch(showProblem))
     return next(text.catalog.all, () => openCatalog(isImported(attempt.key) ? 'imports' : 'site'))

@@ -156,7 +156,7 @@ export async function startLesson(key: string, options: Options = {}): Promise<v
 
 export async function leaveLesson(): Promise<void> {
   abortSetUp()
-  await runHost().openDefault()
+  await runHost().returnToPlayground()
 }
 
 /** Call when the page has switched to another session. */

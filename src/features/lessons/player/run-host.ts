@@ -6,7 +6,7 @@ import type { Recording } from '#workers/contract/recording.ts'
 type RunHost = {
   /** Stores the current run and starts another as a new session. */
   open(recording: Recording, name: string, sessionId: string): Promise<void>
-  openDefault(): Promise<void>
+  returnToPlayground(): Promise<void>
   /** False if the session is gone. */
   resume(sessionId: string): Promise<boolean>
   /** Reads a stored session without opening it. Undefined if it is gone. */

@@ -31,7 +31,7 @@ export async function endTalk(): Promise<void> {
   const [{ returnId: previous }, { id }] = [useTalk.getState(), useSession.getState()]
   if (document.fullscreenElement) void document.exitFullscreen()
   abortSetUp()
-  if (!previous || !(await runHost().resume(previous))) await runHost().openDefault()
+  if (!previous || !(await runHost().resume(previous))) await runHost().returnToPlayground()
   else if (readDraft(previous)) openOverlay('lesson-author')
   if (useSession.getState().id !== id) await removeAttempt(id)
 }
