@@ -11,21 +11,23 @@ import { defaultRecording } from './default-recording.ts'
 type Playground = Pick<Playback, 'speed' | 'playing'> & { readonly id: string }
 
 const key = 'wheelhouse.playground'
+const storedPlayground = (): Playground | undefined => readTabValue(key) as Playground | undefined
 
 /** Call before a lesson's run replaces the current one. */
 export function rememberPlayground(): void {
   const { id } = useSession.getState()
   const { speed, playing } = usePlayback.getState()
-  if (!loadAttempt(id)) writeTabValue(key, { id, speed, playing } satisfies Playground)
+  // A run that is still being restored does not have its speed back yet.
+  const isRestoring = !isLive() && storedPlayground()?.id === id
+  if (!loadAttempt(id) && !isRestoring) writeTabValue(key, { id, speed, playing } satisfies Playground)
 }
 
 /** Opens a new cluster if there is no stored run to return to. */
 export async function returnToPlayground(): Promise<void> {
-  const lessonId = useSession.getState().id
-  const playground = readTabValue(key) as Playground | undefined
+  const playground = storedPlayground()
   const hasReturned = playground !== undefined && (await continueSession(playground.id, preserveOriginal))
   if (!hasReturned) await openFresh(defaultRecording(''))
-  if (useSession.getState().id === lessonId || !isLive()) return
+  if (loadAttempt(useSession.getState().id) || !isLive()) return
   if (playground) await setSpeed(playground.speed)
   await (hasReturned && !playground.playing ? pause() : play())
 }

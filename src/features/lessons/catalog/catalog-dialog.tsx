@@ -17,7 +17,7 @@ import { useAssignments } from '../homework/assignment-store.ts'
 import { IncidentsTab } from '../incidents/incidents-tab.tsx'
 import { usePlayer } from '../player/player-store.ts'
 import { LmsNotice } from '../scorm/lms-notice.tsx'
-import { loadSiteCatalog, useLibrary } from '../sources/library.ts'
+import { isKeptCopy, keysOf, loadSiteCatalog, useLibrary } from '../sources/library.ts'
 import { dismissCatalogNotices, switchCatalogTab, useCatalog } from './catalog-store.ts'
 import { FileButton } from './file-button.tsx'
 import { ImportsTab } from './imports-tab.tsx'
@@ -41,9 +41,11 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
   const available = chosen === 'homework' && !isStudent ? 'site' : chosen
   const tab = isPackage && !(hasExam && chosen === 'exam') ? 'homework' : available
   const { site, siteCards, imports } = useLibrary()
-  const imported = imports.flatMap(({ name, sections }) =>
-    sections.map((section) => (section.title.en ? section : { ...section, title: { en: name } })),
-  )
+  const imported = imports
+    .filter((one) => !keysOf(one).some(isKeptCopy))
+    .flatMap(({ name, sections }) =>
+      sections.map((section) => (section.title.en ? section : { ...section, title: { en: name } })),
+    )
   const isOpening = usePlayer((player) => player.isOpening)
   const [filter, setFilter] = useState('')
   useEffect(() => void loadSiteCatalog().catch(showProblem), [])
@@ -72,6 +74,8 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
     { name: 'results', label: text.homework.results },
   ]
   const isForTeachers = teacherTabs.some(({ name }) => name === tab)
+  const [teacherTab, setTeacherTab] = useState('imports')
+  if (isForTeachers && teacherTab !== tab) setTeacherTab(tab)
   const content = (
     <div ref={body} className="catalog-body" aria-busy={isOpening}>
       <LmsNotice />
@@ -132,7 +136,7 @@ export function CatalogDialog({ onClose }: { readonly onClose: () => void }): Re
             { name: 'teachers', label: text.catalog.teachers },
           ]}
           selected={isForTeachers ? 'teachers' : tab}
-          onSelect={(name) => select(name !== 'teachers' ? name : isForTeachers ? tab : 'imports')}
+          onSelect={(name) => select(name === 'teachers' ? teacherTab : name)}
           aside={
             (tab === 'site' || tab === 'imports') && (
               <SearchField

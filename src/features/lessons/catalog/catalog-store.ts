@@ -7,7 +7,7 @@ type AssignmentDraft = {
   readonly seed?: string
   /** The IDs of the form's options. That of a lesson is its key. */
   readonly chosen?: readonly string[]
-  /** The lesson that Assign it has added. */
+  /** The lesson that Assign it has added, which students get first. */
   readonly ownLesson?: string
   readonly exam?: string
   readonly hidesShowMe?: boolean

@@ -78,7 +78,7 @@ export function StartForm({ pool, previous }: Props): ReactNode {
               pattern="\d{1,9}"
               placeholder={text.noSeed}
               value={seed}
-              onChange={({ target }) => setSeed(target.value)}
+              onChange={({ target }) => setSeed(target.value.trim())}
             />
           </label>
         </div>

@@ -17,10 +17,10 @@ import { randomSeed } from '../player/player.ts'
 import { CopyField } from '../player/share-lesson.tsx'
 import { SavePackage } from '../scorm/save-package.tsx'
 import { maxLinkLength, pageUrl } from '../sources/lesson-link.ts'
-import { isImported, keysOf, useLibrary } from '../sources/library.ts'
+import { isImported, isKeptCopy, keysOf, useLibrary } from '../sources/library.ts'
 import { useLocalize } from '../text/localize.ts'
 import { sourceOf } from './lesson-source.ts'
-import { fragmentOf, isDuplicateCopy, isKeptCopy, type PackedLesson, packLesson } from './packed-lessons.ts'
+import { fragmentOf, isDuplicateCopy, type PackedLesson, packLesson } from './packed-lessons.ts'
 import { useMinutes } from './use-minutes.ts'
 
 /** `item` is undefined for a lesson that has no address, and travels in the link. */
@@ -36,14 +36,17 @@ export function AssignmentForm(): ReactNode {
   const hasExams = useLibrary(({ siteCards }) => siteCards.some(({ domain }) => domain))
   const draft = useCatalog(({ assignmentDraft }) => assignmentDraft)
   const [firstSeed] = useState(() => String(randomSeed()))
-  const { title = '', seed = firstSeed, chosen = [], exam = '', hidesShowMe = false } = draft
+  const { title = '', seed = firstSeed, chosen = [], exam = '', hidesShowMe = false, ownLesson } = draft
   useEffect(() => editAssignmentDraft({ seed }), [seed])
   // Earlier choices come first, so that none gets into the link unseen.
   const [chosenEarlier] = useState(chosen)
   const hasEarlierChoice = (group: Group): boolean => group.options.some(({ id }) => chosenEarlier.includes(id))
   const groups = useGroups(Number(seed))
   const listedGroups = [...groups].sort((a, b) => Number(hasEarlierChoice(b)) - Number(hasEarlierChoice(a)))
-  const options = groups.flatMap((group) => group.options).filter(({ id }) => chosen.includes(id))
+  const options = groups
+    .flatMap((group) => group.options)
+    .filter(({ id }) => chosen.includes(id))
+    .sort((a, b) => Number(b.id === ownLesson) - Number(a.id === ownLesson))
   const packed = usePacked(options.flatMap(({ id, item }) => (item ? [] : id)))
   const lessonItems = options.flatMap(({ id, item }) => item ?? packed?.lessons.get(id)?.item ?? [])
   const items = [...new Set([...lessonItems, ...(exam === '' ? [] : [exam])])]
@@ -80,7 +83,7 @@ export function AssignmentForm(): ReactNode {
             className="lesson-input"
             inputMode="numeric"
             value={seed}
-            onChange={({ target }) => editAssignmentDraft({ seed: target.value })}
+            onChange={({ target }) => editAssignmentDraft({ seed: target.value.trim() })}
           />
         </label>
         {hasExams && (

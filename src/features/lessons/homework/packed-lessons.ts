@@ -7,7 +7,7 @@ import { LessonError, type LessonFiles } from '#common/lesson/lesson-files.ts'
 import { readLesson } from '#common/lesson/read-lesson.ts'
 import { withoutNotes } from '#common/lesson/without-notes.ts'
 import { maxLinkLength, packedPrefix, packFiles, unpackLink } from '../sources/lesson-link.ts'
-import { addImport, importAddress, keysOf, loadFiles, useLibrary } from '../sources/library.ts'
+import { addImport, importAddress, isKeptCopy, keysOf, loadFiles, useLibrary } from '../sources/library.ts'
 import { treeOf } from '../sources/tree.ts'
 
 export type PackedLesson = { readonly item: string; readonly payload: string }
@@ -61,11 +61,6 @@ export async function keysOfPackedItem(item: string): Promise<string[]> {
 async function keepCopy(files: LessonFiles): Promise<void> {
   const { title } = readCard('', 'link', files.get('index.json') ?? new Uint8Array())
   await addImport(treeOf(`${title.en} ${suffixOf(packedItem(files))}`, files))
-}
-
-/** Whether the lesson with this key is one that `keepCopy` stored. */
-export function isKeptCopy(key: string): boolean {
-  return / \([0-9a-f]{12}\)\/$/.test(key)
 }
 
 /** Whether the lesson with this key is a kept copy whose original is still stored, unchanged. */

@@ -61,7 +61,7 @@ export function IncidentsTab(): ReactNode {
               inputMode="numeric"
               pattern="\d{1,9}"
               value={seed}
-              onChange={({ target }) => setSeed(target.value)}
+              onChange={({ target }) => setSeed(target.value.trim())}
             />
           </label>
         </div>

@@ -234,3 +234,8 @@ function asImports(stored: unknown): readonly Import[] {
 function showImports(): void {
   useLibrary.setState({ imports: [...unsaved.values(), ...storedImports().filter(({ name }) => !unsaved.has(name))] })
 }
+
+/** Whether the lesson with this key is an assignment's copy, which homework/packed-lessons.ts names by its digest. */
+export function isKeptCopy(key: string): boolean {
+  return / \([0-9a-f]{12}\)\/$/.test(key)
+}
