@@ -198,6 +198,13 @@ test('neither a second tab nor a restart lowers what is handed in', { tag: '@alw
   await page.goto(link)
   await button(page, /^Start: /).click(slow)
   await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', slow)
+  // An idle tab writes nothing, although its check runs about every two seconds.
+  const storedProgress = () => page.evaluate(() => localStorage.getItem('wheelhouse.lesson-progress'))
+  await expect(async () => {
+    const before = await storedProgress()
+    await page.waitForTimeout(4000)
+    expect(await storedProgress()).toBe(before)
+  }).toPass({ timeout: 20_000 })
   const second = await context.newPage()
   await second.goto(link)
   await button(second, /^Continue: /).click(slow)

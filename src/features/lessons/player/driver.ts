@@ -39,7 +39,8 @@ export async function dispatch(event: LessonEvent): Promise<void> {
     run: () => ({ inputs: isLive() ? snapshot().inputs : [], nowMs: currentCluster().headMs }),
     commit(changed: LessonState) {
       const before = state()?.attempt
-      if (before && before !== changed.attempt) storeAttempt(before, changed.attempt)
+      // Writes reach other tabs with a delay, so a write after each background check could replace their newer progress.
+      if (before && JSON.stringify(before) !== JSON.stringify(changed.attempt)) storeAttempt(before, changed.attempt)
       commitEngineState(changed, activityOf(changed))
     },
     perform: (effect: Effect) => perform(lesson, effect),

@@ -197,7 +197,7 @@ export async function followSession(): Promise<void> {
     attachLesson(lesson, files)
     const isNew = attempt.entries.length === 0 || id === begunSessionId
     if (id === begunSessionId) begunSessionId = ''
-    if (isNew) saveProgress(id, lesson, true)
+    saveProgress(id, lesson, isNew)
     // The lesson may have lost pages since the attempt began.
     void dispatch({ type: 'open', page: attempt.page })
     // A new attempt replaces the one before, so that the list of sessions has each lesson once.
