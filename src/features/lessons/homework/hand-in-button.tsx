@@ -1,7 +1,8 @@
 // Every lesson loads this, so the dialog and its text load on demand.
 
 import { Send } from 'lucide-react'
-import { lazy, type ReactNode, useEffect, useState } from 'react'
+import { lazy, type ReactNode, useState } from 'react'
+import type { Attempt } from '#common/lesson/engine/attempt.ts'
 import { type Assignment, readAssignment } from '#common/lesson/homework/assignment.ts'
 import { scormLaunch } from '#common/lesson/scorm/launch.ts'
 import { lessonText } from '#src/i18n/lessons/lessons.ts'
@@ -13,6 +14,7 @@ import { LazyBoundary } from '#src/ui/lazy-boundary.tsx'
 import { selectCatalogTab } from '../catalog/catalog-store.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { assignedSeed } from './assignment-store.ts'
+import { useIsAssigned } from './use-is-assigned.ts'
 
 const HandInDialog = lazy(async () => ({ default: (await import('./hand-in-dialog.tsx')).HandInDialog }))
 
@@ -36,14 +38,10 @@ export function useHandIn(): { readonly open: () => Promise<void>; readonly dial
   return { open, dialog }
 }
 
-export function HandInButton(): ReactNode {
+export function HandInButton({ attempt }: { readonly attempt: Attempt }): ReactNode {
   const { handIn } = useText(lessonText).homework
   const { open, dialog } = useHandIn()
-  const { key = '', seed } = usePlayer(({ attempt }) => attempt) ?? {}
-  const [isAssigned, setIsAssigned] = useState(false)
-  useEffect(() => {
-    assignedSeed(key, seed).then((assigned) => setIsAssigned(assigned !== undefined), reportError)
-  }, [key, seed])
+  const isAssigned = useIsAssigned(attempt)
   if (scormLaunch()?.lms) return null
   return (
     <div className={isAssigned ? 'lesson-row lesson-hand-in' : 'lesson-row'}>

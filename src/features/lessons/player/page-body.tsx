@@ -111,7 +111,7 @@ export function PageBody({ lesson, attempt, page }: PageProps): ReactNode {
       {isTeaching(lesson) && isDone && index === lesson.pages.length - 1 && (
         <LessonEnding lesson={lesson} attempt={attempt} />
       )}
-      {!isReview && !isModelAnswer && isDone && index === lesson.pages.length - 1 && <HandInButton />}
+      {!isReview && !isModelAnswer && isDone && index === lesson.pages.length - 1 && <HandInButton attempt={attempt} />}
     </>
   )
 }
