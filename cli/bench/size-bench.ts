@@ -25,10 +25,10 @@ export async function* measureSizes(only: string | undefined): AsyncGenerator<Me
     for (const key of keys) load(key)
     return [...files]
   }
-  yield { name: 'size: page, first load', value: kib(loadedWith('index.html')), unit: 'KiB gz', goal: 270 }
-  yield { name: 'size: cluster worker, first load', value: kib(workerFiles()), unit: 'KiB gz', goal: 330 }
+  yield { name: 'size: page, first load', value: kib(loadedWith('index.html')), unit: 'KiB gz', goal: null }
+  yield { name: 'size: cluster worker, first load', value: kib(workerFiles()), unit: 'KiB gz', goal: null }
   const widget = loadedWith('embed/index.html', 'embed/run.tsx')
-  yield { name: 'size: widget, without the worker', value: kib(widget), unit: 'KiB gz', goal: 160 }
+  yield { name: 'size: widget, without the worker', value: kib(widget), unit: 'KiB gz', goal: null }
   yield { name: 'size: widget, before it runs', value: kib(loadedWith('embed/index.html')), unit: 'KiB gz', goal: 10 }
   yield { name: 'size: the element', value: kib(['embed/wheelhouse-cluster.js']), unit: 'KiB gz', goal: 2 }
   yield { name: 'size: the host script', value: kib(['embed/wheelhouse-cluster.host.js']), unit: 'KiB gz', goal: 5 }

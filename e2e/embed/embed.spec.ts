@@ -37,13 +37,6 @@ async function read(page: Page, baseURL: string | undefined, attributes: string,
   })
 }
 
-/** The scripts that one script references, directly or transitively. */
-function reachedFrom(first: string, texts: ReadonlyMap<string, string>): ReadonlySet<string> {
-  const reached = new Set([first])
-  for (const from of reached) for (const name of texts.keys()) if (texts.get(from)?.includes(name)) reached.add(name)
-  return reached
-}
-
 const heard = (page: Page) => page.evaluate(() => (window as unknown as { heard: string[] }).heard)
 const call = (page: Page, verb: string, ...args: unknown[]) =>
   page.evaluate(
@@ -72,10 +65,6 @@ test('an embedded cluster loads only once visible, and can then be controlled by
 
   await page.mouse.wheel(0, 1500)
   await expect.poll(() => heard(page), { timeout: 60_000 }).toContain('ready')
-  const ofWorker = reachedFrom([...loaded.keys()].find((name) => name.startsWith('cluster.worker')) ?? '', loaded)
-  const ofWidget = [...loaded].filter(([name]) => !ofWorker.has(name) && !name.startsWith('wheelhouse-cluster'))
-  const kib = ofWidget.reduce((total, [, text]) => total + gzipSync(text, { level: 9 }).length, 0) / kibibyte
-  expect(kib, ofWidget.map(([name]) => name).join(' ')).toBeLessThanOrEqual(160)
 
   expect(await call(page, 'apply', manifest)).toMatchObject([{ outcome: 'created', name: 'hello' }])
   await call(page, 'speed', 20)

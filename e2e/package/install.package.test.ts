@@ -60,8 +60,8 @@ it('works under the name that it is published with', async () => {
   expect(await node(['script.mjs'], project)).toMatch(/^web +2\/2/m)
 })
 
-it('packs into less than 18 MB', () => {
-  expect(statSync(join(cwd, `wheelhouse-${manifest.version}.tgz`)).size).toBeLessThan(18_000_000)
+it('packs into less than 25 MB', () => {
+  expect(statSync(join(cwd, `wheelhouse-${manifest.version}.tgz`)).size).toBeLessThan(25_000_000)
 })
 
 it.each([

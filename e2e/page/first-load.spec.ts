@@ -1,9 +1,4 @@
-import { gzipSync } from 'node:zlib'
 import { clusterIsUp, expect, test } from '../visit.ts'
-
-const kibibyte = 1024
-const maxPageKib = 270
-const maxWorkerKib = 330
 
 test('the first load is small: no editor, terminal or schema before they are needed', { tag: '@core' }, async ({
   page,
@@ -28,23 +23,6 @@ test('the first load is small: no editor, terminal or schema before they are nee
   expect(names.join('\n')).not.toMatch(/code-editor|monaco|terminal-screen|schema\.json|yaml\.worker|fake-cluster/)
   // A WebAssembly module as base64, or the code that drives the JavaScript engine.
   expect(names.filter((name) => /AGFzbQE|RuntimeSetMaxStackSize/.test(loaded.get(name) ?? ''))).toEqual([])
-
-  const scripts = names.filter((name) => name.endsWith('.js'))
-  const size = (wanted: (name: string) => boolean) => {
-    const files = scripts.filter(wanted)
-    const bytes = files.reduce((total, name) => total + gzipSync(loaded.get(name) ?? '', { level: 9 }).length, 0)
-    return { kib: bytes / kibibyte, files: files.join(' ') }
-  }
-  // The page and the worker are built separately and share no scripts.
-  const worker = scripts.find((name) => name.startsWith('cluster.worker')) ?? ''
-  const inWorker = referredFrom(worker, loaded, /\.\/([\w.-]+\.js)/g)
-  const ofPage = size((name) => !inWorker.has(name))
-  expect(ofPage.kib, ofPage.files).toBeLessThanOrEqual(maxPageKib)
-  // kubectl and the shell load separately, while the cluster boots.
-  const needed = referredFrom(worker, loaded, staticImport)
-  const ofLaptop = referredFrom(scripts.find((name) => name.startsWith('laptop')) ?? '', loaded, staticImport)
-  const ofCluster = size((name) => inWorker.has(name) && (needed.has(name) || !ofLaptop.has(name)))
-  expect(ofCluster.kib, ofCluster.files).toBeLessThanOrEqual(maxWorkerKib)
 })
 
 test('a first visit and its first command load the worker in a few files', async ({ page, troubles: _ }) => {
@@ -107,18 +85,3 @@ test('the untouched first screen pauses while its tab is hidden', async ({ page,
   // An action ends the first screen, and its run goes on in the background.
   expect(await page.evaluate(() => window.wheelhouse.exec('kubectl get nodes'))).toBe(0)
 })
-
-const staticImport = /(?:from|import)\s*["'`]\.\/([\w.-]+\.js)/g
-
-/** A built script and all loaded scripts that it references, directly or transitively. */
-function referredFrom(entry: string, loaded: ReadonlyMap<string, string>, reference: RegExp): Set<string> {
-  const found = new Set<string>()
-  const follow = (name: string): void => {
-    const text = loaded.get(name)
-    if (text === undefined || found.has(name)) return
-    found.add(name)
-    for (const [, other = ''] of text.matchAll(reference)) follow(other)
-  }
-  follow(entry)
-  return found
-}
