@@ -1,6 +1,7 @@
 // Shared end-to-end helpers: opening the page as a visitor, and common user actions. A test fails if the page throws, logs an
 // error or violates the Content-Security-Policy.
 import { test as base, expect, type Locator, type Page } from '@playwright/test'
+import { drawn } from './drawn.ts'
 
 export { expect }
 
@@ -104,7 +105,7 @@ export function openSessions(page: Page) {
 
 export async function clusterIsUp(page: Page) {
   // The first frame shows a running cluster. On a narrow screen, only part of it is visible.
-  await expect(diagram(page).locator('[aria-label$=": Running"]')).not.toHaveCount(0, {
+  await expect(diagram(page).locator(drawn.pod({ status: 'Running' }))).not.toHaveCount(0, {
     timeout: 60_000,
   })
 }
@@ -115,7 +116,7 @@ export function diagram(page: Page): Locator {
 
 /** Pods on the diagram with the given name prefix and status (a STATUS column value). */
 export function pods(page: Page, name: string, status = 'Running'): Locator {
-  return diagram(page).locator(`[aria-label^="Pod ${name}"][aria-label*=": ${status}"]`)
+  return diagram(page).locator(drawn.pod({ name, status }))
 }
 
 export async function openPanel(

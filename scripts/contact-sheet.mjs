@@ -8,9 +8,12 @@ import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
 import { chromium, expect } from '@playwright/test'
+import { tsImport } from 'tsx/esm/api'
 import { chromiumArgs, findHeadlessChromium } from './chromium.mjs'
 import { solveSteps } from './contact-lesson.mjs'
 import { scenes } from './contact-scenes.mjs'
+
+const { drawn } = await tsImport('../e2e/drawn.ts', import.meta.url)
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -101,7 +104,9 @@ async function prepare(page, { path = '', commands = [], fault, viewItem, hasTer
     await page.waitForTimeout(500)
   }
   await page
-    .locator(path ? '.chart-card, .view-pane' : '[aria-label*="shop-"].look-ready')
+    .locator(
+      path ? `${drawn.pod()}, ${drawn.machineButton()}, .view-pane` : drawn.pod({ name: 'shop-', look: 'ready' }),
+    )
     .first()
     .waitFor()
   if (isGuided) return page.waitForTimeout(8000)

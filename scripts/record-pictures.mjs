@@ -8,6 +8,8 @@ import { chromiumArgs, findChromium } from './chromium.mjs'
 import { addPointer, recordPageGif } from './record-page-gif.mjs'
 import { saveWebp } from './save-webp.mjs'
 
+const { drawn } = await tsImport('../e2e/drawn.ts', import.meta.url)
+
 const address = `http://127.0.0.1:${process.env.E2E_PORT ?? 4189}/`
 const directory = 'docs/pictures'
 const viewport = { width: 1280, height: 680 }
@@ -94,7 +96,7 @@ async function recordApp() {
   await call('chaos', { type: 'traffic', target: 'service/default/storefront', perSecond: 3 })
   await run('sleep 45')
   await call('setSpeed', 1)
-  await page.locator('.view-messages .is-success').first().waitFor()
+  await page.locator(drawn.view.successfulRequest).first().waitFor()
   await page.waitForTimeout(1200)
   await save(page.locator('.view-pane'), 'app')
 }
@@ -317,11 +319,11 @@ async function recordRollout() {
 async function recordDemo() {
   const { page, call } = await open('')
   await page.setViewportSize({ width: 1280, height: 720 })
-  const pods = page.locator('#diagram .pod-tile[aria-label*="shop-"]')
+  const pods = page.locator(`#diagram ${drawn.pod({ name: 'shop-' })}`)
   const settle = async () => {
     await page.waitForTimeout(3000)
     await expect(pods).toHaveCount(5, { timeout: 120_000 })
-    await expect(pods.and(page.locator('.look-ready'))).toHaveCount(5, { timeout: 120_000 })
+    await expect(pods.and(page.locator(drawn.pod({ look: 'ready' })))).toHaveCount(5, { timeout: 120_000 })
     await page.waitForTimeout(2500)
   }
   const replicas = await replicasLine(page)
@@ -333,7 +335,7 @@ async function recordDemo() {
     await page.waitForTimeout(2000)
     await click(page.getByRole('button', { name: 'Apply', exact: true }))
     await settle()
-    await click(page.locator('[id="machine:worker-2"]').getByText('worker-2', { exact: true }))
+    await click(page.locator(drawn.machineButton('worker-2')).getByText('worker-2', { exact: true }))
     const bar = page.getByRole('region', { name: 'Selection' })
     await click(bar.getByRole('button', { name: /^Drain/ }))
     await page.waitForTimeout(1200)

@@ -2,6 +2,7 @@
 // change state. The cluster is synthetic, so only rendering is measured.
 import { spawnSync } from 'node:child_process'
 import type { Page } from 'playwright'
+import { drawn } from '../../e2e/drawn.ts'
 import { frameGaps, percentile } from './frame-gaps.ts'
 import { address, inBrowser, viewport } from './in-browser.ts'
 import type { Measure } from './measure.ts'
@@ -34,13 +35,13 @@ export async function* measureCrowd(only: string | undefined): AsyncGenerator<Me
     yield await timed(page, 'frame while it is panned, grouped by namespace', () => pan(page))
     // Zoom in until a dozen ships, with 360 pods, are visible.
     while ((await currentZoom(page)) < 0.9) await zoom(page, 1, -120)
-    await page.locator('.ship .pod-tile').nth(200).waitFor()
+    await page.locator(`${drawn.diagram.worker} ${drawn.pod()}`).nth(200).waitFor()
     yield await timed(page, 'frame while its cards are panned', () => pan(page))
   })
 }
 
 function currentZoom(page: Page): Promise<number> {
-  return page.locator('#diagram .react-flow__viewport').evaluate((plane) => new DOMMatrix(plane.style.transform).a)
+  return page.locator(`#diagram ${drawn.diagram.plane}`).evaluate((plane) => new DOMMatrix(plane.style.transform).a)
 }
 
 async function timed(page: Page, what: string, act: () => Promise<unknown>): Promise<Measure> {

@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Browser, chromium, type Page } from 'playwright'
+import { drawn } from '../../e2e/drawn.ts'
 import type { Comparisons } from './cold/cold-bench.ts'
 import { launchOptions, serveBuild, viewport } from './in-browser.ts'
 import { type Measure, median } from './measure.ts'
@@ -68,7 +69,10 @@ export async function openCluster(browser: Browser, address: string): Promise<Pa
   const page = await browser.newPage({ viewport, locale: 'en-US', serviceWorkers: 'block', permissions })
   page.setDefaultTimeout(120_000)
   await page.goto(`${address}?seed=1`)
-  await page.locator('#diagram .look-ready').first().waitFor()
+  await page
+    .locator(`#diagram ${drawn.pod({ look: 'ready' })}`)
+    .first()
+    .waitFor()
   await page.evaluate('wheelhouse.pause()')
   return page
 }

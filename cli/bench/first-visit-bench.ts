@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Browser, chromium, type Page } from 'playwright'
+import { drawn } from '../../e2e/drawn.ts'
 import type { Comparisons } from './cold/cold-bench.ts'
 import { percentile } from './frame-gaps.ts'
 import { launchOptions, serveBuild } from './in-browser.ts'
@@ -41,7 +42,7 @@ const entrances: readonly Entrance[] = [
     path: '',
     goal: 1,
     async wait(page) {
-      await waitFor(page, '#diagram .look-ready')
+      await waitFor(page, `#diagram ${drawn.pod({ look: 'ready' })}`)
       if ((await page.evaluate(() => window.wheelhouse?.exec('kubectl get nodes'))) !== 0)
         throw new Error('kubectl get nodes failed')
     },

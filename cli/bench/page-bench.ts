@@ -1,6 +1,7 @@
 // Benchmarks a production build in headless Chromium: time to first diagram, frame rate with hundreds of pods and their messages,
 // and whether memory stays flat.
 import type { Browser, Page } from 'playwright'
+import { drawn } from '../../e2e/drawn.ts'
 import { frameGaps, percentile } from './frame-gaps.ts'
 import { address, inBrowser, viewport } from './in-browser.ts'
 import type { Measure } from './measure.ts'
@@ -23,8 +24,8 @@ async function* measureFirstView(page: Page): AsyncGenerator<Measure> {
   // Let the browser finish its own startup work.
   await page.waitForTimeout(2000)
   await page.goto(`${address}?seed=1`, { waitUntil: 'commit' })
-  yield { name: 'page: diagram drawn', value: await secondsUntil(page, '.chart-card .ship'), unit: 's', goal: null }
-  const value = await secondsUntil(page, '.look-ready[aria-label*=" coredns-"]')
+  yield { name: 'page: diagram drawn', value: await secondsUntil(page, drawn.diagram.worker), unit: 's', goal: null }
+  const value = await secondsUntil(page, drawn.pod({ name: 'coredns-', look: 'ready' }))
   yield { name: 'page: cluster up', value, unit: 's', goal: null }
 }
 

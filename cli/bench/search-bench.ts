@@ -1,5 +1,6 @@
 // From a key in the palette to the frame that shows its results, once the index has loaded. The first screen's shop is running.
 import type { Browser } from 'playwright'
+import { drawn } from '../../e2e/drawn.ts'
 import { address, inBrowser, viewport } from './in-browser.ts'
 import { type Measure, median } from './measure.ts'
 
@@ -17,7 +18,10 @@ async function* measure(browser: Browser): AsyncGenerator<Measure> {
   for (const [locale, question] of Object.entries(questions)) {
     const page = await browser.newPage({ viewport, locale, serviceWorkers: 'block' })
     await page.goto(address)
-    await page.locator('#diagram [aria-label*="shop-"]').first().waitFor({ timeout: 120_000 })
+    await page
+      .locator(`#diagram ${drawn.pod({ name: 'shop-' })}`)
+      .first()
+      .waitFor({ timeout: 120_000 })
     await page.keyboard.press('ControlOrMeta+k')
     const field = page.getByRole('dialog').getByRole('combobox')
     await field.fill('NodePort')

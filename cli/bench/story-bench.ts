@@ -1,5 +1,6 @@
 // What stories cost: the narrator's share of starting 1,000 pods, and the waits for an answer and a story at Auto speed.
 import type { Browser } from 'playwright'
+import { drawn } from '../../e2e/drawn.ts'
 import { topologyOf } from '../../workers/cluster/topology.ts'
 import { Playground } from '../../workers/playground/playground.ts'
 import { settle } from '../settle.ts'
@@ -71,13 +72,16 @@ async function deploymentSeconds(browser: Browser, speed: 1 | 'story'): Promise<
   const page = await browser.newPage({ viewport, locale: 'en-US', serviceWorkers: 'block' })
   page.setDefaultTimeout(120_000)
   await page.goto(`${address}?seed=1`)
-  await page.locator('#diagram .look-ready').first().waitFor()
+  await page
+    .locator(`#diagram ${drawn.pod({ look: 'ready' })}`)
+    .first()
+    .waitFor()
   await page.evaluate((value) => window.wheelhouse?.setSpeed(value), speed)
   const time = async (name: string): Promise<number> => {
     const fromMs = performance.now()
     await page.evaluate((line) => window.wheelhouse?.exec(line), `kubectl create deployment ${name} --image=nginx`)
     const [pod, skip] = [
-      page.locator(`.look-ready[aria-label*="${name}-"]`),
+      page.locator(drawn.pod({ name: `${name}-`, look: 'ready' })),
       page.getByRole('button', { name: /^(Now|Skip)$/ }),
     ]
     await pod.first().waitFor()

@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type BrowserContext, chromium, type Page } from 'playwright'
+import { drawn } from '../../e2e/drawn.ts'
 import { launchOptions, serveBuild, viewport } from './in-browser.ts'
 import { type Measure, median } from './measure.ts'
 
@@ -79,14 +80,16 @@ async function timeVisit({ context, address }: Site): Promise<Visit> {
 
 /** Until the diagram shows a running CoreDNS pod and kubectl has listed the nodes, by the page's clock. */
 function secondsUntilUsable(page: Page): Promise<number> {
-  return page.evaluate(async () => {
-    while (!document.querySelector('.look-ready[aria-label*=" coredns-"]'))
-      await new Promise((resolve) => setTimeout(resolve, 20))
-    // Auto speed would slow the request down to show it.
-    await window.wheelhouse?.setSpeed(10)
-    if ((await window.wheelhouse?.exec('kubectl get nodes')) !== 0) throw new Error('kubectl get nodes failed')
-    return performance.now() / 1000
-  })
+  return page.evaluate(
+    async (pod) => {
+      while (!document.querySelector(pod)) await new Promise((resolve) => setTimeout(resolve, 20))
+      // Auto speed would slow the request down to show it.
+      await window.wheelhouse?.setSpeed(10)
+      if ((await window.wheelhouse?.exec('kubectl get nodes')) !== 0) throw new Error('kubectl get nodes failed')
+      return performance.now() / 1000
+    },
+    drawn.pod({ name: 'coredns-', look: 'ready' }),
+  )
 }
 
 async function idlePercent({ context, address }: Site): Promise<number> {

@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Browser, chromium } from 'playwright'
+import { drawn } from '../../e2e/drawn.ts'
 import { figures } from '../../embed/article/figures.ts'
 import { markupOf } from '../../embed/article/markup.ts'
 import { percentile } from './frame-gaps.ts'
@@ -112,13 +113,13 @@ async function secondsToPicture(browser: Browser, url: string): Promise<number> 
   await sleep(restMs)
   // Timed in the frame, because Playwright's own waiting polls too rarely.
   const shown = frame.locator('body').evaluate(
-    (body) =>
+    (body, picture) =>
       new Promise<number>((resolve) => {
-        const picture = '#diagram .look-ready, .view-stage > *'
         new MutationObserver(() => {
           if (body.querySelector(picture)) requestAnimationFrame(() => resolve(Date.now()))
         }).observe(body, { childList: true, subtree: true })
       }),
+    `#diagram ${drawn.pod({ look: 'ready' })}, .view-stage > *`,
   )
   await sleep(restMs)
   const seenAtMs = await page.evaluate(() => {

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { chooseFromPalette, exec, expect, pods, showDetails, test, visit } from '../visit.ts'
 
 async function check(page: Page, what: string) {
@@ -86,7 +87,10 @@ for (const theme of ['light', 'dark'] as const)
         await visit(page, { theme, language })
         await page.evaluate(() => window.wheelhouse?.exec('kubectl create deployment big --image=nginx'))
         await page.evaluate(() => window.wheelhouse?.exec('kubectl set resources deployment big --requests=cpu=4'))
-        await page.locator('.pod-tile.look-pending').first().click()
+        await page
+          .locator(drawn.pod({ look: 'pending' }))
+          .first()
+          .click()
         await showDetails(page)
         await page.locator('.inspector-head .ui-button').click()
         await expect(page.locator('.why-step')).not.toHaveCount(0)
@@ -96,8 +100,8 @@ for (const theme of ['light', 'dark'] as const)
           await check(page, `why, ${depth}`)
         }
         await page.locator('.inspector-views button').first().click()
-        await expect(page.locator('.scheduler-fixes li')).not.toHaveCount(0)
-        await expect(page.locator('.scheduler-lane.is-rejected')).toHaveCount(4)
+        await expect(page.locator(drawn.scheduler.fix)).not.toHaveCount(0)
+        await expect(page.locator(`${drawn.scheduler.node}${drawn.is.rejected}`)).toHaveCount(4)
         await check(page, 'scheduler view')
         await page.locator('[data-tab="trace"]').first().click()
         await page.locator('.trace-bar input').first().fill('patch /apis/apps')
@@ -133,6 +137,6 @@ for (const [theme, language] of [
     await page.getByRole('button', { name: /^deployments/ }).click()
     await page.getByRole('button', { name: 'web', exact: true }).click()
     await page.locator('.inspector-views button').last().click()
-    await expect(page.locator('.apply-row')).not.toHaveCount(0)
+    await expect(page.locator(drawn.apply.field)).not.toHaveCount(0)
     await check(page, 'apply view')
   })

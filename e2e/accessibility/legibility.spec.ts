@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { drawn } from '../drawn.ts'
 import { chooseMenuItem, clusterIsUp, diagram, expect, test } from '../visit.ts'
 
 const names = [
@@ -56,7 +57,7 @@ test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMoti
 
 test('the default cluster is readable at every screen size, zoom and type size', async ({ page, troubles: _ }) => {
   await firstVisit(page)
-  await expect(page.locator('.react-flow__node').getByText('kube-apiserver')).toBeVisible()
+  await expect(page.locator(drawn.diagram.card).getByText('kube-apiserver')).toBeVisible()
   await expect(page.locator('.trace-panel')).toHaveCount(0)
   for (const [width, height, minPx] of [
     [390, 720, 12],
@@ -96,7 +97,7 @@ test('at 200% zoom, the caption and the control plane are on screen together', a
     [1920, 930],
   ] as const) {
     await page.setViewportSize({ width: width / 2, height: height / 2 })
-    await expect(diagram(page).locator('.control-plane')).toBeInViewport({ ratio: 1 })
+    await expect(diagram(page).locator(drawn.diagram.controlPlane)).toBeInViewport({ ratio: 1 })
     await expect(diagram(page).locator('.diagram-caption')).toBeInViewport({ ratio: 1 })
   }
 })

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { drawn } from '../drawn.ts'
 import { apply, diagram, expect, openExample, openPanel, pods, setSpeed, test, visit } from '../visit.ts'
 
 const confirmation = (page: Page) => page.locator('.chaos').getByRole('status')
@@ -48,6 +49,9 @@ test('a crashed kubelet is restarted, and a cordoned node accepts no new pods @l
   await openExample(page, 'Hello, web')
   await apply(page)
   await expect(
-    page.locator('.ship').filter({ hasText: 'worker-3' }).locator('[aria-label^="Pod hello-web-"]'),
+    page
+      .locator(drawn.diagram.worker)
+      .filter({ hasText: 'worker-3' })
+      .locator(drawn.pod({ name: 'hello-web-' })),
   ).toHaveCount(3)
 })

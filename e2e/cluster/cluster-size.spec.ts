@@ -1,4 +1,5 @@
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { answerWarning, clusterIsUp, diagram, exec, expect, pods, test, visit } from '../visit.ts'
 
 test('too many pods pause the cluster, and the run reopens and can be undone @long', async ({ page, troubles: _ }) => {
@@ -33,5 +34,5 @@ test('a very large cluster shows the progress of its boot, which can be canceled
   await expect(notice).toContainText('Cluster startup was canceled.')
   await answerWarning(page, 'Start a new cluster')
   await clusterIsUp(page)
-  await expect(diagram(page).locator('.ship').filter({ hasText: 'worker-' })).toHaveCount(3)
+  await expect(diagram(page).locator(drawn.diagram.worker).filter({ hasText: 'worker-' })).toHaveCount(3)
 })

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { actionBar, apply, diagram, exec, expect, openTerminal, pods, replaceText, test, visit } from '../visit.ts'
 
 const failure = (page: Page) =>
@@ -8,7 +9,7 @@ const failure = (page: Page) =>
     .getByRole('button', { name: /^Failed/ })
 const press = (page: Page, name: string) => actionBar(page).getByRole('button', { name, exact: true }).click()
 const deployment = (page: Page) => diagram(page).getByRole('button', { name: /^Deployment web/ })
-const worker = (page: Page) => page.locator('[id="machine:worker-1"]')
+const worker = (page: Page) => page.locator(drawn.machineButton('worker-1'))
 
 async function deploy(page: Page): Promise<void> {
   await visit(page)

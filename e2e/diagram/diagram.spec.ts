@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { diagram, exec, expect, showDetails, test, visit } from '../visit.ts'
 
 /** How often the message canvas is redrawn while a lease interval of virtual time passes. */
@@ -23,13 +24,13 @@ function countDraws(page: Page) {
 test('the diagram shows ownership and outages, and draws nothing while idle', async ({ page, troubles: _ }) => {
   await visit(page, { theme: 'light' })
   await exec(page, 'kubectl create deployment web --image=nginx --replicas=3')
-  await expect(diagram(page).locator('.object-row')).toHaveText([
+  await expect(diagram(page).locator(drawn.object())).toHaveText([
     /^Deployment web nginx\S* 3\/3$/,
     /^ReplicaSet \w+ +3\/3$/,
   ])
   await expect.poll(() => countDraws(page)).toBe(0)
 
-  const coredns = diagram(page).locator('.pod-tile', { hasText: 'coredns' })
+  const coredns = diagram(page).locator(drawn.pod(), { hasText: 'coredns' })
   await expect(coredns).toHaveCount(0)
   await diagram(page).press('h')
   await expect(coredns).toHaveCount(2)
@@ -40,7 +41,7 @@ test('the diagram shows ownership and outages, and draws nothing while idle', as
     await window.wheelhouse.setSpeed(1)
     await window.wheelhouse.chaos({ type: 'power', machine: 'worker-2', on: false })
   })
-  const plate = diagram(page).locator('.outage-badge p')
+  const plate = diagram(page).locator(`${drawn.diagram.outage} p`)
   await expect(plate).toHaveText(['Machine: off', 'API says Ready', /^NotReady in \d:\d\d$/])
   await page.evaluate(() => window.wheelhouse.setSpeed(20))
   await expect(plate).toHaveText(['Machine: off', 'API says NotReady', /^Eviction in \d:\d\d$/])
@@ -60,7 +61,7 @@ test('nodes, the minimap, menus and separators work by keyboard', async ({ page,
   await diagram(page)
     .getByRole('button', { name: /^etcd on/ })
     .click()
-  await expect(page.locator('.react-flow__edge .is-spotlit')).toHaveAttribute(
+  await expect(page.locator(drawn.diagram.spotlitWire)).toHaveAttribute(
     'data-wire',
     'control-plane/kube-apiserver control-plane/etcd',
   )

@@ -1,12 +1,13 @@
 import type { Locator, Page } from '@playwright/test'
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { actionBar, chooseMenuItem, diagram, exec, expect, pods, test, visit } from '../visit.ts'
 
 const unscheduled = (name: string): string =>
   `kubectl run ${name} --image=nginx --overrides='{"spec":{"schedulerName":"nobody"}}'`
-const ship = (page: Page, name: string): Locator => page.locator(`[data-id="machine:${name}"]`)
+const ship = (page: Page, name: string): Locator => page.locator(drawn.machine(name))
 const tileOn = (page: Page, node: string, name: string): Locator =>
-  ship(page, node).and(page.locator(`:has([aria-label^="Pod ${name}"])`))
+  ship(page, node).and(page.locator(`:has(${drawn.pod({ name })})`))
 
 async function dragOver(page: Page, tile: Locator, node: string): Promise<void> {
   await tile.hover()
@@ -43,7 +44,9 @@ test('a drop schedules a waiting pod, and a running pod is only replaced', async
 
   await exec(page, 'kubectl create deployment web --image=nginx && kubectl rollout status deployment/web')
   await diagram(page).getByRole('button', { name: 'Add a worker' }).press('Enter')
-  await expect(ship(page, 'worker-4').locator('.ship-name')).toHaveAccessibleName('Machine worker-4. Ready , worker-4')
+  await expect(ship(page, 'worker-4').locator(drawn.machineButton())).toHaveAccessibleName(
+    'Machine worker-4. Ready , worker-4',
+  )
   await dragOver(page, pods(page, 'web-'), 'worker-4')
   await page.mouse.up()
   await expect(actionBar(page).locator('.bar-preview')).toContainText('Pods never move')

@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { apply, diagram, exec, expect, openExample, showDetails, test, visit } from '../visit.ts'
 
 test('a Gateway shows its routes on the diagram and in the Service view @long', async ({ page, troubles: _ }) => {
@@ -11,13 +12,13 @@ test('a Gateway shows its routes on the diagram and in the Service view @long', 
   await diagram(page)
     .getByRole('button', { name: /^Gateway shop, HTTP :80 , / })
     .click({ timeout: 30_000 })
-  await expect(diagram(page).locator('.band-names')).toContainText('shop.example / → stable 80%, canary 20%')
-  await expect(diagram(page).locator('.endpoint-mark')).toHaveCount(4)
+  await expect(diagram(page).locator(drawn.diagram.routeNames)).toContainText('shop.example / → stable 80%, canary 20%')
+  await expect(diagram(page).locator(drawn.diagram.endpoint)).toHaveCount(4)
   await showDetails(page)
   await page.getByRole('button', { name: 'Service view' }).click()
   const view = page.locator('[data-view="service:canary"]')
-  await expect(view.locator('.service-host')).toHaveText('shop.exampleAccepted')
-  await expect(view.locator('.service-route')).toHaveText(['/ X-Canary=yes→canary', '/→stable80%', '/→canary20%'])
+  await expect(view.locator(drawn.service.host)).toHaveText('shop.exampleAccepted')
+  await expect(view.locator(drawn.service.route)).toHaveText(['/ X-Canary=yes→canary', '/→stable80%', '/→canary20%'])
 })
 
 test('a chart directory that is dropped on the page can be rendered in the terminal', async ({ page, troubles: _ }) => {

@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { chooseFromPalette, diagram, exec, expect, pods, test, visit } from '../visit.ts'
 
 const zoneLabel = 'topology.kubernetes.io/zone'
@@ -14,15 +15,15 @@ test('pods are grouped by namespace or owner, machines by zone, and the grouping
   await chooseFromPalette(page, 'Change the grouping')
   const shop = page.getByRole('button', { name: 'shop, 3 pods' })
   await expect(shop).toBeVisible()
-  await expect(page.locator('.bay', { hasText: 'shop' }).first()).toBeVisible()
+  await expect(page.locator(drawn.diagram.podGroup, { hasText: 'shop' }).first()).toBeVisible()
 
   // The pressed group is highlighted, with the keyboard too.
   await shop.focus()
   await page.keyboard.press('Enter')
   await expect(shop).toHaveAttribute('aria-pressed', 'true')
-  await expect(diagram(page).locator('.pod-tile:not(.is-dimmed)')).toHaveCount(3)
+  await expect(diagram(page).locator(`${drawn.pod()}:not(${drawn.is.dimmed})`)).toHaveCount(3)
   await page.keyboard.press('Enter')
-  await expect(diagram(page).locator('.pod-tile.is-dimmed')).toHaveCount(0)
+  await expect(diagram(page).locator(`${drawn.pod()}${drawn.is.dimmed}`)).toHaveCount(0)
 
   await diagram(page).focus()
   await page.keyboard.press('g')

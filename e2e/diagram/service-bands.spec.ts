@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { diagram, exec, expect, pods, test, visit } from '../visit.ts'
 
 test('a Service is linked to its endpoints, and a pod to its Services', async ({ page, troubles: _ }) => {
@@ -7,8 +8,8 @@ test('a Service is linked to its endpoints, and a pod to its Services', async ({
   await exec(page, 'kubectl run lone --image=nginx')
   await expect(pods(page, 'web-')).toHaveCount(3)
   await expect(pods(page, 'lone')).toHaveCount(1)
-  const marks = diagram(page).locator('.endpoint-mark')
-  const names = diagram(page).locator('.band-names')
+  const marks = diagram(page).locator(drawn.diagram.endpoint)
+  const names = diagram(page).locator(drawn.diagram.routeNames)
   await expect(marks).toHaveCount(0)
 
   await diagram(page)

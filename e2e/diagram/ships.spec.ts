@@ -1,4 +1,5 @@
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { diagram, exec, expect, test, visit } from '../visit.ts'
 
 test('the ships show their tags and why they reject a pod, and both rewind', async ({ page, troubles: _ }) => {
@@ -7,7 +8,7 @@ test('the ships show their tags and why they reject a pod, and both rewind', asy
   await exec(page, 'kubectl taint node worker-2 gpu=yes:NoSchedule; kubectl label node worker-2 disk=ssd')
   const spec = { containers: [{ name: 'c', image: 'nginx', resources: { requests: { cpu: '9' } } }] }
   await exec(page, `kubectl run bulky --image=nginx --overrides='${JSON.stringify({ spec })}'`)
-  await expect(page.locator('[id="machine:worker-2"]')).toHaveAccessibleDescription(
+  await expect(page.locator(drawn.machineButton('worker-2'))).toHaveAccessibleDescription(
     'Taint gpu=yes:NoSchedule, Label disk=ssd',
   )
   const pod = diagram(page).getByRole('button', { name: 'Pod bulky: Pending' })
@@ -23,14 +24,16 @@ test('the ships show their tags and why they reject a pod, and both rewind', asy
   await expect(diagram(page)).toContainText('12 × No scheduler, 1 × Not enough CPU')
 
   await page.evaluate((ms) => window.wheelhouse.seek(ms), beforeMs)
-  await expect(diagram(page).locator('.machine-tag, .verdict, .reason-counts')).toHaveCount(0)
+  await expect(
+    diagram(page).locator(`${drawn.diagram.machineTag}, ${drawn.diagram.verdict}, ${drawn.diagram.pendingReasons}`),
+  ).toHaveCount(0)
 })
 
 test('a long list scrolls to the last change, and View draws sizes and labels', async ({ page, troubles: _ }) => {
   await visit(page)
   await exec(page, 'kubectl create deployment web --image=nginx; kubectl set resources deployment web --requests=cpu=1')
   await exec(page, 'kubectl rollout status deployment web; for i in $(seq 40); do kubectl create configmap c$i; done')
-  const row = (name: string) => diagram(page).locator(`.object-row[aria-label^="${name}"]`)
+  const row = (name: string) => diagram(page).locator(drawn.object(name))
   await expect(row('ConfigMap c40')).toBeInViewport()
   await expect(row('Deployment web')).not.toBeInViewport()
   await diagram(page)

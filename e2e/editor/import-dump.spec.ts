@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { diagram, expect, replaceText, test, visit } from '../visit.ts'
 
 const node = (name: string, zone: string) => ({
@@ -24,7 +25,10 @@ test('a dump of a cluster is imported as a new cluster @long', async ({ page, tr
   await expect(dialog).toContainText('Worker nodes: 2. Objects to copy: 1.')
   await dialog.getByRole('button', { name: 'Start the copy' }).click()
   await expect(
-    diagram(page).locator('.ship').filter({ hasText: 'node-b' }).locator('[aria-label^="Pod report"]'),
+    diagram(page)
+      .locator(drawn.diagram.worker)
+      .filter({ hasText: 'node-b' })
+      .locator(drawn.pod({ name: 'report' })),
   ).toBeVisible({ timeout: 60_000 })
   await expect(diagram(page).getByText('worker-1')).toHaveCount(0)
 })

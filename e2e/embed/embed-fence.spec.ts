@@ -10,6 +10,7 @@ import { bind } from '../../cli/bind.ts'
 import { siteServer } from '../../cli/site.ts'
 import { siteFiles } from '../../cli/site-files.ts'
 import type { ClusterElement } from '../../embed/protocol.ts'
+import { drawn } from '../drawn.ts'
 import { exportSite } from '../export-site.ts'
 import { expect, test } from '../visit.ts'
 import { cdnServer } from './cdn.ts'
@@ -75,19 +76,19 @@ for (const { subject, text, selector, name } of [
   {
     subject: 'a Pending pod',
     text: `# focus: web\n# setup:\nkubectl cordon worker-1\nkubectl run web --image=nginx`,
-    selector: '.pod-tile[data-spotlit]',
+    selector: `${drawn.pod()}[data-spotlit]`,
     name: 'web',
   },
   {
     subject: 'a static pod',
     text: '# view: node:control-plane\n# focus: kube-scheduler',
-    selector: '.view-highlight',
+    selector: drawn.view.highlightedCard,
     name: 'kube-scheduler',
   },
   {
     subject: 'a pod that its Service does not select',
     text: '# view: service:web\n# focus: Pod/menu\n# setup:\nkubectl run web --image=nginx --port=80 --expose\nkubectl run menu --image=httpd',
-    selector: '.service-misses [data-spotlit]',
+    selector: `${drawn.service.unselected} [data-spotlit]`,
     name: 'menu',
   },
 ])
@@ -132,7 +133,7 @@ test('a figure plays each command with its output and its comment, the same at e
   await frame.getByRole('button', { name: 'Remove a label' }).click()
   await expect(caption).toHaveText('The pod leaves its ReplicaSet.')
   await expect(log).toContainText('unlabeled')
-  await expect(frame.locator('.view-card', { hasText: 'No longer owned' }).locator('.view-pod')).toHaveCount(1)
+  await expect(frame.locator(drawn.view.card, { hasText: 'No longer owned' }).locator(drawn.view.pod)).toHaveCount(1)
   await frame.getByRole('slider').press('Home')
   await expect(caption).toHaveText('One <b>pod</b> runs.')
   await expect(log).toHaveText('$ kubectl get pods')
@@ -198,7 +199,7 @@ test('a block with a <div> for each line shows its views and the terminal, witho
     // A trial click fails if anything covers its target.
     for (const target of [
       frame.getByRole('tab', { name: 'etcd' }),
-      frame.locator('.view-pod').last(),
+      frame.locator(drawn.view.pod).last(),
       frame.locator('.xterm'),
     ])
       await target.click({ trial: true })

@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import type { FrameLocator, Locator, Page } from '@playwright/test'
 import { snippetOf } from '../../embed/figure-editor/snippets.ts'
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { chooseMenuItem, exec, expect, pods, test, visit } from '../visit.ts'
 
 type Cluster = HTMLElement & { call(verb: string, ...args: unknown[]): Promise<unknown> }
@@ -51,7 +52,7 @@ const call = (page: Page, verb: string, ...args: unknown[]): Promise<unknown> =>
     .evaluate((cluster: Cluster, to) => cluster.call(to.verb, ...to.args), { verb, args })
 const state = async (page: Page): Promise<State> => (await call(page, 'state')) as State
 const pod = (frame: FrameLocator, name: string, status = ''): Locator =>
-  frame.locator(`#diagram :is([aria-label^="Pod ${name}"], [aria-label^="파드 ${name}"])[aria-label*=": ${status}"]`)
+  frame.locator(`#diagram ${drawn.pod({ name, status })}`)
 
 async function choose(frame: FrameLocator, item: string): Promise<void> {
   await frame.getByRole('button', { name: 'More controls' }).click()

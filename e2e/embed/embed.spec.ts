@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { gzipSync } from 'node:zlib'
 import type { Page } from '@playwright/test'
 import type { Recording } from '../../workers/contract/recording.ts'
+import { drawn } from '../drawn.ts'
 import { expect, test } from '../visit.ts'
 
 const kibibyte = 1024
@@ -69,7 +70,7 @@ test('an embedded cluster loads only once visible, and can then be controlled by
   expect(await call(page, 'apply', manifest)).toMatchObject([{ outcome: 'created', name: 'hello' }])
   await call(page, 'speed', 20)
   await expect.poll(() => call(page, 'state')).toMatchObject({ seed: 1, pods: { Running: 12 } })
-  await expect(page.frameLocator('iframe').locator('[aria-label^="Pod hello"][aria-label*="Running"]')).toBeVisible()
+  await expect(page.frameLocator('iframe').locator(drawn.pod({ name: 'hello', status: 'Running' }))).toBeVisible()
   expect(await heard(page)).toContain('event')
   await call(page, 'speed', 'auto')
   await expect.poll(() => call(page, 'state')).toMatchObject({ speed: 'story' })
@@ -112,7 +113,7 @@ test('the widget sleeps after a while off screen, and resumes unchanged when vis
   await call(page, 'apply', manifest)
   await call(page, 'speed', 20)
   const frame = page.frameLocator('iframe')
-  await expect(frame.locator('[aria-label^="Pod hello"][aria-label*="Running"]')).toBeVisible()
+  await expect(frame.locator(drawn.pod({ name: 'hello', status: 'Running' }))).toBeVisible()
   await page.mouse.wheel(0, 1500)
   await expect(frame.locator('.poster')).toBeAttached({ timeout: 20_000 })
   await expect(frame.locator('#diagram')).toHaveCount(0)
@@ -121,7 +122,7 @@ test('the widget sleeps after a while off screen, and resumes unchanged when vis
   expect(await call(page, 'state')).toMatchObject({ seed: 1, speed: 20, pods: { Running: 12 } })
   await expect(frame.locator('.poster')).toBeAttached({ timeout: 20_000 })
   await page.mouse.wheel(0, -1500)
-  await expect(frame.locator('[aria-label^="Pod hello"][aria-label*="Running"]')).toBeVisible()
+  await expect(frame.locator(drawn.pod({ name: 'hello', status: 'Running' }))).toBeVisible()
   await expect.poll(() => call(page, 'state')).toMatchObject({ playing: true })
 })
 
@@ -137,7 +138,7 @@ test('a link transfers a run between articles, and a broken link is reported @lo
   const { link } = (await call(page, 'export')) as { link: string }
   await read(page, baseURL, `src="${baseURL}embed/${link}" view="diagram" lang="en"`, 20)
   await expect.poll(() => heard(page), { timeout: 60_000 }).toContain('ready')
-  await expect(page.frameLocator('iframe').locator('[aria-label^="Pod hello"]')).toBeVisible()
+  await expect(page.frameLocator('iframe').locator(drawn.pod({ name: 'hello' }))).toBeVisible()
   expect(await call(page, 'state')).toMatchObject({ seed: 7 })
   await expect(call(page, 'load', '#w1:!')).rejects.toThrow()
   expect(await call(page, 'load', link)).toBe('same')

@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { diagram, exec, expect, setSpeed, test } from '../visit.ts'
 
 test('a diagnosis names a taint only where the learner asks kubectl or reads the YAML', { tag: '@always' }, async ({
@@ -39,7 +40,7 @@ test('a diagnosis names a taint only where the learner asks kubectl or reads the
   await expect(diagram(page).getByRole('button', { name: /stuck/ }).first()).toBeVisible()
   await expectNoClue()
   await page.evaluate(() => window.wheelhouse.show('scheduler:stuck'))
-  await expect(page.locator('.scheduler-lane').first()).toBeVisible()
+  await expect(page.locator(drawn.scheduler.node).first()).toBeVisible()
   await expectNoClue()
   await search('taint worker-1')
   await expectNoClue()

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 import { bundleBuiltIn } from '../../cli/lessons/bundle-built-in.ts'
 import { type CatalogSection, catalogPath, listedSections } from '../../common/lesson/catalog.ts'
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { exec, expect, openTerminal, test, visit } from '../visit.ts'
 
 const sections: CatalogSection[] = JSON.parse(
@@ -47,7 +48,7 @@ test('leaving a puzzle returns to the earlier run and its speed, even after a re
   await expect(page.locator('.board')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
   await action(page, 'Leave the puzzle').click()
   // The terminal was closed when the run was left.
-  await expect(page.locator('#diagram [aria-label^="ConfigMap mine"]')).toBeVisible()
+  await expect(page.locator(`#diagram ${drawn.object('ConfigMap mine')}`)).toBeVisible()
   await expect(await openTerminal(page)).toContainText('configmap/mine created')
   await expect(page.getByRole('button').filter({ hasText: '5×' })).toBeVisible()
   await expect(page.getByRole('button', { name: /^Pause/ })).toBeVisible()

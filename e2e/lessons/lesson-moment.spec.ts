@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { exec, expect, test } from '../visit.ts'
 
 test('a step slows down at its moment, and See it again returns to the present', async ({ page, troubles: _ }) => {
@@ -32,5 +33,5 @@ test('a verdict waits until the picture has shown it', async ({ page, troubles: 
   await page.locator('.lesson-prediction button').first().click(slow)
   await page.getByRole('button', { name: /^Run: kubectl run/ }).click()
   await page.locator('.lesson-status .is-success').waitFor(slow)
-  expect(await page.locator('[data-id^="machine:worker"] .look-ready[aria-label^="Pod shop"]').count()).toBe(1)
+  expect(await page.locator(`${drawn.diagram.worker} ${drawn.pod({ name: 'shop', look: 'ready' })}`).count()).toBe(1)
 })

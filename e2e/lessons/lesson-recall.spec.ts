@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { exec, expect, setSpeed, test } from '../visit.ts'
 
 const slow = { timeout: 90_000 }
@@ -43,7 +44,7 @@ test('a server shows its responses and keeps its edit, and a known command is as
   await expect(button(page, /^Run: kubectl scale/)).toBeFocused()
   await button(page, 'Show me').click()
   await hasPassed(page)
-  await expect(page.locator('.view-pod samp')).toHaveText([/^Visit \d+$/, /^Visit \d+$/], slow)
+  await expect(page.locator(`${drawn.view.pod} samp`)).toHaveText([/^Visit \d+$/, /^Visit \d+$/], slow)
   await skipTo(page, 2, 4)
   await expect.poll(() => exec(page, 'grep -q redis server.js && grep -q "my edit" server.js'), slow).toBe(0)
 })

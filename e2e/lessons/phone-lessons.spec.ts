@@ -5,6 +5,7 @@ import { isTeaching } from '../../common/lesson/lesson-kind.ts'
 import { readLesson } from '../../common/lesson/read-lesson.ts'
 import type { LessonPage } from '../../workers/contract/lesson.ts'
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { expect, test } from '../visit.ts'
 
 const phones = [
@@ -117,9 +118,9 @@ test('a step is applied from its text, and its check and answer follow the learn
     await expectUncut(page.locator('.view-header h2'), [/^Service shop$/])
     await expect(page.locator('.view-headline')).toBeHidden()
     await expect(page.getByRole('tab', { name: 'service.yaml' })).toBeVisible()
-    await expectUncut(page.locator('.service-dns > p'), [/^→ 10\.96\.\d+\.\d+$/])
-    await expectUncut(page.locator('.service-selected .view-pod-note'), thrice(/^10\.244\.\d+\.\d+$/))
-    await expectUncut(page.locator('.service-selected .service-label-text'), thrice(/^app=shop$/))
+    await expectUncut(page.locator(drawn.service.dnsAnswer), [/^→ 10\.96\.\d+\.\d+$/])
+    await expectUncut(page.locator(`${drawn.service.selected} ${drawn.view.podNote}`), thrice(/^10\.244\.\d+\.\d+$/))
+    await expectUncut(page.locator(`${drawn.service.selected} ${drawn.service.label}`), thrice(/^app=shop$/))
   }
 })
 
@@ -133,7 +134,7 @@ test('in Korean, a prediction is visible and client labels do not break within w
   await stepIsOpen(page, 0)
   await expect(page.locator('.lesson-prediction')).toBeVisible()
   await expectReadable(page)
-  const client = page.locator('.service-client strong')
+  const client = page.locator(drawn.service.clientName)
   await expect(client).toContainText('클라이언트', { timeout: 30_000 })
   const lines = await client.evaluate((element) => {
     const range = document.createRange()

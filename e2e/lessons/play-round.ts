@@ -1,6 +1,7 @@
 // Plays a round's solution with the board's own buttons. Only the lines that wait run as commands.
 import { expect, type Locator, type Page } from '@playwright/test'
 import type { LessonPage } from '../../workers/contract/lesson.ts'
+import { drawn } from '../drawn.ts'
 
 export type Device = 'mouse' | 'touch' | 'keyboard'
 
@@ -31,7 +32,7 @@ export async function playRound(
     }
     return press(help, device)
   }
-  const replicas = new Map([['v1', await page.locator('.pod-tile[aria-label^="Pod v1"]').count()]])
+  const replicas = new Map([['v1', await page.locator(drawn.pod({ name: 'v1' })).count()]])
   const gestures: [RegExp, (first: string, second: string) => Promise<unknown>][] = [
     [
       /^((?:sleep|until|while) .*)/,
@@ -56,7 +57,7 @@ export async function playRound(
       /delete .*nodeName=(\S+)/,
       async (node) => {
         const key = await page
-          .locator(`[data-id="machine:${node}"] .look-ready[aria-label^="Pod shop"]`)
+          .locator(`${drawn.machine(node)} ${drawn.pod({ name: 'shop', look: 'ready' })}`)
           .first()
           .getAttribute('id')
         await press(page.locator(`[data-piece="${key}"] button`), device)

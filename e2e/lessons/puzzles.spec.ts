@@ -4,6 +4,7 @@ import { puzzleFiles } from '../../common/lesson/puzzles/puzzle-files.ts'
 import { type PuzzleChoice, type PuzzleName, puzzleKey, puzzleNames } from '../../common/lesson/puzzles/puzzle-key.ts'
 import { readLesson } from '../../common/lesson/read-lesson.ts'
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { clusterIsUp, expect, test } from '../visit.ts'
 import { type Device, playRound, press } from './play-round.ts'
 
@@ -48,7 +49,7 @@ for (const name of puzzleNames)
       await expect(page.locator('.board-scores').last()).toHaveAttribute('data-passed', String(name !== 'scheduler'))
       await expect(page.locator('.board-status')).toHaveText(name === 'scheduler' ? 'You beat Kubernetes!' : 'Solved')
       if (name !== 'scheduler') return
-      const unplaced = page.locator('.pod-tile.look-pending')
+      const unplaced = page.locator(drawn.pod({ look: 'pending' }))
       await expect(unplaced).toHaveCount(0)
       await button(page, 'Watch it play').click()
       await expect(unplaced).toHaveCount(1, slow)

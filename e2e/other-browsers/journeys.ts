@@ -1,8 +1,8 @@
 // These functions run in the page, so they can use nothing but their argument and the page's globals.
 import type { Driver } from './page-driver.ts'
 
-export async function applyAndReload({ all, check, click, sh, isReloaded, reload }: Driver): Promise<void> {
-  const running = (name: string) => all(`#diagram [aria-label^="Pod ${name}"][aria-label*=": Running"]`).length
+export async function applyAndReload({ all, check, click, sh, isReloaded, reload, drawn }: Driver): Promise<void> {
+  const running = (name: string) => all(`#diagram ${drawn.pod({ name, status: 'Running' })}`).length
   const readyMap = () => all('[data-view="app"]', '4 workloads · 4 ready')[0]
   const uids = 'kubectl get pods -o jsonpath={.items[*].metadata.uid}'
   if (isReloaded) {
@@ -11,7 +11,7 @@ export async function applyAndReload({ all, check, click, sh, isReloaded, reload
     await window.wheelhouse.setSpeed(10)
     return sh('same pods', `[ -s uids ] && [ "$(${uids})" = "$(cat uids)" ]`)
   }
-  await check('boot', () => window.wheelhouse && all('#diagram [aria-label$=": Running"]')[0])
+  await check('boot', () => window.wheelhouse && all(`#diagram ${drawn.pod({ status: 'Running' })}`)[0])
   await check('supported', () => all('#unsupported-browser')[0]?.hidden)
   await window.wheelhouse.setSpeed(10)
   await click('button', 'Apply')
@@ -80,8 +80,8 @@ export async function editFigure({ all, check, until }: Driver): Promise<void> {
   await check('drawing', () => preview()?.querySelector('.drawing')?.textContent?.includes('1 of 1 pods Ready'))
 }
 
-export async function showViews({ all, check, sh, until }: Driver): Promise<void> {
-  await until('the page', () => window.wheelhouse && all('#diagram [aria-label$=": Running"]')[0])
+export async function showViews({ all, check, sh, until, drawn }: Driver): Promise<void> {
+  await until('the page', () => window.wheelhouse && all(`#diagram ${drawn.pod({ status: 'Running' })}`)[0])
   await window.wheelhouse.setSpeed(10)
   const shop = await (await fetch('manifests/small-shop.yaml')).text()
   const claim = 'kind: PersistentVolumeClaim\napiVersion: v1\nmetadata: {name: data}\n'
@@ -111,38 +111,39 @@ export async function showViews({ all, check, sh, until }: Driver): Promise<void
     })
   }
   await window.wheelhouse.show('workload:shop')
-  await check('requests', () => all('.view-wires .is-flow').length === 4 && all('.view-messages .is-success')[0])
+  await check('requests', () => all(drawn.view.trafficWire).length === 4 && all(drawn.view.successfulRequest)[0])
 }
 
-export async function openPanels({ all, check, click, until }: Driver): Promise<void> {
+export async function openPanels({ all, check, click, until, drawn }: Driver): Promise<void> {
   const isReadable = (name: string): boolean =>
-    all('#diagram .react-flow *', name).some((label) => {
+    all(`#diagram ${drawn.diagram.surface} *`, name).some((label) => {
       const { width, right, bottom } = label.getBoundingClientRect()
       const px = (Number.parseFloat(getComputedStyle(label).fontSize) * width) / label.offsetWidth
       return label.childElementCount === 0 && px >= 11.9 && right <= innerWidth && bottom <= innerHeight
     })
-  await check('boot', () => all('[aria-label*=" coredns-"][aria-label$=": Running"]')[0])
+  await check('boot', () => all(drawn.pod({ name: 'coredns-', status: 'Running' }))[0])
   await check('labels', () => ['etcd', 'kube-apiserver', 'kubelet', 'worker-3'].every(isReadable))
   await window.wheelhouse.setSpeed(10)
   await click('button', 'Apply')
-  await check('apply', () => all('#diagram [aria-label^="Pod hello-web"][aria-label*=": Running"]').length === 3)
+  await check('apply', () => all(`#diagram ${drawn.pod({ name: 'hello-web', status: 'Running' })}`).length === 3)
   await click('.view-menu')
   await click('[data-item="sequence"]')
   await check('steps', () => all('.drawing svg', 'The pod is Ready')[0])
   await click('.view-breadcrumb button')
-  await until('the diagram', () => all('[id="component:control-plane/kube-scheduler"]')[0])
+  await until('the diagram', () => all(drawn.component('control-plane/kube-scheduler'))[0])
   await click('[data-tab="terminal"]')
   await until('the prompt', () => all('.xterm-rows', 'user@laptop')[0])
   await window.wheelhouse.exec('kubectl get deployment hello-web')
   await check('terminal', () => all('.xterm-rows', '3/3')[0])
-  await click('[id="component:control-plane/kube-scheduler"]')
+  await click(drawn.component('control-plane/kube-scheduler'))
   await click('.bar-details')
   await check('inspector', () => all('.inspector', 'What breaks without it')[0])
 }
 
-export async function actByPointer({ all, check, click, sh, until }: Driver): Promise<void> {
-  const card = (name: string) => all(`#diagram [aria-label^="${name}"]`)[0]
-  const ship = () => all('[data-id="machine:worker-3"]')[0]
+export async function actByPointer({ all, check, click, sh, until, drawn }: Driver): Promise<void> {
+  const pod = (status = '') => all(`#diagram ${drawn.pod({ name: 'mine', status })}`)[0]
+  const deployment = () => all(drawn.object('Deployment web'))[0]
+  const ship = () => all(drawn.machine('worker-3'))[0]
   const fire = (type: string, element: HTMLElement | undefined, button = 0): void => {
     if (!element) throw new Error(`no element for ${type}`)
     const { x, y, width, height } = element.getBoundingClientRect()
@@ -151,21 +152,24 @@ export async function actByPointer({ all, check, click, sh, until }: Driver): Pr
       new PointerEvent(type, { ...at, button, bubbles: true, cancelable: true, isPrimary: true, pointerType: 'mouse' }),
     )
   }
-  await until('boot', () => window.wheelhouse && all('#diagram [aria-label$=": Running"]')[0])
+  await until('boot', () => window.wheelhouse && all(`#diagram ${drawn.pod({ status: 'Running' })}`)[0])
   await window.wheelhouse.setSpeed(10)
   await sh('deployment', 'kubectl create deployment web --image=nginx && kubectl rollout status deployment/web')
   await sh('pod', `kubectl run mine --image=nginx --overrides='{"spec":{"schedulerName":"nobody"}}'`)
   await window.wheelhouse.show('diagram')
-  await until('the pod', () => card('Pod mine') && all('[data-drags-pods]')[0])
-  fire('pointerdown', card('Pod mine'))
+  await until('the pod', () => pod() && all('[data-drags-pods]')[0])
+  fire('pointerdown', pod())
   fire('pointermove', ship())
-  await check('drag', () => all('.drag-hint', 'Schedule on worker-3')[0] && card('worker-3: Fits'))
+  await check(
+    'drag',
+    () => all('.drag-hint', 'Schedule on worker-3')[0] && all('#diagram [aria-label^="worker-3: Fits"]')[0],
+  )
   fire('pointerup', ship())
-  await check('drop', () => ship()?.querySelector('[aria-label^="Pod mine: Running"]'))
-  fire('click', card('Deployment web'))
+  await check('drop', () => ship()?.querySelector(drawn.pod({ name: 'mine', status: 'Running' })))
+  fire('click', deployment())
   await check('select', () => all('.bar-subject', 'web Deployment 1/1')[0])
   await click('.action-bar [aria-label="Scale up"]')
-  await check('act', () => all('#diagram .pod-tile[aria-label^="Pod web-"]').length === 2)
+  await check('act', () => all(`#diagram ${drawn.pod({ name: 'web-' })}`).length === 2)
   await click('.action-bar [aria-label="Set image…"]')
   await until('the prompt', () => document.activeElement?.matches('.action-bar input'))
   // React ignores a value that is assigned through the element's own setter.
@@ -173,14 +177,14 @@ export async function actByPointer({ all, check, click, sh, until }: Driver): Pr
   document.activeElement?.dispatchEvent(new Event('input', { bubbles: true }))
   await until('the command', () => all('.bar-preview', 'nginx=nginx:1.29')[0])
   await click('.action-bar button', 'Run')
-  await check('value', () => card('Deployment web')?.textContent?.includes('nginx:1.29'))
-  fire('contextmenu', card('Pod mine'), 2)
+  await check('value', () => deployment()?.textContent?.includes('nginx:1.29'))
+  fire('contextmenu', pod(), 2)
   await click('[role="menu"] [data-item="delete"]')
-  await check('menu', () => ship() && !card('Pod mine'))
+  await check('menu', () => ship() && !pod())
   await click('header [aria-label^="Undo: kubectl delete"]')
-  await check('undo', () => card('Pod mine: Running'))
+  await check('undo', () => pod('Running'))
   await click('header [aria-label^="Redo: kubectl delete"]')
-  await check('redo', () => card('Deployment web') && !card('Pod mine'))
+  await check('redo', () => deployment() && !pod())
 }
 
 export async function takeExam({ all, check, click, until, isReloaded, reload }: Driver): Promise<void> {
@@ -213,7 +217,7 @@ export async function takeExam({ all, check, click, until, isReloaded, reload }:
   await check('model answer', () => all('.xterm-rows', 'rolled back')[0])
 }
 
-export async function browseSite({ all, check, click, equal, sh, until }: Driver): Promise<void> {
+export async function browseSite({ all, check, click, equal, sh, until, drawn }: Driver): Promise<void> {
   // The test's own server. A request for it from the frame would be a policy violation.
   const real = `${location.origin}/real`
   const files = {
@@ -228,7 +232,7 @@ export async function browseSite({ all, check, click, equal, sh, until }: Driver
   }
   const inFrame = <K extends keyof HTMLElementTagNameMap>(tag: K) =>
     document.querySelector('iframe')?.contentDocument?.querySelector(tag)
-  await until('boot', () => window.wheelhouse && all('#diagram [aria-label$=": Running"]')[0])
+  await until('boot', () => window.wheelhouse && all(`#diagram ${drawn.pod({ status: 'Running' })}`)[0])
   await window.wheelhouse.setSpeed(10)
   const commands = [
     'kubectl run web --image=nginx --port=80 && kubectl expose pod web --type=NodePort',
@@ -267,10 +271,10 @@ export async function replayRun({ all, equal, until }: Driver): Promise<void> {
   equal('trace', await (all('wheelhouse-cluster')[0] as Widget).call('load', saved.recording ?? saved), 'same')
 }
 
-export async function goBackAndForward({ all, check, click, sh, until }: Driver): Promise<void> {
-  const ownWork = () => all('#diagram:not(.is-opening) [aria-label^="ConfigMap mine"]')[0]
+export async function goBackAndForward({ all, check, click, sh, until, drawn }: Driver): Promise<void> {
+  const ownWork = () => all(`#diagram:not(.is-opening) ${drawn.object('ConfigMap mine')}`)[0]
   const board = () => all('.board[data-ready="true"]')[0] && location.search.includes('lesson=puzzle-')
-  await until('boot', () => window.wheelhouse && all('#diagram [aria-label$=": Running"]')[0])
+  await until('boot', () => window.wheelhouse && all(`#diagram ${drawn.pod({ status: 'Running' })}`)[0])
   await window.wheelhouse.setSpeed(10)
   await sh('work', 'kubectl create configmap mine')
   await window.wheelhouse.show('etcd')

@@ -1,4 +1,5 @@
 // Acts as the user from inside the page, and posts what it saw to the test's server.
+import type { Drawn } from '../drawn.ts'
 
 export type Report = { userAgent: string; passed: string[]; errors: string[] }
 
@@ -15,13 +16,14 @@ export type Driver = {
   click(selector: string, text?: string): Promise<void>
   /** Reloads the page, where the journey starts again with `isReloaded`. */
   reload(): Promise<never>
+  readonly drawn: Drawn
   readonly isReloaded: boolean
 }
 
 export type Journey = (driver: Driver) => Promise<void>
 
 /** Runs in the page, so it can use nothing else in this file. */
-export async function drive(journey: Journey): Promise<void> {
+export async function drive(journey: Journey, drawn: Drawn): Promise<void> {
   const earlier = sessionStorage.getItem('test-report')
   const report: Report = earlier ? JSON.parse(earlier) : { userAgent: navigator.userAgent, passed: [], errors: [] }
   localStorage.setItem('wheelhouse.toured', '1')
@@ -32,6 +34,7 @@ export async function drive(journey: Journey): Promise<void> {
   addEventListener('unhandledrejection', ({ reason }) => report.errors.push(String(reason)))
   addEventListener('securitypolicyviolation', ({ violatedDirective }) => report.errors.push(violatedDirective))
   const driver: Driver = {
+    drawn,
     isReloaded: earlier !== null,
     all: (selector, text = '') =>
       [...document.querySelectorAll<HTMLElement>(selector)].filter((element) => element.textContent?.includes(text)),

@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { bind } from '../../cli/bind.ts'
 import { siteServer } from '../../cli/site.ts'
+import { drawnSelectors } from '../drawn.ts'
 import { cdnServer } from '../embed/cdn.ts'
 import type { Browser } from './browsers.ts'
 import { drive, type Journey, type Report } from './page-driver.ts'
@@ -69,7 +70,10 @@ function copySite(directory: string, journey: Journey): string {
   for (const page of ['index.html', 'figure.html'].map((name) => join(directory, name)))
     writeFileSync(page, readFileSync(page, 'utf8').replace('<script', `${script}<script`))
   writeFileSync(join(directory, 'article.html'), article)
-  writeFileSync(join(directory, 'journey.js'), `(${drive.toString()})(${journey.toString()})`)
+  writeFileSync(
+    join(directory, 'journey.js'),
+    `(${drive.toString()})(${journey.toString()}, (${drawnSelectors.toString()})())`,
+  )
   return directory
 }
 

@@ -1,4 +1,5 @@
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { clusterIsUp, diagram, expect, pods, test } from '../visit.ts'
 
 test.use({ viewport: { width: 1366, height: 650 }, contextOptions: { reducedMotion: 'reduce' } })
@@ -15,14 +16,16 @@ test('a first visit shows a shop, follows the deletion of a pod, and leads to th
   await expect(page.locator('.editor-code')).toContainText('example/shop:1')
   await expect(page.getByRole('button', { name: 'Apply', exact: true })).toBeInViewport()
   await expect(page.getByRole('slider', { name: 'Playback position' })).toBeVisible()
-  const controls = await page.locator('button, a[href], select, input, [role=tab], [role=slider]').evaluateAll((all) =>
-    all
-      .filter((one) => {
-        const { left, top, width, height } = one.getBoundingClientRect()
-        const isOnTop = one.contains(document.elementFromPoint(left + width / 2, top + height / 2))
-        return width > 4 && isOnTop && !one.closest('.react-flow__node')
-      })
-      .map((one) => one.ariaLabel ?? one.textContent),
+  const controls = await page.locator('button, a[href], select, input, [role=tab], [role=slider]').evaluateAll(
+    (all, card) =>
+      all
+        .filter((one) => {
+          const { left, top, width, height } = one.getBoundingClientRect()
+          const isOnTop = one.contains(document.elementFromPoint(left + width / 2, top + height / 2))
+          return width > 4 && isOnTop && !one.closest(card)
+        })
+        .map((one) => one.ariaLabel ?? one.textContent),
+    drawn.diagram.card,
   )
   expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(20)
 

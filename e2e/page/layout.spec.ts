@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { drawn } from '../drawn.ts'
 import { chooseMenuItem, clusterIsUp, diagram, expect, test } from '../visit.ts'
 
 test.use({ viewport: { width: 1366, height: 650 } })
@@ -16,7 +17,7 @@ test('panels open from the menu and keep their tabs, and stage mode needs no key
   await page.evaluate(() => window.wheelhouse.pause())
   await expect(page.getByRole('tab')).toHaveText(['Terminal'])
   // The closed bottom panel must not give the control plane the layout of a closed box.
-  await expect(page.locator('.control-plane-name')).toHaveCSS('display', 'flex')
+  await expect(page.locator(`${drawn.diagram.controlPlane} ${drawn.machineButton()}`)).toHaveCSS('display', 'flex')
   await chooseMenuItem(page, 'View', 'Chaos')
   await chooseMenuItem(page, 'View', 'Objects')
   await expect(page.getByRole('tab')).toHaveText(['Terminal', 'Objects', 'Chaos'])
@@ -34,7 +35,7 @@ test('a lesson has room for its diagram and terminal, and an editor leaves the i
   await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
   expect((await diagram(page).boundingBox())?.height).toBeGreaterThanOrEqual(360)
   await expect.poll(() => page.locator('.xterm-rows > div').count()).toBeGreaterThanOrEqual(11)
-  const components = diagram(page).locator('.component-name')
+  const components = diagram(page).locator(drawn.diagram.componentName)
   await expect(components).toHaveText(['kubectl'])
   await page.getByRole('checkbox', { name: 'Show everything' }).check()
   await expect(components.filter({ hasText: 'kubelet' })).toHaveCount(3)

@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { apply, diagram, expect, listResults, openExample, pods, replaceText, results, test, visit } from '../visit.ts'
 
 test('an example is applied, and its pods come up on the diagram', async ({ page, troubles: _ }) => {
@@ -25,10 +26,10 @@ test('a dry run reports what would happen and changes nothing', async ({ page, t
   await page.getByRole('button', { name: 'Dry run' }).click()
   await expect(results(page)).toContainText('6 created')
   await expect(page.getByRole('heading', { name: 'Result of the dry run' })).toBeVisible()
-  await expect(diagram(page).locator('[aria-label^="Service redis"]')).toHaveCount(0)
+  await expect(diagram(page).locator(drawn.object('Service redis'))).toHaveCount(0)
   await apply(page)
   await expect(pods(page, 'frontend-')).toHaveCount(3)
-  await expect(diagram(page).locator('[aria-label^="Service redis-follower, ClusterIP, 2"]')).toBeVisible()
+  await expect(diagram(page).locator(drawn.object('Service redis-follower, ClusterIP, 2'))).toBeVisible()
   await expect(pods(page, 'redis-follower')).toHaveCount(2)
 })
 

@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net'
 import type { Page } from '@playwright/test'
 import { siteServer } from '../../cli/site.ts'
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import {
   answerWarning,
   apply,
@@ -128,7 +129,7 @@ test('common features work offline after the first visit, and the others explain
   await coreIsCached(page)
   site.isDown = true
   await page.reload()
-  await expect(page.locator('#diagram [aria-label^="Pod "][aria-label*=": Running"]').first()).toBeVisible()
+  await expect(page.locator(`#diagram ${drawn.pod({ status: 'Running' })}`).first()).toBeVisible()
   await page.evaluate(() => localStorage.clear())
   await visit(page)
   const rows = await openTerminal(page)

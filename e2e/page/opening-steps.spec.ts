@@ -1,5 +1,6 @@
 // Follows the first numbered list of the README and the user guide, with the names that their text gives.
 import { readFileSync } from 'node:fs'
+import { drawn } from '../drawn.ts'
 import { actionBar, diagram, editor, expect, pods, test } from '../visit.ts'
 
 test.use({ viewport: { width: 1366, height: 650 }, contextOptions: { reducedMotion: 'reduce' } })
@@ -13,7 +14,7 @@ test('the opening steps of the README and the user guide work on a first visit',
   expect(names).toHaveLength(6)
   const [before = '', after = '', apply = '', ship = '', drain = '', undo = ''] = names
   const shop = pods(page, 'shop-')
-  const node = diagram(page).locator(`[id="machine:${ship}"]`)
+  const node = diagram(page).locator(drawn.machineButton(ship))
   const podNames = () =>
     shop.evaluateAll((all) => all.map((pod) => pod.ariaLabel?.match(/shop-[\w-]+/)?.[0] ?? '').sort())
   const patiently = expect.configure({ timeout: 90_000 })

@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { checkSettledScreen } from '../sitting/check-screen.ts'
 import { installWorkerProbe } from '../sitting/worker-probe.ts'
 import { actionBar, apply, diagram, exec, expect, pods, test, visit } from '../visit.ts'
@@ -52,7 +53,7 @@ test('the diagram and the bar return from another tab as they were', async ({ pa
   await exec(page, 'kubectl scale deployment web --replicas=3')
   await expect(pods(page, 'web-', '')).toHaveCount(3)
   await diagram(page)
-    .locator('[id="machine:worker-1"]')
+    .locator(drawn.machineButton('worker-1'))
     .tap({ position: { x: 30, y: 10 } })
   await actionBar(page).getByRole('button', { name: 'Cordon', exact: true }).tap()
   await expect(actionBar(page).getByRole('button', { name: 'Uncordon' })).toBeVisible()

@@ -1,9 +1,10 @@
 // The address, the title, Back and Forward. e2e/sitting mixes them at random, and e2e/other-browsers has Firefox and WebKit.
 import type { Page } from '@playwright/test'
+import { drawn } from '../drawn.ts'
 import { chooseFromPalette, clusterIsUp, diagram, exec, expect, linkOf, pods, test, visit } from '../visit.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
-const card = (page: Page, label: string) => diagram(page).locator(`[aria-label^="${label}"]`).first()
+const card = (page: Page, label: string) => diagram(page).locator(drawn.object(label)).first()
 const lessonIsReady = (page: Page) => expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true')
 const expectAddress = (page: Page, query: string) =>
   expect.poll(() => page.url().replace(/^.*\/wheelhouse\//, '')).toBe(query)

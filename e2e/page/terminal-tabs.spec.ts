@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { actionBar, diagram, exec, expect, openTerminal, pods, run, showDetails, test, visit } from '../visit.ts'
 
 const tabs = (page: Page) => page.getByRole('tablist', { name: 'Shells' }).getByRole('tab')
@@ -52,7 +53,7 @@ test('a machine shows its files, units and processes, and a machine or pod opens
   await keys(page, 'echo in-$HOSTNAME\n')
   await expect(rows).toContainText('in-web')
 
-  await diagram(page).locator('[id="machine:worker-1"]').click()
+  await diagram(page).locator(drawn.machineButton('worker-1')).click()
   await showDetails(page)
   const inspector = page.locator('.inspector')
   await actionBar(page).getByRole('button', { name: 'Shell' }).click()

@@ -1,4 +1,5 @@
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { clusterIsUp, expect, test } from '../visit.ts'
 
 test('the tour spotlights each component by name, then follows a pod', async ({ page, troubles: _ }) => {
@@ -9,10 +10,10 @@ test('the tour spotlights each component by name, then follows a pod', async ({ 
   const tour = page.getByRole('region', { name: 'Tour of the cluster' })
   const components = 'kubectl kube-apiserver etcd kube-controller-manager kube-scheduler kubelet containerd kube-proxy'
   const stops: [string, string][] = [
-    ['Control plane', '[id="machine:control-plane"]'],
-    ['Worker nodes', '[id="machine:worker-3"]'],
-    ...components.split(' ').map((name): [string, string] => [name, `[id$="/${name}"]`]),
-    ['CoreDNS', '[aria-label^="Pod coredns"]'],
+    ['Control plane', drawn.machineButton('control-plane')],
+    ['Worker nodes', drawn.machineButton('worker-3')],
+    ...components.split(' ').map((name): [string, string] => [name, drawn.component(name)]),
+    ['CoreDNS', drawn.pod({ name: 'coredns' })],
   ]
   for (const [name, card] of stops) {
     await expect(tour.locator('strong')).toHaveText(name)

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { showView } from '../views/views.ts'
 import { apply, expect, replaceText, results, test, visit } from '../visit.ts'
 
@@ -43,7 +44,7 @@ test('a troubleshooting lesson shows no problem, even when its diagram is reveal
   const map = await showView(page, 'app')
   await expect(map).toContainText('0/1')
   await expect(map.getByRole('region', { name: /^Problems/ })).toHaveCount(0)
-  await expect(map.locator('.map-number')).toHaveCount(0)
+  await expect(map.locator(drawn.app.problemNumber)).toHaveCount(0)
 })
 
 test('files that are dropped together are applied together, the namespace first', async ({ page, troubles: _ }) => {

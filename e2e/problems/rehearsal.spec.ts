@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { showView } from '../views/views.ts'
 import { exec, expect, test, visit } from '../visit.ts'
 
@@ -63,7 +64,7 @@ kubectl patch deployment web -p '{"spec":{"strategy":{"type":"Recreate","rolling
 
 test('the widget offers no rehearsal', async ({ page, troubles: _ }) => {
   await page.goto('embed/?seed=1&speed=10&view=app:kube-system')
-  await expect(page.locator('.map-card').first()).toBeVisible({ timeout: 60_000 })
+  await expect(page.locator(drawn.app.card).first()).toBeVisible({ timeout: 60_000 })
   await expect(page.locator('.map-side')).toContainText('Problems')
   await expect(page.locator('.rehearsal')).toHaveCount(0)
 })

@@ -1,4 +1,5 @@
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { actionBar, apply, diagram, exec, expect, pods, replaceText, showDetails, test, visit } from '../visit.ts'
 
 test('the bar counts problems, and its remedies remove them', async ({ page, troubles: _ }) => {
@@ -7,7 +8,7 @@ test('the bar counts problems, and its remedies remove them', async ({ page, tro
   await visit(page)
   await exec(page, 'kubectl create deployment web --image=nginx; kubectl autoscale deployment web --max=3')
   await expect(button('Problems (1)')).toBeVisible({ timeout: 30_000 })
-  await diagram(page).locator('[aria-label^="HorizontalPodAutoscaler"]').click()
+  await diagram(page).locator(drawn.object('HorizontalPodAutoscaler')).click()
   await expect(problem).toContainText('no metrics-server')
   await button('Install metrics-server').click()
   await expect(problem).toContainText('has no cpu request', { timeout: 60_000 })
@@ -26,7 +27,7 @@ test('the bar counts problems, and its remedies remove them', async ({ page, tro
 })
 
 test('the diagram, Details and the caption agree with Problems', async ({ page, troubles: _ }) => {
-  const row = diagram(page).locator('.object-row[aria-label^="Service web"]')
+  const row = diagram(page).locator(drawn.object('Service web'))
   await visit(page)
   await exec(page, 'kubectl run web --image=nginx; kubectl expose pod web --port=80 --target-port=8000; sleep 30')
   await expect(row).toContainText('Wrong port', { timeout: 30_000 })

@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { expect, pods, showDetails, test, visit } from '../visit.ts'
 
 test('a pod that requests too much shows why it is pending and offers a fix that can be applied', async ({
@@ -33,11 +34,11 @@ test('a pod that requests too much shows why it is pending and offers a fix that
   // A pod without a node opens the scheduler view, and a suggested fix replaces it with one that fits.
   await waiting.dblclick()
   const view = page.locator('.view-pane')
-  await expect(view.locator('.scheduler-lane.is-rejected')).toHaveCount(4)
+  await expect(view.locator(`${drawn.scheduler.node}${drawn.is.rejected}`)).toHaveCount(4)
   await expect(view.getByRole('listitem').filter({ hasText: 'worker-1' })).toContainText('Insufficient CPU: needs 4')
   await view.getByRole('button', { name: /^Lower the CPU request/ }).click()
   await expect(view).toContainText('This is the newest pod of its workload', { timeout: 60_000 })
-  await expect(view.locator('.scheduler-lane.is-chosen .view-pod')).toBeVisible()
+  await expect(view.locator(`${drawn.scheduler.node}${drawn.is.chosen} ${drawn.view.pod}`)).toBeVisible()
   await view.getByRole('button', { name: 'Cluster' }).click()
   await expect(pods(page, 'big', 'Pending')).toHaveCount(0, { timeout: 60_000 })
   await expect(pods(page, 'big')).toHaveCount(1, { timeout: 60_000 })

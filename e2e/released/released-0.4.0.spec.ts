@@ -1,5 +1,6 @@
 // What users saved with release 0.4.0 (7d506bd) opens whole in the page.
 import type { Page } from '@playwright/test'
+import { drawn } from '../drawn.ts'
 import { clusterIsUp, expect, test } from '../visit.ts'
 import { expectCommands, isReady, lesson, savedFiles } from './saved-files.ts'
 
@@ -28,7 +29,7 @@ test('the fences of fence.html run', async ({ page, baseURL, troubles: _ }) => {
   for (const [id, selector, text] of [
     ['try', 'body', 'image updated'],
     ['prompt', 'body', '2 of 2 ready'],
-    ['manifest', '.map-card', 'ferry'],
+    ['manifest', drawn.app.card, 'ferry'],
   ] as const) {
     await page.locator(`#${id} iframe`).scrollIntoViewIfNeeded()
     await expect(page.frameLocator(`#${id} iframe`).locator(selector).first()).toContainText(text, slow)

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { drawn } from '../drawn.ts'
 import { apply, chooseMenuItem, diagram, exec, expect, openExample, pods, test, visit } from '../visit.ts'
 
 test('a saved picture shows the diagram, and restores its run when dropped on the page', { tag: '@always' }, async ({
@@ -18,7 +19,7 @@ test('a saved picture shows the diagram, and restores its run when dropped on th
   expect(svg).not.toMatch(/<script|\son\w+=/)
 
   await page.goto('?seed=6')
-  await expect(diagram(page).locator('[aria-label^="Pod hello-web"]')).toHaveCount(0)
+  await expect(diagram(page).locator(drawn.pod({ name: 'hello-web' }))).toHaveCount(0)
   const file = await page.evaluateHandle((text) => {
     const transfer = new DataTransfer()
     transfer.items.add(new File([text], 'picture.svg', { type: 'image/svg+xml' }))

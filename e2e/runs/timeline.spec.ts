@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { timeText } from '../../src/state/time/time-text.ts'
+import { drawn } from '../drawn.ts'
 import {
   apply,
   chooseFromPalette,
@@ -157,13 +158,16 @@ test('acting in the past keeps the picture, the clock and the terminal until the
   for (const ms of [atMs + 60_000, atMs]) await page.evaluate((to) => window.wheelhouse.seek(to), ms)
   await expect.poll(() => shown(page)).toMatch(/^in the past/)
   const look = () =>
-    page.evaluate(() => ({
-      clock: document.querySelector('header time')?.textContent?.replace(/\..*/, ''),
-      dead: document.querySelectorAll('#diagram .is-dead').length,
-      height: document.querySelector('#diagram')?.clientHeight,
-      hasOutput: document.querySelector('.xterm-rows')?.textContent?.includes('successfully rolled out'),
-      isReplaying: document.querySelector('.bar-notice.is-replaying progress ~ button') !== null,
-    }))
+    page.evaluate(
+      (dead) => ({
+        clock: document.querySelector('header time')?.textContent?.replace(/\..*/, ''),
+        dead: document.querySelectorAll(`#diagram ${dead}`).length,
+        height: document.querySelector('#diagram')?.clientHeight,
+        hasOutput: document.querySelector('.xterm-rows')?.textContent?.includes('successfully rolled out'),
+        isReplaying: document.querySelector('.bar-notice.is-replaying progress ~ button') !== null,
+      }),
+      drawn.is.dead,
+    )
   // The first seek also shows a moment in the past while it runs ahead.
   await expect.poll(async () => (await look()).clock).toBe(timeText(atMs, 0))
   const before = await look()

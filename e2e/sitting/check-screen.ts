@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Page } from '@playwright/test'
+import { drawnSelectors } from '../drawn.ts'
 import { readScreen, type Screen } from './read-screen.ts'
 import { nothingCovers, nothingMoves, oneMoment, pictureIsTrue, type Scope } from './rules.ts'
 import { readCluster } from './worker-probe.ts'
@@ -13,7 +14,7 @@ const intervalMs = 250
 
 export async function checkScreen(page: Page, before: Screen | undefined, scope: Scope): Promise<Reading> {
   await page.evaluate(() => window.wheelhouse.pause())
-  const screen = await page.evaluate(readScreen)
+  const screen = await page.evaluate(readScreen, await page.evaluateHandle(drawnSelectors))
   const cluster = await readCluster(
     page,
     [...screen.rows, ...screen.pods].map(({ key }) => key),

@@ -1,5 +1,6 @@
 // The user goes to other places, and presses Back and Forward. A list of the history's entries says where each step must lead.
 import type { Page } from '@playwright/test'
+import { drawn } from '../drawn.ts'
 import { exec, expect } from '../visit.ts'
 import type { Destination } from './steps.ts'
 
@@ -13,7 +14,7 @@ const addresses: Readonly<Record<Place, RegExp>> = {
   puzzle: /\?lesson=puzzle-scheduler[\w-]*&step=1$/,
 }
 const landmarks: Readonly<Record<Place, string>> = {
-  playground: '#diagram:not(.is-opening) .object-row',
+  playground: `#diagram:not(.is-opening) ${drawn.object()}`,
   view: '[data-view="node:worker-1"] .view-stage',
   lesson: '.lesson[data-ready="true"]',
   puzzle: '.board[data-ready="true"]',

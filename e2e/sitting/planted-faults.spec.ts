@@ -1,5 +1,6 @@
 // Each assertion of a sitting must notice a fault that is planted in the page.
 import type { Locator } from '@playwright/test'
+import { drawn } from '../drawn.ts'
 import { actionBar, exec, expect, pods, showDetails, test } from '../visit.ts'
 import { checkScreen, checkSettledScreen } from './check-screen.ts'
 import type { Scope } from './rules.ts'
@@ -12,7 +13,7 @@ type Change =
   | 'move-last'
 type Fault = readonly [violation: RegExp, element: string | Locator, change: Change, scope?: Scope]
 
-const deployment = '.object-row[aria-label^="Deployment"]'
+const deployment = drawn.object('Deployment')
 const shift = { style: 'translate: 0 6px' }
 
 /** Runs in the page. Returns the function that removes the fault. */
@@ -78,14 +79,14 @@ test('the rules of a sitting notice planted faults', async ({ page, troubles: _ 
     [/^rule 2: .dock \d moved from nowhere/, '.bar-subject', { attribute: 'class', value: 'bar-subject dock' }],
     [/^rule 2: Deployment hello-web: Details/, '.bar-details', shift],
     [/^rule 2: Deployment hello-web.* moved/, deployment, shift],
-    [/^rule 2: the rows changed their order/, '.object-row[aria-label^="Service"]', 'move-last'],
+    [/^rule 2: the rows changed their order/, drawn.object('Service'), 'move-last'],
     [/^rule 2: Pod/, pod, shift, 'nothing'],
     [/^rule 3: the editor/, line, { text: 'replicas: 3 now 5, all ready' }],
     [/^rule 3: the result/, '.receipt code', { text: 'kubectl scale deployment/hello-web --replicas=5' }],
     [/^rule 3: the bar/, '.bar-state', { text: '3/4' }],
     [/^rule 3: the Inspector/, '.inspector-head .ui-badge', { text: '3 of 4 ready' }],
     [/^rule 4: .* does not exist/, pod, { attribute: 'data-target', value: 'object:deleted' }],
-    [/^rule 4: .* but has 4\/4/, `${deployment} .object-state`, { text: '3/4' }],
+    [/^rule 4: .* but has 4\/4/, `${deployment} ${drawn.diagram.objectState}`, { text: '3/4' }],
     [/^rule 4: .* looks ready/, pods(page, 'broken', ''), { attribute: 'class', value: 'pod-tile look-ready' }],
     [/^rule 4: .* is drawn on "worker-9"/, pod, { attribute: 'data-id', value: 'machine:worker-9' }],
     [/^rule 4: .* is not drawn/, pod, { style: 'display: none' }],

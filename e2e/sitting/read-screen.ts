@@ -1,9 +1,14 @@
+import type { Drawn } from '../drawn.ts'
+
 export type Box = readonly [x: number, y: number, width: number, height: number]
 
 export type Card = {
   readonly key: string
   readonly label: string
-  readonly classes: readonly string[]
+  readonly isPod: boolean
+  readonly looksReady: boolean
+  readonly isGhost: boolean
+  readonly isOrphan: boolean
   /** A row's count, such as `2/3`. */
   readonly state: string
   /** The ship that carries a pod. */
@@ -31,7 +36,7 @@ export type Screen = {
 }
 
 /** Runs in the page, so it can use nothing else in this file. */
-export async function readScreen(): Promise<Screen> {
+export async function readScreen(drawn: Drawn): Promise<Screen> {
   for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame)
   const all = (selector: string): HTMLElement[] =>
     [...document.querySelectorAll<HTMLElement>(selector)].filter((one) => one.checkVisibility())
@@ -45,10 +50,15 @@ export async function readScreen(): Promise<Screen> {
   const cardOf = (element: HTMLElement): Card => ({
     key: element.dataset['target'] ?? '',
     label: element.ariaLabel ?? textOf(element),
-    classes: [...element.classList],
-    state: textOf(element.querySelector('.object-state')),
-    machine: element.closest('[data-id^="machine:"]')?.getAttribute('data-id')?.replace('machine:', '') ?? '',
-    group: [...(element.closest('.object-group')?.children ?? [])].map((row) => row.getAttribute('data-target') ?? ''),
+    isPod: element.matches(drawn.pod()),
+    looksReady: element.matches(drawn.pod({ look: 'ready' })),
+    isGhost: element.matches(drawn.is.ghost),
+    isOrphan: element.matches(drawn.pod({ look: 'orphan' })),
+    state: textOf(element.querySelector(drawn.diagram.objectState)),
+    machine: element.closest(drawn.machine())?.getAttribute('data-id')?.replace('machine:', '') ?? '',
+    group: [...(element.closest(drawn.diagram.objectGroup)?.children ?? [])].map(
+      (row) => row.getAttribute('data-target') ?? '',
+    ),
     isSelected: element.hasAttribute('data-selected'),
     box: boxOf(element),
   })
@@ -87,9 +97,9 @@ export async function readScreen(): Promise<Screen> {
         boxOf(one),
       ]),
     ),
-    rows: all('#diagram .object-row[data-target]').map(cardOf),
-    listScroll: all('#diagram .object-rows')[0]?.scrollTop ?? 0,
-    pods: all('#diagram .pod-tile[data-target]:not(.view *)').map(cardOf),
+    rows: all(`#diagram ${drawn.object()}[data-target]`).map(cardOf),
+    listScroll: all(`#diagram ${drawn.diagram.objectList}`)[0]?.scrollTop ?? 0,
+    pods: all(`#diagram ${drawn.pod()}[data-target]:not(.view *)`).map(cardOf),
     bar: { name, state: text('.bar-state'), result: text('.action-bar .receipt.is-done') },
     details: { name: text('.inspector-head h2'), state: text('.inspector-head .ui-badge') },
     replicasLine:

@@ -66,9 +66,9 @@ export function oneMoment({ rows, pods, bar, details, replicasLine }: Screen): s
     if (details.name)
       check(details.state.match(/\d+/g)?.join() === `${ready},${desired}`, 'the Inspector', details.state, row)
   }
-  for (const pod of pods.filter(({ isSelected, classes }) => isSelected && classes.includes('look-ready'))) {
+  for (const pod of pods.filter(({ isSelected, looksReady }) => isSelected && looksReady)) {
     check(
-      pod.label.startsWith(`Pod ${bar.name}: `) && (bar.state === 'Ready') !== pod.classes.includes('is-ghost'),
+      pod.label.startsWith(`Pod ${bar.name}: `) && (bar.state === 'Ready') !== pod.isGhost,
       'the bar',
       `${bar.name} ${bar.state}`,
       pod,
@@ -86,20 +86,20 @@ export function oneMoment({ rows, pods, bar, details, replicasLine }: Screen): s
 
 export function pictureIsTrue({ rows, pods }: Screen, { objects, podNames }: ClusterState): string[] {
   const found: string[] = []
-  for (const { key, label, classes, machine, state } of [...rows, ...pods]) {
+  for (const { key, label, isPod, looksReady, isOrphan, machine, state } of [...rows, ...pods]) {
     const object = objects.get(key)
     if (!object) {
       // Its tile says that the API no longer has it. e2e/diagram/mirror.full.property.test.ts compares those with the runtimes.
-      if (!classes.includes('look-orphan')) found.push(`"${label}" does not exist`)
+      if (!isOrphan) found.push(`"${label}" does not exist`)
       continue
     }
     const { kind, metadata, spec, status } = object
     const count = `${status?.readyReplicas ?? 0}/${spec?.replicas}`
     if (kind === 'Deployment' && state !== count) found.push(`"${label}" shows ${state}, but has ${count}`)
-    if (!classes.includes('pod-tile')) continue
+    if (!isPod) continue
     const isReady =
       !metadata.deletionTimestamp && status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True')
-    if (classes.includes('look-ready') && !isReady) found.push(`"${label}" looks ready, but is not`)
+    if (looksReady && !isReady) found.push(`"${label}" looks ready, but is not`)
     if (machine !== (spec?.nodeName ?? ''))
       found.push(`"${label}" is drawn on "${machine}", but is on "${spec?.nodeName}"`)
   }

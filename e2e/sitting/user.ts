@@ -1,5 +1,6 @@
 // Performs steps through the page's controls, by mouse or by touch. Only the clock is driven by script.
 import type { Locator, Page } from '@playwright/test'
+import { drawn } from '../drawn.ts'
 import { actionBar, editor, exec, expect, openTerminal, visit } from '../visit.ts'
 import { Places } from './places.ts'
 import type { Scope } from './rules.ts'
@@ -27,10 +28,10 @@ type Device = keyof typeof windowSizes
 const changingActions =
   /^(Scale|Set |Roll back|Restart|Delete|Duplicate|Crash|Cordon|Uncordon|Drain|Taint|Label|Remove|Power|Disconnect|Reconnect|Expose|Send traffic|Stop|Start)/
 const targets = [
-  '.object-row[aria-label^="Deployment"]',
-  '.pod-tile:not(.detail-muted, .view *)',
-  '[id^="machine:worker"]',
-  '.object-row',
+  drawn.object('Deployment'),
+  `${drawn.pod()}:not(${drawn.is.system}, .view *)`,
+  `${drawn.diagram.worker} ${drawn.machineButton()}`,
+  drawn.object(),
 ]
 
 export class User {

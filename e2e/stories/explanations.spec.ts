@@ -1,4 +1,5 @@
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { actionBar, exec, expect, inspectNewService, pods, showDetails, test, visit } from '../visit.ts'
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }))
@@ -17,7 +18,7 @@ test('each component explains itself first and ends with labeled counters', asyn
     ['worker-1/kube-proxy', 'network rules', 'control-plane/kube-apiserver', 'Forwarding rules'],
     ['control-plane/kube-scheduler', 'Chooses a node', 'control-plane/kube-apiserver', 'Unschedulable pods'],
   ] as const) {
-    await page.locator(`[id="component:${id}"]`).click()
+    await page.locator(drawn.component(id)).click()
     await showDetails(page)
     await expect(inspector.locator('.explanation p').first()).toContainText(what)
     expect((await inspector.locator('h3').allTextContents()).slice(0, 5)).toEqual([
@@ -27,7 +28,7 @@ test('each component explains itself first and ends with labeled counters', asyn
       'What breaks without it',
       'A command to try',
     ])
-    await expect(page.locator(`[data-spotlit][id="component:${peer}"]`)).toBeVisible()
+    await expect(page.locator(`[data-spotlit]${drawn.component(peer)}`)).toBeVisible()
     if (counter) await expect(inspector.locator('section').last()).toContainText(counter)
     await expect(inspector.locator('dt, thead th').filter({ hasText: /^[a-z]/ })).toHaveCount(0)
   }

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { advance } from '../views/views.ts'
 import { chooseMenuItem, diagram, exec, expect, openTerminal, pods, showDetails, test, visit } from '../visit.ts'
 import { caption, chooseStory, currentStep, goToStep, openSteps } from './story-steps.ts'
@@ -47,7 +48,10 @@ test('Next and Back follow one pod from Apply to Ready, with a spotlight on each
     )
     const title = await currentStep(page)
     seen.push(title)
-    await expect(page.locator(`[data-spotlit][id$="/${components.get(withoutSubject(title))}"]`), title).toHaveCount(1)
+    await expect(
+      page.locator(`[data-spotlit]${drawn.component(components.get(withoutSubject(title)) ?? '')}`),
+      title,
+    ).toHaveCount(1)
   }
   expect(seen.map(withoutSubject).filter((title) => title !== service[0])).toEqual(steps.map(([title]) => title))
   expect(seen.slice(3, 8)).toContain(service[0])
@@ -154,10 +158,10 @@ test('a rolling update, a request, a deleted pod and a node failure each have a 
 
   await chooseStory(page, 'Node failure')
   await showDiagram(page)
-  await expect(diagram(page).locator('.outage-badge')).toBeVisible()
+  await expect(diagram(page).locator(drawn.diagram.outage)).toBeVisible()
   await page.evaluate(() => window.wheelhouse.pause())
-  const [node] = /worker-\d/.exec(await caption(page).innerText()) ?? []
-  await diagram(page).locator(`[aria-label^="Machine ${node}"]`).press('Enter')
+  const [node = ''] = /worker-\d/.exec(await caption(page).innerText()) ?? []
+  await diagram(page).locator(drawn.machineButton(node)).press('Enter')
   await showDetails(page)
   const outage = page.locator('.inspector .outage')
   await expect(outage.locator('strong')).toHaveText(['Powered off', 'Ready'])
@@ -182,9 +186,9 @@ test('the subjects of a step are visible and unobscured, on a laptop and on a ph
   await goToStep(page, 'The current ReplicaSet scales up')
   await expect(caption(page)).toContainText('scales ReplicaSet shop-')
   const [name] = /shop-\w+/.exec(await caption(page).innerText()) ?? []
-  const replicaSet = diagram(page).locator(`[data-spotlit][aria-label^="ReplicaSet ${name}"]`)
+  const replicaSet = diagram(page).locator(`[data-spotlit]${drawn.object(`ReplicaSet ${name}`)}`)
   await expect(replicaSet).toBeInViewport({ ratio: 1 })
-  await expect(diagram(page).locator('.object-row.is-old')).toBeInViewport({ ratio: 1 })
+  await expect(diagram(page).locator(`${drawn.object()}${drawn.is.old}`)).toBeInViewport({ ratio: 1 })
   await page.setViewportSize({ width: 390, height: 780 })
   await page.getByRole('tab', { name: 'Diagram' }).click()
   await expect(replicaSet).toBeInViewport({ ratio: 1 })
@@ -192,10 +196,10 @@ test('the subjects of a step are visible and unobscured, on a laptop and on a ph
   await page.setViewportSize({ width: 1366, height: 650 })
   await chooseStory(page, 'Node failure')
   await showDiagram(page)
-  const plate = diagram(page).locator('.outage-badge')
+  const plate = diagram(page).locator(drawn.diagram.outage)
   await expect(plate).toBeInViewport({ ratio: 1 })
   const tops = await diagram(page)
-    .locator('.pod-tile.is-ghost')
+    .locator(`${drawn.pod()}${drawn.is.ghost}`)
     .evaluateAll((tiles) => tiles.map((tile) => tile.getBoundingClientRect().top))
   expect(tops).not.toEqual([])
   expect(await plate.evaluate((badge) => badge.getBoundingClientRect().bottom)).toBeLessThanOrEqual(Math.min(...tops))
@@ -208,9 +212,9 @@ test('a step names its worker in a cluster of 30', async ({ page, troubles: _ })
   await goToStep(page, 'The kubelet takes over')
   await expect(caption(page)).toContainText('The kubelet on worker-')
   const [worker] = /worker-\d+/.exec(await caption(page).innerText()) ?? []
-  await expect(diagram(page).locator('.name-tag')).toHaveText(new RegExp(`^${worker}: web-`))
+  await expect(diagram(page).locator(drawn.diagram.nameTag)).toHaveText(new RegExp(`^${worker}: web-`))
   // The ratio of a scaled element is rounded in single precision.
-  await expect(diagram(page).locator('.name-tag')).toBeInViewport({ ratio: 0.9999 })
+  await expect(diagram(page).locator(drawn.diagram.nameTag)).toBeInViewport({ ratio: 0.9999 })
 })
 
 test('a story passes through its views and returns to the diagram, unless a view is pinned', async ({

@@ -1,13 +1,14 @@
 import { readFileSync } from 'node:fs'
 import type { Locator } from '@playwright/test'
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { apply, chooseFromPalette, exec, expect, openExample, replaceText, test, visit } from '../visit.ts'
 import { showView } from './views.ts'
 
 const applyBookstore = `kubectl apply -f - <<'END'\n${readFileSync('public/manifests/bookstore.yaml', 'utf8')}END`
 
 function cardOf(view: Locator, name: string): Locator {
-  return view.locator(`.react-flow__node[data-id="Deployment/default/${name}"]`)
+  return view.locator(drawn.app.object(`Deployment/default/${name}`))
 }
 
 // Otherwise, `visit` pins the diagram.
@@ -24,15 +25,18 @@ test('Apply of twelve services offers a readable map, without waiting for Next',
   await expect(view).toHaveCount(0)
   await page.getByRole('button', { name: 'Show the map' }).click()
   await expect(view).toContainText('12 workloads · 12 ready', { timeout: 90_000 })
-  const faults = await view.evaluate((pane) => {
-    const frame = pane.querySelector('.map-flow')?.getBoundingClientRect() as DOMRect
-    return [...pane.querySelectorAll<HTMLElement>('.map-name strong')].flatMap((name) => {
-      const { left, right, top, bottom, width } = name.getBoundingClientRect()
-      const isInside = left >= frame.left && right <= frame.right && top >= frame.top && bottom <= frame.bottom
-      const isReadable = name.scrollWidth <= name.clientWidth && (14 * width) / name.offsetWidth >= 12
-      return isInside && isReadable ? [] : [name.textContent]
-    })
-  })
+  const faults = await view.evaluate(
+    (pane, selectors) => {
+      const frame = pane.querySelector(selectors.map)?.getBoundingClientRect() as DOMRect
+      return [...pane.querySelectorAll<HTMLElement>(selectors.name)].flatMap((name) => {
+        const { left, right, top, bottom, width } = name.getBoundingClientRect()
+        const isInside = left >= frame.left && right <= frame.right && top >= frame.top && bottom <= frame.bottom
+        const isReadable = name.scrollWidth <= name.clientWidth && (14 * width) / name.offsetWidth >= 12
+        return isInside && isReadable ? [] : [name.textContent]
+      })
+    },
+    { map: drawn.app.map, name: drawn.app.name },
+  )
   expect(faults).toEqual([])
   await chooseFromPalette(page, 'shop/payment')
   await expect(view.locator('[data-selected]')).toBeInViewport()
@@ -46,7 +50,7 @@ test('the map shows calls, keeps its layout, marks a problem and opens a card', 
   expect(await violationsOf(page)).toEqual([])
 
   const places = () =>
-    view.locator('.react-flow__node').evaluateAll((nodes) => nodes.map((node) => node.style.transform))
+    view.locator(drawn.diagram.card).evaluateAll((nodes) => nodes.map((node) => node.style.transform))
   const before = await places()
   await exec(page, 'kubectl scale deployment catalog --replicas=9')
   await expect(cardOf(view, 'catalog').getByRole('img', { name: '9 of 9 ready' })).toBeVisible()
@@ -55,11 +59,11 @@ test('the map shows calls, keeps its layout, marks a problem and opens a card', 
   await page.evaluate(() => window.wheelhouse.setSpeed(1))
   await view.getByRole('button', { name: 'Send traffic' }).click()
   await page.getByRole('menuitem', { name: /storefront/ }).click()
-  await expect(view.locator('.view-messages .is-success').first()).toBeAttached()
+  await expect(view.locator(drawn.view.successfulRequest).first()).toBeAttached()
 
   await page.evaluate(() => window.wheelhouse.setSpeed(10))
   await exec(page, 'kubectl delete secret cart; kubectl rollout restart deployment/cart')
-  await expect(cardOf(view, 'cart').locator('.map-row.has-problem')).toHaveText(/^\d→ Secret cart/)
+  await expect(cardOf(view, 'cart').locator(`${drawn.app.row}${drawn.is.faulty}`)).toHaveText(/^\d→ Secret cart/)
 
   const title = cardOf(view, 'cart').getByRole('button', { name: 'Deployment cart', exact: true })
   await title.press('ArrowUp')

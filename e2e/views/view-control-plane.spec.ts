@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { chooseMenuItem, diagram, exec, expect, test, visit } from '../visit.ts'
 import { advance, expectViewToFit } from './views.ts'
 
@@ -13,7 +14,7 @@ test('the API server view follows a write to its watchers, and shows where a req
   await expectViewToFit(page, [/cluster-admin/, /ServiceAccount/, /\/registry\/pods\/default\/web/, /kube-scheduler/])
 
   await exec(page, 'kubectl get pods --as=jane || sleep 2')
-  await expect(view.locator('.is-rejected')).toContainText(/Authorization.*jane cannot list pods/)
+  await expect(view.locator(drawn.is.rejected)).toContainText(/Authorization.*jane cannot list pods/)
   await expectViewToFit(page, [/403 Forbidden/, /Not reached/])
 })
 
@@ -21,7 +22,7 @@ test('the etcd view shows a new leader after the old one is disconnected', async
   await visit(page, { query: '&topology=stacked' })
   await diagram(page).getByRole('button', { name: /^etcd/ }).first().dblclick()
   await exec(page, 'kubectl create configmap settings')
-  const summary = page.locator('.etcd-summary')
+  const summary = page.locator(drawn.etcd.summary)
   await expect(summary).toContainText(/3 of 3 available.*leads term/)
   const [, leader = '', term = ''] = /(\S+) leads term (\d+)/.exec(await summary.innerText()) ?? []
 

@@ -1,6 +1,7 @@
 // The Inspector's Internals of a workload, a Service and a node, which the controllers' own functions compute.
 
 import type { Page } from '@playwright/test'
+import { drawn } from '../drawn.ts'
 import {
   actionBar,
   apply,
@@ -38,13 +39,13 @@ test('a stalled rollout shows its bounds, the pods within them, and the pod that
   await expect(rollout).toContainText('25% of 3 is 0.75, rounded up: 1')
   const view = await showView(page, 'workload:hello-web')
   await expect(view.getByRole('img', { name: '3 of 4 pods ready' })).toBeVisible()
-  const revision = view.locator('.workload-group', { hasText: 'revision 2' })
+  const revision = view.locator(drawn.workload.revision, { hasText: 'revision 2' })
   await expect(revision).toContainText('0 of 1 ready')
-  await expect(revision.locator('.view-pod')).toHaveCount(1)
-  await expect(view.locator('.workload-now')).toContainText('The image nginx:no-such cannot be pulled.', {
+  await expect(revision.locator(drawn.view.pod)).toHaveCount(1)
+  await expect(view.locator(drawn.workload.progress)).toContainText('The image nginx:no-such cannot be pulled.', {
     timeout: 30_000,
   })
-  await expect(view.locator('.workload-owner .view-status.is-neutral')).toHaveText('3 of 3 ready')
+  await expect(view.locator(`${drawn.workload.owner} ${drawn.view.neutralStatus}`)).toHaveText('3 of 3 ready')
   // Fix the cause: the view shows the rollout continuing.
   await exec(page, 'kubectl set image deployment/hello-web nginx=nginx:1.27')
   await expect(rollout).toContainText('None: the rollout is complete.', { timeout: 60_000 })
@@ -64,7 +65,7 @@ test('an unresponsive Service shows the cause, offers a working fix, and shows t
   await expect(service.locator('.rule-lines')).toContainText('has no endpoints')
   await view.getByRole('button', { name: 'Fix' }).click()
   await expect(view).not.toContainText('No pod has the selector’s labels', { timeout: 30_000 })
-  await expect(view.locator('.service-selected .view-pod')).toHaveCount(2)
+  await expect(view.locator(`${drawn.service.selected} ${drawn.view.pod}`)).toHaveCount(2)
   await expect(service).toContainText('2 ready')
   await expect(service.locator('.rule-lines')).toContainText('--probability 0.50000000000 -j KUBE-SEP-')
 })

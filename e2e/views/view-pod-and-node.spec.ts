@@ -1,4 +1,5 @@
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { actionBar, diagram, exec, expect, pods, test, visit } from '../visit.ts'
 import { advance, expectViewToFit, showView } from './views.ts'
 
@@ -34,9 +35,9 @@ test('the node view shows the chain of a container start, and what isolates a po
   await visit(page)
   await exec(page, `kubectl run shop --image=example/store:1 --overrides='{"spec":{"nodeName":"worker-1"}}'`)
   await expect(pods(page, 'shop')).toHaveAccessibleName(/stand-in/)
-  await diagram(page).locator('[id="component:worker-1/containerd"]').dblclick()
+  await diagram(page).locator(drawn.component('worker-1/containerd')).dblclick()
   const view = page.locator('[data-view="node:worker-1"]')
-  await expect(view.locator('.nodeview-chain strong')).toHaveText([
+  await expect(view.locator(drawn.node.runtimeName)).toHaveText([
     'Static pods',
     'kubelet',
     'containerd',
@@ -57,7 +58,7 @@ test('the node view shows the chain of a container start, and what isolates a po
   await view.locator('.view-stage').click({ position: { x: 2, y: 2 } })
   await actionBar(page).getByRole('button', { name: 'More actions', exact: true }).click()
   await page.getByRole('menuitem', { name: 'Stop kubelet' }).click()
-  await expect(view.locator('[data-anchor="kubelet"]')).toContainText('Stopped')
+  await expect(view.locator(drawn.node.kubelet)).toContainText('Stopped')
   await advance(page, 65)
   await expect(view).toContainText(/Node unreachable.*Eviction of its pods starts in \d+\ss/)
 })

@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { actionBar, chooseMenuItem, exec, expect, test, visit } from '../visit.ts'
 import { expectViewToFit, showView } from './views.ts'
 
@@ -12,7 +13,7 @@ test('the scheduler view shows why a pod is pending, and moves it to the node th
 kubectl run plain --image=nginx; sleep 1`,
   )
   const scored = await showView(page, 'scheduler:plain')
-  await expect(scored.locator('.scheduler-bar')).toHaveCount(3)
+  await expect(scored.locator(drawn.scheduler.score)).toHaveCount(3)
   await expectViewToFit(page, [/worker-1/, /worker-3/, /Score/, /resource fit/])
 
   const view = await showView(page, 'scheduler:fast')
@@ -22,7 +23,7 @@ kubectl run plain --image=nginx; sleep 1`,
   await expectViewToFit(page, [/stays Pending/, /Taint not tolerated: control-plane/, /No label disk=ssd/])
   await view.getByRole('button', { name: /^Label worker-[23] disk=ssd/ }).click()
   await expect(view).toContainText(/Only worker-[23] passed the filters/)
-  await expect(view.locator('.scheduler-lane.is-chosen .view-pod')).toContainText('fast')
+  await expect(view.locator(`${drawn.scheduler.node}${drawn.is.chosen} ${drawn.view.pod}`)).toContainText('fast')
 
   const chosen = /Only (worker-\d)/.exec(await view.innerText())?.[1]
   await view.getByRole('button', { name: String(chosen), exact: true }).click()
@@ -30,5 +31,5 @@ kubectl run plain --image=nginx; sleep 1`,
   await page.keyboard.press('Enter')
   await expect(view).toContainText('does not move the pod')
   await expect(view).toContainText('at placement')
-  await expect(view.locator('.scheduler-board')).not.toContainText('dedicated=gpu')
+  await expect(view.locator(drawn.scheduler.board)).not.toContainText('dedicated=gpu')
 })

@@ -1,4 +1,5 @@
 import { violationsOf } from '../axe.ts'
+import { drawn } from '../drawn.ts'
 import { exec, expect, test, visit } from '../visit.ts'
 import { advance } from './views.ts'
 
@@ -30,9 +31,9 @@ test('the sequence opens from a result, and an arrow leads to its moment and its
   await page.evaluate(() => window.wheelhouse.show('sequence'))
   await expect(drawing.locator('svg text').filter({ hasText: 'scheduler → API server' })).toHaveCount(1)
   expect((await drawing.boundingBox())?.width).toBeLessThanOrEqual(390)
-  await drawing.locator('.drawing-mark').last().focus()
+  await drawing.locator(drawn.sequence.message).last().focus()
   await expect(drawing.locator('.drawing-header text').filter({ hasText: 'control plane' })).toBeInViewport({
     ratio: 0.9,
   })
-  await expect(drawing.locator('.drawing-picture text').filter({ hasText: 'control plane' })).not.toBeInViewport()
+  await expect(drawing.locator(drawn.sequence.text).filter({ hasText: 'control plane' })).not.toBeInViewport()
 })

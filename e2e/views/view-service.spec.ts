@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { actionBar, chooseMenuItem, diagram, exec, expect, test, visit } from '../visit.ts'
 import { advance, expectViewToFit } from './views.ts'
 
@@ -23,8 +24,8 @@ kubectl wait pod/shop --for=condition=Ready; sleep 3`,
   await view.getByRole('button', { name: /Relabel shop so that it no longer matches/ }).click()
   await expect(actionBar(page)).toContainText('kubectl label pod shop app=shop-off --overwrite')
   await expect(view).toContainText('No pod has the selector’s labels')
-  await expect(view.locator('.service-misses .service-label.is-miss')).toHaveText('app=shop-off')
-  await view.locator('.service-misses [data-target]').click()
+  await expect(view.locator(`${drawn.service.unselected} ${drawn.service.wrongLabel}`)).toHaveText('app=shop-off')
+  await view.locator(`${drawn.service.unselected} [data-target]`).click()
   await chooseMenuItem(page, 'More actions', /^Label…/)
   await expect(page.getByLabel('key=value to set')).toHaveValue('app=shop')
   await page.keyboard.press('Enter')

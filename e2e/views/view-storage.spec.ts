@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { actionBar, chooseMenuItem, exec, expect, test, visit } from '../visit.ts'
 import { expectViewToFit, showView } from './views.ts'
 
@@ -37,10 +38,10 @@ test('a claim binds when a pod uses it, outlives the pod, and is deleted with it
     /the data is lost/,
   ])
 
-  await view.locator('.view-pod [data-target]').click()
+  await view.locator(`${drawn.view.pod} [data-target]`).click()
   await actionBar(page).getByRole('button', { name: 'Delete', exact: true }).click()
   await expect(view).toContainText(/The data stays on the disk of worker-\d.*No pod uses it/)
-  await view.locator('[data-anchor="claim"] [data-target]').click()
+  await view.locator(`${drawn.storage.claim} [data-target]`).click()
   await chooseMenuItem(page, 'More actions', /^Delete/)
   await expect(view).toContainText('There is no Storage uploads at this moment')
 })

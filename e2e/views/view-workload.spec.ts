@@ -1,3 +1,4 @@
+import { drawn } from '../drawn.ts'
 import { goToStep, openSteps } from '../stories/story-steps.ts'
 import { actionBar, chooseMenuItem, diagram, exec, expect, test, visit } from '../visit.ts'
 import { advance, expectViewToFit, showView } from './views.ts'
@@ -27,7 +28,7 @@ test('a rollout without a probe drops requests, and Compare shows one with a pro
   await view.getByRole('button', { name: /\d+ failed/ }).click()
   await expect(view).toContainText('nothing there listened on the target port')
   await view.getByRole('button', { name: 'Go to this moment' }).click()
-  await expect(view.locator('.view-pod.has-problem')).not.toHaveCount(0)
+  await expect(view.locator(`${drawn.view.pod}${drawn.is.faulty}`)).not.toHaveCount(0)
   await view.getByRole('button', { name: 'Close' }).click()
   await expectViewToFit(page, [/shop:1/, /shop:2/, /Not listening/, /3 endpoints/])
 

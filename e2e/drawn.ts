@@ -1,0 +1,111 @@
+// The CSS selectors of what the diagram and the views draw. Browser tests, benchmarks and recorders say which thing they mean,
+// and only this file knows its markup. A benchmark also uses it on the previous release.
+import type { PodLook } from '../workers/contract/views.ts'
+
+type Pod = {
+  /** The start of its name. */
+  readonly name?: string
+  /** The start of its value in kubectl's STATUS column. */
+  readonly status?: string
+  readonly look?: PodLook | 'orphan'
+}
+
+/** Also runs in the page, so it can use nothing else in this file. */
+export function drawnSelectors() {
+  const named = (attribute: string, type: string, name?: string): string =>
+    name === undefined ? `[${attribute}^="${type}:"]` : `[${attribute}="${type}:${name}"]`
+  return {
+    /** Only the diagram's pods have a `name` and a `status`. */
+    pod: ({ name, status, look }: Pod = {}): string =>
+      [
+        '.pod-tile',
+        name && `:is([aria-label^="Pod ${name}"], [aria-label^="파드 ${name}"])`,
+        status && `[aria-label*=": ${status}"]`,
+        look && `.look-${look}`,
+      ].join(''),
+    /** An object in the diagram's column. `label` starts with its kind and goes on with its name, as in `Service web`. */
+    object: (label?: string): string => `.object-row${label ? `[aria-label^="${label}"]` : ''}`,
+    /** A whole machine, with its components and pods. */
+    machine: (name?: string): string => named('data-id', 'machine', name),
+    /** The button that selects a machine. */
+    machineButton: (name?: string): string => named('id', 'machine', name),
+    /** `id` is `worker-1/kubelet`, or `kubelet` for that of any machine. */
+    component: (id: string): string => (id.includes('/') ? named('id', 'component', id) : `[id$="/${id}"]`),
+    /** Append one to the selector of a thing. */
+    is: {
+      chosen: '.is-chosen',
+      dead: '.is-dead',
+      dimmed: '.is-dimmed',
+      faulty: '.has-problem',
+      ghost: '.is-ghost',
+      old: '.is-old',
+      rejected: '.is-rejected',
+      system: '.detail-muted',
+    },
+    diagram: {
+      surface: '.react-flow',
+      plane: '.react-flow__viewport',
+      card: '.react-flow__node',
+      spotlitWire: '.react-flow__edge .is-spotlit',
+      worker: '.ship',
+      controlPlane: '.control-plane',
+      componentName: '.component-name',
+      podArea: '.pod-area',
+      podGroup: '.bay',
+      objectList: '.object-rows',
+      objectGroup: '.object-group',
+      objectState: '.object-state',
+      outage: '.outage-badge',
+      machineTag: '.machine-tag',
+      nameTag: '.name-tag',
+      verdict: '.verdict',
+      pendingReasons: '.reason-counts',
+      endpoint: '.endpoint-mark',
+      routeNames: '.band-names',
+    },
+    view: {
+      card: '.view-card',
+      highlightedCard: '.view-highlight',
+      pod: '.view-pod',
+      podNote: '.view-pod-note',
+      deletePod: '.view-pod-delete',
+      trafficWire: '.view-wires .is-flow',
+      successfulRequest: '.view-messages .is-success',
+      neutralStatus: '.view-status.is-neutral',
+    },
+    app: {
+      map: '.map-flow',
+      card: '.map-card',
+      name: '.map-name strong',
+      row: '.map-row',
+      problemNumber: '.map-number',
+      object: (id: string): string => `.react-flow__node[data-id="${id}"]`,
+    },
+    apply: { field: '.apply-row' },
+    etcd: { summary: '.etcd-summary' },
+    node: { kubelet: '[data-anchor="kubelet"]', runtimeName: '.nodeview-chain strong' },
+    scheduler: {
+      board: '.scheduler-board',
+      node: '.scheduler-lane',
+      score: '.scheduler-bar',
+      fix: '.scheduler-fixes li',
+    },
+    sequence: { message: '.drawing-mark', text: '.drawing-picture text' },
+    service: {
+      clientName: '.service-client strong',
+      dnsAnswer: '.service-dns > p',
+      host: '.service-host',
+      route: '.service-route',
+      selected: '.service-selected',
+      unselected: '.service-misses',
+      label: '.service-label-text',
+      wrongLabel: '.service-label.is-miss',
+    },
+    storage: { claim: '[data-anchor="claim"]' },
+    workload: { owner: '.workload-owner', progress: '.workload-now', revision: '.workload-group' },
+  }
+}
+
+export const drawn = drawnSelectors()
+
+export type Drawn = typeof drawn
