@@ -41,6 +41,15 @@ it.each(['scheduler', 'service'] as const)('verifies a round of the %s puzzle of
   expect(await verifyRuns(nodePlatform, lesson, work.runs, claimsOf(lesson, work))).toEqual({ scores: [1, 0, 0, 0] })
 })
 
+it.each([0, 1])('verifies every round of puzzle %i of the assignment of 1.0.0', async (index) => {
+  const { items, seed } = readAssignment(new URL(fixture('cfe5aba/saved/assignment-link.txt')).search)
+  const work = readHandIn('file', Buffer.from(fixture('cfe5aba/saved/Week-9-Student-1.hand-in.json'))).lessons[index]
+  if (!work?.runs) throw new Error('the hand-in has no recording')
+  expect([items[index], seed]).toEqual([work.source, 42])
+  const lesson = builtInLesson(work.source, work.seed)
+  expect(await verifyRuns(nodePlatform, lesson, work.runs, claimsOf(lesson, work))).toEqual({ scores: [1, 1, 1, 1] })
+})
+
 async function testLesson(files: LessonFiles, ...flags: readonly string[]) {
   const texts = [...files].map(([path, content]) => [path, new TextDecoder().decode(content)])
   const { code, stdout } = await invoke('lesson test --json', [...flags, temporaryDirectory(Object.fromEntries(texts))])

@@ -1,5 +1,5 @@
 // Runs saved by releases 0.2.0 (12b69d0), 0.3.0 (e4981b1), 0.4.0 (7d506bd), 0.5.0 (also ab1cb6d), 0.6.0 (also ff975c8),
-// 0.7.0 (also 218ec32) and 1.0.0 have to open whole. Never regenerate these files.
+// 0.7.0 (also 218ec32) and 1.0.0 (also cfe5aba) have to open whole. Never regenerate these files.
 import { readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { Recording } from '../../workers/contract/recording.ts'
@@ -34,6 +34,7 @@ const runs = {
   '0.7.0': ['minikube-databases'],
   '218ec32': ['kind-named', 'kind-rows-from-checkpoint', 'minikube-by-hand', 'two-releases'],
   '1.0.0': ['files-and-policies'],
+  cfe5aba: ['files-by-hand', 'image-volumes-from-checkpoint', 'stopped-in-0.7.0'],
 }
 
 /** The kubelets' version in each run's checkpoint, where it is not v1.36.2. */
