@@ -3,7 +3,7 @@
 // It only sorts records by request. The path view interprets them. A connection that a server opens while it handles a request
 // belongs to that request, and components report their decisions only for such connections, so other traffic adds no records.
 
-import type { Pod } from '../../apis/core/types.ts'
+import type { Pod, Secret } from '../../apis/core/types.ts'
 import { installedRule } from '../../cluster/explain/installed-rule.ts'
 import { basename } from '../../os/fs/path.ts'
 import type { DnsResponse } from '../../protocols/dns.ts'
@@ -63,6 +63,10 @@ const maxOpenCalls = 500
 const maxCauses = 5000
 /** Of each list in a request. Only retries make more. */
 const maxParts = 60
+const maxSecretValues = 5000
+const maxSecretLength = 8192
+/** No URL holds a Helm release or a certificate. */
+const bulkySecrets = /^(helm\.sh\/|kubernetes\.io\/tls$)/
 const topic = '/path'
 const protocols = /^(dns|http|tcp|udp|icmp|kube-api)$/
 /** Their downloads and their calls to components are not what the user asks about. */
@@ -76,6 +80,8 @@ export class RequestLog {
   readonly entries: (LoggedRequest | LoggedChange)[] = []
   /** The requests that no longer fit. */
   droppedCount = 0
+  /** In base64, for views to leave out. A pod keeps a value after its Secret has changed. */
+  readonly secretValues = new Map<string, true>()
   readonly #simulation: Simulation
   /** By exchange. */
   readonly #open = new Map<number, Open>()
@@ -89,6 +95,7 @@ export class RequestLog {
   constructor(simulation: Simulation) {
     this.#simulation = simulation
     for (const pod of simulation.trace.storedObjects('', 'Pod')) this.#seePod(pod as Pod, false)
+    for (const secret of simulation.trace.storedObjects('', 'Secret')) this.#seeSecret(secret as Secret)
   }
 
   /** Undefined unless the process sends or handles a user's request. */
@@ -141,6 +148,7 @@ export class RequestLog {
   see(record: TraceRecord): void {
     if (record.type === 'write' && record.ref.kind === 'Pod')
       this.#seePod(record.object as Pod, record.verb === 'deleted')
+    else if (record.type === 'write' && record.ref.kind === 'Secret') this.#seeSecret(record.object as Secret)
     else if (record.type === 'input' && /^(chaos|machine)$/.test(record.input))
       this.#add({ type: 'input', atMs: record.atMs, input: record.input, detail: record.detail })
     else if (record.type === 'state' || record.type === 'input' || this.#open.size === 0) return
@@ -233,6 +241,13 @@ export class RequestLog {
     if (this.entries.push(entry) > maxLoggedEntries && this.entries.shift()?.type === 'request') this.droppedCount++
   }
 
+  #seeSecret({ type = '', data }: Secret): void {
+    if (bulkySecrets.test(type)) return
+    for (const value of Object.values(data ?? {}))
+      if (typeof value === 'string' && value.length <= maxSecretLength)
+        setBounded(this.secretValues, value, true, maxSecretValues)
+  }
+
   #seePod(pod: Pod, isDeleted: boolean): void {
     const { metadata, spec, status } = pod
     const key = `${metadata.namespace}/${metadata.name}`
@@ -273,7 +288,7 @@ function addBounded<T>(list: T[], item: T): void {
   if (list.push(item) > maxParts) list.shift()
 }
 
-function setBounded<V>(map: Map<number, V>, key: number, value: V, max: number): void {
+function setBounded<K, V>(map: Map<K, V>, key: K, value: V, max: number): void {
   map.set(key, value)
   if (map.size <= max) return
   // Half at a time, because finding the first key of a map is slow after many deletions.

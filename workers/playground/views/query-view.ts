@@ -53,8 +53,8 @@ export async function queryView(
   // The sequence reads the narrator's stories instead of the projection.
   if (type === 'sequence') {
     const [{ querySequence }, player] = await Promise.all([import('./sequence/query-sequence.ts'), loadPlayer()])
-    const { projector, atMs } = now()
-    const model = await querySequence(player?.storiesToDraw(sinceMs, untilMs) ?? [], projector)
+    const { projector, atMs, effects } = now()
+    const model = await querySequence(player?.storiesToDraw(sinceMs, untilMs) ?? [], projector, effects?.requests)
     return { atMs, content: { model: { ...model, isRestored: projector.startMs > (sinceMs ?? 0) } } }
   }
   const query: ViewQuery<ViewModels[ViewType]> = await catalog[type]()

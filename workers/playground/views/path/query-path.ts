@@ -6,6 +6,7 @@ import type { ViewContent } from '#workers/contract/view-models/view-result.ts'
 import type { HttpRequest } from '#workers/protocols/http.ts'
 import { apiClients, type Call, type LoggedRequest } from '../../effects/request-log.ts'
 import { parseRequestPath } from '../../request-path.ts'
+import { maskValues, type SecretMask, secretMaskOf } from '../secret-mask.ts'
 import type { ViewContext } from '../view-context.ts'
 import { actionOf } from './access-way.ts'
 import { describeChange } from './describe-change.ts'
@@ -32,6 +33,7 @@ export function queryPath(
 ): ViewContent<PathModel> {
   const { atMs, requestLog } = view
   const context = wayContext(view)
+  const mask = secretMaskOf(view)
   const entries: (Line | PathChange)[] = []
   const repeated = new Map<string, Line>()
   const logged = requestLog?.entries ?? []
@@ -39,7 +41,7 @@ export function queryPath(
   for (const entry of logged) {
     if (entry.atMs < sinceMs || entry.atMs >= untilMs) continue
     if (entry.type !== 'request') {
-      const change = entries.length > 0 ? describeChange(entry, view.projector.kinds) : undefined
+      const change = entries.length > 0 ? describeChange(entry, view.projector.kinds, mask) : undefined
       if (!change || commandPods.has(change.subject)) continue
       entries.push(change)
       repeated.clear()
@@ -78,9 +80,19 @@ export function queryPath(
     const stations = entry.stations.flatMap(({ isRoutine, isQueried: _, ...station }) =>
       isRoutine && !showsLookups ? [] : station,
     )
-    return { ...entry, stations }
+    return withoutSecrets({ ...entry, stations }, mask)
   })
   return { model: { entries: withFewChanges(shown), omitted, isRestored: view.projector.startMs > sinceMs } }
+}
+
+function withoutSecrets(line: PathLine, mask: SecretMask): PathLine {
+  return {
+    ...line,
+    label: line.label.replace(/ .*/s, mask),
+    stations: line.stations.map((one) => (one.kind === 'DNS' ? { ...one, name: mask(one.name) } : one)),
+    notes: line.notes.map((note) => maskValues(note, mask)),
+    ...(line.reason && { reason: maskValues(line.reason, mask) }),
+  }
 }
 
 function isTellingLookup({ kind, isRoutine, isQueried }: Station): boolean {

@@ -2,18 +2,21 @@
 import type { PodRequest } from '#workers/contract/view-models/pod.ts'
 import type { HttpRequest, HttpResponse } from '#workers/protocols/http.ts'
 import type { LoggedRequest } from '../../effects/request-log.ts'
+import { secretMaskOf } from '../secret-mask.ts'
 import type { ViewContext } from '../view-context.ts'
 
 const minDurationMs = 1000
 const maxRequests = 5
 
 /** The latest ones that had begun at the time shown, oldest first. */
-export function podRequests({ requestLog, atMs }: ViewContext, uid: string): readonly PodRequest[] {
+export function podRequests(view: ViewContext, uid: string): readonly PodRequest[] {
+  const { requestLog, atMs } = view
   const sent = (requestLog?.entries ?? []).flatMap((entry) => (entry.type === 'request' ? withUpstream(entry) : []))
   return sent
     .flatMap((request) => requestTo(uid, request, atMs) ?? [])
     .filter(({ fromMs, toMs = atMs }) => toMs - fromMs >= minDurationMs)
     .slice(-maxRequests)
+    .map((request) => ({ ...request, label: secretMaskOf(view)(request.label) }))
 }
 
 function withUpstream(request: LoggedRequest): LoggedRequest[] {

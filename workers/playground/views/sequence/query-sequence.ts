@@ -1,8 +1,10 @@
 // The model of the sequence view. It has the whole of each story as far as the cluster has run, so that playing can reveal it in place.
 import type { SequenceModel, SequenceRow } from '#workers/contract/view-models/sequence.ts'
+import type { RequestLog } from '../../effects/request-log.ts'
 import type { Projector } from '../../projection/projector.ts'
 import type { Story } from '../../story/story.ts'
 import { withCause } from '../../story/wait-causes.ts'
+import { maskValues, type SecretMask, secretMaskOf } from '../secret-mask.ts'
 import { commandOf } from './command-of.ts'
 import { type FoldedArrow, foldArrows } from './fold-arrows.ts'
 import { type PodPlace, sequenceActors } from './sequence-actors.ts'
@@ -27,7 +29,11 @@ type Collected = {
 const cache = new WeakMap<Story, { readonly log?: StoryLog; readonly stepCount: number; readonly value: Collected }>()
 
 /** `stories` are oldest first. */
-export async function querySequence(stories: readonly Story[], projector: Projector): Promise<SequenceModel> {
+export async function querySequence(
+  stories: readonly Story[],
+  projector: Projector,
+  requestLog?: RequestLog,
+): Promise<SequenceModel> {
   const all = stories.map((story) => collect(story, projector))
   const notes = await Promise.all(all.flatMap((each) => each.notes).map((note) => noteRow(note, projector)))
   // A script can have several stories, and two stories can share a message.
@@ -49,14 +55,23 @@ export async function querySequence(stories: readonly Story[], projector: Projec
     new Map(all.flatMap(({ pods }) => [...pods])),
     projector.machines,
   )
+  const mask = secretMaskOf({ requestLog, viewState: projector.shown })
   return {
     story: stories.length === 1 ? stories[0]?.id : undefined,
     actors,
-    rows: rows.map((row) => {
+    rows: rows.map((original) => {
+      const row = withoutSecrets(original, mask)
       if (row.type === 'message') return { ...row, from: lifelineOf(row.from), to: lifelineOf(row.to) }
       return row.type === 'note' && row.over ? { ...row, over: lifelineOf(row.over) } : row
     }),
   }
+}
+
+function withoutSecrets(row: SequenceRow, mask: SecretMask): SequenceRow {
+  if (row.type === 'omitted') return row
+  if (row.type === 'command') return { ...row, text: mask(row.text) }
+  if (row.type !== 'message') return { ...row, step: maskValues(row.step, mask) }
+  return { ...row, label: mask(row.label), step: row.step && maskValues(row.step, mask) }
 }
 
 function collect(story: Story, projector: Projector): Collected {
