@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { openFigureBrowser } from '../render/figure-browser.ts'
@@ -7,10 +7,12 @@ import { invoke, temporaryDirectory } from '../testing/invoke.ts'
 const fence = (...lines: readonly string[]): string => ['```wheelhouse', ...lines, '```', ''].join('\n')
 const textsOf = (svg: string): string[] => [...svg.matchAll(/<text [^>]*>([^<]*)/g)].map(([, text = '']) => text)
 
-async function render(markdown: string) {
-  const directory = temporaryDirectory({ 'post.md': markdown })
+async function render(markdown: string | Buffer, flags: readonly string[] = [], manifest: string | Buffer = '') {
+  const directory = temporaryDirectory()
+  writeFileSync(join(directory, 'post.md'), markdown)
+  writeFileSync(join(directory, 'app.yaml'), manifest)
   const out = join(directory, 'out')
-  const { code, stderr } = await invoke('render --out', [out, join(directory, 'post.md')])
+  const { code, stderr } = await invoke('render --out', [out, join(directory, 'post.md'), ...flags])
   const names = readdirSync(out)
   const pictures = names.map((name) => readFileSync(join(out, name), 'utf8'))
   return { code, stderr: stderr.replaceAll(join(directory, 'post.md'), 'post.md'), names, pictures }
@@ -67,4 +69,44 @@ it('names the file and line of each mistake, and writes no picture for it', { ti
 
 it('says how to install Playwright where there is none', async () => {
   await expect(openFigureBrowser(temporaryDirectory())).rejects.toThrow(/not installed.*npm install/)
+})
+
+it.each(['path', 'sequence'])('draws no value that a pod has from a Secret in a %s', async (view) => {
+  const { stderr, pictures } = await render(
+    fence(
+      `# view: ${view}`,
+      '# setup:',
+      'kubectl create secret generic hook --from-literal=TOKEN=madeup4711',
+      'kubectl run web --image=nginx --port=80 --expose',
+      'kubectl create deployment client --image=curlimages/curl --replicas=0 -- sleep 1d',
+      'kubectl set env deployment/client --from=secret/hook; kubectl scale deployment/client --replicas=1',
+      'kubectl delete secret hook',
+      '# play:',
+      "kubectl exec deployment/client -- sh -c 'curl -s web/hooks/$TOKEN'",
+      "kubectl exec deployment/client -- sh -c 'curl -s $TOKEN.web || true'",
+    ),
+  )
+  expect(stderr).toBe('')
+  expect(pictures[0]).toContain('/hooks/…')
+  expect(pictures[0]).not.toContain('madeup')
+})
+
+it('reads Markdown and a manifest in UTF-16', async () => {
+  const wide = (text: string): Buffer => Buffer.from(`\ufeff${text}`, 'utf16le')
+  const manifest = wide('apiVersion: v1\r\nkind: ConfigMap\r\nmetadata: {name: tide}\r\n').swap16()
+  const { pictures } = await render(wide(fence('# view: sequence', '# manifest: app.yaml')), [], manifest)
+  expect(pictures[0]).toContain('POST configmaps')
+})
+
+it('stops an endless loop, and names its line', async () => {
+  const { code, stderr } = await render(fence('# view: sequence', 'while true; do :; done'), ['--cpu-limit=1'])
+  expect(code).toBe(1)
+  expect(stderr).toMatch(/^post\.md:3: Still running after 1 s of CPU time/)
+})
+
+it('draws the post that 1.0.0 drew', async () => {
+  const { names, pictures } = await render(readFileSync('e2e/released/cfe5aba/saved/post.md'))
+  expect(names).toEqual(['post-1.svg', 'post-2.svg'])
+  expect(pictures[0]).toMatch(/tug.*StartContainer/s)
+  expect(pictures[1]).toMatch(/quay.*200.*shoal.*refused/is)
 })

@@ -1,5 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, parse } from 'node:path'
+import { decodeBytesLossy } from '../../common/lesson/decode-bytes.ts'
 import type { Command } from '../command.ts'
 import { OperandError, UsageError } from '../flags.ts'
 import type { FigureBrowser } from '../render/figure-browser.ts'
@@ -16,8 +17,9 @@ Flags:
   --out DIR      Where to write the pictures. Files of the same name are replaced.
   --width N      Width in pixels, from 320 to 1920 (default 720)
   --theme THEME  light, dark, or system for both, unless a block sets its own (default light)
-  --lang LANG    en or ko, unless a block sets its own (default en)`,
-  flags: { out: '', width: '720', theme: 'light', lang: 'en' },
+  --lang LANG    en or ko, unless a block sets its own (default en)
+  --cpu-limit N  Seconds of CPU time for each command or manifest (default 30)`,
+  flags: { out: '', width: '720', theme: 'light', lang: 'en', 'cpu-limit': '30' },
   takesOperands: true,
   async run(flags, io) {
     if (flags.operands.length === 0) throw new UsageError('render needs at least one Markdown file')
@@ -27,6 +29,7 @@ Flags:
       width: flags.integer('width', 320, 1920),
       theme: flags.choice('theme', ['light', 'dark', 'system']),
       language: flags.choice('lang', ['en', 'ko']),
+      cpuLimitMs: flags.integer('cpu-limit', 1, 86_400) * 1000,
     }
     const files = readFiles(flags.operands)
     if (files.length === 0) throw new Error(`no wheelhouse block in ${flags.operands.join(', ')}`)
@@ -72,7 +75,10 @@ function readFiles(paths: readonly string[]) {
 
 function readMarkdown(path: string): string {
   try {
-    return readFileSync(path, 'utf8')
+    const text = decodeBytesLossy(readFileSync(path))
+    if (markdownFences(text.replaceAll('\0', '')).length > markdownFences(text).length)
+      throw new Error('its encoding is unknown. Save it as UTF-8')
+    return text
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
     throw new OperandError(`cannot read ${path}: ${code === 'ENOENT' ? 'no such file or directory' : message}`)

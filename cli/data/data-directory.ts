@@ -2,6 +2,7 @@
 // replaced from time to time and adds a checkpoint. Either file alone brings the cluster back.
 import { appendFileSync, copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { decodeBytesLossy } from '../../common/lesson/decode-bytes.ts'
 import { NotARecording } from '../../common/recording/not-a-recording.ts'
 import { readRecording } from '../../common/recording/read-recording.ts'
 import type { RecordedInput, Recording } from '../../workers/contract/recording.ts'
@@ -90,8 +91,7 @@ function parseRecording(text: string): Recording {
 /** An empty file counts as missing. */
 function readFile<T>(file: string, parse: (text: string) => T): { value?: T; problem?: string } {
   const bytes = existsSync(file) ? readFileSync(file) : Buffer.alloc(0)
-  // Windows PowerShell redirects output as UTF-16. trim() also removes the byte order mark.
-  const text = bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8').trim()
+  const text = decodeBytesLossy(bytes).trim()
   try {
     return text === '' ? {} : { value: parse(text) }
   } catch (error) {

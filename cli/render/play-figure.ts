@@ -12,6 +12,7 @@ import type { Recording } from '../../workers/contract/recording.ts'
 import type { TerminalOutput } from '../../workers/contract/terminal.ts'
 import { Playground } from '../../workers/playground/playground.ts'
 import { settle } from '../settle.ts'
+import { withTimeLimit } from './time-limit.ts'
 
 export type PlayedFigure = {
   /** Paused at the figure's end point. */
@@ -24,14 +25,23 @@ export type PlayedFigure = {
 }
 
 /** `manifest` is the text of the attribute's file, or ''. */
-export async function playFigure(fence: ParsedFence, manifest: string, text: PlayerText): Promise<PlayedFigure> {
+export async function playFigure(
+  fence: ParsedFence,
+  manifest: string,
+  text: PlayerText,
+  cpuLimitMs: number = Number.POSITIVE_INFINITY,
+): Promise<PlayedFigure> {
   const { src, traffic, to } = fence.attributes
   const recording = src
     ? (await (await import('../../src/features/share/run-link.ts')).unpackRun(src)).recording
     : defaultRecording(new URLSearchParams({ seed: '1', ...fence.attributes }).toString())
-  const { playground, cluster } = await startCluster(recording)
+  const { playground, cluster: unlimited } = await startCluster(recording)
   const hash = blocksHash(fence.blocks)
   const { setup, played, controls } = await scriptOf(`#${hash}`, (lines) => playground.needsMoreLines(lines))
+  const cluster = withTimeLimit(unlimited, cpuLimitMs, (step) => {
+    const line = [...setup, ...played].find((one) => one.text === step)?.line ?? 0
+    return `${text.line(line)}: Still running after ${cpuLimitMs / 1000} s of CPU time. Look for an endless loop, or raise --cpu-limit.`
+  })
   const problems = controls.filter((block) => !controlOf(block)).map(({ label }) => text.badControl(label))
   if (manifest) (setup.length > 0 || traffic ? setup : played).unshift({ type: 'yaml', text: manifest })
   problems.push(...(await runScript(cluster, setup, text)).problems)

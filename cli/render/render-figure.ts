@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import type { Theme } from '../../common/drawing/colors.ts'
 import type { DrawingOptions } from '../../common/drawing/drawing.ts'
+import { decodeBytesLossy } from '../../common/lesson/decode-bytes.ts'
 import { parseParts } from '../../common/lesson/parts.ts'
 import { parseViewName } from '../../common/lesson/view-name.ts'
 import { parseFence } from '../../embed/fence.ts'
@@ -24,7 +25,7 @@ type RenderOptions = Omit<DrawingOptions, 'theme'> & { readonly theme: Theme | '
 export async function renderFigure(
   file: string,
   { line, text: source }: MarkdownFence,
-  defaults: RenderOptions,
+  defaults: RenderOptions & { readonly cpuLimitMs: number },
   openBrowser: () => Promise<FigureBrowser>,
 ): Promise<Rendered> {
   const placeOf = (inFence: number): string => `${file}:${line + inFence}`
@@ -63,7 +64,7 @@ export async function renderFigure(
           )
         })
     // Also before a browser runs it, so that each mistake has its line in the file.
-    const { playground, sinceMs, problems } = await playFigure(fence, manifest, text)
+    const { playground, sinceMs, problems } = await playFigure(fence, manifest, text, defaults.cpuLimitMs)
     if (problems.length > 0) return failed(problems)
     if (browser) {
       const taken = await browser.pictures(fence, manifest, options, themes)
@@ -89,5 +90,5 @@ function readManifest(file: string, address: string | undefined): string {
   if (address === undefined) return ''
   if (/^([a-z]+:|\/)/i.test(address))
     throw new Error(`The manifest "${address}" must be a path relative to this file. Nothing is downloaded.`)
-  return readFileSync(resolve(dirname(file), address), 'utf8')
+  return decodeBytesLossy(readFileSync(resolve(dirname(file), address)))
 }

@@ -1,6 +1,6 @@
 // The files of a lesson or a course, wherever they come from.
 
-declare const TextDecoder: new (encoding: string, options: { fatal: boolean }) => { decode(bytes: Uint8Array): string }
+import { decodeBytes } from './decode-bytes.ts'
 
 /** Content by path, relative to the lesson's directory. */
 export type LessonFiles = ReadonlyMap<string, Uint8Array>
@@ -50,33 +50,18 @@ export function baseName(path: string): string {
 export function decodeText(path: string, bytes: Uint8Array, maxBytes: number = lessonLimits.textBytes): string {
   if (bytes.length > maxBytes) throw new LessonError(path, `the file exceeds the limit of ${maxBytes / 1000} kB`)
   if (isLfsPointer(bytes)) throw lfsError(path)
-  const text = decode(bytes)
-  if (text === undefined || text.includes('\0'))
-    throw new LessonError(path, 'the file is not text in UTF-8 or UTF-16. Save it as UTF-8')
+  const text = decodeBytes(bytes)
+  if (text === undefined) throw new LessonError(path, 'the file is not text in UTF-8 or UTF-16. Save it as UTF-8')
   return text.replace(text.includes('\n') ? /\r+\n/g : /\r/g, '\n')
 }
 
 /** Git LFS keeps a short text in the repository, and the content elsewhere. */
 export function isLfsPointer(bytes: Uint8Array): boolean {
-  return bytes.length < 1024 && decode(bytes)?.startsWith('version https://git-lfs.github.com/spec/') === true
+  return bytes.length < 1024 && decodeBytes(bytes)?.startsWith('version https://git-lfs.github.com/spec/') === true
 }
 
 export function lfsError(path: string): LessonError {
   return new LessonError(path, 'the file is a Git LFS pointer. Run "git lfs pull", or import the repository by its URL')
-}
-
-/** Drops a byte order mark. Other encodings cannot be told apart, so they are not guessed. */
-function decode(bytes: Uint8Array): string | undefined {
-  const [first, second] = bytes
-  const isLittleEndian = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0)
-  const isBigEndian = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0)
-  try {
-    return new TextDecoder(isLittleEndian ? 'utf-16le' : isBigEndian ? 'utf-16be' : 'utf-8', { fatal: true }).decode(
-      bytes,
-    )
-  } catch {
-    return undefined
-  }
 }
 
 export function parseJson(path: string, text: string): unknown {
