@@ -57,7 +57,7 @@ describe('one set of files', () => {
   it('a command reads what was typed, and the tab follows a change, a move and a deletion', async () => {
     const editor = new Editor(run)
     editor.buffers.add("my app/it's $(one).txt", 'a\r\n')
-    expect(await editor.sh('cat my*/*; stat -c %U:%s my*/*')).toBe('a^M\nuser:3')
+    expect(await editor.sh('cat my*/*; stat -c %U:%s my*/*')).toBe('a\r\nuser:3')
     await editor.sh('sed -i s/a/b/ my*/*')
     await editor.sh('mv "my app" moved')
     expect(editor.tabs).toEqual(["moved/it's $(one).txt: b\r\n"])

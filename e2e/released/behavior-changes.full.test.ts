@@ -83,3 +83,19 @@ it.each<[string, Partial<Recording>, number]>([
   const runs = packRuns([{ recording, setUps: [{ from: 0, to: 0, readyAtMs: 0 }] }])
   expect((await verifyRuns(nodePlatform, lesson, runs, [1])).scores).toEqual([score])
 })
+
+it.each([
+  ['1.0.0', '"1\\r"\n"2\\r"'],
+  ['1.1.0', '"1"\n"2"'],
+])('kubectl of %s reads an env file from Windows', async (release, values) => {
+  const run = await replay(
+    release,
+    String.raw`printf 'A=1\r\n\r\nB=2\r' > e.env; kubectl create configmap e --from-env-file=e.env
+    kubectl create deployment e --image=nginx --replicas=0; kubectl set env deployment/e -e - < e.env`,
+  )
+  expect(await run.sh('kubectl get configmap e -o json | jq .data[]')).toBe(values)
+  expect(await run.sh('kubectl get deployment e -o json | jq .spec.template.spec.containers[0].env[].value')).toBe(
+    values,
+  )
+  expect(await run.sh('cat e.env')).toBe('A=1\r\n\r\nB=2^M')
+})

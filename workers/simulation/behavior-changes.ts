@@ -16,6 +16,8 @@ export const behaviorChanges = {
   'distroless-images': '0.7.0',
   /** On a base without a model, a CMD that names a configuration file is an argument of the entrypoint. */
   'entrypoint-takes-file': '0.7.0',
+  /** kubectl drops the carriage returns at the line ends of an env file. */
+  'env-file-lines': '1.1.0',
   /** An eviction marks pods in every phase, and that write does not fail its own precondition. */
   'eviction-condition': '0.7.0',
   /** PostgreSQL, MySQL and MongoDB store data, and their clients read statements of several lines. */
@@ -34,6 +36,8 @@ export const behaviorChanges = {
   'input-checks': '1.0.0',
   /** GRANT, Redis's INFO, `minikube dashboard` and the `liveness` image work, minikube records `--cni` and adds its class, a stand-in logs requests, provisioners and the scheduler read the beta class annotation, and policies apply to a new pod at once. */
   'tutorial-steps': '1.0.0',
+  /** A login to a public registry prints its warning with the first prompt. */
+  'login-warns-first': '1.1.0',
   /** kubectl rejects labels and annotations that are not a map. */
   'metadata-maps': '0.7.0',
   /** A claim with `volumeName` binds only if that volume has its size, class and modes. */

@@ -18,10 +18,10 @@ export function sanitizeOutput(text: string, word: string): string {
     .join('')
 }
 
-/** Keeps line breaks and tabs; shows other control characters as `^X` or `\u….`, and invalid bytes as U+FFFD. */
+/** Keeps tabs, LF and CRLF; shows other control characters as `^X` or `\u….`, and invalid bytes as U+FFFD. */
 function sanitize(text: string): string {
-  return shownText(text).replace(/[\p{Cc}\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/gu, (char) => {
-    if (char === '\n' || char === '\t') return char
+  return shownText(text).replace(/\r\n|[\p{Cc}\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/gu, (char) => {
+    if (char === '\n' || char === '\r\n' || char === '\t') return char
     const code = char.charCodeAt(0)
     if (code < 0x20) return `^${String.fromCharCode(code + 0x40)}`
     return code === 0x7f ? '^?' : `\\u${code.toString(16).padStart(4, '0')}`

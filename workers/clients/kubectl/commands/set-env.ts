@@ -4,6 +4,7 @@ import { decodeBase64 } from '#workers/apimachinery/base64.ts'
 import { at, isObject, type JsonObject, listAt, stringAt } from '#workers/apimachinery/json-value.ts'
 import { strictEnvVarNameErrors } from '#workers/apimachinery/rare-name-validation.ts'
 import type { Command, Context } from '../command.ts'
+import { envFileLines } from '../data-sources.ts'
 import { CommandError, fail, plainMessage, throwAll } from '../errors.ts'
 import { selectorFlags } from '../flag-sets.ts'
 import { checkOutput } from '../printers/printer.ts'
@@ -83,7 +84,7 @@ async function parseChanges(context: Context, specs: readonly string[]): Promise
   }
   for (const spec of specs)
     if (spec === '-')
-      for (const line of (await context.readInput()).split('\n').map((one) => one.replace(/#.*$/, ''))) {
+      for (const line of envFileLines(context, await context.readInput()).map((one) => one.replace(/#.*$/, ''))) {
         if (line.includes('=')) add(line)
       }
     else if (spec.includes('=')) {
