@@ -13,6 +13,8 @@ export type TerminalOutput = {
   readonly event?: TerminalEvent
   /** The command asks for this URL to be opened in a browser. */
   readonly opensUrl?: string
+  /** The command reads this many lines, and then a password for which a placeholder will do. */
+  readonly linesBeforePassword?: number
   /** `code` asks for an absolute path to be opened in the editor. */
   readonly opensFile?: { readonly machine: string; readonly path: string; readonly isDirectory: boolean }
 }

@@ -77,6 +77,10 @@ export class Laptop {
     return (this.#terminals.get(id) ?? this.#terminal()).complete(line, cursor)
   }
 
+  concealPassword(typed: string, id: TerminalId = 0): string {
+    return this.#terminals.get(id)?.passwords.conceal(typed) ?? typed
+  }
+
   /** For a checkpoint: a script for each tab that recreates the state of its shell. */
   shellScripts(): readonly (readonly [TerminalId, string])[] {
     return [...this.#terminals]

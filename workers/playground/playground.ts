@@ -335,8 +335,13 @@ export class Playground implements ClusterApi {
     await this.#act({ type: 'interrupt', ...(terminal ? { terminal } : {}) })
   }
 
-  async input(text: string, terminal?: TerminalId): Promise<void> {
-    await this.#act({ type: 'stdin', text, ...(terminal ? { terminal } : {}) })
+  async input(typed: string, terminal?: TerminalId): Promise<void> {
+    // In turn, because the lines that are still queued decide whether this one is the password.
+    const { result } = await this.#running().time.inTurn(() => {
+      const text = this.#opened().laptop.concealPassword(typed, terminal)
+      return this.#submitInTurn({ type: 'stdin', text, ...(terminal ? { terminal } : {}) })
+    })
+    await result
   }
 
   async closeTerminal(terminal: TerminalId): Promise<void> {
@@ -550,21 +555,23 @@ export class Playground implements ClusterApi {
 
   /** Records and starts an input without waiting for its result. `handlers` receive the responses to a `request`. */
   async submit(input: Input, handlers?: OutsideHandlers): Promise<Outcome<unknown>> {
+    return this.#running().time.inTurn(() => this.#submitInTurn(input, handlers))
+  }
+
+  async #submitInTurn(input: Input, handlers?: OutsideHandlers): Promise<Outcome<unknown>> {
     const { time } = this.#running()
-    return time.inTurn(async () => {
-      if (time.isInPast) throw new Error('the past cannot be changed: continue from here first')
-      if (isAction(input)) {
-        time.showPresent()
-        // If its code cannot be loaded, the command still runs, without a story.
-        const player = this.#speed === 'story' ? await this.#loadPlayer().catch(() => undefined) : this.#player
-        player?.beforeAction(input, this.#audience)
-      }
-      const handle = this.#opened().submit(input, handlers)
-      this.#awaited.add(input, handle)
-      await this.#finishInstant()
-      time.sendFrame()
-      return handle
-    })
+    if (time.isInPast) throw new Error('the past cannot be changed: continue from here first')
+    if (isAction(input)) {
+      time.showPresent()
+      // If its code cannot be loaded, the command still runs, without a story.
+      const player = this.#speed === 'story' ? await this.#loadPlayer().catch(() => undefined) : this.#player
+      player?.beforeAction(input, this.#audience)
+    }
+    const handle = this.#opened().submit(input, handlers)
+    this.#awaited.add(input, handle)
+    await this.#finishInstant()
+    time.sendFrame()
+    return handle
   }
 
   /** Finishes everything that is due in this instant, as a replay does. */

@@ -1,5 +1,6 @@
 // One terminal tab: a shell process on the laptop, and the user's input to it.
 
+import { PasswordFilter } from '../../common/recording/password-filter.ts'
 import { completeKubectl } from '../clients/kubectl/completion.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Completion, TerminalEvent, TerminalOutput } from '../contract/terminal.ts'
@@ -9,7 +10,9 @@ import { sanitizeOutput } from '../os/shell/sanitize.ts'
 import type { Process } from '../simulation/process.ts'
 import {
   type AwaitedInput,
+  type AwaitedPassword,
   awaitedInputTopic,
+  awaitedPasswordTopic,
   type OpenedFile,
   type OpenedUrl,
   openedFileTopic,
@@ -20,6 +23,7 @@ import { type Outcome, pendingOutcome } from './outcome.ts'
 const done: Outcome<void> = { result: Promise.resolve() }
 
 export class Terminal {
+  readonly passwords = new PasswordFilter()
   readonly #cluster: Cluster
   readonly #write: (output: TerminalOutput) => void
   readonly #names: CompletionSource
@@ -32,6 +36,7 @@ export class Terminal {
   #stopWatchingPrompts: (() => void) | undefined
   /** Like a prompt, it belongs to the terminal that prints it. */
   #openedUrl: string | undefined
+  #awaitedPassword: AwaitedPassword | undefined
   #session: ShellSession | undefined
   #process: Process | undefined
 
@@ -87,6 +92,7 @@ export class Terminal {
     if (this.#unfinished.size === 0) this.#watchPrompts()
     this.#unfinished.add(finish)
     this.#openedUrl = undefined
+    this.#awaitedPassword = undefined
     this.#emit({ type: 'exec', line })
     this.#send('exec', line, (session) => session.run(line, finish))
     if (!this.#process?.alive) finish(255)
@@ -132,6 +138,8 @@ export class Terminal {
         this.#openedUrl = (record.state as OpenedUrl).url
       if (record.type === 'state' && record.source.endsWith(openedFileTopic))
         this.#write({ stream: 'stdout', text: '', opensFile: record.state as OpenedFile })
+      if (record.type === 'state' && record.source.endsWith(awaitedPasswordTopic))
+        this.#awaitedPassword = record.state as AwaitedPassword
       if (record.type === 'state' && record.source.endsWith(awaitedInputTopic))
         this.#prompts.add(sanitizeOutput((record.state as AwaitedInput).prompt, ''))
     })
@@ -141,6 +149,12 @@ export class Terminal {
     const opensUrl = this.#openedUrl
     this.#openedUrl = undefined
     this.#write({ stream, text, ...(opensUrl && text.includes(opensUrl) && { opensUrl }) })
+    const password = this.#awaitedPassword
+    if (password && text.includes(password.warning)) {
+      this.#awaitedPassword = undefined
+      this.passwords.expect(password.linesBefore)
+      this.#write({ stream, text: '', linesBeforePassword: password.linesBefore })
+    }
     const prompt = [...this.#prompts].find((one) => text.endsWith(one))
     if (prompt === undefined) return
     this.#prompts.clear()
@@ -148,6 +162,7 @@ export class Terminal {
   }
 
   #emit(event: TerminalEvent): void {
+    this.passwords.follow(event)
     this.#write({ stream: 'stdout', text: '', event })
   }
 

@@ -20,3 +20,8 @@ export const openedFileTopic = 'opened-file'
 
 /** An `OpenedUrl` that opens the page's Application view instead. */
 export const objectsViewUrl = '?view=app'
+
+/** What a client reports just before it prints `warning`, and then reads a password that is not to be recorded. */
+export type AwaitedPassword = { readonly warning: string; readonly linesBefore: number }
+
+export const awaitedPasswordTopic = 'awaited-password'

@@ -431,3 +431,12 @@ it.each(['Enter password: ', 'Password: ', 'Password for user app: ', 'Re-type n
     expect(t.shown()).toBe(`${prompt} client\n${question.trim()}\n${question.trim()}\ndb> select`)
   },
 )
+
+it('sends a placeholder for the password of a public service, also if it is typed ahead', () => {
+  const t = setup()
+  t.session.type('docker login\r')
+  t.session.passwords.expect(1)
+  t.session.output('Username: ')
+  t.session.type('ann\rmadeup4711\rls\r')
+  expect(t.inputs).toEqual(['ann\n', 'password-not-recorded\n', 'ls\n'])
+})

@@ -2,6 +2,7 @@
 // What runs follows from the shell's events, so a replay rebuilds a session, even in the middle of ssh or vi.
 import { foldManifest } from '#common/lesson/deploy/fold-manifest.ts'
 import { expandHistory, usesHistory } from '#common/recording/history-expansion.ts'
+import { PasswordFilter, passwordPlaceholder } from '#common/recording/password-filter.ts'
 import type { Completion, TerminalEvent } from '#workers/contract/terminal.ts'
 import { EditedFile } from './edited-file.ts'
 import { type Key, readKeys } from './keys.ts'
@@ -47,6 +48,8 @@ const exitCommand = /^\s*(exit|logout)\s*$/
 const endOfInput = '\x04'
 
 export class TerminalSession {
+  /** The worker has one too. This one keeps a password out of the page's copy of the run. */
+  readonly passwords = new PasswordFilter()
   readonly #screen: Screen
   readonly #display: LineDisplay
   readonly #shell: Shell
@@ -155,11 +158,14 @@ export class TerminalSession {
 
   /** Follows the shell. Input that did not come from this keyboard, as in a replay, is shown as if typed. */
   follow(event: TerminalEvent): void {
+    this.passwords.follow(event)
     if (event.type === 'exit') this.#directory = event.directory ?? '~'
     if (event.type === 'exec') this.#confirm(event.line)
     else if (event.type === 'exit' && this.#commands[0]?.isConfirmed) this.#finish(this.#commands[0], event.code)
     else if (event.type === 'stdin') {
-      if (this.#echoed[0]?.text === event.text) this.#typedInput += this.#echoed.shift()?.isTyped ? event.text : ''
+      // The worker may have seen a password prompt before this tab did.
+      const isOwn = this.#echoed[0] && (this.#echoed[0].text === event.text || event.text.includes(passwordPlaceholder))
+      if (isOwn) this.#typedInput += this.#echoed.shift()?.isTyped ? event.text : ''
       else if (this.#file?.isOpen) this.#file.replay(event.text)
       else if (event.text !== endOfInput) this.#display.print(this.#isAtPasswordPrompt ? '\n' : event.text)
       this.#reportTypedAhead()
@@ -173,6 +179,7 @@ export class TerminalSession {
       this.#before = ''
     }
     this.#heldKeys = undefined
+    this.passwords.cancel()
     this.#commands = []
     this.#waiting = []
     this.#echoed = []
@@ -325,7 +332,8 @@ export class TerminalSession {
       this.#isLoggingOut = exitCommand.test(text)
       this.#redundantOutput = '> '.repeat(text.split('\n').length - 1)
     }
-    this.#sendOrReport(`${text}\n`, tail)
+    const inFlight = this.#echoed.map((sent) => sent.text).join('')
+    this.#sendOrReport(this.passwords.conceal(`${text}\n`, inFlight), tail)
   }
 
   #submitToShell(text: string): void {

@@ -156,6 +156,7 @@ function route(output: TerminalOutput): void {
   } else if (!closing.has(id)) {
     const screen = screens.get(id) ?? (event?.type === 'exec' && id <= maxVisibleId ? addTab(id) : undefined)
     if (event) screen?.session.follow(event)
+    else if (output.linesBeforePassword !== undefined) screen?.session.passwords.expect(output.linesBeforePassword)
     else screen?.session.output(text)
   }
 }

@@ -12,6 +12,7 @@ import { StandardInput } from '../../os/tools/standard-input.ts'
 import type { StoredImage } from '../../protocols/containerd.ts'
 import { ClientError, call, DaemonError, listImages } from '../../runtime-client/connection.ts'
 import { isPrivateRegistry } from '../../well-known/private-registry.ts'
+import { type AwaitedPassword, awaitedPasswordTopic } from '../../well-known/prompt-report.ts'
 import {
   type Client,
   type Commands,
@@ -159,8 +160,8 @@ function updateAuths(client: Client, path: string, change: (auths: JsonObject) =
     throw new ClientError(`Error saving credentials: open ${path}: ${error.message.toLowerCase()}`)
 }
 
-/** Unlike the real clients: a terminal shows the password as it is typed. */
-async function askCredentials({ host, name }: Client, flags: Flags): Promise<string> {
+/** A `warning` precedes the first prompt, and makes the terminal replace the typed password with a placeholder. */
+async function askCredentials({ host, name }: Client, flags: Flags, warning: string): Promise<string> {
   const input = new StandardInput(host, () => {})
   const ask = async (prompt: string): Promise<string> => {
     if (!host.stdio.isTerminal) throw new ClientError('Cannot perform an interactive login from a non TTY device')
@@ -173,6 +174,12 @@ async function askCredentials({ host, name }: Client, flags: Flags): Promise<str
   if (readsStdin && !flags.has('username')) throw new ClientError('Must provide --username with --password-stdin')
   if (flags.has('password') && name !== 'podman')
     host.stdio.stderr('WARNING! Using --password via the CLI is insecure. Use --password-stdin.\n')
+  if (warning) {
+    const awaited: AwaitedPassword = { warning, linesBefore: flags.string('username') ? 0 : 1 }
+    host.trace.state(awaited, awaitedPasswordTopic)
+    // On the stream of the prompts, so that no redirection hides only the warning.
+    host.stdio.stdout(`${warning}\n`)
+  }
   const user = (flags.string('username') || (await ask('Username: '))).trim()
   const password = (readsStdin ? await input.readAll() : flags.string('password') || (await ask('Password: '))).replace(
     /\r?\n$/,
@@ -229,7 +236,13 @@ export const registryCommands: Commands = {
       const options = registryOptions(client, flags, domain)
       const stored = flags.has('username') ? undefined : options.credentials?.[0]
       if (stored) print(client, 'Authenticating with existing credentials...')
-      const auth = stored ?? (await askCredentials(client, flags))
+      const isPublic = !isPrivateRegistry(domain, host.fs.tryRead('/etc/hosts'))
+      const isTyped = !stored && !flags.string('password') && host.stdio.isTerminal
+      const warning =
+        isPublic && isTyped && host.applies('login-warns-first')
+          ? `${domain} is simulated and accepts any password. Never enter a real one.`
+          : ''
+      const auth = stored ?? (await askCredentials(client, flags, warning))
       await call(client, { type: 'Registry.Login', domain, registry: { ...options, credentials: [auth] } }).catch(
         (error: ClientError) => {
           if (name !== 'podman') throw error
@@ -241,7 +254,7 @@ export const registryCommands: Commands = {
         },
       )
       updateAuths(client, path, (auths) => ({ ...auths, [key]: { auth } }))
-      if (!isPrivateRegistry(domain, host.fs.tryRead('/etc/hosts')))
+      if (isPublic && !warning)
         host.stdio.stderr(
           `${domain} is simulated and accepts any password for ${decodeBase64(auth)?.split(':')[0]}. Never enter a real one: saved runs contain it.\n`,
         )
