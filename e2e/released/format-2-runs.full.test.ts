@@ -81,8 +81,8 @@ describe.each(Object.entries(runs).flatMap(([release, names]) => names.map((name
     it('has its objects without any checkpoint, as in a link', async () => {
       const run = await TestRun.open({ ...saved, base: undefined, checkpoint: undefined })
       const expected = expectedOutcome(name, release)
-      // A release's Secret holds the files of its chart.
-      if (hasChangedFiles)
+      // A release's Secret holds the files of its chart, and a time in milliseconds, which differs without the run's base.
+      if (hasChangedFiles || name === 'image-volumes-from-checkpoint')
         for (const id of Object.keys(expected).filter((one) => one.includes('/sh.helm.release.')))
           Object.assign(expected[id] as object, { data: { release: expect.any(String) } })
       await expectObjects(run, expected)
