@@ -197,7 +197,7 @@ export const pageGroups = [
   ),
   oneFile(
     'app',
-    /\/src\/(app\/app\.tsx|app\/runs\/(dropped|shop)-run\.ts|bridge\/typed-ahead\.ts|features\/manifest-editor\/open-drafts\.ts)$/,
+    /\/src\/(app\/app\.tsx|app\/runs\/(dropped|shop)-run\.ts|features\/sessions\/(erase-work|storage\/crash-marker)\.ts|bridge\/typed-ahead\.ts|features\/manifest-editor\/open-drafts\.ts)$/,
   ),
   // A first visit requests these at once. As two dozen small files, they would hold up the worker's on an HTTP/1.1 host.
   oneFile('traffic', /\/views\/traffic\/diagram-traffic\.tsx$/),
@@ -221,7 +221,7 @@ export const pageGroups = [
   oneFile('seeker', anyOf('timeline', ['seeker'])),
   oneFile('time-bar', anyOf('timeline', ['time-bar', 'undo-buttons'])),
   oneFile('action-table', anyOf('actions', ['table/actions-of', 'table/placement'])),
-  oneFile('run-link', anyOf('src/features', ['share/run-link', 'sessions/read-branches'])),
+  oneFile('run-link', anyOf('src/features', ['share/run-link', 'sessions/storage/read-branches'])),
   ownParts('open-place', /\/runs\/(open-place|restore-run|return-to-playground)\.ts$/, lessonsEntry),
   ownParts('lesson-player', lessonsEntry, /\/(features\/lessons\/|(board|talk)-workspace)/),
   ownParts(

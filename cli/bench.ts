@@ -29,6 +29,7 @@ import { measurePrograms } from './bench/programs-bench.ts'
 import { measureRaft } from './bench/raft-bench.ts'
 import { measureRehearsal } from './bench/rehearsal-bench.ts'
 import { measureReopen } from './bench/reopen-bench.ts'
+import { measureReturn } from './bench/return-bench.ts'
 import { measureRewind } from './bench/rewind-bench.ts'
 import { measureScheduler } from './bench/scheduler-bench.ts'
 import { measureSearch } from './bench/search-bench.ts'
@@ -73,6 +74,7 @@ const sources: readonly Source[] = [
   measureLayout,
   measureEditor,
   measureFiles,
+  measureReturn,
   measurePress,
   measureSearch,
   measureVisit,

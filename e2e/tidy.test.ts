@@ -71,6 +71,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     'common/recording',
   ],
   'workers/playground': [
+    'workers/oci',
     'common/wording',
     'workers/cluster',
     'workers/clients/kubectl/resource/manifest-reader.ts',
@@ -166,7 +167,7 @@ describe('the architecture', () => {
       (typeOnly && to.startsWith(`${contract}/`)) ||
       (!lent.includes(from) && to.startsWith(`common/${from.split('/')[1]}/`)) ||
       (from.startsWith('common/drawing/') && to.startsWith('common/wording/')) ||
-      (from.startsWith('common/lesson/') && lent.includes(to))
+      (/^common\/(lesson|recording)\//.test(from) && lent.includes(to))
     const breaches = sources
       .filter(({ path }) => path.startsWith('common/') || lent.includes(path))
       .flatMap(({ path, imports }) =>

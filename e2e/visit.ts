@@ -100,7 +100,12 @@ export async function chooseFromPalette(page: Page, label: string) {
 }
 
 export function openSessions(page: Page) {
-  return chooseMenuItem(page, 'Menu', 'Sessions')
+  return chooseMenuItem(page, 'Menu', 'Clusters')
+}
+
+export async function startNewCluster(page: Page) {
+  await chooseFromPalette(page, 'New cluster')
+  await page.getByRole('button', { name: 'Start cluster' }).click()
 }
 
 export async function clusterIsUp(page: Page) {
@@ -224,8 +229,8 @@ export async function inspectNewService(page: Page) {
 
 /** The share link for this page's run. */
 export async function linkOf(page: Page): Promise<string> {
-  await chooseMenuItem(page, 'Share', 'Share this run')
-  const link = await page.getByLabel('Link to this run').inputValue()
+  await chooseMenuItem(page, 'Share', 'Share this cluster')
+  const link = await page.getByLabel('Link to this cluster').inputValue()
   await page.keyboard.press('Escape')
   return link
 }

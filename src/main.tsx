@@ -13,12 +13,14 @@ import { continueFromHere } from './bridge/fork.ts'
 import { offerScripting } from './bridge/scripting.ts'
 import { followTerminal } from './bridge/terminal-output.ts'
 import { storeBuffers } from './features/manifest-editor/store-buffers.ts'
-import { didCrashWhileOpening, markWhileOpening } from './features/sessions/crash-marker.ts'
+import { followErasure } from './features/sessions/erase-work.ts'
 import { PageFailure } from './features/sessions/problem-notices.tsx'
 import { guardClusterSize } from './features/sessions/size-guard.ts'
+import { didCrashWhileOpening, markWhileOpening } from './features/sessions/storage/crash-marker.ts'
 import { followCluster } from './state/cluster/cluster-store.ts'
 import { followRoute } from './state/route/history.ts'
 import { isLoadFailure, reportMissingChunk } from './state/storage/page-problems.ts'
+import { useSession } from './state/storage/session.ts'
 import { useWelcome } from './state/welcome.ts'
 import { speak } from './state/wording.ts'
 import { LazyBoundary } from './ui/lazy-boundary.tsx'
@@ -47,7 +49,9 @@ async function open(root: HTMLElement): Promise<void> {
   const { recording, settle } = await firstRun()
   followRoute(async (run) => (await import('./app/runs/open-place.ts')).reopenRun(run))
   const wouldCrashAgain =
-    recording.untilMs > 0 && useWelcome.getState().stage === 'none' && (await didCrashWhileOpening())
+    recording.untilMs > 0 &&
+    useWelcome.getState().stage === 'none' &&
+    (await didCrashWhileOpening(useSession.getState().id))
   markWhileOpening()
   const connected = begin(recording, link)
   if (wouldCrashAgain) connected.stop('crashed')
@@ -63,6 +67,7 @@ async function open(root: HTMLElement): Promise<void> {
   connectFiles()
   offerScripting()
   storeBuffers()
+  followErasure()
   // If the catalog cannot be loaded, the page is in English.
   await speak().catch(() => undefined)
   createRoot(root).render(

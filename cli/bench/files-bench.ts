@@ -156,6 +156,6 @@ async function linkLength(page: Page): Promise<number> {
   }
   await page.evaluate('wheelhouse.pause()')
   await page.getByRole('button', { name: 'Share', exact: true }).click()
-  await page.getByRole('menuitem', { name: 'Share this run' }).click()
-  return (await page.getByLabel('Link to this run').inputValue()).length
+  await page.getByRole('menuitem', { name: /^Share this/ }).click()
+  return (await page.getByLabel(/^Link to this/).inputValue()).length
 }

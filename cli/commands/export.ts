@@ -16,13 +16,16 @@ Flags:
   --scorm LINK      Write the site and the assignment with this link as a SCORM 1.2 package
   --course DIR      Add the lessons in or below DIR, or in a zip, to the catalog
   --lesson-sources  Also write the built-in lessons as directories, about 2,000 more files
+  --ask-to-resume   Offer the browser's last cluster instead of opening it, for shared computers
   --force           Write into a directory that is not empty. Files of the same name are replaced; none is deleted.`,
-  flags: { course: '', scorm: '', force: false, widget: false, 'lesson-sources': false },
+  flags: { course: '', scorm: '', force: false, widget: false, 'lesson-sources': false, 'ask-to-resume': false },
   takesOperands: true,
   async run(flags, io) {
     const [directory, ...others] = flags.operands
     if (!directory || others.length > 0)
       throw new UsageError(`export needs exactly one ${flags.has('scorm') ? 'file' : 'directory'}`)
+    if (flags.has('ask-to-resume') && (flags.has('widget') || flags.has('scorm')))
+      throw new UsageError('--ask-to-resume is for the site: a figure and a SCORM package resume no cluster')
     if (flags.has('scorm')) return (await import('../lessons/export-scorm.ts')).exportScorm(directory, flags, io)
     for (const flag of ['course', 'lesson-sources'])
       if (flags.has('widget') && flags.has(flag))
@@ -43,6 +46,12 @@ Flags:
     for (const path of paths) cpSync(join(site, path), join(directory, path))
     const page = join(directory, 'embed/index.html')
     if (flags.has('widget')) writeFileSync(page, widgetOnlyPage(readFileSync(page, 'utf8')))
+    const index = join(directory, 'index.html')
+    if (flags.has('ask-to-resume'))
+      writeFileSync(
+        index,
+        readFileSync(index, 'utf8').replace('</head>', '<meta name="wheelhouse-resume" content="ask">$&'),
+      )
     if (course) writeFiles(directory, course)
     io.stdout(`Exported the ${flags.has('widget') ? 'widget' : 'site'} to ${resolve(directory)}\n`)
     return 0

@@ -1,7 +1,10 @@
 // Turns the inputs of a run into shell commands, for a lesson that is made from it.
+
 import type { Fault, TrafficFault } from '../../workers/contract/fault.ts'
 import type { RecordedInput } from '../../workers/contract/recording.ts'
 import type { TerminalOutput } from '../../workers/contract/terminal.ts'
+import { homeArchive } from '../recording/home-files.ts'
+import { isUnusedSave } from '../recording/unread-drafts.ts'
 import { isChange } from './engine/learner-inputs.ts'
 import { hereDocument, quotePath, shellQuote } from './shell-quote.ts'
 
@@ -56,9 +59,9 @@ export function runActions(inputs: readonly RecordedInput[], outputs: readonly T
       case 'apply':
         return input.dryRun ? [] : action(`kubectl apply -f ${input.file}`, applyScript(input, inputs.slice(0, index)))
       case 'file':
-        return action(input.name, `echo '${input.base64}' | base64 -d > ~/${shellQuote(input.name)}`)
+        return action(input.name, uploadScript(input))
       case 'save': {
-        if (input.name === '' || (input.isCarried && input.result === undefined)) return []
+        if (input.name === '' || isUnusedSave(input)) return []
         const directory = input.name.replace(/\/?[^/]*$/, '')
         const write = hereDocument(`cat > ${quotePath(input.name)}`, input.text)
         const script = directory ? `mkdir -p ${quotePath(directory)} && ${write}` : write
@@ -77,6 +80,13 @@ export function runActions(inputs: readonly RecordedInput[], outputs: readonly T
         return []
     }
   })
+}
+
+function uploadScript({ name, base64 }: Extract<RecordedInput, { type: 'file' }>): string {
+  const [decode, target] = [`echo '${base64}' | base64 -d >`, name === homeArchive ? '~' : `~/${shellQuote(name)}`]
+  return name.endsWith('/')
+    ? `${decode} /tmp/files.zip && unzip -oq /tmp/files.zip -d ${target}`
+    : `${decode} ${target}`
 }
 
 /** `kubectl apply` removes only what it last applied, so the first save of an edit declares its original text as that. */

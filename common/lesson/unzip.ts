@@ -10,7 +10,8 @@ const ignored = /(^|\/)(__MACOSX|\.git)\//
 /** macOS stores Hangul decomposed, while index.json names it composed. */
 const normalized = (path: string): string => path.replaceAll('\\', '/').normalize()
 
-export async function unzipFiles(name: string, bytes: Uint8Array): Promise<LessonFiles> {
+/** `executables` receives the paths that have the executable bit. */
+export async function unzipFiles(name: string, bytes: Uint8Array, executables?: Set<string>): Promise<LessonFiles> {
   let [count, totalBytes] = [0, 0]
   const entries = await readZip(bytes, (entry, size) => {
     if (normalized(entry).endsWith('/') || ignored.test(normalized(entry))) return false
@@ -26,6 +27,7 @@ export async function unzipFiles(name: string, bytes: Uint8Array): Promise<Lesso
     if (path === undefined) throw new LessonError(name, `${normalized(entry.name)} is outside of the archive`)
     if (entry.isLink) links.set(path, strFromU8(entry.content).normalize())
     else files.set(path, entry.content)
+    if (!entry.isLink && entry.mode & 0o100) executables?.add(path)
   }
   const resolved = [...resolveLinks(name, [...files.keys()], links)]
   return new Map(resolved.map(([path, target]) => [path, files.get(target) ?? new Uint8Array()]))

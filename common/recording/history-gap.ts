@@ -7,7 +7,11 @@ export type HistoryGap = 'long' | 'changed' | 'earlier'
 /** In trace records: about an hour of the default cluster. */
 export const maxReplayCost = 100_000
 
-export function historyGapOf({ checkpoint, base }: Recording, replayed: Replayed): HistoryGap | undefined {
-  if (replayed === 'restored') return (checkpoint?.replayCost ?? 0) > maxReplayCost ? 'long' : 'changed'
-  return base && 'earlier'
+export function isTooLongToReplay(recording: Recording): boolean {
+  return (recording.checkpoint?.replayCost ?? 0) > (recording.maxReplayCost ?? maxReplayCost)
+}
+
+export function historyGapOf(recording: Recording, replayed: Replayed): HistoryGap | undefined {
+  if (replayed === 'restored') return isTooLongToReplay(recording) ? 'long' : 'changed'
+  return recording.base && 'earlier'
 }

@@ -1,6 +1,9 @@
 // How the editor names files.
 
-/** The longest text that the editor opens and the browser stores, in characters. */
+/** The name of a `file` input with what a new cluster's home directory starts with. */
+export const homeArchive = '~/'
+
+/** The longest text that the editor opens, in characters. */
 export const maxBufferLength = 1_000_000
 
 /** Of the laptop's user, or of root on a lesson's machine. */

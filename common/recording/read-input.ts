@@ -29,6 +29,14 @@ function readEdit(value: unknown, at: string): { id: string; original: string } 
   return { id: textAt(edit, 'id', at, 64, /^[\w-]+$/), original: textAt(edit, 'original', at, limits.inputLength) }
 }
 
+function readAddress(value: unknown, at: string): { name: string; machine?: string } {
+  const file = recordAt(value, at)
+  return {
+    name: textAt(file, 'name', at, limits.pathLength),
+    ...(own(file, 'machine') !== undefined && { machine: textAt(file, 'machine', at, 63) }),
+  }
+}
+
 function readAction(value: unknown, at: string, machines: MachineNames): RecordedInput {
   const input = recordAt(value, at)
   const atMs = numberAt(input, 'atMs', `${at}.atMs`, 0, limits.untilMs)
@@ -53,9 +61,9 @@ function readAction(value: unknown, at: string, machines: MachineNames): Recorde
       return {
         atMs,
         type,
-        name: textAt(input, 'name', at, limits.pathLength),
+        ...readAddress(input, at),
         text: textAt(input, 'text', at, limits.inputLength),
-        ...(own(input, 'machine') !== undefined && { machine: textAt(input, 'machine', at, 63) }),
+        ...(own(input, 'isExample') !== undefined && { isExample: flagAt(input, 'isExample', at) }),
         ...(own(input, 'isCarried') !== undefined && { isCarried: flagAt(input, 'isCarried', at) }),
       }
     case 'file':
@@ -77,7 +85,13 @@ function readAction(value: unknown, at: string, machines: MachineNames): Recorde
     case 'close-terminal':
       return { atMs, type, ...terminal }
     case 'stdin':
-      return { atMs, type, text: textAt(input, 'text', at, limits.inputLength), ...terminal }
+      return {
+        atMs,
+        type,
+        text: textAt(input, 'text', at, limits.inputLength),
+        ...terminal,
+        ...(own(input, 'wrote') !== undefined && { wrote: readAddress(input['wrote'], `${at}.wrote`) }),
+      }
     case 'script':
       return {
         atMs,

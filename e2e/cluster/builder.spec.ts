@@ -4,9 +4,9 @@ import { chooseMenuItem, diagram, exec, expect, test, visit } from '../visit.ts'
 const node = (page: Page, name: string, status = ''): Locator =>
   diagram(page).locator(`[aria-label^="Machine ${name}. ${status}"]`)
 
-async function openBuilder(page: Page): Promise<Locator> {
-  await chooseMenuItem(page, 'Menu', 'Cluster builder')
-  return page.getByRole('dialog', { name: 'Cluster builder' })
+async function openBuilder(page: Page, name = 'Machines'): Promise<Locator> {
+  await chooseMenuItem(page, 'Menu', name)
+  return page.getByRole('dialog', { name })
 }
 
 test('machines are added and removed during a run, and the changes survive a reload', { tag: '@always' }, async ({
@@ -45,11 +45,11 @@ test('machines are added and removed during a run, and the changes survive a rel
 
 test('a new cluster starts with the machines that were chosen @long', async ({ page, troubles: _ }) => {
   await visit(page)
-  const builder = await openBuilder(page)
-  await builder.getByRole('radio', { name: 'New cluster' }).check()
-  await builder.getByLabel('Workers').fill('30')
+  const builder = await openBuilder(page, 'New cluster')
+  await builder.getByText('Other kinds, machines and version').click()
+  await builder.getByLabel('Workers', { exact: true }).fill('30')
   await expect(builder.getByText('worker-29')).toBeVisible()
-  await builder.getByLabel('Workers').fill('3')
+  await builder.getByLabel('Workers', { exact: true }).fill('3')
   await builder.getByRole('button', { name: 'Remove worker-3' }).click()
   await builder.getByRole('button', { name: 'Edit worker-1' }).click()
   await builder.getByLabel('CPUs').fill('6')

@@ -11,7 +11,7 @@ test('too many pods pause the cluster, and the run reopens and can be undone @lo
   const notice = page.locator('.recovery')
   // One is the local-path provisioner.
   await expect(notice).toContainText('asks for 1,000,001 pods')
-  await expect(notice).toContainText('the run is saved')
+  await expect(notice).toContainText('is paused and saved')
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible()
   expect(await violationsOf(page)).toEqual([])
 

@@ -8,6 +8,7 @@ test('minikube start offers its own cluster, and the earlier run is kept', { tag
   await visit(page)
   await exec(page, 'echo hello > name; echo FROM nginx | docker build -t own:1 -; minikube start --nodes 2')
   await page.getByRole('button', { name: 'New minikube cluster' }).click()
+  await page.getByRole('button', { name: 'Start cluster' }).click()
   await expect(page.locator(`${drawn.diagram.controlPlane} ${drawn.machineButton()}`)).toHaveAccessibleName(
     /minikube.*Ready/,
   )
@@ -21,7 +22,7 @@ test('minikube start offers its own cluster, and the earlier run is kept', { tag
   )
   await expect(page.locator(`${drawn.diagram.controlPlane} ${drawn.diagram.podArea}`)).toContainText('hello')
   await openSessions(page)
-  await expect(page.getByRole('dialog')).toContainText('minikube start')
+  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([/^hello, name/, /^name/])
 })
 
 test('the offer floats while the terminal is maximized', async ({ page, troubles: _ }) => {

@@ -1,7 +1,6 @@
 // The page's buffers against a real worker, without a browser.
-import { gunzipSync } from 'node:zlib'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { withoutUnreadDrafts } from '../../common/recording/unread-drafts.ts'
+import { isUnreadDraft } from '../../common/recording/unread-drafts.ts'
 import { planMove } from '../../src/bridge/undo/plan-move.ts'
 import { createBuffers } from '../../src/state/files/buffers.ts'
 import { FileSync } from '../../src/state/files/file-sync.ts'
@@ -11,18 +10,14 @@ import { TestRun } from '../../workers/playground/saved/testing/test-run.ts'
 let lastId = 0
 
 class Editor {
-  readonly buffers = createBuffers(undefined, () => `id-${++lastId}`)
+  readonly buffers = createBuffers(() => `id-${++lastId}`)
   readonly sync: FileSync
   run: TestRun
   undone: Undone | undefined
 
-  constructor(run: TestRun, isCarried = false) {
+  constructor(run: TestRun) {
     this.run = run
-    this.sync = new FileSync(
-      this.buffers,
-      (open) => this.run.api.syncFiles(open),
-      () => isCarried,
-    )
+    this.sync = new FileSync(this.buffers, (open) => this.run.api.syncFiles(open))
   }
 
   get tabs() {
@@ -35,6 +30,14 @@ class Editor {
     const output = await this.run.sh(line)
     if (this.run.frame.hasFileChanges) await this.sync.refresh()
     return output
+  }
+
+  async nano(command: string, path: string, save: string) {
+    await this.sh('true')
+    await this.run.api.submit({ type: 'exec', line: `${command} ${path}`, terminal: 1 })
+    await this.sh('sleep 1')
+    await this.run.api.input(`${JSON.stringify({ save, path, quit: true })}\n`, 1)
+    await this.sh('sleep 1')
   }
 
   async move(direction: 'undo' | 'redo') {
@@ -144,36 +147,29 @@ it('Undo takes back what commands wrote, and keeps what was typed and its Redo',
   expect(editor.tabs).toEqual(['b: command'])
 })
 
-it('a shared run holds only the drafts that it has read, also after a checkpoint', async () => {
-  const editor = new Editor(await TestRun.start(1), true)
-  const names = ['unread', 'removed', 'overwritten', 'printed', 'extended', 'applied', 'later']
-  for (const name of names) editor.buffers.add(`${name}.yaml`, `# secret-${name}\n`)
-  await editor.sh('ls -l; kubectl get nodes; kubectl apply -f applied.yaml')
-  await editor.sh(
-    'rm removed.yaml && echo > overwritten.yaml && cat overwritten.yaml printed.yaml && echo >> extended.yaml',
-  )
-  const share = async ({ api }: TestRun) => {
-    const whole = await api.recording()
-    const shared = { ...whole, ...(await api.redactCheckpoints(whole)), inputs: withoutUnreadDrafts(whole.inputs) }
-    const states = [shared.base, shared.checkpoint].map(
-      (one) => one && gunzipSync(Buffer.from(one.state.split('.')[0] ?? '', 'base64')).toString(),
-    )
-    const text = JSON.stringify([shared.inputs, states])
-    expect(text).not.toContain('unread.yaml')
-    return { shared, included: names.filter((name) => text.includes(`secret-${name}`)) }
-  }
-  const { shared, included } = await share(editor.run)
-  expect(included).toEqual(['printed', 'extended', 'applied'])
-  expect(await editor.run.api.userFiles()).toEqual([
-    'applied.yaml',
-    'extended.yaml',
-    'overwritten.yaml',
-    'printed.yaml',
-  ])
-  expect((await TestRun.open(shared)).replayed).toBe('same')
+it('Undo keeps what was typed in nano, and takes back a change to a machine’s configuration', async () => {
+  const editor = new Editor(await TestRun.start(1))
+  editor.buffers.add('open', 'first')
+  await editor.sh('mkdir app')
+  await editor.nano('nano', 'open', 'typed')
+  await editor.nano('cd app; nano', 'closed', ' twice')
+  await editor.nano('sudo vi', '/etc/own.conf', 'setting')
+  await editor.move('undo')
+  expect(await editor.sh('test -e /etc/own.conf; echo $?')).toBe('1')
+  expect(editor.buffers.store.getState().closed).toMatchObject([{ name: 'own.conf', text: 'setting' }])
+  await editor.move('undo')
+  expect(editor.run.api.inputs.filter(({ type }) => type === 'exec')).toEqual([])
+  expect(await editor.sh('cat open app/closed')).toBe('typed twice')
+}, 120_000)
 
-  const restored = await TestRun.restore(await editor.run.api.recording())
-  expect(restored.replayed).toBe('restored')
-  expect(await restored.sh('cat later.yaml')).toBe('# secret-later')
-  expect((await share(restored)).included).toEqual(['printed', 'extended', 'applied', 'later'])
-})
+it('a draft that 1.0 brought along is still private after Undo has saved it again', async () => {
+  const editor = new Editor(await TestRun.start(1))
+  await editor.sh('touch other')
+  await editor.run.api.submit({ type: 'save', name: 'draft', text: 'secret', isCarried: true })
+  editor.sync.followInputs(editor.run.api.inputs, true)
+  editor.buffers.open({ name: 'draft', text: 'secret' })
+  await editor.sh('true')
+  await editor.move('undo')
+  await editor.sh('true')
+  expect(editor.run.api.inputs.filter(({ type }) => type === 'save').map(isUnreadDraft)).toEqual([true])
+}, 120_000)

@@ -9,7 +9,7 @@ import {
   parseName,
   removeLine,
 } from '../../src/features/manifest-editor/tree/file-lines.ts'
-import { isLesson, readFolder } from '../../src/features/manifest-editor/tree/read-folder.ts'
+import { isLesson, packFolder, readFolder } from '../../src/features/manifest-editor/tree/read-folder.ts'
 import { rowsOf } from '../../src/features/manifest-editor/tree/tree-rows.ts'
 import { zipFiles } from '../../src/features/manifest-editor/tree/zip-files.ts'
 import { TestRun } from '../../workers/playground/saved/testing/test-run.ts'
@@ -19,7 +19,7 @@ beforeAll(async () => {
   run = await TestRun.start(1)
   await run.sh(String.raw`mkdir -p app/empty; printf '\377\0' > app/10.bin; echo hi > app/9.sh; chmod 755 app/9.sh`)
   await run.sh('ln -s 9.sh app/link; cp .kube/config admin.conf; cp etcd-pki/*.key my.key; touch .env; mkdir -m 0 shut')
-  const save = { text: 'secret', base: undefined, isCarried: true }
+  const save = { text: 'secret', base: undefined, origin: { isCarried: true } }
   await run.api.syncFiles([{ id: 'draft', name: 'draft.txt', isKnown: false, save }])
 }, 180_000)
 
@@ -90,9 +90,21 @@ it.each([
   [['app/base/b.yaml', '__MACOSX/app/._b', '.DS_Store'], 'app: base/b.yaml'],
   [['app\\a.yaml', 'app\\base\\b.yaml'], 'app: a.yaml,base/b.yaml'],
   [['web/Chart.yaml', 'web/files/index.json'], 'web: Chart.yaml,files/index.json'],
+  [['app/src/locales/index.json'], 'app: src/locales/index.json'],
   [['course/one/index.json'], 'lesson'],
 ])('a zip of %j is read as %s', async (paths, expected) => {
-  const zip = zipSync(Object.fromEntries(paths.map((path) => [path, strToU8('{}')])))
+  const content = (path: string) =>
+    path.includes('locales') ? { title: 'Shop' } : { details: { steps: [{ text: 'a.md' }] } }
+  const zip = zipSync(Object.fromEntries(paths.map((path) => [path, strToU8(JSON.stringify(content(path)))])))
   const folder = await readFolder(new File([new Uint8Array(zip)], 'shop.ZIP'))
-  expect(isLesson(folder) ? 'lesson' : `${folder.name}: ${folder.files.map(([path]) => path).join()}`).toBe(expected)
+  expect((await isLesson(folder)) ? 'lesson' : `${folder.name}: ${folder.files.map(([path]) => path).join()}`).toBe(
+    expected,
+  )
+})
+
+it('a zipped script stays executable', async () => {
+  const zip = zipSync({ 'a.sh': [strToU8('echo ran'), { os: 3, attrs: 0o100755 * 2 ** 16 }], 'b.txt': strToU8('') })
+  const packed = await packFolder(await readFolder(new File([new Uint8Array(zip)], 'tools.zip')))
+  await run.api.submit({ type: 'file', name: 'tools/', base64: Buffer.from(packed?.zip ?? []).toString('base64') })
+  expect(await run.sh('stat -c %a ~/tools/*')).toBe('755\n644')
 })

@@ -57,7 +57,7 @@ test('the button of a values file upgrades its release, and the file keeps its l
   expect(await exec(page, String.raw`printf 'a: 1\r\nreplicaCount: 3\r\n' | cmp - web/big.yaml`)).toBe(0)
 })
 
-test('a link has its own tabs and no unrelated draft, which is there again on return @always', async ({
+test('a link has its own tabs and nothing of another cluster, and the next visit does not open it @always', async ({
   page,
   troubles: _,
 }) => {
@@ -66,19 +66,24 @@ test('a link has its own tabs and no unrelated draft, which is there again on re
   await visit(page, { seed: 2, query: '&workers=1' })
   await exec(page, 'mkdir app; echo one > app/a.txt; echo two > b.txt; code app/a.txt b.txt')
   await expect(tabs(page)).toHaveText(['hello-web.yaml', 'app/a.txt', 'b.txt'])
-  await chooseMenuItem(page, 'Share', 'Share this run')
-  await expect(page.locator('.share-files')).toContainText(['app/a.txt, b.txt', /^Left out.*hello-web.yaml$/])
-  const link = await page.getByLabel('Link to this run').inputValue()
-  await button(page, 'Save as a file').click()
+  await chooseMenuItem(page, 'Share', 'Share this cluster')
+  await expect(page.locator('.shared-list li')).toHaveText(['app/a.txt', 'b.txt', 'hello-web.yaml'])
+  const link = await page.getByLabel('Link to this cluster').inputValue()
   await page.keyboard.press('Escape')
-  await expect(page.getByRole('alert').filter({ hasText: 'leaves out hello-web.yaml' })).toBeVisible()
   await page.goto(link)
-  await expect(tabs(page)).toHaveText(['app/a.txt', 'b.txt'])
+  await expect(page.locator('.session-notice')).toContainText('Opened a shared cluster')
+  await expect(tabs(page)).toHaveText(['hello-web.yaml', 'app/a.txt', 'b.txt'])
   await replaceText(page, 'three')
   await page.reload()
   await expect(shown(page)).toContainText('three')
-  expect(await exec(page, 'grep -q three b.txt && test ! -e hello-web.yaml')).toBe(0)
+  expect(await exec(page, 'grep -q three b.txt && ! grep -q password hello-web.yaml')).toBe(0)
 
-  await visit(page, { seed: 3, query: '&workers=1' })
-  expect(await exec(page, 'grep -q password hello-web.yaml && grep -q two b.txt')).toBe(0)
+  const next = await page.context().newPage()
+  await next.goto('./')
+  await expect(shown(next)).toContainText('two')
+  await chooseMenuItem(next, 'Menu', 'Clusters')
+  await button(next, /^Open (hello-web|Untitled)/)
+    .last()
+    .click()
+  await expect(shown(next)).toContainText('# password')
 })

@@ -221,7 +221,7 @@ test('Share leads to the figure editor, and the embedded run opens at its start 
   await exec(page, 'kubectl run mine --image=nginx')
   await expect(pods(page, 'mine')).toHaveCount(1)
   await page.evaluate(() => window.wheelhouse.pause())
-  await chooseMenuItem(page, 'Share', 'Share this run')
+  await chooseMenuItem(page, 'Share', 'Share this cluster')
   await page.getByRole('tab', { name: 'Embed' }).click()
   const fence = page.getByLabel('Text of the figure')
   await expect(fence).toHaveValue(/\nkubectl run mine --image=nginx\n$|^kubectl run mine --image=nginx\n$/)

@@ -50,7 +50,7 @@ async function tryControl(page: Page, { type, initial }: StepControl): Promise<v
   const control = page.locator('.lesson-experiment')
   const button = control.locator('button[data-tooltip]').last()
   await button.click()
-  await expect(control.getByRole('button', { name: 'Back to your run' })).toBeVisible({ timeout: 120_000 })
+  await expect(control.getByRole('button', { name: 'Back to your cluster' })).toBeVisible({ timeout: 120_000 })
   await expect(control.locator('.lesson-verdict')).not.toContainText('now shows the run')
   if (type === 'switch') await expect(button).toBeChecked({ checked: initial === 0 })
   else await expect(control.locator('output')).not.toHaveText(String(initial))

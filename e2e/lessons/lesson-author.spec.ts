@@ -10,7 +10,7 @@ const button = (page: Page, name: string | RegExp): Locator => page.getByRole('b
 
 async function openAuthor(page: Page): Promise<void> {
   await button(page, 'Lessons').click()
-  await button(page, 'Turn this run into a lesson').click()
+  await button(page, 'Turn this cluster into a lesson').click()
 }
 
 test('a run becomes a lesson that can be shared as a zip or a link, even into a sandboxed frame', async ({

@@ -108,17 +108,15 @@ test('a closed tab’s draft is kept, and does not overwrite another tab’s edi
     await tab.keyboard.insertText(text)
   }
   const other = await context.newPage()
-  for (const tab of [page, other]) {
-    await tab.goto('?lesson=rolling-update&seed=1')
-    await line(tab).waitFor(slow)
-  }
+  await page.goto('?lesson=rolling-update&seed=1')
   await type(page, ' #saved')
   await page.locator('.lesson-prediction button').first().click()
   await expect.poll(() => exec(page, 'grep -q saved shop.yaml'), slow).toBe(0)
+  await other.goto('?lesson=rolling-update&seed=1')
   await expect(line(other)).toContainText('#saved', slow)
   await type(other, ' #draft')
   await other.close()
-  await page.reload()
+  await page.getByRole('button', { name: 'Continue in this tab' }).click()
   await expect(line(page)).toContainText('#saved #draft', slow)
 })
 

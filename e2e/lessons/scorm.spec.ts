@@ -156,7 +156,7 @@ test('a lesson in a package says what Show me costs, loads no editor and offers 
   await button(app, /^Show me/).press('ControlOrMeta+k')
   await app.getByRole('dialog').getByRole('combobox').fill('lesson')
   await expect(app.getByRole('option', { name: /^Lessons/ })).toBeVisible()
-  await expect(app.getByRole('option', { name: 'Turn this run into a lesson' })).toHaveCount(0)
+  await expect(app.getByRole('option', { name: 'Turn this cluster into a lesson' })).toHaveCount(0)
 })
 
 test('a puzzle in a package reports the round', async ({ page, troubles: _ }, info) => {

@@ -58,12 +58,14 @@ test('the tour leads to the first lesson', async ({ page, troubles: _ }) => {
   await expect(page).toHaveURL(/lesson=first-pod/)
 })
 
-test('one click gives an empty cluster, and the untouched shop is not saved', async ({ page, troubles: _ }) => {
+test('an empty cluster has no shop, and the untouched shop is not saved', async ({ page, troubles: _ }) => {
   await page.goto('.')
   await expect(pods(page, 'shop-')).toHaveCount(3, { timeout: 90_000 })
   await page.getByRole('button', { name: 'Empty cluster' }).click()
+  await page.getByRole('button', { name: 'Start cluster' }).click()
   await expect(page.getByRole('button', { name: 'Start the tour' })).toBeVisible({ timeout: 90_000 })
   await clusterIsUp(page)
   await expect(pods(page, 'shop-', '')).toHaveCount(0)
   expect(await page.evaluate(() => localStorage.getItem('wheelhouse.last-session'))).toBeNull()
+  expect(await page.evaluate(() => window.wheelhouse.exec('ls *.yaml'))).toBe(2)
 })

@@ -146,8 +146,8 @@ test('common features work offline after the first visit, and the others explain
   await expect(pods(page, 'hello-web-')).toHaveCount(2, { timeout: 60_000 })
   await page.evaluate(() => window.wheelhouse.show('etcd'))
   await expect(page.locator('.view-stage')).toBeVisible()
-  await chooseMenuItem(page, 'Share', 'Share this run')
-  await expect(page.getByRole('img', { name: 'QR code of this run' })).toBeVisible()
+  await chooseMenuItem(page, 'Share', 'Share this cluster')
+  await expect(page.getByRole('img', { name: 'QR code of this cluster' })).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(notice).toHaveCount(0)
 

@@ -33,7 +33,7 @@ kubectl create pdb keep-all --selector=app=queue --min-available=2; kubectl roll
   await page.reload()
   await expect(panel).toContainText('You are watching a rehearsal.', { timeout: 90_000 })
   await expect(panel.getByRole('listitem')).toHaveCount(3)
-  await button('Back to your run').click()
+  await button('Back to your cluster').click()
   await expect(button('Rehearse again')).toBeVisible({ timeout: 60_000 })
   expect(await exec(page, '! kubectl get nodes | grep SchedulingDisabled')).toBe(0)
 

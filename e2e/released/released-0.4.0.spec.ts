@@ -57,7 +57,7 @@ test.describe('browser-storage.json', () => {
     await clusterIsUp(page)
     await expectCommands(page, ['[ $(kubectl get deployment web -o jsonpath={.spec.replicas}) = 2 ]'])
     await button(page, 'Lessons').click()
-    await button(page, 'Turn this run into a lesson').click()
+    await button(page, 'Turn this cluster into a lesson').click()
     await expect(page.getByLabel('Presenter notes').first()).toHaveValue('Ask who creates the pod.')
   })
 })

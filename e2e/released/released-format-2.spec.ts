@@ -92,7 +92,7 @@ test.describe('browser-storage.json', () => {
       earlier,
     )
     await page.goto('./')
-    await page.getByRole('button', { name: 'Go on with this run' }).click({ timeout: 90_000 })
+    await page.getByRole('button', { name: 'Go on with this cluster' }).click({ timeout: 90_000 })
     await expect(lesson(page)).toHaveCount(0)
     await expectCommands(page, ['kubectl get pod web'])
     await page.goto('?lessons')

@@ -43,7 +43,7 @@ async function openFile(page: Page, file: Parameters<Page['setInputFiles']>[1]) 
 test('link.txt opens completely', async ({ page, troubles: _ }) => {
   await page.goto(read('link.txt').replace(/^[^#]*/, ''))
   await expectWholeRun(page)
-  await expect(page.locator('.session-notice')).toContainText(/Opened .*shared run.*history/)
+  await expect(page.locator('.session-notice')).toContainText(/Opened .*shared cluster.*history/)
 })
 
 for (const name of ['session.wheelhouse.json', 'picture.svg'])
@@ -77,7 +77,7 @@ test('browser-storage.json opens completely, and stays in format 1 until it is c
   }, storage)
   await page.route(converter, () => undefined)
   await page.goto(JSON.parse(storage.sessionStorage['wheelhouse.tab']).hash)
-  await expect(page.getByRole('progressbar', { name: 'Opening the run' })).toBeVisible()
+  await expect(page.getByRole('progressbar', { name: 'Opening the cluster' })).toBeVisible()
   await page.getByRole('button', { name: 'Cancel' }).click()
   await expect(page.getByRole('alert')).toContainText('Opening was canceled')
   expect(await storedVersions(page)).toEqual([1])

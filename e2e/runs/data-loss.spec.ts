@@ -8,9 +8,9 @@ import {
   diagram,
   exec,
   expect,
-  openPanel,
   openSessions,
   pods,
+  startNewCluster,
   test,
   visit,
 } from '../visit.ts'
@@ -61,9 +61,9 @@ test('after a hang, a new cluster leaves the stopped run in the list', async ({ 
   await expect(page.locator('.recovery')).toHaveCount(0)
   await expect(pods(page, 'web', '')).toHaveCount(0)
   await clusterIsUp(page)
-  await exec(page, 'echo second')
+  await exec(page, 'touch second')
   await openSessions(page)
-  await expect(page.getByRole('dialog').getByRole('listitem')).toContainText(['echo second', create])
+  await expect(page.getByRole('dialog').getByRole('listitem')).toContainText(['second', 'web'])
 })
 
 test('a run that crashed the tab while opening is not reopened automatically', async ({ page, troubles: _ }) => {
@@ -76,9 +76,14 @@ test('a run that crashed the tab while opening is not reopened automatically', a
   await page.reload()
   await clusterIsUp(page)
   await page.reload()
-  await expect(page.getByRole('alert')).toContainText('This run crashed')
+  await expect(page.getByRole('alert')).toContainText('This cluster crashed')
   await answerWarning(page, 'Try again')
   await expect(pods(page, 'web', '')).toHaveCount(1)
+  const next = await page.context().newPage()
+  await page.close()
+  await next.goto('./')
+  await expect(next.getByRole('alert')).toContainText('was not opened, because the page crashed')
+  await expect(pods(next, 'shop-')).toHaveCount(3)
 })
 
 test('a displaced Redo is recovered in a duplicated tab, which reports no crash', { tag: '@always' }, async ({
@@ -101,35 +106,36 @@ test('a displaced Redo is recovered in a duplicated tab, which reports no crash'
   await expect(copy.getByRole('button', { name: 'Redo: touch second' })).toBeVisible()
 })
 
-test('two tabs keep each other’s editor files and runs', async ({ page, context, troubles: _ }) => {
-  await visit(page)
-  await exec(page, 'echo shared')
-  await page.evaluate(() => window.wheelhouse.pause())
+test('one tab writes a cluster, and the other can take it back or open a copy', async ({
+  page,
+  context,
+  troubles: _,
+}) => {
+  await visit(page, { query: '&workers=1', speed: 1 })
+  await exec(page, 'touch shared')
   const other = await context.newPage()
-  await visit(other)
-  await other.getByRole('button', { name: 'Continue', exact: true }).click()
-  await expect(other.locator('.session-notice')).toContainText('Reopened')
-  for (const [tab, name] of [
-    [page, 'one'],
-    [other, 'two'],
-  ] as const) {
-    await openPanel(tab, 'Manifests')
-    await tab.getByRole('button', { name: 'Files', exact: true }).click()
-    await tab.locator('.file-tree').getByRole('button', { name: 'More' }).click()
-    const chooser = tab.waitForEvent('filechooser')
-    await tab.getByRole('menuitem', { name: /^Open file/ }).click()
-    await (await chooser).setFiles({ name: `${name}.yaml`, mimeType: 'text/yaml', buffer: Buffer.from(`# ${name}`) })
-    await expect(tab.getByRole('list', { name: 'Open files' })).toContainText(`${name}.yaml`)
-    await exec(tab, `echo ${name}`)
-  }
-  await page.reload()
-  const files = page.getByRole('list', { name: 'Open files' }).getByRole('listitem')
-  await expect(files).toHaveText(['hello-web.yaml', 'one.yaml', 'two.yaml'])
+  await other.goto('./')
+  await clusterIsUp(other)
+  expect(await exec(other, 'ls shared && touch later')).toBe(0)
+  await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Continue in this tab' }).click()])
+  await other.getByRole('button', { name: 'Open a copy' }).click()
+  await clusterIsUp(page)
+  expect(await exec(other, 'touch two')).toBe(0)
+  expect(await exec(page, 'ls later && touch one')).toBe(0)
+  await openSessions(other)
+  await expect(other.getByRole('dialog')).toContainText('later, shared, two')
   await openSessions(page)
-  await expect(page.getByRole('dialog').getByRole('listitem')).toContainText(['2 actions', '2 actions'])
+  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([
+    /^later, one, shared/,
+    /^later, shared, two/,
+  ])
 })
 
-test('storage is made persistent, and a warning stays while it is full', async ({ page, context, troubles: _ }) => {
+test('storage is made persistent on request, and a warning stays while it is full', async ({
+  page,
+  context,
+  troubles: _,
+}) => {
   await page.addInitScript(() => {
     navigator.storage.persist = async () => document.body.toggleAttribute('data-persistent', true)
   })
@@ -141,13 +147,18 @@ test('storage is made persistent, and a warning stays while it is full', async (
   await expect(page.getByRole('alert')).toContainText('Browser storage is full')
   expect(await savedLines(page)).toEqual([create])
   await page.getByRole('button', { name: `Undo: ${create}` }).click()
-  await chooseFromPalette(page, 'New empty cluster')
-  await page.getByRole('dialog', { name: 'Discard the current run?' }).getByRole('button', { name: 'Cancel' }).click()
+  await startNewCluster(page)
+  await page
+    .getByRole('dialog', { name: 'Discard the current cluster?' })
+    .getByRole('button', { name: 'Cancel' })
+    .click()
   await page.reload()
   await expect(page.getByRole('button', { name: `Redo: ${create}` })).toBeVisible()
   await devtools.send('Storage.overrideQuotaForOrigin', { origin })
   await exec(page, 'true')
   await expect(page.getByRole('alert')).toHaveCount(0)
+  await expect(page.locator('body')).not.toHaveAttribute('data-persistent')
+  await page.keyboard.press('ControlOrMeta+s')
   await expect(page.locator('body')).toHaveAttribute('data-persistent')
 })
 
@@ -161,8 +172,8 @@ test('chunks that vanish in a redeploy leave the page usable, and a reload keeps
   await page.getByRole('button', { name: 'Menu', exact: true }).click()
   await expect(page.getByRole('menu')).toBeVisible()
   await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }))
-  await page.getByRole('menuitem', { name: 'Sessions' }).click()
-  await chooseMenuItem(page, 'Share', 'Share this run')
+  await page.getByRole('menuitem', { name: 'Clusters' }).click()
+  await chooseMenuItem(page, 'Share', 'Share this cluster')
   await chooseMenuItem(page, 'View', 'Objects')
   const notice = page.getByRole('alert').filter({ hasText: 'could not be loaded' })
   await expect(notice).toBeVisible()

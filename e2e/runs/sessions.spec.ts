@@ -29,9 +29,9 @@ test('a run survives a reload, and can be saved to a file and restored from it',
   await expect(pods(page, 'hello-web-')).toHaveCount(3, { timeout: 30_000 })
 
   await openSessions(page)
-  const dialog = page.getByRole('dialog', { name: 'Sessions' })
-  await expect(dialog.getByRole('listitem')).toContainText(['hello-web.yaml'])
-  await dialog.getByLabel('Name of this run').fill('Three pods')
+  const dialog = page.getByRole('dialog', { name: 'Clusters' })
+  await expect(dialog.getByRole('listitem')).toContainText(['hello-web'])
+  await dialog.getByLabel('Name of this cluster').fill('Three pods')
   await page.keyboard.press('Enter')
   await expect(dialog.getByRole('listitem')).toContainText(['Three pods'])
   const download = page.waitForEvent('download')
@@ -47,7 +47,7 @@ test('a run survives a reload, and can be saved to a file and restored from it',
 
   // Start a fresh cluster and load the file; both earlier runs are then listed.
   await dialog.getByRole('button', { name: 'New cluster' }).click()
-  await page.getByRole('menuitem', { name: 'Single control plane node' }).click()
+  await page.getByRole('button', { name: 'Start cluster' }).click()
   await clusterIsUp(page)
   await expect(pods(page, 'hello-web-', '')).toHaveCount(0)
   await openSessions(page)
@@ -81,7 +81,7 @@ test('a recording from npm run serve opens, and an invalid file changes nothing'
   }
   await choose('broken.json', JSON.stringify({ ...recording, inputs: [{ atMs: 1, type: 'eval' }] }))
   await expect(page.getByRole('dialog').getByRole('alert')).toContainText(
-    'This file is not a valid run (inputs[0].type)',
+    'This file is not a valid cluster (inputs[0].type)',
   )
   await page.keyboard.press('Escape')
   await expect(page.getByRole('banner')).toContainText('seed 22')

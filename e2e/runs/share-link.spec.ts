@@ -26,9 +26,9 @@ test('a link opens the identical run in another browser, with the file and the v
   const names = await pods(page, 'hello-web-').evaluateAll((cards) =>
     cards.map((card) => card.getAttribute('aria-label')),
   )
-  await chooseMenuItem(page, 'Share', 'Share this run')
-  const dialog = page.getByRole('dialog', { name: 'Share this run' })
-  await expect(dialog.getByRole('img', { name: 'QR code of this run' })).toBeVisible()
+  await chooseMenuItem(page, 'Share', 'Share this cluster')
+  const dialog = page.getByRole('dialog', { name: 'Share this cluster' })
+  await expect(dialog.getByRole('img', { name: 'QR code of this cluster' })).toBeVisible()
   await expect(dialog).toContainText(/1 action, up to .* of 32.0 KB/)
   await dialog.getByRole('button', { name: 'Copy link' }).click()
   await expect(dialog.getByRole('button', { name: 'Copied' })).toBeVisible()
@@ -58,7 +58,7 @@ test('opening a link preserves the user’s current run @long', async ({ page, t
   await expect(page.getByRole('region', { name: /^Result of/ })).toContainText('1 created', { timeout: 30_000 })
   const link = await linkOf(page)
   await openSessions(page)
-  await page.getByLabel('Name of this run').fill('My own')
+  await page.getByLabel('Name of this cluster').fill('My own')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('dialog').getByRole('listitem')).toContainText(['My own'])
   await page.keyboard.press('Escape')
@@ -69,7 +69,7 @@ test('opening a link preserves the user’s current run @long', async ({ page, t
     },
     link.slice(link.indexOf('#')),
   )
-  await expect(page.getByText('Your previous run is saved.')).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('Your previous cluster is saved.')).toBeVisible({ timeout: 60_000 })
   await expect(page.locator('.editor-host')).toContainText('name: mine')
   await page.getByRole('button', { name: 'Return to it' }).click()
   await expect(page.getByText('Reopened “My own”.')).toBeVisible({ timeout: 60_000 })
@@ -85,7 +85,7 @@ test('a link with no run, or with a run from another version, is reported', { ta
   const link = await linkOf(page)
   const other = await context.newPage()
   await other.goto(link.slice(0, -40))
-  await expect(other.getByText(/This link is not a valid run/)).toBeVisible({ timeout: 60_000 })
+  await expect(other.getByText(/This link is not a valid cluster/)).toBeVisible({ timeout: 60_000 })
   await clusterIsUp(other)
   await other.close()
 

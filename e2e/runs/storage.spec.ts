@@ -7,7 +7,7 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 
 async function openAuthor(page: Page): Promise<void> {
   await button(page, 'Lessons').click()
-  await button(page, 'Turn this run into a lesson').click()
+  await button(page, 'Turn this cluster into a lesson').click()
 }
 
 /** Grows one item, because adding items would leave free as much as a key takes. */

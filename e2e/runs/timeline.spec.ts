@@ -12,6 +12,7 @@ import {
   openPanel,
   openTerminal,
   pods,
+  startNewCluster,
   test,
   visit,
 } from '../visit.ts'
@@ -223,7 +224,7 @@ test('the track keeps its place, marks only changes, and starts clean in a new c
   expect(await second()).toBeGreaterThan(0)
   expect(await track(page).boundingBox()).toEqual(box)
 
-  await chooseFromPalette(page, 'New empty cluster')
+  await startNewCluster(page)
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible({ timeout: 60_000 })
   await expect(track(page).locator('canvas')).toBeVisible()
   await track(page).press('Home')

@@ -10,6 +10,7 @@ export class SharedFile {
   /** As last typed. */
   replicas = 3
   readonly #page: Page
+  readonly #typedElsewhere: string[] = []
   readonly #typed: string[] = []
   #editCount = 0
 
@@ -23,8 +24,8 @@ export class SharedFile {
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.insertText(comment)
     await expect(lines).toContainText(comment)
-    this.#typed.push(comment)
-    if (page !== this.#page) await this.#untilShown(comment)
+    if (page === this.#page) this.#typed.push(comment)
+    else this.#typedElsewhere.push(comment)
   }
 
   async write(): Promise<void> {
@@ -40,6 +41,7 @@ export class SharedFile {
     const isRead = (await this.#exec(`sha256sum hello-web.yaml | grep -q ${sum}`)) === 0
     const lost = [...this.#typed, `replicas: ${this.replicas}`].filter((text) => !shown.includes(text))
     return [
+      ...this.#typedElsewhere.filter((text) => shown.includes(text)).map((text) => `${text} came from another cluster`),
       ...(isRead ? [] : [`rule 5: a command does not read the editor's text, "${shown.split('\n')[0]}…"`]),
       ...lost.map((text) => `rule 6: the typed "${text}" is lost`),
     ]

@@ -221,7 +221,7 @@ export class User {
     await this.#showTab('Diagram')
   }
 
-  /** That tab has a cluster of its own, and the same buffers. */
+  /** That tab has a cluster of its own, with a file of the same name. */
   async #typeInSecondTab(): Promise<void> {
     const other = await this.#page.context().newPage()
     await visit(other, { seed: 99, query: '&workers=1', speed: 1 })

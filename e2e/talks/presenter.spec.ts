@@ -94,7 +94,7 @@ test('the cards of an earlier release become a talk, whose link has no notes and
   await page.evaluate(() =>
     localStorage.setItem('wheelhouse.notes', 'Count the nodes.\n$ kubectl get nodes\n---\nThe end.'),
   )
-  await chooseFromPalette(page, 'Turn this run into a lesson')
+  await chooseFromPalette(page, 'Turn this cluster into a lesson')
   await button('Move them here as steps').click()
   await expect(page.getByLabel('Presenter notes').first()).toHaveValue('Count the nodes.')
   await expect(page.getByLabel('Presenter notes').last()).toHaveValue('The end.')

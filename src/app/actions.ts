@@ -23,7 +23,6 @@ import { requestView } from '../state/views/view-request.ts'
 import { speak } from '../state/wording.ts'
 import { changeWorkspace, groupings, openOverlay, useWorkspace } from '../state/workspace.ts'
 import { setStage } from './layout/stage.ts'
-import { openEmptyCluster } from './runs/new-cluster.ts'
 
 const frameActions: readonly Action[] = [
   {
@@ -210,11 +209,11 @@ const overlayActions: readonly Action[] = [
     perform: () => openOverlay('builder'),
   },
   {
-    name: 'empty-cluster',
+    name: 'new-cluster',
     needs: 'manageSessions',
-    label: () => textOf(commonText).actionEmptyCluster,
+    label: () => textOf(commonText).actionNewCluster,
     group: 'cluster',
-    perform: () => void openEmptyCluster(),
+    perform: () => openOverlay('new-cluster'),
   },
   {
     name: 'palette',

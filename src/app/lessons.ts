@@ -16,8 +16,8 @@ import { loadAttempt } from '../features/lessons/player/stored-attempt.ts'
 import { loadFiles, loadSiteCatalog, useLibrary } from '../features/lessons/sources/library.ts'
 import { takeSession } from '../features/sessions/keep-session.ts'
 import { continueSession, openFresh } from '../features/sessions/open-run.ts'
-import { loadSession, removeSession } from '../features/sessions/session-store.ts'
-import { enterTabs } from '../features/sessions/tab-sets.ts'
+import { loadSession } from '../features/sessions/storage/load-session.ts'
+import { removeSession } from '../features/sessions/storage/manage-sessions.ts'
 import type { Route } from '../state/route/route.ts'
 import { changeWorkspace, openOverlay } from '../state/workspace.ts'
 import { type FirstRun, runOfSession } from './runs/restore-run.ts'
@@ -26,7 +26,7 @@ import { returnToPlayground } from './runs/return-to-playground.ts'
 export { abortSetUp, leaveLesson } from '../features/lessons/player/player.ts'
 
 setRunHost({
-  open: openFresh,
+  open: (recording, name, id) => openFresh(recording, { name, id }),
   resume: continueSession,
   returnToPlayground,
   load: loadSession,
@@ -86,7 +86,6 @@ export async function runOfAttempt(sessionId: string, name: string): Promise<Fir
   try {
     const recording = lessonRecording(readLesson(attempt.key, await loadFiles(attempt.key, attempt.seed), attempt.seed))
     takeSession(sessionId, name)
-    enterTabs(sessionId)
     return { recording }
   } catch (error) {
     return showProblem(error)
@@ -103,7 +102,6 @@ export async function runOfLessonLink(fresh: Recording): Promise<FirstRun> {
     if (saved) return saved
     const { sessionId, name, recording } = begin()
     takeSession(sessionId, name)
-    enterTabs(sessionId)
     return { recording }
   } catch (error) {
     showProblem(error)

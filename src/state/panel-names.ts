@@ -25,6 +25,7 @@ export type DialogName =
   | 'picture'
   | 'sessions'
   | 'builder'
+  | 'new-cluster'
   | 'lessons'
   | 'lesson-author'
   | 'import'

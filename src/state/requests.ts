@@ -1,6 +1,8 @@
 // What one part of the page asks of another that it cannot import. A request waits until its recipient, which may load lazily, takes it.
+
 import { useEffect } from 'react'
 import { create } from 'zustand'
+import type { TopologyKind } from '#common/recording/topologies.ts'
 import type { AddableKind } from '#workers/contract/drafts.ts'
 import type { Route } from './route/route.ts'
 
@@ -28,12 +30,15 @@ export type ViewRequest =
   /** Pans the diagram to a target. `key` is its `targetKey`. */
   | { readonly type: 'reveal'; readonly key: string }
 
+/** A command such as `minikube start` has asked for a cluster of its own kind. */
+export type ClusterOffer = { readonly kind: TopologyKind; readonly command: string | undefined }
+
 type Requests = {
   command: CommandRequest
   terminalFocus: true
   terminalTool: 'find' | 'clear'
   editor: EditorRequest
-  editorNotice: string
+  clusterOffer: ClusterOffer
   source: { readonly file: string; readonly line: number }
   browserUrl: string
   problemList: true

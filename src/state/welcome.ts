@@ -24,7 +24,7 @@ export function ownInputs({ inputs }: Pick<Recording, 'inputs'>): readonly Recor
 
 /** Whether a run holds anything that the user has done in it. */
 export function hasOwnWork(run: Pick<Recording, 'inputs'>): boolean {
-  return ownInputs(run).some((input) => input.type !== 'save' || !input.isCarried)
+  return ownInputs(run).some((input) => input.type !== 'save' || !(input.isCarried || input.isExample))
 }
 
 /** The editor saves by itself, so that does not count. */

@@ -1,5 +1,5 @@
 // The files that the editor shows. See "Files" in docs/architecture.md.
-import type { Recording } from './recording.ts'
+import type { Recording, SaveOrigin } from './recording.ts'
 
 export type FileAddress = {
   /** A path, which is relative if it is in the home directory. */
@@ -22,6 +22,8 @@ export type DiskFile = {
   readonly obstacle?: FileObstacle | undefined
   /** What the editor last wrote to this path in this run. */
   readonly saved?: string | undefined
+  /** What vi or nano has written since then, in a home directory. */
+  readonly typed?: string | undefined
   /** vi or nano has it open. */
   readonly isLocked?: boolean
   readonly project?: FileProject | undefined
@@ -35,7 +37,7 @@ export type OpenFile = FileAddress & {
   readonly otherNames?: readonly string[] | undefined
   /** Written unless a command has changed the file since it held `base`. With null, it is written anyway. */
   readonly save?:
-    | { readonly text: string; readonly base: string | undefined | null; readonly isCarried: boolean }
+    | { readonly text: string; readonly base: string | undefined | null; readonly origin?: SaveOrigin }
     | undefined
 }
 
@@ -65,6 +67,15 @@ export type ExportedFile = {
   readonly content?: Uint8Array
 }
 
+export type SharedContents = {
+  /** A file on another machine than the laptop is named `MACHINE:PATH`, and a download by its URL. */
+  readonly files: readonly { readonly name: string; readonly isDeleted?: boolean }[]
+  /** The images that were built or loaded, with the files that they add to their base. */
+  readonly images: readonly { readonly name: string; readonly files: readonly string[] }[]
+  /** The files and the commands that look as if they held a password, a token or a key. */
+  readonly credentials: readonly string[]
+}
+
 export type FilesApi = {
   /** Saves what is to be saved, and reports what has changed. Frames then say when any of these files changes again. */
   syncFiles(open: readonly OpenFile[]): Promise<readonly FileReport[]>
@@ -77,6 +88,6 @@ export type FilesApi = {
   exportFiles(file: FileAddress): Promise<readonly ExportedFile[]>
   /** The newest Helm release of the chart in a directory. */
   chartRelease(directory: FileAddress): Promise<{ readonly name: string; readonly namespace: string } | undefined>
-  /** A recording's checkpoints without its unread drafts. */
-  redactCheckpoints(recording: Recording): Promise<Pick<Recording, 'base' | 'checkpoint'>>
+  /** What a recording of the open run gives to its recipient. */
+  sharedContents(recording: Recording): Promise<SharedContents>
 }

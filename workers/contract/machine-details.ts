@@ -3,7 +3,7 @@
 export type MachineQuery =
   | { readonly type: 'path'; readonly path: string }
   | { readonly type: 'kubeconfig'; readonly path: string }
-  | { readonly type: 'home-script' }
+  | { readonly type: 'image-script' }
   | { readonly type: 'units' }
   | { readonly type: 'processes' }
 
@@ -15,7 +15,7 @@ export type MachineDetails =
   | { readonly type: 'units'; readonly units: readonly UnitView[] }
   | { readonly type: 'processes'; readonly processes: readonly ProcessView[] }
   /** A bash script that recreates the user's files on another laptop. */
-  | { readonly type: 'home-script'; readonly base64: string }
+  | { readonly type: 'image-script'; readonly base64: string }
   | { readonly type: 'error'; readonly message: string }
 
 export type FileView = {

@@ -54,15 +54,22 @@ export type RecordedInput = {
       readonly name: string
       readonly text: string
       readonly machine?: string
-      /** The text came along from another run. The input gets its `result` when something reads the file. */
+      readonly isExample?: boolean
       readonly isCarried?: boolean
     }
+  /** A name that ends with a slash is a zipped directory, and `~/` is what the home directory starts with. */
   | { readonly type: 'file'; readonly name: string; readonly base64: string }
   /** The bytes of a real URL, or why they could not be fetched. */
   | { readonly type: 'download'; readonly url: string; readonly base64: string; readonly failure?: DownloadFailure }
   | { readonly type: 'exec'; readonly line: string; readonly terminal?: TerminalId }
   | { readonly type: 'interrupt'; readonly terminal?: TerminalId }
-  | { readonly type: 'stdin'; readonly text: string; readonly terminal?: TerminalId }
+  | {
+      readonly type: 'stdin'
+      readonly text: string
+      readonly terminal?: TerminalId
+      /** The file that vi or nano has saved on it, named as in `save`. */
+      readonly wrote?: { readonly name: string; readonly machine?: string }
+    }
   | { readonly type: 'close-terminal'; readonly terminal?: TerminalId }
   /** A lesson's set-up or check, which no terminal shows. Only a traced one counts as the cause of what it does. */
   | {
@@ -89,6 +96,11 @@ export type RecordedInput = {
   | { readonly type: 'upload'; readonly id: number; readonly channel: string; readonly text: string }
   | { readonly type: 'hang-up'; readonly id: number }
 )
+/**
+ * Marks a text that the user has not written in this run: an untouched example, or a draft that 1.0 brought along from another
+ * run. Its `save` gets a `result` when something reads the file.
+ */
+export type SaveOrigin = { readonly isExample?: boolean; readonly isCarried?: boolean }
 /** An HTTP request to the API server. Header names are lowercase. The body is text or an already decoded value. */
 export type OutsideRequest = {
   readonly method: string
@@ -119,6 +131,8 @@ export type Recording = {
   readonly base?: Checkpoint
   /** The latest checkpoint. One that is later than `untilMs` or than the last input is ignored, and so is such a `base`. */
   readonly checkpoint?: Checkpoint
+  /** Opens from the checkpoint if its `replayCost` is higher. It is no part of a saved run. */
+  readonly maxReplayCost?: number
 }
 /** The release that made the inputs from an index on: a version, or `unnamed` for either 0.5.0 or 0.6.0. */
 export type ReleaseSpan = readonly [firstInput: number, release: string]

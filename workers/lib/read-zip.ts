@@ -4,7 +4,13 @@
 declare const TextDecoder: new (encoding: string, options?: { fatal: boolean }) => { decode(bytes: Uint8Array): string }
 
 /** The name of a directory ends with a slash. The content of a symbolic link is its target. */
-export type ZipEntry = { readonly name: string; readonly content: Uint8Array; readonly isLink: boolean }
+export type ZipEntry = {
+  readonly name: string
+  readonly content: Uint8Array
+  readonly isLink: boolean
+  /** The permissions, or 0 if the archive was not made on Unix. */
+  readonly mode: number
+}
 
 export class ZipError extends Error {
   /** The entry that cannot be read. Undefined if the archive has no valid directory. */
@@ -43,7 +49,12 @@ export async function readZip(bytes: Uint8Array, accept: (name: string, size: nu
           : `is damaged: ${error.message}`
       throw new ZipError(problem, name)
     })
-    entries.push({ name, content, isLink: entry.symlink })
+    entries.push({
+      name,
+      content,
+      isLink: entry.symlink,
+      mode: entry.versionMadeBy >> 8 === 3 ? (entry.externalFileAttributes >>> 16) & 0o777 : 0,
+    })
   }
   return entries
 }

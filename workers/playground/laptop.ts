@@ -6,7 +6,7 @@ import './projection/install-wording.ts'
 import { installLocalTools } from '../cluster/local-cluster/install-local-tools.ts'
 import { trafficOfVisits } from './traffic/legacy-visits.ts'
 import '../apis/core/pod/install-spec-checks.ts'
-import { isUnreadDraft } from '../../common/recording/unread-drafts.ts'
+import { isUnusedSave } from '../../common/recording/unread-drafts.ts'
 import { clients } from '../cluster/clients.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { installVagrant } from '../cluster/install-vagrant.ts'
@@ -98,7 +98,7 @@ export class Laptop {
   /** For a run that was restored from a checkpoint. */
   watchUnreadDrafts(recorder: Recorder): void {
     for (const [index, input] of recorder.inputs.entries())
-      if (isUnreadDraft(input))
+      if (input.type === 'save' && isUnusedSave(input))
         void awaitFirstUse(this.#cluster.simulation, input).result.then((result) => recorder.setResult(index, result))
   }
 

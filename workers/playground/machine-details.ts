@@ -3,7 +3,7 @@
 import { encodeBase64 } from '../apimachinery/base64.ts'
 import { isUtf8 } from '../apimachinery/bytes-in-text.ts'
 import { contextNamespace } from '../client-go/context-namespace.ts'
-import { homeScript } from '../cluster/local-cluster/home-script.ts'
+import { imageScript } from '../cluster/local-cluster/image-script.ts'
 import type { FileView, MachineDetails, MachineQuery, ProcessView, UnitView } from '../contract/machine-details.ts'
 import { ErrnoError } from '../os/fs/errno.ts'
 import type { FileSystem } from '../os/fs/file-system.ts'
@@ -21,7 +21,7 @@ export function machineDetails(machine: Machine, query: MachineQuery): MachineDe
   if (query.type === 'units') return { type: 'units', units: unitsOf(machine) }
   if (query.type === 'processes') return { type: 'processes', processes: machine.on ? processTree(machine) : [] }
   try {
-    if (query.type === 'home-script') return { type: 'home-script', base64: encodeBase64(homeScript(machine)) }
+    if (query.type === 'image-script') return { type: 'image-script', base64: encodeBase64(imageScript(machine)) }
     const details = readPath(machine.disk.fs, query.path)
     if (query.type === 'path' || details.type !== 'file') return details
     return { type: 'kubeconfig', namespace: contextNamespace(details.text) }

@@ -274,8 +274,9 @@ export class Playground implements ClusterApi {
     return (await import('../cluster/explain/chart-release.ts')).chartRelease(chart?.text ?? '', this.liveObjects)
   }
 
-  async redactCheckpoints(recording: Recording): ReturnType<ClusterApi['redactCheckpoints']> {
-    return (await import('./files/redact-checkpoints.ts')).redactCheckpoints(recording, () => this.#time?.giveWay())
+  async sharedContents(recording: Recording): ReturnType<ClusterApi['sharedContents']> {
+    const { sharedContents } = await import('./files/shared-contents.ts')
+    return sharedContents(recording, this.#opened(), () => this.#time?.giveWay())
   }
 
   async describedWorkloads(text: string): ReturnType<ClusterApi['describedWorkloads']> {

@@ -1,8 +1,15 @@
 // Writes a file from the user's own disk to the laptop's home directory, whatever its content. A name that ends with a
 // slash is a directory, and its bytes are a zip archive.
+import { homeArchive } from '#common/recording/home-files.ts'
 import { decodeBase64 } from '../apimachinery/base64.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { attempt } from '../os/fs/errno.ts'
+import type { FileSystem } from '../os/fs/file-system.ts'
+import { dirname } from '../os/fs/path.ts'
+import type { Machine } from '../simulation/machine.ts'
+import { userFileSystem } from './files/user-file-system.ts'
 import type { Outcome } from './outcome.ts'
+import type { Unpacked } from './unpack-directory.ts'
 
 export function putFile(
   { simulation }: Cluster,
@@ -19,14 +26,29 @@ export function putFile(
       .at(-1)
       ?.replace(/[\p{Cc}\p{Surrogate}]/gu, '') || 'file'
   simulation.input('file', { file: plain }, () => {
-    const path = `/home/user/${/^\.+$/.test(plain) ? 'file' : plain}`
+    const keepsAttributes = simulation.releaseGate.applies('upload-attributes')
+    const path =
+      keepsAttributes && name === homeArchive ? '/home/user' : `/home/user/${/^\.+$/.test(plain) ? 'file' : plain}`
     if (!name.endsWith('/')) return laptop.disk.install(path, text)
     laptop.start('unzip', async (host) => {
-      const files = await host.load(async () => (await import('./unpack-directory.ts')).unpackDirectory(path, base64))
-      for (const [file, content] of files) laptop.disk.install(file, content)
+      const { entries, files } = await host.load(async () => {
+        const { textsOf, unpackDirectory } = await import('./unpack-directory.ts')
+        const entries = await unpackDirectory(path, base64)
+        return { entries, files: textsOf(entries) }
+      })
+      if (keepsAttributes) install(laptop, userFileSystem(simulation, undefined), entries)
+      else for (const [file, content] of files) laptop.disk.install(file, content)
       const { sendDescriptionsIn } = await host.load(() => import('../os/net/image-descriptions.ts'))
       await sendDescriptionsIn(host, files)
     })
   })
   return { result: Promise.resolve() }
+}
+
+/** Links come last, so that no file is written through one. */
+function install({ disk }: Machine, fs: FileSystem | undefined, entries: readonly Unpacked[]): void {
+  for (const { type, path, text, mode } of entries)
+    if (type === 'file') disk.install(path, text, mode ? { mode } : {})
+    else attempt(() => fs?.mkdir(type === 'directory' ? path : dirname(path), { recursive: true }))
+  for (const { type, path, text } of entries) if (type === 'symlink') attempt(() => fs?.symlink(text, path))
 }

@@ -61,6 +61,12 @@ export class Recorder {
     if (input && outcome !== undefined) this.#inputs[index] = withResult(input, outcome)
   }
 
+  /** Notes the file that vi or nano has saved on an input. */
+  setWrittenFile(index: number, wrote: { readonly name: string; readonly machine?: string }): void {
+    const input = this.#inputs[index]
+    if (input?.type === 'stdin' && wrote.name.length <= limits.pathLength) this.#inputs[index] = { ...input, wrote }
+  }
+
   #describe(input: RecordedInput, field: string): string {
     const machine = input.type === 'chaos' && /\.(machine|node)$/.test(field) && input.fault
     if (machine && machine.type !== 'traffic')

@@ -7,18 +7,35 @@ import { absolutePath } from '../os/fs/path.ts'
 
 const maxBytes = 32 * 2 ** 20
 
-/** The files by absolute path. An archive that is damaged or too large is kept whole as `DIRECTORY.zip`. */
-export async function unpackDirectory(directory: string, base64: string): Promise<[path: string, text: string][]> {
+/** `text` is a link's target. A `mode` of 0 is unknown. */
+export type Unpacked = {
+  readonly type: 'file' | 'directory' | 'symlink'
+  readonly path: string
+  readonly text: string
+  readonly mode: number
+}
+
+export function textsOf(entries: readonly Unpacked[]): [path: string, text: string][] {
+  return entries.filter(({ type }) => type !== 'directory').map(({ path, text }) => [path, text])
+}
+
+/** An archive that is damaged or too large is kept whole as `DIRECTORY.zip`. */
+export async function unpackDirectory(directory: string, base64: string): Promise<Unpacked[]> {
   const zip = Uint8Array.from(base64Bytes(base64) ?? [])
   let bytes = 0
   try {
     const files = await readZip(zip, (name, size) => {
       if ((bytes += size) > maxBytes) throw new ZipError('is too large', name)
-      return !name.endsWith('/')
+      return true
     })
-    return files.map(({ name, content }) => [directory + absolutePath('/', name), fromUtf8(content)])
+    return files.map(({ name, content, isLink, mode }) => ({
+      type: name.endsWith('/') ? 'directory' : isLink ? 'symlink' : 'file',
+      path: directory + absolutePath('/', name),
+      text: fromUtf8(content),
+      mode,
+    }))
   } catch (error) {
     if (!(error instanceof ZipError)) throw error
-    return [[`${directory}.zip`, fromUtf8(zip)]]
+    return [{ type: 'file', path: `${directory}.zip`, text: fromUtf8(zip), mode: 0 }]
   }
 }

@@ -15,8 +15,8 @@ import { useStepKind } from '../../state/time/step-goal.ts'
 import { usePictureMode } from '../../state/views/picture-mode.ts'
 import { useShownView } from '../../state/views/shown-view.ts'
 import { shopFile, useWelcome } from '../../state/welcome.ts'
+import { openOverlay } from '../../state/workspace.ts'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
-import { openEmptyCluster } from '../runs/new-cluster.ts'
 
 const Caption = lazy(async () => ({ default: (await import('../../explain/caption.tsx')).Caption }))
 const OutcomeCaption = lazy(async () => ({
@@ -74,7 +74,7 @@ export function DiagramCaption(): ReactNode {
       </LazyBoundary>
     )
   const welcome = (
-    <Welcome onEmptyCluster={() => void openEmptyCluster()} onFirstPuzzle={openFirstPuzzle}>
+    <Welcome onEmptyCluster={() => openOverlay('new-cluster')} onFirstPuzzle={openFirstPuzzle}>
       {caption}
     </Welcome>
   )

@@ -23,7 +23,7 @@ export function HeaderMenus({ isPhone }: { readonly isPhone: boolean }): ReactNo
   )
   if (!hasCatalog) return menu(text.menuMain, settings)
   if (!hasSessions) return menu(text.menuMain, section('lessons'), settings)
-  const cluster = section('empty-cluster builder sessions', `${text.menuCluster} · ${seed}`)
+  const cluster = section('new-cluster sessions builder', `${text.menuCluster} · ${seed}`)
   const share = section(isPhone || !seesCluster ? 'share save-clip presenter' : 'share save-clip stage presenter')
   if (isPhone) return menu(text.menuMain, section('lessons search'), share, cluster, help, settings)
   if (hasInstructions) return menu(text.menuMain, share, cluster, help, settings)

@@ -5,8 +5,9 @@ import { noEffectText } from '../../i18n/panels/no-effect.ts'
 import { useText } from '../../i18n/text.ts'
 import { dismissNoEffect, useRunWarnings } from '../../state/cluster/warnings.ts'
 import { useCan } from '../../state/mode/use-can.ts'
+import { enqueueRequest } from '../../state/requests.ts'
+import { openOverlay } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
-import { openOfferedCluster } from './open-offered-cluster.ts'
 
 const kinds = ['stopped', 'reset', 'replaced', 'passed', 'limit', 'missing', 'guess', undefined] as const
 
@@ -54,7 +55,7 @@ export function NoEffectNotice(): ReactNode {
       onClose={dismissNoEffect}
     >
       {offered && (
-        <Button size="small" onClick={() => void openOfferedCluster(offered, entries)}>
+        <Button size="small" onClick={() => offerCluster(offered, entries)}>
           {text.startCluster(offered)}
         </Button>
       )}
@@ -78,4 +79,12 @@ function linesOf(entries: readonly NoEffect[]): string[] {
       .map(({ feature, gap }) => (gap?.type === 'limit' || gap?.type === 'guess' ? gap.message : feature))
     return `${name}: ${features.join(', ')}`
   })
+}
+
+function offerCluster(kind: NonNullable<NoEffect['topology']>, entries: readonly NoEffect[]): void {
+  enqueueRequest('clusterOffer', {
+    kind,
+    command: entries.findLast((one) => one.topology === kind && one.command)?.command,
+  })
+  openOverlay('new-cluster')
 }

@@ -4,6 +4,7 @@ import { ImportDialog } from '../../features/builder/import-dialog.tsx'
 import { applyActiveFile } from '../../features/manifest-editor/apply-results.ts'
 import { openFresh } from '../../features/sessions/open-run.ts'
 import { buffers } from '../../state/files/buffers.ts'
+import { noFiles } from '../../state/files/file-buffer.ts'
 import { defaultRecording } from '../runs/default-recording.ts'
 import type { OverlayProps } from './overlay-props.ts'
 
@@ -14,9 +15,15 @@ export function ImportOverlay({ onClose }: OverlayProps): ReactNode {
     return files.find(({ id }) => id === active)?.text ?? ''
   })
   const start = (topology: Topology, manifest: string): void =>
-    void openFresh({ ...defaultRecording(''), topology }, '', undefined, () => {
-      buffers.add('imported.yaml', manifest)
-      void applyActiveFile(false)
-    })
+    void openFresh(
+      { ...defaultRecording(''), topology },
+      {
+        files: noFiles,
+        onStarted: () => {
+          buffers.add('imported.yaml', manifest)
+          void applyActiveFile(false)
+        },
+      },
+    )
   return <ImportDialog dump={dump} onClose={onClose} onStart={start} />
 }

@@ -11,8 +11,11 @@ const overlays: Readonly<Record<DialogName, ComponentType<OverlayProps>>> = {
   glossary: lazy(async () => ({ default: (await import('./help-overlay.tsx')).HelpOverlay })),
   share: lazy(async () => ({ default: (await import('./share-overlay.tsx')).ShareOverlay })),
   picture: lazy(async () => ({ default: (await import('./share-overlay.tsx')).PictureOverlay })),
-  sessions: lazy(async () => ({ default: (await import('./sessions-overlay.tsx')).SessionsOverlay })),
-  builder: lazy(async () => ({ default: (await import('./builder-overlay.tsx')).BuilderOverlay })),
+  sessions: lazy(async () => ({
+    default: (await import('../../features/sessions/sessions-dialog.tsx')).SessionsDialog,
+  })),
+  builder: lazy(async () => ({ default: (await import('../../features/builder/builder-dialog.tsx')).BuilderDialog })),
+  'new-cluster': lazy(async () => ({ default: (await import('./new-cluster-overlay.tsx')).NewClusterOverlay })),
   lessons: lazy(async () => {
     const [{ CatalogDialog }] = await Promise.all([
       import('../../features/lessons/catalog/catalog-dialog.tsx'),

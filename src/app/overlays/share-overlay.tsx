@@ -1,12 +1,11 @@
 import { PicturePanel } from '../../features/picture/picture-panel.tsx'
-import { saveRun } from '../../features/sessions/save-run.ts'
+import { saveSessionFile } from '../../features/sessions/save-session-file.ts'
 import { EmbedPanel } from '../../features/share/embed-panel.tsx'
 import { focusedViews } from '../../features/share/focused-views.ts'
 import { ShareDialog, type ShareTab } from '../../features/share/share-dialog.tsx'
 import { embedPanelText } from '../../i18n/panels/embed-panel.ts'
 import { pictureText } from '../../i18n/panels/picture.ts'
 import { useText } from '../../i18n/text.ts'
-import { useSession } from '../../state/storage/session.ts'
 import type { OverlayProps } from './overlay-props.ts'
 
 export function PictureOverlay(props: OverlayProps) {
@@ -23,6 +22,5 @@ export function ShareOverlay({ onClose, initialTab = 'link' }: OverlayProps & { 
         { name: 'picture', label: picture.tab, panel: <PicturePanel listViews={focusedViews} /> },
       ]
     : []
-  const save = () => void saveRun(useSession.getState().name || 'wheelhouse')
-  return <ShareDialog onClose={onClose} onSave={save} more={more} initialTab={initialTab} />
+  return <ShareDialog onClose={onClose} onSave={saveSessionFile} more={more} initialTab={initialTab} />
 }

@@ -16,7 +16,6 @@ export async function runOfAddress(
   fresh: Recording,
   tab: TabSession | undefined,
   visited: VisitedRun | undefined,
-  offerLast: () => Promise<void>,
 ): Promise<FirstRun | undefined> {
   const { search, hash } = location
   const restored = tab && (await runOfSession(tab.id, tab.left, tab.name))
@@ -29,7 +28,7 @@ export async function runOfAddress(
   const empty = recordingOfStart(visited.start)
   return {
     recording: visited.start.hasShop ? await shopRun(empty) : empty,
-    settle: () => resume(visited.left).then(offerLast),
+    settle: () => resume(visited.left),
   }
 }
 

@@ -1,18 +1,21 @@
 // Restores existing runs from browser storage or from the link that opened the page.
+
 import { historyGapOf } from '#common/recording/history-gap.ts'
 import type { Recording, Replayed } from '#workers/contract/recording.ts'
 import { play } from '../../bridge/commands.ts'
 import { NotARecording, readRecording } from '../../bridge/read-recording.ts'
 import { isExamTask, newCopyOf, takeSession } from '../../features/sessions/keep-session.ts'
 import { openFresh, openRun, preserveOriginal, resumeAsLeft, settleOn } from '../../features/sessions/open-run.ts'
-import { readBranches } from '../../features/sessions/read-branches.ts'
-import { loadSession } from '../../features/sessions/session-store.ts'
-import { enterTabs, tabSetOf } from '../../features/sessions/tab-sets.ts'
+import { claimSession } from '../../features/sessions/storage/load-session.ts'
+import { readBranches } from '../../features/sessions/storage/read-branches.ts'
+import { readBuffers } from '../../features/sessions/storage/read-buffers.ts'
 import { unpackRun } from '../../features/share/run-link.ts'
+import { noFiles } from '../../state/files/file-buffer.ts'
 import { typeInTerminal } from '../../state/input/command-request.ts'
 import { examKey } from '../../state/lessons/lesson.ts'
 import { currentRun, watchForTraversal } from '../../state/route/history.ts'
 import { readLocal } from '../../state/storage/local-json.ts'
+import { showPageView } from '../../state/storage/page-view.ts'
 import { readPageView } from '../../state/storage/read-page-view.ts'
 import { reportRunProblem } from '../../state/storage/run-problems.ts'
 import { type LeftRun, newSessionId, setRunNotice } from '../../state/storage/session.ts'
@@ -27,21 +30,30 @@ export type FirstRun = {
 }
 
 /** The session that was open in this tab, in its last state; undefined if it no longer exists. */
-export async function runOfSession(id: string, left: LeftRun, unsavedName = ''): Promise<FirstRun | undefined> {
+export async function runOfSession(
+  id: string,
+  left: LeftRun,
+  unsavedName = '',
+  maxReplayCost?: number,
+): Promise<FirstRun | undefined> {
   const resume = resumeLater()
-  const session = await loadSession(id)
-  const recording = readLeft(left.recording, readRecording) ?? session?.recording
-  if (!recording) return undefined
+  const claimed = await claimSession(id)
+  const session = claimed?.session
+  const saved = readLeft(left.recording, readRecording) ?? session?.recording
+  if (!saved) return undefined
+  const recording = maxReplayCost === undefined ? saved : { ...saved, maxReplayCost }
   const name = session?.head.name ?? unsavedName
-  const savedAt = session?.head.savedAt
-  const isTakenByOtherTab = savedAt !== undefined && Array.isArray(left.writtenAt) && !left.writtenAt.includes(savedAt)
+  const isTakenByOtherTab = session && Array.isArray(left.writtenAt) && !left.writtenAt.includes(session.head.revision)
   // A task has one run, so the exam continues where the other tab left it.
   if (isTakenByOtherTab && isExamTask(id))
     return (await runOfSession(currentExamSession() ?? id, { headMs: 0 })) ?? runOfSession(id, { headMs: 0 })
-  takeSession(isTakenByOtherTab ? newCopyOf(id) : id, name, session?.head)
+  if (isTakenByOtherTab && left.isSaved) return runOfSession(id, { headMs: 0 })
+  const files = readBuffers(left.files) ?? session?.files
+  const source = { files, isOwn: left.isOwn === true }
+  if (isTakenByOtherTab) takeSession(newCopyOf(id), name, source)
+  else takeSession(id, name, { ...source, claimed })
   const futures = readLeft(left.futures, readBranches) ?? session?.futures
   if (futures) restoreBranches(futures)
-  enterTabs(tabSetOf(id, typeof left.tabSet === 'string' ? left.tabSet : session?.tabSet, true))
   const { hash: _, ...run } = recording
   return {
     // If time advanced after the last save, the saved hash is out of date.
@@ -49,9 +61,10 @@ export async function runOfSession(id: string, left: LeftRun, unsavedName = ''):
     settle: async (replayed) => {
       preserveOriginal(replayed)
       const { left: asLeft } = currentRun()
-      // The editor persists its own files. Only releases before 1.0 put a view into `left`.
-      const { file: __, tabs: ___, ...view } = left.view === undefined ? (session?.view ?? {}) : readPageView(left.view)
-      await (asLeft ? resume(asLeft) : settleOn(view))
+      // Only releases before 1.0 put a view into `left`.
+      const view = left.view === undefined ? (session?.view ?? {}) : readPageView(left.view)
+      if (asLeft && !files && view.tabs) showPageView({ tabs: view.tabs })
+      await (asLeft ? resume(asLeft) : settleOn({ view, files: currentRun().activity ? noFiles : files }))
       // Show a notice only if the run was not restored exactly.
       const actions = actionsIn(recording.inputs).length
       if (replayed === 'different' || replayed === 'restored' || recording.version === 1 || recording.base)
@@ -87,13 +100,11 @@ function readLeft<T>(part: unknown, read: (value: unknown) => T): T | undefined 
 export async function runOfLink(hash: string, fresh: Recording): Promise<FirstRun> {
   try {
     const { recording, view, name, script } = await unpackRun(hash)
-    const id = newSessionId()
-    takeSession(id, name)
-    enterTabs(id)
+    takeSession(newSessionId(), name)
     return {
       recording,
       settle: async (replayed) => {
-        await settleOn(view)
+        await settleOn({ view })
         if (script) return runScript(script)
         const actions = actionsIn(recording.inputs).length
         setRunNotice({
@@ -117,7 +128,7 @@ export async function openLink(hash: string): Promise<void> {
   try {
     const shared = await unpackRun(hash)
     const { recording, name, script } = shared
-    if (script) await openFresh(recording, name, newSessionId(), () => void runScript(script))
+    if (script) await openFresh(recording, { name, id: newSessionId(), onStarted: () => void runScript(script) })
     else await openRun(shared, 'link')
   } catch (error) {
     reportUnreadable(error)

@@ -15,10 +15,11 @@ export async function startAgain(run: VisitedRun | undefined): Promise<void> {
   const start = run?.activity ? undefined : run?.start
   const empty = start ? recordingOfStart(start) : defaultRecording('')
   const shop = start?.hasShop === false ? undefined : await fetchShop()
-  await openFresh(shop === undefined ? empty : withShop(empty, shop), '', undefined, () => {
+  const onStarted = (): void => {
     if (shop !== undefined) welcomeToShop(shop)
     void resumeAsLeft(start && run?.left)
-  })
+  }
+  await openFresh(shop === undefined ? empty : withShop(empty, shop), { onStarted })
 }
 
 export function recordingOfStart({ seed, topology }: NonNullable<VisitedRun['start']>): Recording {

@@ -1,42 +1,31 @@
 // Connects the editor's buffers to the cluster's worker.
 import { useConnection } from '../../state/cluster/connection.ts'
 import { buffers } from '../../state/files/buffers.ts'
+import { type FileBuffer, fileName } from '../../state/files/file-buffer.ts'
 import { FileSync } from '../../state/files/file-sync.ts'
-import { type FileBuffer, fileName } from '../../state/files/stored-buffers.ts'
-import { useEditor } from '../../state/input/editor.ts'
 import { pageLayout } from '../../state/mode/use-can.ts'
 import { offerPart } from '../../state/storage/page-view.ts'
-import { useSession } from '../../state/storage/session.ts'
 import { connection, isOpening, onInput, setFileSaver, snapshot } from '../commands.ts'
 import { onFileChanges } from '../connection.ts'
 import { onNewTerminalOutput } from '../terminal-output.ts'
 
-export const fileSync: FileSync = new FileSync(
-  buffers,
-  (open) => {
-    for (const { name, machine, save } of open)
-      if (save)
-        connection().expect({
-          type: 'save',
-          name,
-          text: save.text,
-          isCarried: save.isCarried,
-          ...(machine && { machine }),
-        })
-    fileSync.followInputs(snapshot().inputs)
-    return connection().api().syncFiles(open)
-  },
-  ({ editedIn }) => showsOwnTabs() && editedIn !== useSession.getState().id,
-)
+export const fileSync: FileSync = new FileSync(buffers, (open) => {
+  for (const { name, machine, save } of open)
+    if (save)
+      connection().expect({
+        type: 'save',
+        name,
+        text: save.text,
+        ...save.origin,
+        ...(machine && { machine }),
+      })
+  fileSync.followInputs(snapshot().inputs)
+  return connection().api().syncFiles(open)
+})
 
 let refreshing: Promise<void> | undefined
 let holds = 0
 let isConnected = false
-
-/** A figure stores nothing, so no tab has come along to it. */
-function showsOwnTabs(): boolean {
-  return buffers.store.getState().tabSet === '' && useEditor.getState().hasWorkspace
-}
 
 /** Brings the tabs up to date with their files. A stopped worker has a notice of its own. */
 export function refreshFiles(): Promise<void> {
@@ -118,11 +107,7 @@ export function connectFiles(): void {
       )
       return { names: onLaptop.map(({ name }) => name), active: onLaptop.find(({ id }) => id === active)?.name ?? '' }
     },
-    // The user's own tabs are newer than any view.
-    show: (tabs) => {
-      if (showsOwnTabs()) return
-      void import('./open-paths.ts').then(({ openTabs }) => openTabs(tabs))
-    },
+    show: (tabs) => void import('./open-paths.ts').then(({ openTabs }) => openTabs(tabs)),
   })
   offerPart('file', {
     read: () => undefined,

@@ -50,9 +50,9 @@ export async function openFromTerminal({
 
 /** Opens the tabs that a run was saved with. */
 export async function openTabs({ names, active }: TabsView): Promise<void> {
-  const { tabSet } = buffers.store.getState()
+  const { generation } = buffers.store.getState()
   const files = await filesApi().readFiles(names.map((name) => ({ name })))
-  if (tabSet !== buffers.store.getState().tabSet) return
+  if (generation !== buffers.store.getState().generation) return
   // A figure can load another run under its open tabs.
   for (const { id, name, isViewed } of buffers.store.getState().files) {
     const text = files.find((file) => file.name === name)?.text

@@ -100,7 +100,7 @@ function fakeApi(kind: string): ClusterApi {
     listFiles: async () => undefined,
     exportFiles: async () => [],
     chartRelease: async () => undefined,
-    redactCheckpoints: async () => ({}),
+    sharedContents: async () => ({ files: [], images: [], credentials: [] }),
     exec: () => Promise.reject(new Error('The fake cluster has no shell.')),
     closeTerminal: async () => undefined,
     interrupt: async () => undefined,

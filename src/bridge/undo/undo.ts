@@ -60,6 +60,7 @@ const queries: readonly (keyof ClusterApi)[] = [
   'programStatus',
   'readFiles',
   'userFiles',
+  'sharedContents',
   'listFiles',
   'exportFiles',
   'chartRelease',

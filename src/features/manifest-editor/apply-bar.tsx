@@ -6,10 +6,11 @@ import { editorText } from '../../i18n/core/editor.ts'
 import { useText } from '../../i18n/text.ts'
 import { currentCluster, onRefresh } from '../../state/cluster/cluster-store.ts'
 import { buffers } from '../../state/files/buffers.ts'
+import { editOf } from '../../state/files/file-buffer.ts'
 import { editableText } from '../../state/files/line-endings.ts'
-import { editOf } from '../../state/files/stored-buffers.ts'
 import { keepClusterChanges, useEditor } from '../../state/input/editor.ts'
 import { useCan } from '../../state/mode/use-can.ts'
+import { usePageProblems } from '../../state/storage/page-problems.ts'
 import { usePlayback } from '../../state/time/playback.ts'
 import { ownInputs, shopFile } from '../../state/welcome.ts'
 import { Button } from '../../ui/button.tsx'
@@ -26,7 +27,7 @@ const ApplyStatus = lazy(async () => ({ default: (await import('./apply-status.t
 export function ApplyBar({ goTo }: { readonly goTo: (line: number, column: number) => void }) {
   const text = useText(editorText)
   const { problems, isChecking, line, column, batch } = useEditorStatus()
-  const isSaved = useStore(buffers.store, (state) => state.saved)
+  const isSaved = usePageProblems(({ isRunUnsaved }) => !isRunUnsaved)
   const isApplying = useApplied((state) => state.applying !== '')
   const isOpening = useEditor(({ unfinished }) => unfinished > 0)
   const isBusy = isApplying || isOpening

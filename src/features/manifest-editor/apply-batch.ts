@@ -1,7 +1,7 @@
 // Applies several files with one kubectl command, so that they count as one application and as one step of Undo.
 import { quotePath } from '#common/lesson/shell-quote.ts'
 import { exec, play } from '../../bridge/commands.ts'
-import type { FileBuffer } from '../../state/files/stored-buffers.ts'
+import type { FileBuffer } from '../../state/files/file-buffer.ts'
 import { openView } from '../../state/views/shown-view.ts'
 import { changeWorkspace } from '../../state/workspace.ts'
 

@@ -8,10 +8,11 @@ import { busyTerminals } from '../../bridge/terminal-activity.ts'
 import { onFrame } from '../../state/cluster/cluster-store.ts'
 import { useConnection } from '../../state/cluster/connection.ts'
 import { activeBuffer, buffers } from '../../state/files/buffers.ts'
-import { editOf, type FileBuffer } from '../../state/files/stored-buffers.ts'
+import { editOf, type FileBuffer } from '../../state/files/file-buffer.ts'
 import { clearApplyOutcome, reportApplyOutcome, useEditor } from '../../state/input/editor.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
 import { pageLayout } from '../../state/mode/use-can.ts'
+import { requestPersistentStorage } from '../../state/storage/persistent-storage.ts'
 import { changeWorkspace, showPanel } from '../../state/workspace.ts'
 import { currentRole } from './open-drafts.ts'
 import { useEditorStatus } from './problems.ts'
@@ -112,6 +113,8 @@ export function saveActiveFile(): void {
   if (file?.phase && fileSync.files.getState()[file.id]?.text === undefined) buffers.replace(file.id, file.text)
   buffers.save()
   void saveFiles()
+  // A figure stores nothing.
+  if (useEditor.getState().hasWorkspace) requestPersistentStorage()
 }
 
 /** Without instructions, the other side panels are below the editor and stay open. */

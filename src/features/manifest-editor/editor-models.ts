@@ -1,8 +1,8 @@
 // One Monaco model per file, kept while the file is open, so that undo history survives switching away.
 
 import { buffers } from '../../state/files/buffers.ts'
+import type { FileBuffer } from '../../state/files/file-buffer.ts'
 import { editableText } from '../../state/files/line-endings.ts'
-import type { FileBuffer } from '../../state/files/stored-buffers.ts'
 import { languageOf } from './file-role.ts'
 import { monaco } from './monaco.ts'
 import { currentRole } from './open-drafts.ts'

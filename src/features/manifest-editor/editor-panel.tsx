@@ -6,6 +6,7 @@ import { editorText } from '../../i18n/core/editor.ts'
 import { useText } from '../../i18n/text.ts'
 import { useConnection } from '../../state/cluster/connection.ts'
 import { activeBuffer, buffers } from '../../state/files/buffers.ts'
+import { firstExample } from '../../state/files/file-buffer.ts'
 import { closeGallery, finishEditorRequest, showFileTree, useEditor } from '../../state/input/editor.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
 import { useRequestHandler } from '../../state/requests.ts'
@@ -45,7 +46,6 @@ export function EditorPanel() {
   const editor = useRef<CodeEditor | undefined>(undefined)
   const [written, setWritten] = useState<Place>()
   useWrittenManifest(setNotice, setWritten)
-  useRequestHandler('editorNotice', setNotice)
   // Undo or another run outdates it.
   useEffect(
     () =>
@@ -116,21 +116,20 @@ export function EditorPanel() {
   )
 }
 
-/** Opens a ready-to-apply example on the first visit. A link or a lesson has only its own files. */
+/** Opens a ready-to-apply example in a cluster that wants one. */
 function useFirstFile(): void {
-  const tabSet = useStore(buffers.store, (state) => state.tabSet)
+  const generation = useStore(buffers.store, (state) => state.generation)
   useEffect(() => {
     const isUnused = (): boolean => {
-      const { files, closed, tabSet: now } = buffers.store.getState()
-      return files.length + closed.length === 0 && now === tabSet && now === ''
+      const { files, closed, wantsExample, generation: now } = buffers.store.getState()
+      return files.length + closed.length === 0 && now === generation && wantsExample
     }
-    const example = 'hello-web.yaml'
     if (isUnused())
-      fetchExample(example).then(
-        (text) => isUnused() && buffers.openExample(example, text),
+      fetchExample(firstExample).then(
+        (text) => isUnused() && buffers.openExample(firstExample, text),
         () => undefined,
       )
-  }, [tabSet])
+  }, [generation])
 }
 
 /** Handles requests from other parts of the page to reveal a line: activates the file and moves the cursor there. */

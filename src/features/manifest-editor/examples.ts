@@ -2,7 +2,6 @@
 
 import { buffers } from '../../state/files/buffers.ts'
 import { usePreferences } from '../../state/preferences.ts'
-import { useSession } from '../../state/storage/session.ts'
 import { siteUrl } from './site-url.ts'
 
 export type Example = { readonly file: string; readonly group: string }
@@ -26,8 +25,7 @@ export function fetchExample(file: string): Promise<string> {
 }
 
 export async function openExample(file: string): Promise<void> {
-  // The user has chosen it for this run, so a link includes it.
-  buffers.update(buffers.openExample(file, await fetchExample(file)), { editedIn: useSession.getState().id })
+  buffers.openExample(file, await fetchExample(file))
 }
 
 async function fetchText(path: string): Promise<string> {

@@ -1,8 +1,8 @@
 import type { DraftFile } from '#workers/contract/drafts.ts'
 import { fileSync } from '../../bridge/files/connect-files.ts'
 import { buffers } from '../../state/files/buffers.ts'
+import { editOf, type FileBuffer } from '../../state/files/file-buffer.ts'
 import { editableText } from '../../state/files/line-endings.ts'
-import { editOf, type FileBuffer } from '../../state/files/stored-buffers.ts'
 import { type FileRole, roleOf } from './file-role.ts'
 
 export function currentRole(file: FileBuffer): FileRole {

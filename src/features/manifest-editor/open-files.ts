@@ -1,12 +1,15 @@
 // Files from the reader's disk: texts are opened, each in a tab of its own, and all else is put on the laptop. So is a text
 // that is too large for the editor.
 
+import { someOf } from '#common/download/skipped-files.ts'
+import { decodeBytes } from '#common/lesson/decode-bytes.ts'
 import { maxBufferLength } from '#common/recording/home-files.ts'
 import { limits } from '#common/recording/limits.ts'
 import { openFilesText } from '../../i18n/panels/open-files.ts'
 import { textOf } from '../../i18n/text.ts'
 import { buffers } from '../../state/files/buffers.ts'
 import { rememberBatch } from './problems.ts'
+import { chooseFiles } from './tree/choose-files.tsx'
 import type { DiskItem, Opened } from './tree/disk-item.ts'
 
 const maxFiles = 50
@@ -25,7 +28,13 @@ export async function openFiles(items: readonly DiskItem[]): Promise<Opened> {
   const ids: string[] = []
   const copies: (readonly [name: string, copy: () => Promise<Opened>])[] = []
   if (items.length > maxFiles) reject(text.tooMany(maxFiles))
-  for (const item of items.slice(0, maxFiles)) {
+  const single = items.slice(0, maxFiles).filter((item) => item instanceof File)
+  const chosen = await chooseFiles(
+    someOf(single.map(({ name }) => name)),
+    single.map((file) => [file.name, file]),
+  )
+  if (!chosen) return { message: '', isBad: false }
+  for (const item of items.slice(0, maxFiles).filter((one) => !(one instanceof File) || chosen.has(one.name))) {
     const { name } = item
     if (!(item instanceof File) || /\.zip$/i.test(name)) {
       copies.push([name, async () => (await loadCopying()).copyFolder(item)])
@@ -38,7 +47,7 @@ export async function openFiles(items: readonly DiskItem[]): Promise<Opened> {
     const buffer = await item.arrayBuffer().catch((error: Error) => fail(name, error))
     if (!buffer) continue
     const bytes = new Uint8Array(buffer)
-    const content = decodeText(bytes)
+    const content = decodeBytes(bytes)
     if (content !== undefined && content.length <= maxBufferLength) {
       const id = buffers.add(
         name,
@@ -60,19 +69,4 @@ export async function openFiles(items: readonly DiskItem[]): Promise<Opened> {
     message: messages.slice(0, maxMessages).join(' ') + (messages.length > maxMessages ? ' …' : ''),
     isBad: failures.length > 0,
   }
-}
-
-function decodeText(bytes: Uint8Array): string | undefined {
-  try {
-    const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes)
-    return text.includes('\0') ? undefined : text
-  } catch {
-    return undefined
-  }
-}
-
-/** Windows PowerShell saves UTF-16 with a byte order mark. */
-function encodingOf([first, second]: Uint8Array): string {
-  if (first === 0xff && second === 0xfe) return 'utf-16le'
-  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8'
 }

@@ -2,7 +2,7 @@
 import type { FilesApi } from '#workers/contract/files.ts'
 import { exec, filesApi, play } from '../../bridge/commands.ts'
 import { saveFiles } from '../../bridge/files/connect-files.ts'
-import type { FileBuffer } from '../../state/files/stored-buffers.ts'
+import type { FileBuffer } from '../../state/files/file-buffer.ts'
 import { runInTerminal, typeOnLessonMachine } from '../../state/input/command-request.ts'
 import { useEditor } from '../../state/input/editor.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'

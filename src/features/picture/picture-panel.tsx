@@ -3,6 +3,7 @@ import { type ReactNode, useRef, useState } from 'react'
 import { parseTime } from '#embed/script-syntax.ts'
 import { snapshot } from '../../bridge/commands.ts'
 import { keptTerminalOutput } from '../../bridge/terminal-output.ts'
+import { SharedCluster } from '../../explain/files/shared-cluster.tsx'
 import { viewsText } from '../../i18n/core/views.ts'
 import { pictureText } from '../../i18n/panels/picture.ts'
 import type { Translated } from '../../i18n/part.ts'
@@ -132,6 +133,7 @@ export function PicturePanel({ listViews }: { readonly listViews: () => readonly
             </label>
           ))}
       </fieldset>
+      {format === 'svg' && <SharedCluster />}
       <div className="picture-result">
         {/* One button for both, so that it keeps the focus. */}
         <Button ref={button} type="submit" variant={isWorking ? 'normal' : 'primary'} icon={!isWorking && <Download />}>

@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { topologyOf } from '#workers/cluster/topology.ts'
 import type { Recording } from '#workers/contract/recording.ts'
-import { attemptKey } from '../../state/lessons/lesson.ts'
-import { writeLocal } from '../../state/storage/local-json.ts'
 import { dismissRunProblem, reportOpenedRun, useRunProblems } from '../../state/storage/run-problems.ts'
 import { newSessionId } from '../../state/storage/session.ts'
 import { keepSession, takeSession } from './keep-session.ts'
-import { listSessions, loadSession, removeSession, saveSession } from './session-store.ts'
+import { claimSession, listSessions, loadSession } from './storage/load-session.ts'
+import { removeSession } from './storage/manage-sessions.ts'
+import { saveSession } from './storage/session-store.ts'
 
 const runUntil = (untilMs: number): Recording => ({ version: 2, seed: 1, topology: topologyOf(1), inputs: [], untilMs })
 
@@ -32,25 +32,26 @@ test('recordings that wait for a write are replaced by the newest', async () => 
 test.each([
   ['keeps its session if another tab has only saved time', 0, true],
   ['continues in a copy if another tab has saved an action', 1, false],
-])('an exam task %s', async (_, actions, isSame) => {
+])('a tab with a new input %s', async (_, revisions, isSame) => {
   const id = openSession()
-  writeLocal(attemptKey(id), { exam: 'running' })
-  onTestFinished(() => void writeLocal(attemptKey(id), undefined))
   await keepSession(runUntil(1))
   const stored = await loadSession(id)
   if (!stored) throw new Error('not saved')
-  await saveSession({ ...stored, head: { ...stored.head, savedAt: 1, actions } }, stored.head.savedAt)
-  const head = await keepSession(runUntil(2))
+  await saveSession(
+    { ...stored, head: { ...stored.head, savedAt: 1, revision: stored.head.revision + revisions } },
+    () => true,
+  )
+  const head = await keepSession({ ...runUntil(2), inputs: [{ atMs: 2, type: 'interrupt' }] })
   onTestFinished(() => removeSession(head?.id ?? id))
   expect([head?.id === id, head?.nowMs]).toEqual([isSame, 2])
 })
 
 test('a waiting write does not reach a session that opens after it', async () => {
-  openSession()
+  const earlierId = openSession()
   const stale = keepSession(runUntil(1))
   const id = openSession()
   const current = keepSession(runUntil(2))
-  expect(await stale).toBeUndefined()
+  expect(await stale).toMatchObject({ id: earlierId, nowMs: 1 })
   expect(await current).toMatchObject({ id, nowMs: 2 })
 })
 
@@ -68,12 +69,12 @@ test('a run with an unreadable checkpoint is replaced only once it has a copy, w
   onTestFinished(() => removeSession(other.id))
   expect((await loadSession(id))?.recording).toEqual(original)
 
-  takeSession(id, 'named', (await loadSession(id))?.head)
+  takeSession(id, 'named', { claimed: await claimSession(id) })
   reportOpenedRun({ ...original }, 'invalid checksum')
   expect(await keepSession(runUntil(3))).toMatchObject({ id, nowMs: 3 })
   const copy = (await listSessions()).find(({ name }) => name === 'Original: named') ?? expect.unreachable()
   onTestFinished(() => removeSession(copy.id))
-  takeSession(copy.id, copy.name, copy)
+  takeSession(copy.id, copy.name, { claimed: await claimSession(copy.id) })
   reportOpenedRun({ ...original }, 'invalid checksum')
   const continued =
     (await keepSession({ ...runUntil(4), inputs: [{ atMs: 4, type: 'interrupt' }] })) ?? expect.unreachable()

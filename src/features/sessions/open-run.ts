@@ -4,45 +4,66 @@ import type { Recording, Replayed } from '#workers/contract/recording.ts'
 import { pause, play, recording, seek, setSpeed, snapshot, startOver } from '../../bridge/commands.ts'
 import { saveFiles } from '../../bridge/files/connect-files.ts'
 import { useConnection } from '../../state/cluster/connection.ts'
-import { copyDraft } from '../../state/lessons/lesson-drafts.ts'
+import { noFiles, type SavedFiles } from '../../state/files/file-buffer.ts'
 import { currentRun, enterRun, leaveRun } from '../../state/route/history.ts'
 import type { VisitedRun } from '../../state/route/visited-runs.ts'
-import { type PageView, showPageView } from '../../state/storage/page-view.ts'
+import { showPageView } from '../../state/storage/page-view.ts'
 import { newSessionId, rememberTab, type SessionHead, setRunNotice, useSession } from '../../state/storage/session.ts'
-import { forgetBranches, hasOtherHistory, restoreBranches } from '../../state/time/branches.ts'
+import { forgetBranches, restoreBranches } from '../../state/time/branches.ts'
 import { actionsIn, hasOwnWork } from '../../state/welcome.ts'
 import { changeWorkspace } from '../../state/workspace.ts'
-import { keepSession, takeSession } from './keep-session.ts'
-import { loadSession, type Session } from './session-store.ts'
-import { carryTabs, enterTabs, noteLeftFiles, tabSetOf } from './tab-sets.ts'
+import { describeCluster } from './describe-cluster.ts'
+import {
+  continueInCopy,
+  currentWriter,
+  hasWork,
+  keepSession,
+  noteRun,
+  type SessionSource,
+  takeSession,
+} from './keep-session.ts'
+import type { SessionFile } from './session-file.ts'
+import type { Session } from './storage/session-store.ts'
 
-export type Run = { readonly name: string; readonly recording: Recording; readonly view: PageView }
+type FreshOptions = {
+  readonly name?: string
+  /** Of a lesson's or a link's session. Without one, the cluster is the user's own. */
+  readonly id?: string
+  /** Without them, the editor of the user's own cluster opens on an example. */
+  readonly files?: SavedFiles
+  /** Not called if the user stays with the current run, or the new one fails to start. */
+  readonly onStarted?: () => void
+}
+
+/** A first visit opens no session. */
+const loadStorage = () => import('./storage/load-session.ts')
 
 /** Counts the requests for a run. One that stops the worker of the request before is no Cancel by the user. */
 let requestCount = 0
 
 /** Opens a run from a link or a file. */
-export function openRun(run: Run, from: 'link' | 'file'): Promise<void> {
-  return leaveCurrent((previous) => open(run, from, previous))
+export function openRun(run: SessionFile, from: 'link' | 'file'): Promise<void> {
+  return leaveCurrent((previous) => open(run, from, previous, { files: run.files ?? noFiles, isOwn: from === 'file' }))
 }
 
 /** Starts opening a stored session. False: it is gone or unreadable. */
 export async function openSession(id: string): Promise<boolean> {
-  const session = await loadSession(id)
-  if (session) void leaveCurrent((previous) => open(runOf(session), 'session', previous, session))
+  const session = await (await loadStorage()).loadSession(id)
+  if (session) void leaveCurrent((previous) => openStored(id, previous))
   return session !== undefined
 }
 
 /** Opens a stored session without a notice, as this tab left it, and waits for it. False: it is gone or unreadable. */
 export async function continueSession(id: string, onReplayed?: (replayed: Replayed) => void): Promise<boolean> {
   requestCount++
+  const { loadSession, claimSession } = await loadStorage()
   const session = await loadSession(id)
   if (!session) return false
   await leaveCurrent(async () => {
     // Leaving has stored the current run, which may be this session.
-    const stored = (await loadSession(id)) ?? session
-    switchTo(stored.head.name, stored)
-    enterTabs(tabSetOf(id, stored.tabSet, true))
+    const claimed = await claimSession(id)
+    const stored = claimed?.session ?? session
+    switchTo(runOf(stored), { claimed, files: stored.files }, id)
     const { activity, left } = currentRun()
     const opening = startOver(stored.recording)
     // Otherwise the clock would run between the end of the replay and the pause.
@@ -51,22 +72,16 @@ export async function continueSession(id: string, onReplayed?: (replayed: Replay
     if (!replayed) return
     onReplayed?.(replayed)
     // A lesson arranges the page for its step.
-    if (!activity) await resumeAsLeft(left)
+    if (activity) return
+    if (!stored.files && stored.view.tabs) showPageView({ tabs: stored.view.tabs })
+    await resumeAsLeft(left)
   })
   return true
 }
 
-/**
- * `onStarted` is not called if the user stays with the current run, or the new one fails to start. A run with an `id` is a
- * lesson's or a link's, and does not get the user's open files.
- */
-export function openFresh(fresh: Recording, name = '', id?: string, onStarted?: () => void): Promise<void> {
+export function openFresh(fresh: Recording, { name = '', id, files, onStarted }: FreshOptions = {}): Promise<void> {
   return leaveCurrent(async (previous) => {
-    // A run that starts with inputs copies the home directory itself.
-    if (previous && id === undefined && fresh.inputs.length === 0) await noteLeftFiles()
-    if (id === undefined) carryTabs()
-    else enterTabs(id)
-    switchTo(name, undefined, id)
+    switchTo({ name, recording: fresh, view: {} }, { files, isOwn: id === undefined }, id)
     const request = requestCount
     if (await startOver(fresh)) onStarted?.()
     else await returnIfCanceled(previous, request)
@@ -93,15 +108,13 @@ export async function retryOpening(): Promise<void> {
 
 /** A run that did not open whole continues as a copy, so that autosave does not replace the stored one. */
 export function preserveOriginal(replayed: Replayed): void {
-  if (replayed !== 'different') return
-  const [{ id, name }, copyId] = [useSession.getState(), newSessionId()]
-  copyDraft(id, copyId)
-  takeSession(copyId, name)
+  if (replayed === 'different') continueInCopy()
 }
 
-/** Restores the view that a run was saved with. */
-export async function settleOn(view: PageView): Promise<void> {
-  showPageView(view)
+/** Restores the view that a run was saved with. Its buffers, if it has them, are newer than the view's tabs. */
+export async function settleOn({ view, files }: Pick<SessionFile, 'view' | 'files'>): Promise<void> {
+  const { tabs: _, file: __, ...rest } = view
+  showPageView(files ? rest : view)
   if (view.atMs !== undefined) await seek(view.atMs)
 }
 
@@ -120,28 +133,35 @@ export async function resumeAsLeft(left: VisitedRun['left']): Promise<void> {
 /** Stores the current run and continues. If it cannot be stored, asks the user first. */
 async function leaveCurrent(next: (previous: SessionHead | undefined) => Promise<void>): Promise<void> {
   requestCount++
+  const writer = currentWriter()
   if (hasOwnWork(snapshot())) await saveFiles()
-  const current = await recording()
+  const [current] = await Promise.all([recording(), describeCluster()])
+  // An earlier request has opened its run meanwhile, and `current` must not be stored as that.
+  if (writer !== currentWriter()) return leaveCurrent(next)
   const previous = await keepSession(current)
   leaveRun(current)
-  if (previous || (!hasOwnWork(current) && !hasOtherHistory())) await next(previous)
+  if (previous || !hasWork(current)) await next(previous)
   else setRunNotice({ type: 'would-lose', go: () => void next(undefined) })
 }
 
+async function openStored(id: string, previous: SessionHead | undefined, request = requestCount): Promise<void> {
+  const claimed = await (await loadStorage()).claimSession(id)
+  if (claimed && request === requestCount) await open(runOf(claimed.session), 'session', previous, { claimed })
+}
+
 async function open(
-  run: Run,
+  run: SessionFile,
   from: 'link' | 'file' | 'session',
   previous: SessionHead | undefined,
-  stored?: Session,
+  source: SessionSource,
 ): Promise<void> {
   const { name } = run
-  switchTo(name, stored)
-  enterTabs(stored ? tabSetOf(stored.head.id, stored.tabSet, false) : useSession.getState().id)
+  switchTo(run, source)
   const request = requestCount
   const replayed = await startOver(run.recording)
   if (replayed) {
     preserveOriginal(replayed)
-    await settleOn(run.view)
+    await settleOn(run)
     setRunNotice({
       type: 'opened',
       from,
@@ -157,20 +177,23 @@ async function open(
 async function returnIfCanceled(previous: SessionHead | undefined, request: number): Promise<void> {
   const { connection } = useConnection.getState()
   const isCanceled = connection.phase === 'failed' && connection.why === 'canceled'
-  const back = isCanceled && previous && (await loadSession(previous.id))
-  if (back && request === requestCount) await open(runOf(back), 'session', undefined, back)
+  if (isCanceled && previous && request === requestCount) await openStored(previous.id, undefined)
 }
 
-function switchTo(name: string, stored?: Session, id = stored?.head.id ?? newSessionId()): void {
-  enterRun(() => takeSession(id, name, stored?.head))
+function switchTo(
+  run: SessionFile,
+  source: SessionSource,
+  id = source.claimed?.session.head.id ?? newSessionId(),
+): void {
+  enterRun(() => takeSession(id, run.name, source))
   import('../../state/route/focus-place.ts').then(({ focusPlace }) => focusPlace()).catch(() => undefined)
   setRunNotice(undefined)
   forgetBranches()
-  if (!stored) return
-  restoreBranches(stored.futures)
-  rememberTab(stored.head.id)
+  if (run.futures) restoreBranches(run.futures)
+  noteRun(run.recording)
+  if (source.claimed) rememberTab(id)
 }
 
-function runOf(session: Session): Run {
+function runOf(session: Session): SessionFile {
   return { ...session, name: session.head.name }
 }

@@ -1,6 +1,5 @@
 import { type ReactNode, useState } from 'react'
 import { LastingNotice } from '../../actions/bar/lasting-notice.tsx'
-import { recording, sendFiles } from '../../bridge/commands.ts'
 import { recoveryText } from '../../i18n/core/recovery.ts'
 import { useText } from '../../i18n/text.ts'
 import {
@@ -9,18 +8,17 @@ import {
   dismissWarning,
   usePageProblems,
 } from '../../state/storage/page-problems.ts'
-import { currentPageView } from '../../state/storage/page-view.ts'
 import { dismissRunProblem, useRunProblems } from '../../state/storage/run-problems.ts'
-import { useSession } from '../../state/storage/session.ts'
 import { openOverlay } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
+import { saveRun } from './save-run.ts'
 import { saveSessionFile } from './save-session-file.ts'
 import './recovery.css'
 
 /** Warnings about storage and missing code. Never lazy: they must work when nothing else loads. */
 export function ProblemNotices(): ReactNode {
   const text = useText(recoveryText)
-  const { isRunUnsaved, areFilesUnsaved, unsavedKeys, isChunkMissing, rejection, warning } = usePageProblems()
+  const { isRunUnsaved, unsavedKeys, isChunkMissing, rejection, warning } = usePageProblems()
   const { problem, original } = useRunProblems()
   const isProgressUnsaved = unsavedKeys.some((key) => /\.(attempt|exam|lesson-progress)/.test(key))
   return (
@@ -47,7 +45,6 @@ export function ProblemNotices(): ReactNode {
         </Warning>
       )}
       {isProgressUnsaved && !isRunUnsaved && <Warning message={text.progressUnsaved} />}
-      {areFilesUnsaved && <Warning message={text.filesUnsaved} />}
       {rejection !== '' && <Warning message={text.rejected(rejection)} onClose={() => dismissRejection()} />}
       {warning !== '' && <Warning message={warning} onClose={() => dismissWarning()} />}
       {isChunkMissing && (
@@ -75,15 +72,9 @@ export function PageFailure({ hasRun }: { readonly hasRun: boolean }): ReactNode
   )
 }
 
-/** The file may be the only copy of the user's work, so unlike a shared run it leaves out no draft and no checkpoint. */
-async function rescueRun(): Promise<void> {
-  await sendFiles()
-  saveSessionFile({ name: useSession.getState().name, recording: await recording(), view: currentPageView() })
-}
-
 export function SaveButton(): ReactNode {
   return (
-    <Button size="small" onClick={() => void rescueRun()}>
+    <Button size="small" onClick={() => void saveRun()}>
       {useText(recoveryText).save}
     </Button>
   )

@@ -1,8 +1,11 @@
 // Reads a session's file, a saved picture of a run, or the recording that `wheelhouse serve` writes.
+
 import { limits } from '#common/recording/limits.ts'
 import { NotARecording, readRecording } from '../../bridge/read-recording.ts'
 import { readPageView } from '../../state/storage/read-page-view.ts'
 import { type SessionFile, sessionFormat } from './session-file.ts'
+import { readBranches } from './storage/read-branches.ts'
+import { readBuffers } from './storage/read-buffers.ts'
 
 /** Throws NotARecording for invalid content. `name` is the file name. */
 export function readSessionFile(text: string, name: string): SessionFile {
@@ -18,6 +21,8 @@ export function readSessionFile(text: string, name: string): SessionFile {
     name: typeof own === 'string' && own !== '' ? own.slice(0, 120) : called,
     recording: readRecording(file['recording']),
     view: readPageView(file['view']),
+    files: readBuffers(file['files']),
+    futures: file['futures'] === undefined ? undefined : readBranches(file['futures']),
   }
 }
 

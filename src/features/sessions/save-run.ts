@@ -1,22 +1,22 @@
-import { shareRun } from '../../bridge/files/share-run.ts'
-import { recoveryText } from '../../i18n/core/recovery.ts'
-import { textOf } from '../../i18n/text.ts'
+import { recording, sendFiles } from '../../bridge/commands.ts'
 import { buffers } from '../../state/files/buffers.ts'
-import { showWarning } from '../../state/storage/page-problems.ts'
+import { currentPageView } from '../../state/storage/page-view.ts'
+import { requestPersistentStorage } from '../../state/storage/persistent-storage.ts'
 import { useSession } from '../../state/storage/session.ts'
+import { savedBranches } from '../../state/time/branches.ts'
 import { saveSessionFile } from './save-session-file.ts'
-import type { SessionFile } from './session-file.ts'
 
-/** Saves the current run, or a stored one, as a file. */
-export async function saveRun(
-  name: string = useSession.getState().name,
-  stored?: Omit<SessionFile, 'name'>,
-): Promise<void> {
-  const { omitted, ...run } = await shareRun(stored)
-  saveSessionFile({ name, ...run })
-  // An untouched example is nobody's work.
-  const drafts = omitted.filter(
-    (one) => !buffers.store.getState().files.some((file) => file.name === one && !file.kept),
-  )
-  if (drafts.length > 0) showWarning(textOf(recoveryText).withoutDrafts(drafts.join(', ')))
+/** Saves the open cluster as a file. That may be the only copy of the user's work, so it leaves nothing out. */
+export async function saveRun(name: string = useSession.getState().name): Promise<void> {
+  requestPersistentStorage()
+  await sendFiles()
+  const run = await recording()
+  const { files, active, closed } = buffers.store.getState()
+  saveSessionFile({
+    name,
+    recording: run,
+    view: currentPageView(),
+    files: { files, active, closed },
+    futures: savedBranches(),
+  })
 }

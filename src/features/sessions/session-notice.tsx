@@ -7,6 +7,7 @@ import { useRunProblems } from '../../state/storage/run-problems.ts'
 import { type RunNotice, setRunNotice, useSession } from '../../state/storage/session.ts'
 import { timeText } from '../../state/time/time-text.ts'
 import { Button } from '../../ui/button.tsx'
+import { MovedDialog } from './moved-dialog.tsx'
 import { openSession } from './open-run.ts'
 import { UnsavedRunDialog } from './unsaved-run-dialog.tsx'
 import { useWhen } from './use-when.ts'
@@ -55,10 +56,17 @@ function Notice({ notice }: { readonly notice: RunNotice }) {
       return <Message isBad={notice.isBad} message={notice.message} />
     case 'would-lose':
       return <UnsavedRunDialog onDiscard={notice.go} />
+    case 'moved':
+      return <MovedDialog />
+    case 'copied':
+      return <Message message={text.moved.copied} />
+    case 'recovered':
     case 'last': {
-      const { id, name, first } = notice.session
+      const { id, name, contents } = notice.session
+      const called = name || contents || text.untitled
+      const hasCrashed = notice.type === 'last' && notice.hasCrashed
       return (
-        <Message message={text.last(name || first || text.untitled, when)}>
+        <Message isBad={hasCrashed} message={hasCrashed ? text.crashed(called) : text[notice.type](called, when)}>
           <Button
             size="small"
             variant="primary"
@@ -67,7 +75,7 @@ function Notice({ notice }: { readonly notice: RunNotice }) {
               void openSession(id)
             }}
           >
-            {text.goOn}
+            {text.open}
           </Button>
         </Message>
       )

@@ -1,27 +1,28 @@
-import { Download, FilePlus2, FolderOpen, Pencil, Ship, Trash2 } from 'lucide-react'
+import { Download, FilePlus2, FolderOpen, Ship } from 'lucide-react'
 import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react'
-import { presetMinors } from '#common/recording/kubernetes-version.ts'
-import { topologyKinds } from '#common/recording/topologies.ts'
 import { recording } from '../../bridge/commands.ts'
 import { NotARecording } from '../../bridge/read-recording.ts'
 import { type SessionsText, sessionsText } from '../../i18n/panels/sessions.ts'
 import { useText } from '../../i18n/text.ts'
+import { requestPersistentStorage } from '../../state/storage/persistent-storage.ts'
 import { nameSession, type SessionHead, useSession } from '../../state/storage/session.ts'
-import { timeText } from '../../state/time/time-text.ts'
+import { openOverlay } from '../../state/workspace.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
-import { IconButton } from '../../ui/icon-button.tsx'
-import { Menu } from '../../ui/menu.tsx'
-import { keepSession } from './keep-session.ts'
+import { describeCluster } from './describe-cluster.ts'
+import { EraseButton } from './erase-button.tsx'
+import { keepSession, summarizeSession } from './keep-session.ts'
 import { openRun, openSession } from './open-run.ts'
 import { readSessionFile } from './read-session-file.ts'
 import { saveRun } from './save-run.ts'
-import { listSessions, loadSession, removeSession, renameSession } from './session-store.ts'
-import { useWhen } from './use-when.ts'
+import { saveSessionFile } from './save-session-file.ts'
+import { SessionRow } from './session-row.tsx'
+import { listSessions, loadSession } from './storage/load-session.ts'
+import { removeSession, renameSession } from './storage/manage-sessions.ts'
 import './sessions.css'
 
-/** Lists the current and earlier runs, to open, rename, save or delete them. */
-export function SessionsDialog(props: { readonly onClose: () => void; readonly onFresh: (query: string) => void }) {
+/** Lists the clusters, to open, rename, save or delete them. */
+export function SessionsDialog(props: { readonly onClose: () => void }): ReactNode {
   const text = useText(sessionsText)
   const { onClose } = props
   const [sessions, setSessions] = useState<readonly SessionHead[]>()
@@ -31,12 +32,11 @@ export function SessionsDialog(props: { readonly onClose: () => void; readonly o
   const refresh = useCallback(async () => setSessions(await listSessions()), [])
   useEffect(() => {
     // Save the current run first, so that the list is up to date.
-    void recording()
-      .then(keepSession)
+    void keepCurrent()
       .catch(() => undefined)
       .then(refresh)
   }, [refresh])
-  const called = (head: SessionHead) => head.name || head.first || text.untitled
+  const called = (head: SessionHead) => head.name || head.contents || text.untitled
   const open = async (head: SessionHead) => {
     if (await openSession(head.id)) onClose()
     else {
@@ -45,32 +45,25 @@ export function SessionsDialog(props: { readonly onClose: () => void; readonly o
     }
   }
   const save = async (head: SessionHead) => {
+    if (head.id === id) return saveRun(called(head))
     const session = await loadSession(head.id)
-    if (session) await saveRun(called(head), session)
+    if (session) saveSessionFile({ ...session, name: called(head) })
     else setTrouble(text.gone)
   }
   return (
     <Dialog title={text.title} closeLabel={text.close} onClose={onClose} width={680}>
       <div className="sessions">
         <CurrentRun text={text} name={name} onNamed={() => void refresh()}>
-          <Button icon={<Download />} onClick={() => void saveRun(name || text.current)}>
+          <Button
+            icon={<Download />}
+            onClick={() => void saveRun(name || sessions?.find((head) => head.id === id)?.contents)}
+          >
             {text.save}
           </Button>
           <OpenFile text={text} onTrouble={setTrouble} onOpened={onClose} />
-          <Menu
-            label={text.fresh}
-            isLabeled
-            icon={<FilePlus2 />}
-            className="ui-button is-normal is-medium"
-            items={[...topologyKinds, 'upgrade' as const].map((topology) => ({
-              name: topology,
-              label: text.topologies[topology],
-              onSelect: () => {
-                props.onFresh(topology === 'upgrade' ? `?kubernetes=${presetMinors[1]}` : `?topology=${topology}`)
-                onClose()
-              },
-            }))}
-          />
+          <Button icon={<FilePlus2 />} onClick={() => openOverlay('new-cluster')}>
+            {text.fresh}
+          </Button>
         </CurrentRun>
         {trouble !== '' && (
           <p className="sessions-trouble" role="alert">
@@ -92,8 +85,9 @@ export function SessionsDialog(props: { readonly onClose: () => void; readonly o
                 onOpen={() => void open(head)}
                 onSave={() => void save(head)}
                 onRename={async (to) => {
-                  await renameSession(head.id, to)
-                  if (head.id === id) nameSession(to)
+                  requestPersistentStorage()
+                  if (head.id === id) await nameCurrent(to)
+                  else if (!(await renameSession(head.id, to))) setTrouble(text.notRenamed)
                   await refresh()
                 }}
                 onRemove={async () => {
@@ -104,10 +98,27 @@ export function SessionsDialog(props: { readonly onClose: () => void; readonly o
             ))}
           </ul>
         )}
-        <p className="sessions-note">{text.replays}</p>
+        <div className="sessions-buttons">
+          <p className="sessions-note">{text.storage}</p>
+          <EraseButton />
+        </div>
       </div>
     </Dialog>
   )
+}
+
+async function keepCurrent(): Promise<void> {
+  const { id } = useSession.getState()
+  const [run] = await Promise.all([recording(), describeCluster()])
+  // Back may have opened another cluster meanwhile.
+  if (id === useSession.getState().id) await keepSession(run)
+}
+
+/** A link that the user names becomes their own. */
+function nameCurrent(name: string): Promise<void> {
+  nameSession(name.trim().slice(0, 120))
+  summarizeSession({ isOwn: true })
+  return keepCurrent()
 }
 
 function CurrentRun(props: {
@@ -119,8 +130,8 @@ function CurrentRun(props: {
   const { text } = props
   const kept = useSession((session) => session.kept)
   const name = async (to: string) => {
-    nameSession(to.trim().slice(0, 120))
-    await keepSession(await recording())
+    requestPersistentStorage()
+    await nameCurrent(to)
     props.onNamed()
   }
   return (
@@ -132,6 +143,7 @@ function CurrentRun(props: {
         aria-label={text.nameLabel}
         placeholder={text.namePlaceholder}
         maxLength={120}
+        key={props.name}
         defaultValue={props.name}
         onBlur={(event) => event.target.value.trim() !== props.name && void name(event.target.value)}
         onKeyDown={(event) => event.key === 'Enter' && event.currentTarget.blur()}
@@ -177,82 +189,5 @@ function OpenFile(props: {
         }}
       />
     </>
-  )
-}
-
-function SessionRow(props: {
-  readonly head: SessionHead
-  readonly called: string
-  readonly isInHand: boolean
-  readonly text: SessionsText
-  readonly onOpen: () => void
-  readonly onSave: () => void
-  readonly onRename: (name: string) => Promise<void>
-  readonly onRemove: () => Promise<void>
-}) {
-  const { head, called, isInHand, text } = props
-  const [mode, setMode] = useState<'plain' | 'renaming' | 'removing'>('plain')
-  const when = useWhen(head.savedAt)
-  return (
-    <li className={isInHand ? 'is-in-hand' : undefined}>
-      <div className="sessions-what">
-        {mode === 'renaming' ? (
-          <input
-            type="text"
-            className="sessions-name"
-            aria-label={text.rename(called)}
-            defaultValue={head.name || called}
-            maxLength={120}
-            // biome-ignore lint/a11y/noAutofocus: the reader has just asked to type here.
-            autoFocus
-            onFocus={(event) => event.target.select()}
-            onBlur={() => setMode('plain')}
-            onKeyDown={(event) => {
-              if (event.key !== 'Enter' && event.key !== 'Escape') return
-              event.preventDefault()
-              event.stopPropagation()
-              if (event.key === 'Enter') void props.onRename(event.currentTarget.value.trim())
-              setMode('plain')
-            }}
-          />
-        ) : (
-          <strong className={head.name === '' ? 'is-untitled' : undefined}>{called}</strong>
-        )}
-        <span>
-          {when} · {text.actions(head.actions)} · {timeText(head.nowMs, 0)}
-        </span>
-      </div>
-      {mode === 'removing' ? (
-        <div className="sessions-buttons">
-          <span>{text.removeSure}</span>
-          <Button size="small" variant="danger" onClick={() => void props.onRemove()}>
-            {text.yes}
-          </Button>
-          <Button size="small" onClick={() => setMode('plain')}>
-            {text.no}
-          </Button>
-        </div>
-      ) : (
-        <div className="sessions-buttons">
-          {isInHand ? (
-            <em>{text.inHand}</em>
-          ) : (
-            <Button size="small" aria-label={text.openNamed(called)} onClick={props.onOpen}>
-              {text.open}
-            </Button>
-          )}
-          <IconButton size="small" label={text.rename(called)} icon={<Pencil />} onClick={() => setMode('renaming')} />
-          <IconButton size="small" label={text.exportNamed(called)} icon={<Download />} onClick={props.onSave} />
-          {!isInHand && (
-            <IconButton
-              size="small"
-              label={text.remove(called)}
-              icon={<Trash2 />}
-              onClick={() => setMode('removing')}
-            />
-          )}
-        </div>
-      )}
-    </li>
   )
 }

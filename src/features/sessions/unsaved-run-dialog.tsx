@@ -3,7 +3,6 @@ import { commonText } from '../../i18n/core/common.ts'
 import { sessionsText } from '../../i18n/panels/sessions.ts'
 import { useText } from '../../i18n/text.ts'
 import { setRunNotice } from '../../state/storage/session.ts'
-import { hasOtherHistory } from '../../state/time/branches.ts'
 import { Button } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { saveRun } from './save-run.ts'
@@ -16,9 +15,7 @@ export function UnsavedRunDialog({ onDiscard }: { readonly onDiscard: () => void
   return (
     <Dialog title={text.discardTitle} closeLabel={close} width={480} onClose={cancel} restoresFocus>
       <div className="notice-details">
-        <p>
-          {text.wouldLose} {hasOtherHistory() && text.fileOmitsBranches}
-        </p>
+        <p>{text.wouldLose}</p>
         <footer>
           <Button variant="primary" onClick={() => void saveRun()}>
             {text.save}

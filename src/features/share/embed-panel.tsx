@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { writeFence } from '#embed/fence.ts'
 import { editorPage, fenceHash } from '#embed/figure-editor/editor-link.ts'
 import { shareRun } from '../../bridge/files/share-run.ts'
+import { SharedCluster } from '../../explain/files/shared-cluster.tsx'
 import { embedPanelText } from '../../i18n/panels/embed-panel.ts'
 import { useText } from '../../i18n/text.ts'
 import { currentCluster } from '../../state/cluster/cluster-store.ts'
@@ -39,6 +40,7 @@ export function EmbedPanel(): ReactNode {
           </Toggle>
         )
       )}
+      {source !== undefined && source === recording && <SharedCluster />}
       <a
         className="ui-button is-primary is-medium"
         href={`${editorPage}${source ? fenceHash(source) : ''}`}

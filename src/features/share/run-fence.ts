@@ -4,6 +4,7 @@ import { runActions } from '#common/lesson/run-actions.ts'
 import { commandEnd } from '#common/lesson/shell-lines.ts'
 import { type NamedObject, withoutGeneratedNames } from '#common/lesson/without-generated-names.ts'
 import { defaultWorkerCount, topologyKinds, topologyOf } from '#common/recording/topologies.ts'
+import { isUnusedSave } from '#common/recording/unread-drafts.ts'
 import type { Block, Fence } from '#embed/fence.ts'
 import type { RecordedInput, Recording } from '#workers/contract/recording.ts'
 import { actionShells } from '../../state/input/action-shells.ts'
@@ -27,7 +28,7 @@ export function runFence(recording: Recording, objects: readonly NamedObject[] =
       input.type === 'chaos' ? faultBlock(input, all[index + 1]?.atMs ?? recording.untilMs) : blockOf(input, objects),
     )
   const readsSaved =
-    own.some((one) => one.type === 'save' && one.text !== '') &&
+    own.some((one) => one.type === 'save' && one.text !== '' && !isUnusedSave(one)) &&
     own.some((one) => one.type === 'exec' && /\s-[fk]\s*[^\s-]|--filename|kustomize|helm/.test(one.line))
   if (readsSaved || base || !cluster || !blocks.every((block) => block !== undefined)) return undefined
   const generated = choices.filter(([, key]) => key.startsWith('name ')).map(([, , suffix]) => suffix)

@@ -1,5 +1,6 @@
 import { Check, Copy, Download, Maximize } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { SharedCluster } from '../../explain/files/shared-cluster.tsx'
 import { shareText } from '../../i18n/panels/share.ts'
 import { useText } from '../../i18n/text.ts'
 import { isLocalAddress } from '../../state/local-address.ts'
@@ -10,11 +11,11 @@ import { copyText } from '../../ui/copy-text.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { maxQrLength, QrCode } from '../../ui/qr-code.tsx'
 import { QrScreen } from '../../ui/qr-screen.tsx'
+import { sizeText } from '../../ui/size-text.ts'
 import { Tabs } from '../../ui/tabs.tsx'
 import { Toggle } from '../../ui/toggle.tsx'
 import { linkOfRun } from './link-of-run.ts'
 import { longestLink, type SharedRun } from './run-link.ts'
-import { SharedFiles } from './shared-files.tsx'
 import './share.css'
 
 /** An alternative way to share, shown as a tab next to the link. */
@@ -29,7 +30,7 @@ export type ShareTab = {
 export function ShareDialog(props: {
   readonly onClose: () => void
   /** Saves the run as a file. */
-  readonly onSave: () => void
+  readonly onSave: (run: SharedRun) => void
   readonly more?: readonly ShareTab[]
   readonly initialTab?: string
 }) {
@@ -55,7 +56,7 @@ export function ShareDialog(props: {
   )
 }
 
-function LinkPanel({ onSave }: { readonly onSave: () => void }) {
+function LinkPanel({ onSave }: { readonly onSave: (run: SharedRun) => void }) {
   const text = useText(shareText)
   const [hasView, setHasView] = useState(true)
   const [isEnlarged, setIsEnlarged] = useState(false)
@@ -90,11 +91,12 @@ function LinkPanel({ onSave }: { readonly onSave: () => void }) {
           {!isTooLong && ` · ${text.size(sizeText(link.length), sizeText(longestLink))}`}
           {view.atMs !== undefined && ` · ${text.atMoment(timeText(view.atMs, 1))}`}
         </p>
-        <SharedFiles recording={shared} omitted={omitted} />
+        <SharedCluster />
+        {omitted.length > 0 && <p className="share-facts">{text.omitted(omitted.join(', '))}</p>}
         <Toggle checked={hasView} onChange={setHasView}>
           {text.withView}
         </Toggle>
-        <Button icon={<Download />} variant={isTooLong ? 'primary' : 'normal'} onClick={onSave}>
+        <Button icon={<Download />} variant={isTooLong ? 'primary' : 'normal'} onClick={() => onSave(run)}>
           {text.file}
         </Button>
       </div>
@@ -175,8 +177,4 @@ function useLink(hasView: boolean) {
     }
   }, [hasView])
   return packed
-}
-
-function sizeText(bytes: number): string {
-  return bytes < 1000 ? `${bytes} B` : `${(bytes / 1024).toFixed(1)} KB`
 }

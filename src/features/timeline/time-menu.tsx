@@ -10,9 +10,8 @@ import { usePlayback } from '../../state/time/playback.ts'
 import { type MenuEntry, MenuPopup, type MenuPopupProps } from '../../ui/popups.tsx'
 import { compareWith } from './compared.ts'
 import { fastForward } from './fast-forward.ts'
-import { useRecoveryActions } from './use-recovery-actions.ts'
 
-/** The common speeds, fast-forward, the branches left by rewinding, and displaced work. The palette has the rest. */
+/** The common speeds, fast-forward, and the branches left by rewinding. The palette has the rest. */
 export function TimeMenu(props: MenuPopupProps): ReactNode {
   const text = useText(timelineText)
   const { runAhead, ahead } = useText(timeActionText)
@@ -20,12 +19,6 @@ export function TimeMenu(props: MenuPopupProps): ReactNode {
   const speed = usePlayback((playback) => playback.speed)
   const isAhead = usePlayback((playback) => playback.isAhead)
   const branches = useBranches(({ others }) => others)
-  const recoveries = useRecoveryActions().map(({ name, label, hint, perform }) => ({
-    name,
-    label: label(),
-    command: hint?.(),
-    onSelect: perform,
-  }))
   const items: readonly MenuEntry[] = [
     {
       name: 'speed',
@@ -49,7 +42,6 @@ export function TimeMenu(props: MenuPopupProps): ReactNode {
         onSelect: () => fastForward(each),
       })),
     },
-    ...(recoveries.length > 0 ? [{ name: 'recover', items: recoveries }] : []),
     ...(branchText ? branches.map((branch) => branchSection(branch, branchText)) : []),
   ]
   return <MenuPopup {...props} items={items} />

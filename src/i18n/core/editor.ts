@@ -15,8 +15,6 @@ const en = {
   openMerge: (name: string) => `Show how Apply merges ${name}, field by field`,
   dryRunHint: 'Validate on the API server without saving anything',
   save: 'Save the open files',
-  leftBehind: (files: string) =>
-    `Only the open files came along. The previous cluster, under Sessions, has the others: ${files}`,
   editHint: 'Send only your edits, as kubectl edit does',
   opening: 'Loading…',
   listResults: 'List the objects',
@@ -77,7 +75,6 @@ const ko: Translated<typeof en> = {
   openMerge: (name) => `${name}의 필드별 병합 결과 보기`,
   dryRunHint: '저장하지 않고 API 서버에서 유효성만 검사합니다',
   save: '열린 파일 저장',
-  leftBehind: (files) => `열린 파일만 가져왔습니다. 나머지는 세션 목록의 이전 클러스터에 있습니다: ${files}`,
   editHint: 'kubectl edit처럼 편집한 내용만 전송',
   opening: '로딩 중…',
   listResults: '오브젝트 목록 보기',

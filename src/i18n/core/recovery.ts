@@ -1,92 +1,83 @@
 import type { TextPart } from '../part.ts'
 
 const en = {
-  replaying: 'Replaying the run…',
+  replaying: 'Replaying…',
   slow: 'The simulation is busy. Waiting for it…',
-  opening: 'Opening the run…',
+  opening: 'Opening the cluster…',
   cancel: 'Cancel',
   needsRestart: (command: string) => `Running pods use the description only after a restart: ${command}`,
   noMemoryForCopy: 'This device has too little memory for a second copy of a cluster this large.',
   workerStopped: 'The simulation stopped before it could respond.',
   noWasm:
-    "JavaScript programs and database queries need WebAssembly, which this browser or site forbids. The site's script-src needs 'wasm-unsafe-eval'. The run is unchanged.",
+    "JavaScript programs and database queries need WebAssembly, which this browser or site forbids. The site's script-src needs 'wasm-unsafe-eval'. The cluster is unchanged.",
   stopped: {
-    hung: 'This run makes the simulation hang.',
-    crashed: 'This run crashed the simulation.',
-    canceled: 'Opening was canceled. The run is unchanged.',
+    hung: 'This cluster makes the simulation hang.',
+    crashed: 'This cluster crashed the simulation.',
+    canceled: 'Opening was canceled. The cluster is unchanged.',
   },
   bootCanceled: 'Cluster startup was canceled.',
   lastInput: 'Last input:',
   dropLastInput: 'Reopen without the last input',
   retry: 'Try again',
   save: 'Save as a file',
-  withoutDrafts: (files: string) =>
-    `The saved run leaves out ${files}, which it has not edited or read. To keep a copy, download your files from Files.`,
-  withoutCheckpoint: 'This copy has no checkpoint, because that holds drafts from another run. It opens by replaying.',
+  recoveredName: 'Recovered files',
   reload: 'Reload',
   rejected: (message: string) => `Not applied: ${message}`,
-  runUnsaved: 'Browser storage is full or unavailable, so this run is not being saved.',
+  runUnsaved: 'Browser storage is full or unavailable, so this cluster is not being saved.',
   runProblems: {
     checkpoint: (detail: string) =>
-      `A checkpoint of this run cannot be read (${detail}), so work may be missing. The original is kept.`,
-    session: (detail: string) => `A saved run cannot be read (${detail}), and was not opened.`,
+      `A checkpoint of this cluster cannot be read (${detail}), so work may be missing. The original is kept.`,
+    session: (detail: string) => `A saved cluster cannot be read (${detail}), and was not opened.`,
     autosave: (detail: string) => `Autosave failed to take a checkpoint (${detail}), and stores only your inputs.`,
   },
-  originalName: (name: string) => `Original: ${name || 'run'}`,
+  originalName: (name: string) => `Original: ${name || 'cluster'}`,
   saveOriginal: 'Download the original',
-  freeSpace: 'Delete old runs',
+  freeSpace: 'Delete old clusters',
   progressUnsaved: 'Browser storage is full or unavailable, so a reload will lose your progress in lessons and exams.',
-  filesUnsaved:
-    'Your manifests are not being saved: browser storage is full or unavailable, or a file exceeds 1 MB. Download them from Files → More.',
   chunkMissing:
     'Part of Wheelhouse could not be loaded: you are offline and it is not cached, or the site was updated. When online, reload and choose Menu > Help > Make available offline.',
   pageFailed: 'Wheelhouse could not be displayed',
-  pageFailedHint: 'Check your connection and reload. Your saved runs and manifests are not affected.',
+  pageFailedHint: 'Check your connection and reload. Your saved clusters and manifests are not affected.',
 }
 
 const ko: typeof en = {
-  replaying: '실행을 다시 재생하는 중…',
+  replaying: '다시 재생하는 중…',
   slow: '시뮬레이션이 처리 중입니다. 응답을 기다리는 중…',
-  opening: '실행 기록을 여는 중…',
+  opening: '클러스터를 여는 중…',
   cancel: '취소',
   needsRestart: (command) => `실행 중인 파드에는 재시작해야 반영됩니다: ${command}`,
   noMemoryForCopy: '이 기기에는 이만큼 큰 클러스터의 사본을 하나 더 둘 메모리가 부족합니다.',
   workerStopped: '응답하기 전에 시뮬레이션이 중지되었습니다.',
   noWasm:
-    "JavaScript 프로그램과 데이터베이스 쿼리에는 WebAssembly가 필요하지만 이 브라우저나 사이트가 허용하지 않습니다. 사이트의 script-src에 'wasm-unsafe-eval'이 있어야 합니다. 실행 기록은 그대로 있습니다.",
+    "JavaScript 프로그램과 데이터베이스 쿼리에는 WebAssembly가 필요하지만 이 브라우저나 사이트가 허용하지 않습니다. 사이트의 script-src에 'wasm-unsafe-eval'이 있어야 합니다. 클러스터는 그대로 있습니다.",
   stopped: {
-    hung: '이 실행 기록을 재생하면 시뮬레이션이 응답하지 않습니다.',
-    crashed: '이 실행 기록을 재생하다가 시뮬레이션이 비정상 종료되었습니다.',
-    canceled: '열기를 취소했습니다. 실행 기록은 그대로 있습니다.',
+    hung: '이 클러스터를 재생하면 시뮬레이션이 응답하지 않습니다.',
+    crashed: '이 클러스터를 재생하다가 시뮬레이션이 비정상 종료되었습니다.',
+    canceled: '열기를 취소했습니다. 클러스터는 그대로 있습니다.',
   },
   bootCanceled: '클러스터 시작을 취소했습니다.',
   lastInput: '마지막 입력:',
   dropLastInput: '마지막 입력을 빼고 다시 열기',
   retry: '다시 시도',
   save: '파일로 저장',
-  withoutDrafts: (files) =>
-    `이 실행에서 편집하거나 읽지 않은 ${files} 파일은 저장하지 않았습니다. 사본은 파일 목록에서 다운로드하세요.`,
-  withoutCheckpoint:
-    '체크포인트에 다른 실행의 초안이 들어 있어 이 사본에서 제외했습니다. 열 때 입력을 다시 실행합니다.',
+  recoveredName: '복구된 파일',
   reload: '새로고침',
   rejected: (message) => `적용하지 못했습니다: ${message}`,
-  runUnsaved: '브라우저 저장 공간이 가득 찼거나 사용할 수 없어 실행 기록이 저장되지 않고 있습니다.',
+  runUnsaved: '브라우저 저장 공간이 가득 찼거나 사용할 수 없어 클러스터가 저장되지 않고 있습니다.',
   runProblems: {
     checkpoint: (detail) =>
-      `이 실행 기록의 체크포인트를 읽을 수 없어(${detail}) 일부 작업이 빠졌을 수 있습니다. 원본은 보관됩니다.`,
-    session: (detail) => `저장된 실행 기록을 읽을 수 없어(${detail}) 열지 못했습니다.`,
+      `이 클러스터의 체크포인트를 읽을 수 없어(${detail}) 일부 작업이 빠졌을 수 있습니다. 원본은 보관됩니다.`,
+    session: (detail) => `저장된 클러스터를 읽을 수 없어(${detail}) 열지 못했습니다.`,
     autosave: (detail) => `체크포인트를 만들지 못해(${detail}) 입력만 자동 저장합니다.`,
   },
-  originalName: (name) => `원본: ${name || '실행 기록'}`,
+  originalName: (name) => `원본: ${name || '클러스터'}`,
   saveOriginal: '원본 다운로드',
-  freeSpace: '이전 기록 삭제',
+  freeSpace: '이전 클러스터 삭제',
   progressUnsaved: '브라우저 저장 공간이 가득 찼거나 사용할 수 없어, 새로 고치면 레슨과 시험의 진행 상황이 사라집니다.',
-  filesUnsaved:
-    '매니페스트가 저장되지 않고 있습니다. 브라우저 저장 공간이 부족하거나 파일이 1MB를 넘습니다. 파일 → 더 보기에서 다운로드하세요.',
   chunkMissing:
     'Wheelhouse의 일부를 불러오지 못했습니다. 오프라인 상태인데 저장되지 않은 부분이거나, 사이트가 업데이트되었습니다. 온라인일 때 새로 고친 뒤 메뉴 > 도움말 > 오프라인 사용 설정을 선택하세요.',
   pageFailed: 'Wheelhouse를 표시할 수 없습니다',
-  pageFailedHint: '연결을 확인하고 새로고침하세요. 저장된 실행 기록과 매니페스트는 그대로 있습니다.',
+  pageFailedHint: '연결을 확인하고 새로고침하세요. 저장된 클러스터와 매니페스트는 그대로 있습니다.',
 }
 
 export const recoveryText: TextPart<typeof en> = { en, ko }

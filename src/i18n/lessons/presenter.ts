@@ -17,9 +17,9 @@ const en = {
   speedOf: (speed: string) => `${speed}×`,
   notes: 'Notes',
   noNotes:
-    'To present a lesson, open it and choose “Present this lesson”. For a talk of your own, with notes, do the demonstration once and turn the run into a lesson.',
+    'To present a lesson, open it and choose “Present this lesson”. For a talk of your own, with notes, do the demonstration once and turn the cluster into a lesson.',
   storedNotes: 'These cards are from an earlier version. They can become the steps of a talk.',
-  makeTalk: 'Make a talk from this run',
+  makeTalk: 'Make a talk from this cluster',
   slide: (number: number, count: number) => `Slide ${number} of ${count}`,
   next: 'Next',
   steps: 'Go to a step',
@@ -65,7 +65,7 @@ const ko: Translated<typeof en> = {
   noNotes:
     '레슨을 발표하려면 레슨을 열고 “이 레슨 발표하기”를 선택하세요. 노트가 있는 발표를 직접 만들려면 시연을 한 번 한 뒤 그 실행을 레슨으로 만드세요.',
   storedNotes: '이전 버전에서 작성한 카드입니다. 발표의 단계로 옮길 수 있습니다.',
-  makeTalk: '이 실행으로 발표 만들기',
+  makeTalk: '이 클러스터로 발표 만들기',
   slide: (number, count) => `슬라이드 ${number} / ${count}`,
   next: '다음',
   steps: '단계로 이동',

@@ -43,9 +43,9 @@ const en = {
   notPassed: 'The step’s check did not pass, so the picture may differ from the text.',
   qr: {
     lesson: 'Open this lesson',
-    run: 'Open this run',
+    run: 'Open this cluster',
     showLesson: 'Show the lesson’s code',
-    showRun: 'Show this run’s code',
+    showRun: 'Show this cluster’s code',
     shown: 'The QR code is on the screen.',
     tooLong: 'This link is too long for a QR code. Hand it out as a link or a file instead.',
     local: 'This is a localhost address, so other devices cannot open it.',
@@ -98,9 +98,9 @@ export const talkText: TextPart<typeof en> = {
     notPassed: '이 단계의 검사를 통과하지 못해 그림이 설명과 다를 수 있습니다.',
     qr: {
       lesson: '이 레슨 열기',
-      run: '이 실행 열기',
+      run: '이 클러스터 열기',
       showLesson: '레슨의 코드 보기',
-      showRun: '이 실행의 코드 보기',
+      showRun: '이 클러스터의 코드 보기',
       shown: '화면에 QR 코드가 표시되어 있습니다.',
       tooLong: '링크가 너무 길어 QR 코드로 만들 수 없습니다. 링크나 파일로 나눠 주세요.',
       local: 'localhost 주소이므로 다른 기기에서는 열 수 없습니다.',

@@ -1,14 +1,34 @@
-// The cluster builder.
+// New clusters, and the machines of the open one.
 
 import { limits } from '#common/recording/limits.ts'
 import { maxCpus, maxMemoryMiB, minMemoryMiB, problemMessages } from '#common/recording/machine-rules.ts'
 import type { TextPart, Translated } from '../part.ts'
 
 const en = {
-  title: 'Cluster builder',
   close: 'Close',
-  mode: 'What to change',
-  modes: { current: 'This cluster', fresh: 'New cluster' },
+  fresh: {
+    title: 'New cluster',
+    kind: 'Kind of cluster',
+    kinds: {
+      single: { name: 'Standard', detail: 'One control plane node and three workers' },
+      minikube: { name: 'minikube', detail: 'One node, for minikube tutorials' },
+      kind: { name: 'kind', detail: 'One node, for kind tutorials' },
+      cloud: { name: 'Cloud', detail: 'A cloud provider with load balancers' },
+      stacked: { name: 'High availability', detail: 'Three control plane nodes with stacked etcd' },
+      external: { name: 'External etcd', detail: 'Two control plane nodes, and etcd on its own machines' },
+      bare: { name: 'Bare machines', detail: 'You install Kubernetes with kubeadm' },
+      vagrant: { name: 'Vagrant', detail: 'CentOS 7 machines for Kubernetes 1.18' },
+    },
+    more: 'Other kinds, machines and version',
+    sameApi: (version: string) => `For upgrade practice. The API stays ${version}.`,
+    files: 'Copy your files',
+    none: 'Select none',
+    all: 'Select all',
+    reading: 'Listing your files…',
+    unreadable: 'The current cluster has stopped, so its files cannot be copied.',
+    keeps: 'Your earlier work stays under Clusters.',
+    repeats: 'Your Docker images are copied too, and your command runs again. Your earlier work stays under Clusters.',
+  },
   import: {
     title: 'Import as a new cluster',
     summary: (workers: string, copied: string, skipped: string) =>
@@ -16,15 +36,11 @@ const en = {
     differences:
       'Nodes keep their capacity, labels and taints, but not their reserved resources. Pods are scheduled again and volumes start empty. Include the ConfigMaps and Secrets that pods need.',
     privacy:
-      'Nothing leaves this tab, but saved runs and links will contain the objects. The current run stays in your saved runs.',
+      'Nothing leaves this tab, but saved files and links will contain the objects. Your earlier work stays under Clusters.',
     start: 'Start the copy',
     failed: (cause: string) => `This file cannot be imported: ${cause}`,
   },
-  intro: {
-    current: 'Changes take effect at once and are part of the run, so you can undo, save and share them.',
-    fresh: 'Choose a preset and adjust its machines. The current run stays in your saved runs.',
-  },
-  preset: 'Preset',
+  intro: 'Changes take effect at once, and you can undo, save and share them.',
   workers: 'Workers',
   workersRange: (max: number) => `Enter a whole number from 0 to ${max}.`,
   bare: 'These machines have no Kubernetes yet: you install it with kubeadm.',
@@ -77,10 +93,30 @@ const en = {
 export type BuilderText = Translated<typeof en>
 
 const ko: Translated<typeof en> = {
-  title: '클러스터 빌더',
   close: '닫기',
-  mode: '변경할 대상',
-  modes: { current: '현재 클러스터', fresh: '새 클러스터' },
+  fresh: {
+    title: '새 클러스터',
+    kind: '클러스터 종류',
+    kinds: {
+      single: { name: '기본', detail: '컨트롤 플레인 노드 1대와 워커 3대' },
+      minikube: { name: 'minikube', detail: '노드 1개, minikube 튜토리얼용' },
+      kind: { name: 'kind', detail: '노드 1개, kind 튜토리얼용' },
+      cloud: { name: '클라우드', detail: '로드 밸런서가 있는 클라우드 환경' },
+      stacked: { name: '고가용성', detail: '컨트롤 플레인 노드 3대, 중첩된 etcd' },
+      external: { name: '외부 etcd', detail: '컨트롤 플레인 노드 2대, 별도 머신의 etcd' },
+      bare: { name: '빈 머신', detail: 'kubeadm으로 쿠버네티스 직접 설치' },
+      vagrant: { name: '베이그런트', detail: '쿠버네티스 1.18용 CentOS 7 머신' },
+    },
+    more: '다른 종류, 머신, 버전',
+    sameApi: (version) => `업그레이드 연습용입니다. API는 ${version} 그대로입니다.`,
+    files: '내 파일 복사',
+    none: '모두 해제',
+    all: '모두 선택',
+    reading: '파일을 확인하는 중…',
+    unreadable: '현재 클러스터가 중지되어 파일을 복사할 수 없습니다.',
+    keeps: '지금까지의 작업은 클러스터 목록에 남습니다.',
+    repeats: 'Docker 이미지도 복사하고 명령을 다시 실행합니다. 지금까지의 작업은 클러스터 목록에 남습니다.',
+  },
   import: {
     title: '새 클러스터로 가져오기',
     summary: (workers, copied, skipped) =>
@@ -88,15 +124,11 @@ const ko: Translated<typeof en> = {
     differences:
       '노드의 용량, 레이블, 테인트는 유지되지만 예약된 리소스는 복사되지 않습니다. 파드는 다시 스케줄링되고 볼륨은 비어 있는 상태로 시작합니다. 파드에 필요한 컨피그맵과 시크릿도 파일에 포함하세요.',
     privacy:
-      '데이터는 이 탭 밖으로 전송되지 않지만 저장한 실행과 링크에는 오브젝트가 포함됩니다. 현재 실행은 저장 목록에 남습니다.',
+      '데이터는 이 탭 밖으로 전송되지 않지만 저장한 실행과 링크에는 오브젝트가 포함됩니다. 현재 클러스터는 저장 목록에 남습니다.',
     start: '복사본 시작',
     failed: (cause) => `이 파일을 가져올 수 없습니다: ${cause}`,
   },
-  intro: {
-    current: '변경 사항은 바로 적용되고 실행 기록에 남으므로 되돌리거나 저장하고 공유할 수 있습니다.',
-    fresh: '프리셋을 고르고 머신을 조정하세요. 현재 실행은 저장된 실행 기록에 남습니다.',
-  },
-  preset: '프리셋',
+  intro: '변경 사항은 바로 적용되며 되돌리거나 저장하고 공유할 수 있습니다.',
   workers: '워커 수',
   workersRange: (max) => `0부터 ${max} 사이의 정수를 입력하세요.`,
   bare: '이 머신에는 아직 쿠버네티스가 없습니다. kubeadm으로 직접 설치합니다.',

@@ -12,7 +12,7 @@ const en = {
   files: (count: number) => `Files so far: ${count}`,
   source: 'It would be fetched from:',
   note: (site: string) =>
-    `Your browser requests it without cookies, and the file is saved with this run. “Allow this site” covers ${site} until you reload, open another run or withdraw it in Preferences.`,
+    `Your browser requests it without cookies, and the file is saved with this cluster. “Allow this site” covers ${site} until you reload, open another cluster or withdraw it in Preferences.`,
   deny: 'Don’t allow',
   allowSite: 'Allow this site',
   allowOnce: 'Allow once',
@@ -32,7 +32,7 @@ const ko: typeof en = {
   files: (count) => `지금까지 받은 파일: ${count}개`,
   source: '파일은 다음 주소에서 가져옵니다.',
   note: (site) =>
-    `브라우저가 쿠키 없이 요청하며, 받은 파일은 현재 실행과 함께 저장됩니다. ‘이 사이트 허용’을 선택하면 새로 고치거나 다른 실행을 열 때까지 ${site}에 대해 다시 묻지 않습니다. 환경 설정에서 철회할 수 있습니다.`,
+    `브라우저가 쿠키 없이 요청하며, 받은 파일은 현재 클러스터와 함께 저장됩니다. ‘이 사이트 허용’을 선택하면 새로 고치거나 다른 클러스터를 열 때까지 ${site}에 대해 다시 묻지 않습니다. 환경 설정에서 철회할 수 있습니다.`,
   deny: '허용 안 함',
   allowSite: '이 사이트 허용',
   allowOnce: '이번만 허용',

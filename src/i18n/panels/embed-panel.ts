@@ -3,20 +3,20 @@ import type { TextPart, Translated } from '../part.ts'
 const en = {
   tab: 'Embed',
   intro:
-    'Turn this run into a figure for a post or a slide. The editor previews it, and gives you its code or a picture.',
+    'Turn this cluster into a figure for a post or a slide. The editor previews it, and gives you its code or a picture.',
   fence: 'Text of the figure',
   exact: 'Use the exact recording instead of commands',
-  onlyRecording: 'Commands cannot repeat this run, so the figure plays its recording.',
-  runTooLong: 'This run cannot be put into a figure, so the editor opens on its samples.',
+  onlyRecording: 'Commands cannot repeat this cluster, so the figure plays its recording.',
+  runTooLong: 'This cluster cannot be put into a figure, so the editor opens on its samples.',
   open: 'Open in the figure editor',
 }
 
 const ko: Translated<typeof en> = {
   tab: '삽입',
-  intro: '이 실행을 글이나 슬라이드에 넣을 그림으로 만듭니다. 편집기에서 미리 보고 코드나 이미지로 가져가세요.',
+  intro: '이 클러스터를 글이나 슬라이드에 넣을 그림으로 만듭니다. 편집기에서 미리 보고 코드나 이미지로 가져가세요.',
   fence: '그림의 텍스트',
-  exact: '명령 대신 실행 기록을 그대로 사용',
-  onlyRecording: '명령으로 재현할 수 없는 실행이라 실행 기록을 재생합니다.',
+  exact: '명령 대신 클러스터를 그대로 사용',
+  onlyRecording: '명령으로 재현할 수 없는 실행이라 클러스터를 재생합니다.',
   runTooLong: '그림에 담을 수 없는 실행이라 편집기가 예제 목록으로 열립니다.',
   open: '그림 편집기에서 열기',
 }

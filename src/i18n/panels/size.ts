@@ -9,7 +9,7 @@ const en = {
     `This cluster asks for ${pods} pods. With ${nodes} nodes a browser tab supports ${limit}, and may run out of memory with more.`,
   paused: 'The cluster is paused.',
   learnMore: 'Learn more',
-  pausedAndSaved: 'The cluster is paused and the run is saved.',
+  pausedAndSaved: 'The cluster is paused and saved.',
   undoLastInput: 'Undo the last input',
   continueAnyway: 'Continue anyway',
 }
@@ -25,7 +25,7 @@ export const sizeText: TextPart<typeof en> = {
       `이 클러스터가 요청한 파드는 ${pods}개입니다. 노드가 ${nodes}개일 때 브라우저 탭은 파드를 ${limit}개까지 지원하며, 이를 넘으면 메모리가 부족할 수 있습니다.`,
     paused: '클러스터를 일시 정지했습니다.',
     learnMore: '자세히(영문)',
-    pausedAndSaved: '클러스터를 일시 정지하고 실행 기록을 저장했습니다.',
+    pausedAndSaved: '클러스터를 일시 정지하고 저장했습니다.',
     undoLastInput: '마지막 입력 실행 취소',
     continueAnyway: '그래도 계속',
   },

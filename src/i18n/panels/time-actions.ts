@@ -11,7 +11,7 @@ const en = {
   timeline: 'Timeline',
   runAhead: 'Fast-forward',
   ahead: { s10: '10 seconds', m1: '1 minute', m10: '10 minutes', h1: '1 hour' },
-  ranges: { all: 'Whole run', m10: 'Last 10 min', m1: 'Last minute' },
+  ranges: { all: 'All time', m10: 'Last 10 min', m1: 'Last minute' },
   lanes: 'Show or hide the event lanes',
 }
 

@@ -23,7 +23,7 @@ const ko: EmbedText = {
   run: '클러스터 실행',
   starting: '시작하는 중…',
   failed: '클러스터를 시작하지 못했습니다.',
-  notARun: '링크에서 실행 기록을 읽을 수 없습니다.',
+  notARun: '링크에서 클러스터를 읽을 수 없습니다.',
   differs: '재생 결과가 기록된 실행과 다릅니다.',
   panels: '볼 것',
   architecture: '아키텍처',

@@ -1,31 +1,18 @@
-// The editor's tabs, each a buffer on a file or on a live object. Edits are never lost: closed buffers can be reopened, an example
-// never replaces edited text, and two browser tabs do not overwrite each other's work.
+// The open cluster's tabs, each a buffer on a file or on a live object. Edits are never lost: closed buffers can be reopened, and an
+// example never replaces edited text.
 import { createStore } from 'zustand/vanilla'
 import { useLesson } from '../lessons/lesson.ts'
-import { useSession } from '../storage/session.ts'
+import { type FileBuffer, fileName, freeName, isWorthKeeping, noFiles, type SavedFiles } from './file-buffer.ts'
 import { withLineEndings } from './line-endings.ts'
-import { freeName, isWorthKeeping, mergeBuffers } from './merge-buffers.ts'
-import {
-  browserStorage,
-  type FileBuffer,
-  type FileStorage,
-  fileName,
-  isFileKey,
-  loadFiles,
-  type SavedFiles,
-  storeFiles,
-} from './stored-buffers.ts'
 
 type FilesState = SavedFiles & {
-  /** Whose tabs these are: a session's ID, or '' for the user's own, which come along to each new cluster. */
-  readonly tabSet: string
-  /** Whether everything will survive a reload. */
-  readonly saved: boolean
+  /** Counts the clusters, so that a slow read can tell that another has opened. */
+  readonly generation: number
+  /** Whether an editor that has never had a tab opens on an example. */
+  readonly wantsExample: boolean
 }
 
 type NewBuffer = Pick<FileBuffer, 'name' | 'text'> & Partial<Omit<FileBuffer, 'id'>>
-/** Where the user works now. */
-type Place = Pick<FileBuffer, 'editedIn' | 'machine'>
 
 export type Buffers = ReturnType<typeof createBuffers>
 
@@ -35,27 +22,20 @@ export function activeBuffer({ files, active }: SavedFiles): FileBuffer | undefi
   return files.find(({ id }) => id === active)
 }
 
-export function createBuffers(storage: FileStorage | undefined, newId: () => string, place: () => Place = () => ({})) {
-  const store = createStore<FilesState>(() => ({ ...loadFiles(storage), tabSet: '', saved: true }))
-  /** What storage held when this tab last looked. */
-  let stored: SavedFiles = store.getState()
-  /** The sets that were left while storage could not hold them. */
-  const unstored = new Map<string, readonly [SavedFiles, FilesState]>()
+/** `machine` is where the user works now. */
+export function createBuffers(newId: () => string, machine: () => string | undefined = () => undefined) {
+  const store = createStore<FilesState>(() => ({ ...noFiles, generation: 0, wantsExample: true }))
+  let saved: SavedFiles = noFiles
+  let onSave: ((files: SavedFiles) => boolean) | undefined
+  let isStored = false
 
   const set = (next: Partial<SavedFiles>): void => store.setState(next)
   const find = (id: string): FileBuffer | undefined => store.getState().files.find((file) => file.id === id)
-  const pull = (): void => {
-    const base = stored
-    stored = loadFiles(storage, store.getState().tabSet)
-    set(mergeBuffers(base, store.getState(), stored, newId))
-  }
   const save = (): void => {
-    pull()
-    const state = store.getState()
-    const saved = storeFiles(storage, state.tabSet, stored, state)
-    // A failed write is retried with the next change.
-    stored = saved ? state : loadFiles(storage, state.tabSet)
-    if (saved !== state.saved) store.setState({ saved })
+    const { files, active, closed } = store.getState()
+    if (!onSave || (files === saved.files && active === saved.active && closed === saved.closed)) return
+    saved = { files, active, closed }
+    isStored = onSave(saved)
   }
   const update = (id: string, change: Partial<Omit<FileBuffer, 'id'>>): void =>
     set({ files: store.getState().files.map((file) => (file.id === id ? { ...file, ...change } : file)) })
@@ -92,7 +72,6 @@ export function createBuffers(storage: FileStorage | undefined, newId: () => str
       text,
       kept: true,
       isViewed: undefined,
-      editedIn: place().editedIn,
       phase: find(id)?.phase === 'new' ? 'new' : undefined,
     })
 
@@ -102,20 +81,16 @@ export function createBuffers(storage: FileStorage | undefined, newId: () => str
     update,
     select,
     replace,
-    /** Shows another set of tabs. */
-    enter(tabSet: string): void {
-      if (tabSet === store.getState().tabSet) return
-      save()
-      const left = store.getState()
-      if (!left.saved) unstored.set(left.tabSet, [stored, left])
-      const [base, state] = unstored.get(tabSet) ?? [loadFiles(storage, tabSet)]
-      unstored.delete(tabSet)
-      stored = base
-      store.setState(state ?? { ...base, tabSet, saved: true })
+    /** Whether the latest save will outlast the tab. */
+    isStored: (): boolean => isStored,
+    /** Sets what stores the tabs, and returns whether it has. A figure has nothing that does. */
+    onSave(listener: typeof onSave): void {
+      onSave = listener
     },
-    /** Deletes the tabs of a session. */
-    forget(tabSet: string): void {
-      storeFiles(storage, tabSet, loadFiles(storage, tabSet), { files: [], active: '', closed: [] })
+    /** Shows another cluster's tabs. */
+    enter(files: SavedFiles, wantsExample = false): void {
+      saved = files
+      store.setState(({ generation }) => ({ ...files, generation: generation + 1, wantsExample }))
     },
     /** Takes an editor's text; `save` persists it, and the editor calls that shortly afterward and before the page unloads. */
     edit(id: string, edited: string): void {
@@ -138,7 +113,8 @@ export function createBuffers(storage: FileStorage | undefined, newId: () => str
       save()
     },
     /** Opens a buffer for a new file. */
-    add: (name: string, text: string): string => insert({ ...place(), name: fileName(name), text, phase: 'new' }),
+    add: (name: string, text: string): string =>
+      insert({ machine: machine(), name: fileName(name), text, phase: 'new' }),
     /** Opens a buffer on a path, or selects the one that is open. */
     open(file: NewBuffer): string {
       const { files } = store.getState()
@@ -159,7 +135,7 @@ export function createBuffers(storage: FileStorage | undefined, newId: () => str
       const { files, active } = store.getState()
       const same = files.find((file) => file.example === example && file.text === text && file.phase !== 'deleted')
       if (same) return select(same.id)
-      const file = { name: example, machine: place().machine, text, example, kept: false, phase: 'new' } as const
+      const file = { name: example, machine: machine(), text, example, kept: false, phase: 'new' } as const
       return insert(file, ({ id, kept }) => id === active && !kept)
     },
     close(id: string): void {
@@ -194,18 +170,10 @@ export function createBuffers(storage: FileStorage | undefined, newId: () => str
       })
       save()
     },
-    /** Takes in what another tab wrote. Writes back only files that storage lacks, or two tabs would trigger each other forever. */
-    onStorage(key: string | null) {
-      if (key !== null && !isFileKey(key)) return
-      pull()
-      const { files, saved } = store.getState()
-      if (saved && files.some(({ id }) => !stored.files.some((file) => file.id === id))) save()
-    },
   }
 }
 
 export const buffers = createBuffers(
-  typeof window === 'undefined' ? undefined : browserStorage(),
   () => `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 8)}`,
-  () => ({ editedIn: useSession.getState().id, machine: useLesson.getState().login }),
+  () => useLesson.getState().login,
 )

@@ -1,12 +1,15 @@
 // Keeps buffers and their files in step: it sends what was typed, and applies `reconcile` to each of the worker's reports.
+
 import { createStore } from 'zustand/vanilla'
 import { checksumOf } from '#common/lesson/checksum.ts'
+import { lastPart } from '#common/recording/home-files.ts'
+import { isUnreadDraft } from '#common/recording/unread-drafts.ts'
 import type { FileReport, FilesApi, OpenFile } from '#workers/contract/files.ts'
-import type { RecordedInput } from '#workers/contract/recording.ts'
+import type { RecordedInput, SaveOrigin } from '#workers/contract/recording.ts'
 import type { Buffers } from './buffers.ts'
-import { freeName } from './merge-buffers.ts'
+import type { FileBuffer } from './file-buffer.ts'
+import { freeName } from './file-buffer.ts'
 import { type KnownFile, reconcile } from './reconcile.ts'
-import type { FileBuffer } from './stored-buffers.ts'
 import { type Save, savesIn, undoneSaves } from './undone-saves.ts'
 
 export type SyncedFile = KnownFile & Pick<FileReport, 'writeError'> & Pick<OpenFile, 'otherNames'>
@@ -21,7 +24,6 @@ export class FileSync {
   readonly files = createStore<Readonly<Record<string, SyncedFile | undefined>>>(() => ({}))
   readonly #buffers: Buffers
   readonly #send: FilesApi['syncFiles']
-  readonly #isCarried: (buffer: FileBuffer) => boolean
   /** For each new buffer, the names that were in use. */
   readonly #takenNames = new Map<string, readonly { readonly name: string }[]>()
   /** Reports from before the run was replaced are dropped. */
@@ -29,11 +31,12 @@ export class FileSync {
   #inputs: readonly RecordedInput[] = []
   /** What Undo has taken out of the run. A file that is not open has no buffer that would save it again. */
   #undone: readonly Save[] = []
+  /** The texts that 1.0 brought along from another cluster. Saving one again after Undo must not put it into links. */
+  readonly #unreadDrafts = new Set<string>()
 
-  constructor(buffers: Buffers, send: FilesApi['syncFiles'], isCarried: (buffer: FileBuffer) => boolean) {
+  constructor(buffers: Buffers, send: FilesApi['syncFiles']) {
     this.#buffers = buffers
     this.#send = send
-    this.#isCarried = isCarried
   }
 
   /** Whether every buffer has been compared with its file in this run. */
@@ -53,13 +56,21 @@ export class FileSync {
   reset(): void {
     this.#generation++
     this.#inputs = []
+    this.#unreadDrafts.clear()
     this.#undone = []
     this.files.setState({}, true)
   }
 
   /** Call with the run's inputs after each new one, and when the run has opened. */
   followInputs(inputs: readonly RecordedInput[], hasOpened = false): void {
-    if (hasOpened) this.#undone = undoneSaves([...savesIn(this.#inputs), ...this.#undone], savesIn(inputs))
+    if (hasOpened) {
+      const undone = undoneSaves([...savesIn(this.#inputs), ...this.#undone], savesIn(inputs))
+      // Undo does restore a machine's configuration. What was typed into it can be reopened.
+      for (const { name, text } of undone.filter(({ isOutsideHome }) => isOutsideHome))
+        this.#buffers.setAside({ id: '', name: lastPart(name), text, example: '', kept: true, line: 1, column: 1 })
+      this.#undone = undone.filter(({ isOutsideHome }) => !isOutsideHome)
+      for (const { text } of inputs.filter(isUnreadDraft)) this.#unreadDrafts.add(text)
+    }
     this.#inputs = inputs
   }
 
@@ -78,16 +89,20 @@ export class FileSync {
         this.#isKnown(buffer) && isUnsaved(buffer, file) && !file?.hasConflict && !file?.obstacle && isWanted(buffer)
       )
     })
-    const open = this.#open.flatMap(({ id, name }) => [name, ...(this.files.getState()[id]?.otherNames ?? [])])
+    const isOpen = (save: Save): boolean =>
+      this.#open.some(
+        ({ id, name, machine }) =>
+          machine === save.machine && [name, ...(this.files.getState()[id]?.otherNames ?? [])].includes(save.name),
+      )
     const closed = this.#undone
-      .filter(({ name }) => !open.includes(name))
+      .filter((save) => !isOpen(save))
       .map(
         ({ name, machine, text }): OpenFile => ({
-          id: `/${name}`,
+          id: `${machine}/${name}`,
           name,
           machine,
           isKnown: false,
-          save: { text, base: null, isCarried: false },
+          save: { text, base: null },
         }),
       )
     this.#undone = []
@@ -113,6 +128,10 @@ export class FileSync {
     return this.#buffers.store.getState().files.filter(({ original }) => original === undefined)
   }
 
+  #originOf({ text, kept }: FileBuffer): SaveOrigin {
+    return this.#unreadDrafts.has(text) ? { isCarried: true } : kept ? {} : { isExample: true }
+  }
+
   #isKnown({ id, name, phase }: FileBuffer): boolean {
     const file = this.files.getState()[id]
     return file?.name === name && !file.isRewound && phase !== 'new'
@@ -127,7 +146,7 @@ export class FileSync {
     const open = this.#open.map((buffer): OpenFile => {
       const { id, name, machine, text } = buffer
       const file = this.files.getState()[id]
-      const save = unsaved.includes(buffer) ? { text, base: file?.text, isCarried: this.#isCarried(buffer) } : undefined
+      const save = unsaved.includes(buffer) ? { text, base: file?.text, origin: this.#originOf(buffer) } : undefined
       if (save) this.#change(id, { sent: text })
       return {
         id,

@@ -1,7 +1,7 @@
 // Decides what a tab shows after news of its file. Text that was typed is replaced only by a command that ran after it was saved.
 import { checksumOf } from '#common/lesson/checksum.ts'
 import type { DiskFile } from '#workers/contract/files.ts'
-import type { FileBuffer } from './stored-buffers.ts'
+import type { FileBuffer } from './file-buffer.ts'
 
 /** What the page knows of a buffer's file in the current run. */
 export type KnownFile = DiskFile & {
@@ -43,9 +43,10 @@ export function reconcile(
   if (before.hasConflict && now.text === before.text) return { type: 'conflict' }
   const isEdited = before.obstacle ? base !== checksumOf(text) : text !== (before.sent ?? before.text)
   if (before.isRewound) {
-    const typed = isEdited || before.sent !== undefined ? text : before.saved
+    const [was, is] = [before, now].map((file) => file.typed ?? file.saved)
+    const typed = isEdited || before.sent !== undefined ? text : was
     // If this run has saved what was last typed, any other text is a later command's.
-    const isInRun = typed === now.saved && !(isEdited && before.saved === now.saved)
+    const isInRun = typed === is && !(isEdited && was === is)
     return typed === undefined || isInRun ? follow : { type: 'show', text: typed }
   }
   // A later save is still on its way.

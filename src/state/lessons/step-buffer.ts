@@ -3,7 +3,7 @@ import { useStore } from 'zustand'
 import { applyCommand } from '#common/lesson/editor-file.ts'
 import { isProgram } from '#common/lesson/file-language.ts'
 import { buffers } from '../files/buffers.ts'
-import type { FileBuffer } from '../files/stored-buffers.ts'
+import type { FileBuffer } from '../files/file-buffer.ts'
 import { typeInBackground, typeOnLessonMachine } from '../input/command-request.ts'
 import { useLesson } from './lesson.ts'
 

@@ -5,3 +5,8 @@ import type { Route } from './route.ts'
 export function navigate(route: Pick<Route, 'lesson' | 'step' | 'isTalk'> | Pick<Route, 'view'>): void {
   enqueueRequest('route', route)
 }
+
+/** Loads the page anew at the site's own address. */
+export function loadFirstScreen(): void {
+  location.replace(location.pathname)
+}

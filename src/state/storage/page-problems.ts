@@ -2,9 +2,8 @@
 import { create } from 'zustand'
 
 export type PageProblems = {
-  /** The last write of the run, or of the editor's files, to browser storage failed. */
+  /** The last write of the cluster to browser storage failed. */
   readonly isRunUnsaved: boolean
-  readonly areFilesUnsaved: boolean
   /** The keys of localStorage whose latest change will not survive a reload. */
   readonly unsavedKeys: readonly string[]
   /** A lazy chunk failed to load, as after a redeploy or when offline. */
@@ -17,7 +16,6 @@ export type PageProblems = {
 
 export const usePageProblems = create<PageProblems>(() => ({
   isRunUnsaved: false,
-  areFilesUnsaved: false,
   unsavedKeys: [],
   isChunkMissing: false,
   rejection: '',
@@ -43,10 +41,6 @@ export function showWarning(warning: string): void {
 
 export function dismissWarning(): void {
   usePageProblems.setState({ warning: '' })
-}
-
-export function markFilesUnsaved(areFilesUnsaved: boolean): void {
-  usePageProblems.setState({ areFilesUnsaved })
 }
 
 export function markRunUnsaved(isRunUnsaved: boolean): void {

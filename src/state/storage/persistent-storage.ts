@@ -1,6 +1,6 @@
 let hasRequested = false
 
-/** Asks the browser not to evict our storage. Call it once the user has something to lose, because Firefox prompts. */
+/** Asks the browser not to evict our storage. Call it only when the user saves or names something, because Firefox prompts. */
 export function requestPersistentStorage(): void {
   if (hasRequested) return
   hasRequested = true

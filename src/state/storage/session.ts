@@ -1,4 +1,4 @@
-// This tab's session: a named run, saved in browser storage if that is available.
+// This tab's session, which the page calls a cluster: a run with its buffers, saved in browser storage if that is available.
 import { create } from 'zustand'
 import type { HistoryGap } from '#common/recording/history-gap.ts'
 import type { Replayed } from '#workers/contract/recording.ts'
@@ -8,10 +8,20 @@ import { readTabValue, writeTabValue } from './tab-json.ts'
 
 export type SessionHead = {
   readonly id: string
-  /** '' until the user names the session. An unnamed session is labeled with its first action. */
+  /** '' until the user names the session. An unnamed session is labeled with its contents. */
   readonly name: string
+  /** The names of its main objects and files. */
+  readonly contents: string
+  /** False for a lesson and for someone's link, which a visit never opens unasked. Releases before 1.1 did not say. */
+  readonly isOwn: boolean | undefined
   /** Wall-clock time, in ms since the Unix epoch. */
   readonly savedAt: number
+  /** When the user last opened or changed it. A tab that is left open goes on saving. */
+  readonly usedAt: number
+  /** Rises with each change of the inputs, the branches, the buffers or the name. */
+  readonly revision: number
+  /** 0 if it is not known. */
+  readonly sizeBytes: number
   /** The number of user actions. `first` describes the first one. */
   readonly actions: number
   readonly first: string
@@ -46,7 +56,11 @@ export type RunNotice =
   /** The current run cannot be saved, and would be lost. */
   | { readonly type: 'would-lose'; readonly go: () => void }
   /** An earlier session can be resumed. */
-  | { readonly type: 'last'; readonly session: SessionHead }
+  | { readonly type: 'last'; readonly session: SessionHead; readonly hasCrashed: boolean }
+  /** The buffers of an earlier release have become a session. */
+  | { readonly type: 'recovered'; readonly session: SessionHead }
+  /** Another tab has opened this session, or has done so and this one continues in a copy. */
+  | { readonly type: 'moved' | 'copied' }
 
 export const useSession = create<SessionState>(() => ({ id: newSessionId(), name: '', kept: 'not-yet' }))
 
@@ -58,9 +72,12 @@ export function newSessionId(): string {
   return `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}`
 }
 
+/** The key in localStorage of a session's unsaved text in vi and nano. */
+export const swapKey = (id: string): string => `wheelhouse.swap.${id}`
+
 const lastKey = 'wheelhouse.last-session'
 
-/** Stores the newest session's summary separately, so that it can be offered without reading all sessions. */
+/** Stores the newest session's summary separately, so that a first visit need not open the database. */
 export function rememberLast(session: SessionHead | undefined): void {
   writeLocal(lastKey, session)
 }
@@ -72,13 +89,20 @@ export function lastSession(): SessionHead | undefined {
 /** Validates a stored value. Undefined if it is not a session summary. */
 export function readSessionHead(value: unknown): SessionHead | undefined {
   if (typeof value !== 'object' || value === null) return undefined
-  const { id, name, savedAt, actions, first, nowMs } = value as Readonly<Record<string, unknown>>
+  const { id, name, contents, isOwn, savedAt, usedAt, revision, sizeBytes, actions, first, nowMs } = value as Readonly<
+    Record<string, unknown>
+  >
   if (typeof id !== 'string' || !/^[\w-]{1,64}$/.test(id)) return undefined
   const count = (one: unknown) => (typeof one === 'number' && one >= 0 ? one : 0)
   return {
     id,
     name: typeof name === 'string' ? name.slice(0, 120) : '',
+    contents: typeof contents === 'string' ? contents.slice(0, 200) : '',
+    isOwn: typeof isOwn === 'boolean' ? isOwn : undefined,
     savedAt: count(savedAt),
+    usedAt: count(usedAt ?? savedAt),
+    revision: count(revision ?? savedAt),
+    sizeBytes: count(sizeBytes),
     actions: count(actions),
     first: typeof first === 'string' ? first.slice(0, 200) : '',
     nowMs: count(nowMs),
@@ -90,11 +114,14 @@ const tabKey = 'wheelhouse.tab'
 export type LeftRun = {
   /** The virtual time that the run had reached. */
   readonly headMs: number
-  readonly tabSet?: unknown
+  /** Whether storage has all that the user had entered. */
+  readonly isSaved?: unknown
+  readonly isOwn?: unknown
+  readonly files?: unknown
   readonly recording?: unknown
   readonly view?: unknown
   readonly futures?: unknown
-  /** `savedAt` of this tab's last writes. */
+  /** The revisions of this tab's last writes. */
   readonly writtenAt?: unknown
 }
 /** A tab's session and URL. They identify the run where there is no history entry, as in a frame or a duplicated tab. */

@@ -114,7 +114,7 @@ export class Machine {
     if (!before) {
       this.say(`Importing base box '${box}' (simulated by ${systemNames[system]})...`)
       const problem = this.#hypervisor.create(this.#id, system, size, address)
-      if (problem) this.#fail(`${problem} The cluster builder lists and removes machines.`)
+      if (problem) this.#fail(`${problem} On the page, Menu > Machines lists and removes machines.`)
       fs.removeAll(this.#stateDirectory)
     }
     const marker = `${this.#stateDirectory}/action_provision`

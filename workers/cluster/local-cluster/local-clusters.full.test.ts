@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
+import { homeInputs } from '#src/features/builder/home-inputs.ts'
 import { TestRun } from '../../playground/saved/testing/test-run.ts'
 import { topologyOf } from '../topology.ts'
 
@@ -240,9 +241,11 @@ it.each([
     }
     await before.sh(`mkdir "it's"; cd "it's"; echo echo 한글 > a; chmod +x a; ln -s a b; ${line}`)
     await before.sh(`printf 'FROM nginx\\nCOPY a /a' | docker build -t own -f - . && docker run -d own`)
-    const home = await before.api.machineDetails('laptop', { type: 'home-script' })
+    const home = await before.api.machineDetails('laptop', { type: 'image-script' })
     const run = await TestRun.start(0, tool)
-    await run.api.submit({ type: 'file', name: 'copy', base64: home.type === 'home-script' ? home.base64 : '' })
+    const files = (await before.api.exportFiles({ name: '' })).map((one) => ({ content: new Uint8Array(), ...one }))
+    for (const { atMs: _, ...input } of homeInputs(files)) await run.api.submit(input)
+    await run.api.submit({ type: 'file', name: 'copy', base64: home.type === 'image-script' ? home.base64 : '' })
     expect(await run.sh('bash ~/copy && test ! -e copy; echo $?')).toMatch(/^Loaded image.*run own again.\n0$/s)
     expect(await run.sh('docker run own sh /a')).toBe('한글')
     await run.sh(command)

@@ -111,7 +111,6 @@ it('keeps the error of a Helm command group for inputs of 0.6.0', async () => {
 
 it("copies the user's files to a new cluster, without the old etcd credentials", async () => {
   await run.sh('touch ~/etcd-pki/notes')
-  const home = await run.api.machineDetails('laptop', { type: 'home-script' })
-  const script = home.type === 'home-script' ? atob(home.base64) : ''
-  expect(script.match(/etcd-pki\/[\w.-]+/g)).toEqual(['etcd-pki/notes'])
+  const names = (await run.api.exportFiles({ name: '' })).map(({ name }) => name)
+  expect(names.filter((name) => /^etcd-.*[^/]$/.test(name))).toEqual(['etcd-pki/notes'])
 })

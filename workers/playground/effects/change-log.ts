@@ -1,14 +1,19 @@
 // Which inputs have changed something, for Undo. Their effects decide, and never their text.
 //
 // An effect belongs to the line that started its process, so a queued line or a background job cannot turn a later read into a change.
+
+import { homeArchive, nameOfPath } from '#common/recording/home-files.ts'
 import type { TerminalEvent } from '../../contract/terminal.ts'
 import { isInstalling } from '../../os/admin/install-on-first-use.ts'
+import { absolutePath } from '../../os/fs/path.ts'
 import type { Process } from '../../simulation/process.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
+import { isTextEditor } from '../files/read-disk-file.ts'
 import type { Input } from '../recorder.ts'
 
 /** Indexes of inputs. Each line typed at a program's prompt is a change of its own, but an editor's saves belong to its command. */
-type Line = { command: number; latest: number }
+type Line = { command: number; latest: number; save?: number }
+type WrittenFile = { readonly name: string; readonly machine?: string }
 type Terminal = { readonly shell: Process | undefined; readonly hasStarted: boolean; snapshot(): string }
 /** `lines` are running or queued, oldest first. */
 type TerminalState = { readonly lines: Line[]; definitions: string }
@@ -24,6 +29,10 @@ export class ChangeLog {
   readonly #roots = new Map<number, number>()
   readonly #onChange: ((process: Process, path: string) => void) | undefined
   #current = 0
+  /** The files that the user's commands have written or deleted outside of containers, by machine and path. */
+  readonly files = new Map<string, WrittenFile>()
+  /** Called when vi or nano has saved the text of the input at `index`. */
+  onEditorSave: ((index: number, file: WrittenFile) => void) | undefined
 
   constructor(onChange?: (process: Process, path: string) => void) {
     this.#onChange = onChange
@@ -50,7 +59,8 @@ export class ChangeLog {
     this.#current = index
     const outcome = perform()
     const isOutsideWrite = input.type === 'request' && !input.browser && input.request.method !== 'GET'
-    if (isOutsideWrite || ['chaos', 'machine', 'file', 'image'].includes(input.type)) this.#indexes.add(index)
+    const isUpload = input.type === 'file' && input.name !== homeArchive
+    if (isOutsideWrite || isUpload || ['chaos', 'machine', 'image'].includes(input.type)) this.#indexes.add(index)
     return outcome
   }
 
@@ -63,6 +73,7 @@ export class ChangeLog {
       state.lines.push({ command: this.#current, latest: this.#current })
     } else if (event.type === 'stdin' && line) {
       line.latest = this.#current
+      if (event.text.startsWith('{"save":')) line.save = this.#current
       if (!/^\{"(save|quit)":/.test(event.text)) line.command = this.#current
     } else if (event.type === 'exit') {
       const definitions = definitionsOf(terminal)
@@ -94,11 +105,19 @@ export class ChangeLog {
     if (before !== undefined && isBrief && before !== kernelOf(process)) this.changed(process)
   }
 
-  /** Notes an effect of a user's process. `path` is the file, if it has written one. */
-  changed(process: Process, path = ''): void {
+  /** Notes an effect of a user's process. `path` is the file, if it has written one, and `cwd` is set if it has done so itself. */
+  changed(process: Process, path = '', cwd?: string): void {
     const line = scratchFile.test(path) ? undefined : this.#lineOf(process)
-    this.#mark(line)
-    if (line) this.#onChange?.(process, path)
+    if (!line) return
+    this.#onChange?.(process, path)
+    if (cwd === undefined || process.container) return this.#mark(line)
+    const machine = process.machine.name === 'laptop' ? undefined : process.machine.name
+    const file = { name: nameOfPath(absolutePath(cwd, path), machine), ...(machine && { machine }) }
+    this.files.set(`${machine}:${file.name}`, file)
+    const save = isTextEditor(process) ? line.save : undefined
+    if (save !== undefined) this.onEditorSave?.(save, file)
+    // Like the editor's, text that was typed into a file at home is no change for Undo.
+    if (save === undefined || file.name.startsWith('/')) this.#mark(line)
   }
 
   #lineOf(process: Process): Line | undefined {

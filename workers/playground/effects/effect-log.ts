@@ -127,18 +127,18 @@ export class EffectLog implements ProcessObserver<Process> {
     else this.#add(line)
   }
 
-  changed(process: Process, path?: string): void {
+  changed(process: Process, path?: string, cwd?: string): void {
     // A server in a container, such as a database, writes on behalf of its client.
     const author = this.#commands.has(process)
       ? process
       : process.container && this.#callerOf(({ protocol }) => protocol === 'tcp')
-    if (author) this.changes.changed(author, path)
+    if (author) this.changes.changed(author, path, author === process ? cwd : undefined)
   }
 
   #writeListener(machine: Process['machine']): (pid: number, path: string, cwd: string) => void {
     return (pid, path, cwd) => {
       const process = machine.process(pid)
-      if (process) this.changed(process, path)
+      if (process) this.changed(process, path, cwd)
       if (process && this.#commands.has(process)) this.#files.changing(process, absolutePath(cwd, path))
     }
   }

@@ -44,8 +44,13 @@ export function exportFiles(simulation: Simulation, { name, machine }: FileAddre
     if (inode.driver || !inode.permits(fs.credentials, inode.type === 'directory' ? 5 : 4)) return [file]
     if (inode.type === 'directory') {
       // A simulated repository means nothing to the real git.
-      const names = inode.names().filter((one) => one !== '.git' && (path !== '' || isUsers(inode, one)))
+      const names = inode
+        .names()
+        .filter((one) => one !== '.git' && (path !== '' || one === 'etcd-pki' || isUsers(inode, one)))
       const below = names.sort().flatMap((one) => visit(inode.peek(one), join(path, one)))
+      // The user may have put files of their own beside the cluster's certificates.
+      if (path === 'etcd-pki' && name === '')
+        return below.filter((one) => !/\/(ca\.crt|healthcheck-client\.\w+)$/.test(one.name))
       return path === '' ? below : [{ ...file, name: `${path}/`, content: new Uint8Array() }, ...below]
     }
     const bytes = utf8Bytes(inode.text)

@@ -1,5 +1,7 @@
 // The worker's side of the editor's tabs. A buffer never overwrites a command's work that the page has not seen.
+
 import { nameOfPath } from '#common/recording/home-files.ts'
+import { typedFile } from '#common/recording/typed-file.ts'
 import type { DiskFile, FileAddress, FileReport, OpenFile } from '../../contract/files.ts'
 import type { RecordedInput } from '../../contract/recording.ts'
 import type { Inode } from '../../os/fs/inode.ts'
@@ -10,6 +12,7 @@ import { readDiskFile } from './read-disk-file.ts'
 import { userFileSystem } from './user-file-system.ts'
 
 type Located = FileAddress & Pick<OpenFile, 'otherNames'>
+type Written = { readonly text: string; readonly index: number }
 type Watched = Located & { readonly disk: DiskFile; readonly inode: Inode | undefined }
 
 export class OpenFiles {
@@ -17,7 +20,9 @@ export class OpenFiles {
   /** As last reported, by the buffer's ID. */
   #watched = new Map<string, Watched>()
   /** What the editor last wrote, and with which input, by machine and name. */
-  readonly #saved = new Map<string, { readonly text: string; readonly index: number }>()
+  readonly #saved = new Map<string, Written>()
+  /** The same for vi and nano. */
+  readonly #typed = new Map<string, Written>()
   #inputCount = 0
   #unchangedAt = ''
 
@@ -46,6 +51,12 @@ export class OpenFiles {
     })
   }
 
+  /** An input says which file vi has saved only once that has happened. */
+  noteTyped(input: RecordedInput | undefined, index: number): void {
+    const file = typedFile(input)
+    if (file && !file.name.startsWith('/')) this.#typed.set(keyOf(file), { text: file.text, index })
+  }
+
   /** Called for each frame, so it reads the files only after something has happened on their machines. */
   hasChanges(changeCount: number): boolean {
     const watched = [...this.#watched.values()]
@@ -59,10 +70,14 @@ export class OpenFiles {
 
   /** What was saved stays with a file that moves. */
   #read(file: Located, last?: DiskFile): DiskFile {
-    const saves = [file.name, ...(file.otherNames ?? [])].flatMap(
-      (name) => this.#saved.get(keyOf({ ...file, name })) ?? [],
+    const [saved, typed] = [this.#saved, this.#typed].map(
+      (writes) =>
+        [file.name, ...(file.otherNames ?? [])]
+          .flatMap((name) => writes.get(keyOf({ ...file, name })) ?? [])
+          .sort((a, b) => b.index - a.index)[0],
     )
-    return readDiskFile(this.#simulation, file, saves.sort((a, b) => b.index - a.index)[0]?.text, last?.text)
+    const disk = readDiskFile(this.#simulation, file, saved?.text, last?.text)
+    return typed && typed.index > (saved?.index ?? -1) ? { ...disk, typed: typed.text } : disk
   }
 
   /** Follows a file that has moved. */
@@ -77,12 +92,12 @@ export class OpenFiles {
   /** Returns the reason if the write has failed. */
   #save({ name, machine, save }: OpenFile, submit: (input: Input) => void): string | undefined {
     if (!save) return undefined
-    const { text, base, isCarried } = save
+    const { text, base, origin } = save
     const disk = this.#read({ name, machine })
     const hasChanged = base !== null && ![undefined, base, disk.saved].includes(disk.text)
     if (disk.text === text || disk.obstacle || disk.isLocked || hasChanged) return undefined
     try {
-      submit({ type: 'save', name, text, ...(machine && { machine }), ...(isCarried && { isCarried }) })
+      submit({ type: 'save', name, text, ...(machine && { machine }), ...origin })
       return undefined
     } catch (error) {
       return (error as Error).message
@@ -92,6 +107,7 @@ export class OpenFiles {
   #follow(inputs: readonly RecordedInput[]): void {
     for (const input of inputs.slice(this.#inputCount)) {
       const index = this.#inputCount++
+      this.noteTyped(input, index)
       if (input.type === 'save') this.#saved.set(keyOf(input), { text: input.text, index })
       if (input.type === 'apply') this.#saved.set(keyOf({ name: savedName(input) }), { text: input.text, index })
     }
@@ -104,7 +120,7 @@ function keyOf({ name, machine = '' }: FileAddress): string {
 
 function isSame(one: DiskFile, other: DiskFile): boolean {
   return (
-    (['name', 'text', 'obstacle', 'saved', 'isLocked'] as const).every((key) => one[key] === other[key]) &&
+    (['name', 'text', 'obstacle', 'saved', 'typed', 'isLocked'] as const).every((key) => one[key] === other[key]) &&
     JSON.stringify(one.project) === JSON.stringify(other.project)
   )
 }

@@ -47,10 +47,14 @@ function contentOf(fs: FileSystem, path: string, known: readonly unknown[]): Pic
   return isUtf8(text) && !text.includes('\0') && !text.startsWith('\x7fELF') ? { text } : { obstacle: 'binary' }
 }
 
+export function isTextEditor({ name, options }: Process): boolean {
+  return /^(vim?|nano|ex)$/.test(basename(options.calledAs ?? name))
+}
+
 function isEditing(process: Process, path: string): boolean {
-  const { calledAs = process.name, args = [] } = process.options
+  const { args = [] } = process.options
   return (
-    /^(vim?|nano|ex)$/.test(basename(calledAs)) &&
+    isTextEditor(process) &&
     !process.container &&
     args.some((argument) => absolutePath(process.fs.cwd, argument) === path)
   )

@@ -1,11 +1,13 @@
 // Performs a `save` input.
+
 import type { FileAddress } from '../../contract/files.ts'
+import type { SaveOrigin } from '../../contract/recording.ts'
 import { dirname } from '../../os/fs/path.ts'
 import type { Simulation } from '../../simulation/simulation.ts'
 import { type Outcome, pendingOutcome } from '../outcome.ts'
 import { userFileSystem } from './user-file-system.ts'
 
-type Save = FileAddress & { readonly text: string; readonly isCarried?: boolean }
+type Save = FileAddress & SaveOrigin & { readonly text: string }
 
 /** Throws if the user may not write the file. */
 export function saveFile(simulation: Simulation, save: Save): Outcome<number | undefined> {
@@ -18,7 +20,7 @@ export function saveFile(simulation: Simulation, save: Save): Outcome<number | u
     fs.mkdir(dirname(name), { recursive: true })
     fs.writeFile(name, text)
   }
-  return save.isCarried ? awaitFirstUse(simulation, save) : { result: Promise.resolve(undefined) }
+  return save.isCarried || save.isExample ? awaitFirstUse(simulation, save) : { result: Promise.resolve(undefined) }
 }
 
 /** Settles with 0 when something uses the file while it still has this text. */

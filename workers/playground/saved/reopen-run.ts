@@ -1,7 +1,7 @@
 // Opens a saved run: by replay, which keeps its history, or from its checkpoint when replay diverges or would be slow.
 
 import '../projection/install-wording.ts'
-import { maxReplayCost } from '#common/recording/history-gap.ts'
+import { isTooLongToReplay } from '#common/recording/history-gap.ts'
 import type { Recording, Replayed, UnreadableCheckpoint } from '../../contract/recording.ts'
 import { bootRun } from './boot-run.ts'
 import { captureRun } from './capture.ts'
@@ -46,7 +46,7 @@ async function open(recording: Recording, driver: RunDriver, prepared?: Replay):
     'checkpoint',
     driver.giveWay,
   )
-  if (latest && latest.checkpoint.replayCost > maxReplayCost) return restore(recording, latest, driver)
+  if (latest && isTooLongToReplay(recording)) return restore(recording, latest, driver)
   const replay = await beginReplay(recording, driver, prepared)
   const { unreadableBase } = replay
   const unreadable = [unreadableBase, unreadableLatest].filter((one) => one !== undefined)

@@ -51,6 +51,10 @@ export class Run {
     this.#opened = { inputs: inputs.length, checkpoint: saved.checkpoint !== undefined }
     this.#releases = spansBefore(releasesOf(saved), base?.inputCount ?? 0)
     laptop.effects.changes.reset(changesOf({ ...saved, inputs: this.recorder.inputs }))
+    laptop.effects.changes.onEditorSave = (index, file) => {
+      this.recorder.setWrittenFile(index, file)
+      laptop.openFiles.noteTyped(this.recorder.inputs[index], index)
+    }
     laptop.watchUnreadDrafts(this.recorder)
     this.#base = base
     this.#baseFaults = baseFaults

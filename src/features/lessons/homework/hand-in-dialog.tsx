@@ -1,5 +1,5 @@
 import { Download, Send } from 'lucide-react'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useCallback, useEffect, useState } from 'react'
 import { type Assignment, assignmentQuery } from '#common/lesson/homework/assignment.ts'
 import { gradedPages } from '#common/lesson/homework/class-table.ts'
 import { cleanName } from '#common/lesson/homework/clean-name.ts'
@@ -13,7 +13,10 @@ import {
 import type { HandInError } from '#common/lesson/homework/hand-in-error.ts'
 import { homeworkLimits } from '#common/lesson/homework/limits.ts'
 import { omittedItems } from '#common/lesson/homework/omitted-items.ts'
+import { readableRuns } from '#common/lesson/homework/packed-runs.ts'
 import { readHandIn } from '#common/lesson/homework/read-hand-in.ts'
+import { inputContents } from '#common/recording/input-contents.ts'
+import { SharedList } from '#src/explain/files/shared-list.tsx'
 import { homeworkText } from '#src/i18n/lessons/homework.ts'
 import { lessonText } from '#src/i18n/lessons/lessons.ts'
 import { useText } from '#src/i18n/text.ts'
@@ -81,6 +84,13 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
     setError(undefined)
     setStatus(isToHost ? text.sent : text.saved(fileName))
   }
+  const listContents = useCallback(
+    () =>
+      inputContents(
+        (collected ?? []).flatMap(({ work }) => readableRuns(work.runs)).flatMap((run) => run.recording.inputs),
+      ),
+    [collected],
+  )
   const isReady = handIn.lessons.length > 0
   return (
     <Dialog title={lessonLabels.homework.handIn} closeLabel={lessonLabels.close} onClose={onClose}>
@@ -124,6 +134,7 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
             <li key={line}>{line}</li>
           ))}
         </ul>
+        {isReady && <SharedList list={listContents} />}
         {isReady && <FilePreview handIn={handIn} />}
         {error && (
           <code className="lesson-box is-danger" role="alert">

@@ -6,8 +6,8 @@ import { isProgram } from '#common/lesson/file-language.ts'
 import { snapshot } from '#src/bridge/commands.ts'
 import { fileSync, refreshFiles, saveFiles } from '#src/bridge/files/connect-files.ts'
 import { buffers } from '#src/state/files/buffers.ts'
+import type { FileBuffer } from '#src/state/files/file-buffer.ts'
 import { isUnsaved } from '#src/state/files/file-sync.ts'
-import type { FileBuffer } from '#src/state/files/stored-buffers.ts'
 import { savesIn } from '#src/state/files/undone-saves.ts'
 import { showStepFile, useLesson } from '#src/state/lessons/lesson.ts'
 import { stepBuffer } from '#src/state/lessons/step-buffer.ts'
@@ -146,5 +146,5 @@ function adoptStoredDraft({ key, revision = 1, seed, page, isTalk = false }: Att
     buffers.update(buffer.id, { base: checksumOf(String(base)) })
   }
   buffers.save()
-  if (buffers.store.getState().saved) writeLocal(draftKey, undefined)
+  if (buffers.isStored()) writeLocal(draftKey, undefined)
 }

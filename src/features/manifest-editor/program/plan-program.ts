@@ -3,7 +3,7 @@ import type { SourceFile } from '#common/lesson/deploy/scan-source.ts'
 import { lastPart } from '#common/recording/home-files.ts'
 import { filesApi } from '#src/bridge/commands.ts'
 import { buffers } from '#src/state/files/buffers.ts'
-import type { FileBuffer } from '#src/state/files/stored-buffers.ts'
+import type { FileBuffer } from '#src/state/files/file-buffer.ts'
 import { useLesson } from '#src/state/lessons/lesson.ts'
 import { beginDeploy } from './running-deploy.ts'
 

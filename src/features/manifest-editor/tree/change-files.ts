@@ -6,7 +6,7 @@ import { refreshFiles } from '#src/bridge/files/connect-files.ts'
 import { fileTreeText } from '#src/i18n/panels/file-tree.ts'
 import { textOf } from '#src/i18n/text.ts'
 import { buffers } from '#src/state/files/buffers.ts'
-import type { FileBuffer } from '#src/state/files/stored-buffers.ts'
+import type { FileBuffer } from '#src/state/files/file-buffer.ts'
 import type { FileAddress } from '#workers/contract/files.ts'
 import { mkdirLine, moveLine, onMachine, parseName, removeLine } from './file-lines.ts'
 

@@ -1,29 +1,33 @@
 // Copies what the editor cannot open to the laptop's home directory. A name that is in use gets a number.
+
 import { someOf } from '#common/download/skipped-files.ts'
 import { quotePath } from '#common/lesson/shell-quote.ts'
 import { filesApi, isOpening, opened, putFile } from '#src/bridge/commands.ts'
 import { saveFiles } from '#src/bridge/files/connect-files.ts'
 import { openFilesText } from '#src/i18n/panels/open-files.ts'
 import { textOf } from '#src/i18n/text.ts'
-import { freeName } from '#src/state/files/merge-buffers.ts'
-import { fileName } from '#src/state/files/stored-buffers.ts'
+import { fileName, freeName } from '#src/state/files/file-buffer.ts'
 import { showFileTree, useEditor } from '#src/state/input/editor.ts'
 import { useLesson } from '#src/state/lessons/lesson.ts'
 import { can } from '#src/state/mode/use-can.ts'
 import { showPanel } from '#src/state/workspace.ts'
+import { chooseFiles } from './choose-files.tsx'
 import type { DiskItem, Opened } from './disk-item.ts'
-import { isChart, isLesson, packFolder, readFolder } from './read-folder.ts'
+import { isChart, isCutShort, isLesson, packFolder, readFolder } from './read-folder.ts'
 
 export async function copyFolder(item: DiskItem): Promise<Opened> {
   const text = textOf(openFilesText)
   const folder = await readFolder(item)
   const { openLesson } = useEditor.getState()
-  if (openLesson && !('chosen' in item) && isLesson(folder)) {
+  if (openLesson && !('chosen' in item) && (await isLesson(folder))) {
     await openLesson(item)
     return { message: '', isBad: false }
   }
   if (folder.files.length === 0) return { message: text.empty(item.name), isBad: true }
-  const packed = await packFolder(folder)
+  if (isCutShort(folder)) return { message: text.folderTooLarge(item.name), isBad: true }
+  const chosen = await chooseFiles(folder.name, folder.files)
+  if (!chosen) return { message: '', isBad: false }
+  const packed = await packFolder({ ...folder, files: folder.files.filter(([path]) => chosen.has(path)) })
   if (!packed) return { message: text.folderTooLarge(item.name), isBad: true }
   const { zip, skipped } = packed
   return copy(folder.name, '/', zip, (name) => [
@@ -54,7 +58,7 @@ async function copy(
   const taken = (await filesApi().listFiles({ unfolded: [] }))?.directories.get('')
   if (typeof taken !== 'object') return { message: text.noHome, isBad: true }
   const wanted = fileName(original.normalize().replaceAll('\\', '-'))
-  const name = freeName(wanted, taken)
+  const name = freeName(wanted, [...taken, { name: '~' }])
   await putFile(name + suffix, btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')))
   const { login } = useLesson.getState()
   if (!login && can('choosePanels') && can('seeCluster')) {

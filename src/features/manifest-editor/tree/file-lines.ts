@@ -1,6 +1,6 @@
 // The commands behind the tree's buttons.
 import { quotePath, shellQuote } from '#common/lesson/shell-quote.ts'
-import { fileName } from '#src/state/files/stored-buffers.ts'
+import { fileName } from '#src/state/files/file-buffer.ts'
 import { parentOf } from './tree-rows.ts'
 
 /** Undefined unless what was typed names something below the home directory. */

@@ -1,7 +1,9 @@
 // Reads a directory or a zip from the user's disk, and packs it into one input of the run.
-import { zipSync } from 'fflate'
+
+import { type ZippableFile, zipSync } from 'fflate'
 import { folderLimits, isSkippable } from '#common/download/skipped-files.ts'
 import { checkCourseSize } from '#common/lesson/archive.ts'
+import { decodeBytesLossy } from '#common/lesson/decode-bytes.ts'
 import { unzipFiles } from '#common/lesson/unzip.ts'
 import { limits } from '#common/recording/limits.ts'
 import type { DiskItem } from './disk-item.ts'
@@ -13,6 +15,7 @@ type Folder = { readonly name: string; readonly files: Listing }
 const maxListedFiles = 10 * folderLimits.files
 /** What fits into one input of a saved run as base64. */
 const maxPackedBytes = (limits.inputLength / 4) * 3
+const executable = 'application/x-executable'
 const ignored = /(^|\/)(\.git|__MACOSX|\.DS_Store|Thumbs\.db)(\/|$)/
 
 /** A zip that holds only one directory is that directory. */
@@ -31,9 +34,21 @@ export function isChart({ files }: Folder): boolean {
   return files.some(([path]) => path === 'Chart.yaml')
 }
 
-export function isLesson(folder: Folder): boolean {
+/** Other projects have such names too, as in `locales/index.json`. A malformed lesson counts, so that its error is reported. */
+export async function isLesson(folder: Folder): Promise<boolean> {
   const marker = isChart(folder) ? /^index\.json$/ : /(^|\/)(index|structure)\.json$/
-  return folder.files.some(([path]) => marker.test(path) && !path.includes('node_modules/'))
+  for (const [path, content] of folder.files) {
+    if (!marker.test(path) || path.includes('node_modules/')) continue
+    const text = decodeBytesLossy(new Uint8Array(await content.arrayBuffer()))
+    const keys = path.endsWith('structure.json') ? /"items"\s*:\s*\[/ : /"details"\s*:\s*\{.*"text"\s*:|"imageid"\s*:/s
+    if (keys.test(text) || (!path.includes('/') && text.includes('"title"'))) return true
+  }
+  return false
+}
+
+/** The listing has stopped at its limit, elsewhere than in the `node_modules` that comes last. */
+export function isCutShort({ files }: Folder): boolean {
+  return files.length > maxListedFiles && !files.at(-1)?.[0].startsWith('node_modules/')
 }
 
 /** Leaves out pictures and large files if it has to. Undefined if the rest still exceeds a limit. */
@@ -50,7 +65,16 @@ async function pack(files: Listing): Promise<Uint8Array | undefined> {
   const totalBytes = files.reduce((sum, [, { size }]) => sum + size, 0)
   if (files.length > folderLimits.files || totalBytes > folderLimits.unpackedBytes) return undefined
   const contents = await Promise.all(
-    files.map(async ([path, file]) => [path, new Uint8Array(await file.arrayBuffer())] as const),
+    files.map(
+      async ([path, file]) =>
+        [
+          path,
+          [
+            new Uint8Array(await file.arrayBuffer()),
+            file.type === executable ? { os: 3, attrs: 0o100755 * 2 ** 16 } : {},
+          ] as ZippableFile,
+        ] as const,
+    ),
   )
   const zip = zipSync(Object.fromEntries(contents))
   return zip.length > maxPackedBytes ? undefined : zip
@@ -60,8 +84,12 @@ async function list(item: DiskItem): Promise<Listing> {
   if ('chosen' in item) return item.chosen.map((file) => [file.webkitRelativePath.replace(/^[^/]*\//, ''), file])
   if (!(item instanceof File)) return collect(item, '', [])
   checkCourseSize(item.name, 1, item.size)
-  const files = await unzipFiles(item.name, new Uint8Array(await item.arrayBuffer()))
-  return [...files].map(([path, bytes]) => [path, new Blob([bytes as Uint8Array<ArrayBuffer>])])
+  const executables = new Set<string>()
+  const files = await unzipFiles(item.name, new Uint8Array(await item.arrayBuffer()), executables)
+  return [...files].map(([path, bytes]) => [
+    path,
+    new Blob([bytes as Uint8Array<ArrayBuffer>], { type: executables.has(path) ? executable : '' }),
+  ])
 }
 
 /** `node_modules` comes last, so that it cannot use up the limit before a course's lessons are seen. */

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { fileTreeText } from '#src/i18n/panels/file-tree.ts'
 import { useText } from '#src/i18n/text.ts'
-import type { FileBuffer } from '#src/state/files/stored-buffers.ts'
+import type { FileBuffer } from '#src/state/files/file-buffer.ts'
 import { renameFile } from './change-files.ts'
 import { selectStem } from './select-stem.ts'
 

@@ -24,7 +24,7 @@ const en = {
   watch: 'Watch',
   watchLabel: (scenario: string) => `Watch: ${scenario}`,
   watching: 'You are watching a rehearsal.',
-  back: 'Back to your run',
+  back: 'Back to your cluster',
   stale: 'The application has changed since these results.',
   failed: (error: string) => `The rehearsal stopped: ${error}`,
   assumed: (images: string) =>
@@ -56,7 +56,7 @@ export const rehearsalText: TextPart<typeof en> = {
     watch: '보기',
     watchLabel: (scenario) => `보기: ${scenario}`,
     watching: '리허설을 보고 있습니다.',
-    back: '내 실행으로 돌아가기',
+    back: '내 클러스터로 돌아가기',
     stale: '이 결과가 나온 뒤에 애플리케이션이 바뀌었습니다.',
     failed: (error) => `리허설이 중단되었습니다: ${error}`,
     assumed: (images) =>

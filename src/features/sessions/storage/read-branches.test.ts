@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest'
+import { forgetBranches, restoreBranches, savedBranches } from '#src/state/time/branches.ts'
 import { topologyOf } from '#workers/cluster/topology.ts'
-import { forgetBranches, restoreBranches, savedBranches } from '../../state/time/branches.ts'
 import { readBranches } from './read-branches.ts'
 
 const runOf = (line: string) => ({

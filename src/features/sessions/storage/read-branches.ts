@@ -1,5 +1,5 @@
-import { readRecording } from '../../bridge/read-recording.ts'
-import type { Branch, SavedBranches, Undone, WatchedRehearsal } from '../../state/time/branches.ts'
+import { readRecording } from '#src/bridge/read-recording.ts'
+import type { Branch, SavedBranches, Undone, WatchedRehearsal } from '#src/state/time/branches.ts'
 
 /** The readable branches; empty if an older version stored none. */
 export function readBranches(value: unknown): SavedBranches {

@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest'
+import { inputContents } from './input-contents.ts'
+
+it.each([
+  ['docker login -u me -p hunter2', ['docker login …']],
+  ['echo hunter2 | docker login -u me --password-stdin', ['docker login …']],
+  ['kubectl create secret generic db --from-literal=a=hunter2', ['kubectl create secret …']],
+  ['export API_KEY=hunter2', ['export API_KEY …']],
+  ['git clone https://me:hunter2@example.org/a.git', ['git clone …']],
+  ['docker run -p 80:80 nginx', []],
+  ['kubectl get secret db -o yaml', []],
+  ['TOKEN=$(kubectl create token default)', []],
+])('warns of `%s` as %j', async (line, expected) => {
+  expect((await inputContents([{ type: 'exec', atMs: 0, line }])).credentials).toEqual(expected)
+})

@@ -1,0 +1,77 @@
+// Lists the files that a recording's inputs hold. One that was deleted later is still in the input that brought it.
+import { strFromU8, strToU8 } from 'fflate'
+import type { FileAddress, SharedContents } from '../../workers/contract/files.ts'
+import type { RecordedInput } from '../../workers/contract/recording.ts'
+import { readZip } from '../../workers/lib/read-zip.ts'
+import { hasCredentialArgument, hasSecretValue, isCredentialFile } from './credentials.ts'
+import { homeArchive } from './home-files.ts'
+import { typedFile } from './typed-file.ts'
+
+declare const atob: (base64: string) => string
+
+/** `isOffDisk`: it is a download, or a manifest that was only applied. */
+type InputFile = FileAddress & { readonly text: string; readonly isOffDisk?: boolean }
+
+/** More than the laptop unpacks. */
+const maxUnpackedBytes = 64 * 2 ** 20
+const maxShownCommand = 60
+
+export function sharedName({ machine, name }: FileAddress): string {
+  return machine ? `${machine}:${name}` : name
+}
+
+export async function inputContents(
+  inputs: readonly RecordedInput[],
+  isDeleted: (file: FileAddress) => boolean = () => false,
+): Promise<SharedContents> {
+  const files = new Map<string, boolean>()
+  const credentials = new Set<string>()
+  for (const input of inputs) {
+    const own = await filesOf(input)
+    for (const file of own) {
+      files.set(sharedName(file), !file.isOffDisk && isDeleted(file))
+      if (isCredentialFile(file.name, file.text) || hasSecretValue(file.text)) credentials.add(sharedName(file))
+    }
+    const line = input.type === 'exec' ? input.line : input.type === 'stdin' && own.length === 0 ? input.text : ''
+    if (hasCredentialArgument(line)) credentials.add(commandName(line))
+  }
+  return {
+    files: [...files].map(([name, isDeleted]) => ({ name, isDeleted })),
+    images: [],
+    credentials: [...credentials],
+  }
+}
+
+/** The words before the first flag or value, because the list may be on a projector. */
+function commandName(line: string): string {
+  const command = line.split(/[|;&\n]+/).find(hasCredentialArgument) ?? line
+  const words = /^\s*(echo|printf|([a-z][\w-]{0,15}[ =]){0,3})/i.exec(command)?.[0] ?? ''
+  return `${words.replace(/=.*/, '').trim().slice(0, maxShownCommand)} …`
+}
+
+async function filesOf(input: RecordedInput): Promise<readonly InputFile[]> {
+  switch (input.type) {
+    case 'apply':
+      return [{ name: input.savesTo || input.file, text: input.text, isOffDisk: !input.savesTo }]
+    case 'save':
+      return input.text === '' ? [] : [input]
+    case 'download':
+      return input.failure ? [] : [{ name: input.url, text: '', isOffDisk: true }]
+    case 'file':
+      return input.name.endsWith('/') ? unpack(input) : [{ name: input.name, text: atob(input.base64) }]
+    default:
+      return [typedFile(input) ?? []].flat()
+  }
+}
+
+async function unpack({ name, base64 }: Extract<RecordedInput, { type: 'file' }>): Promise<InputFile[]> {
+  const prefix = name === homeArchive ? '' : name
+  const texts = new Map<string, string>()
+  let bytes = 0
+  const entries = await readZip(strToU8(atob(base64), true), (path, size) => {
+    if (!path.endsWith('/')) texts.set(prefix + path, '')
+    return !path.endsWith('/') && (bytes += size) <= maxUnpackedBytes
+  }).catch(() => void texts.set(name.replace(/\/$/, '.zip'), ''))
+  for (const entry of entries ?? []) texts.set(prefix + entry.name, strFromU8(entry.content))
+  return [...texts].map(([path, text]) => ({ name: path, text }))
+}

@@ -1,0 +1,128 @@
+// Stores sessions in IndexedDB, with the list's summaries separate from the runs. The database keeps version 1, because raising it
+// would stop the open tabs of earlier releases from saving.
+import type { SavedFiles } from '#src/state/files/file-buffer.ts'
+import type { PageView } from '#src/state/storage/page-view.ts'
+import { readSessionHead, type SessionHead } from '#src/state/storage/session.ts'
+import type { SavedBranches } from '#src/state/time/branches.ts'
+import type { Recording } from '#workers/contract/recording.ts'
+
+/** All that belongs to one cluster. */
+export type Session = {
+  readonly head: SessionHead
+  readonly recording: Recording
+  readonly view: PageView
+  /** The editor's buffers. Releases before 1.1 kept them elsewhere. */
+  readonly files?: SavedFiles | undefined
+  /** The branches, under the name that sessions are stored with. */
+  readonly futures: SavedBranches
+}
+
+type StoredRun = Readonly<Record<string, unknown>>
+
+const [heads, runs] = ['heads', 'runs'] as const
+
+let opened: Promise<IDBDatabase | undefined> | undefined
+
+/** Undefined where there is no storage, as in a sandboxed frame. */
+function database(): Promise<IDBDatabase | undefined> {
+  opened ??= new Promise((resolve) => {
+    try {
+      const request = indexedDB.open('wheelhouse', 1)
+      request.onupgradeneeded = () => {
+        request.result.createObjectStore(heads, { keyPath: 'id' })
+        request.result.createObjectStore(runs)
+      }
+      request.onsuccess = () => {
+        // Close the connection so that it does not block a schema upgrade in another tab.
+        request.result.onversionchange = () => request.result.close()
+        resolve(request.result)
+      }
+      request.onerror = () => resolve(undefined)
+      request.onblocked = () => resolve(undefined)
+    } catch {
+      resolve(undefined)
+    }
+  })
+  return opened
+}
+
+/** Replaces a session in one transaction, so a failed write leaves the stored version intact. `mayReplace` runs inside it. */
+export async function saveSession(
+  { head, ...run }: Session,
+  mayReplace: (stored: SessionHead | undefined) => boolean,
+): Promise<'saved' | 'conflict' | 'failed'> {
+  let isReplaced = false
+  const isDone = await write((headStore, runStore) => {
+    const request = headStore.get(head.id)
+    request.onsuccess = () => {
+      if (!mayReplace(readSessionHead(request.result))) return
+      headStore.put(head)
+      runStore.put(run, head.id)
+      isReplaced = true
+    }
+  })
+  return isDone ? (isReplaced ? 'saved' : 'conflict') : 'failed'
+}
+
+export async function storedHeads(): Promise<SessionHead[]> {
+  const db = await database()
+  const all: unknown[] = db ? await respond(db.transaction(heads).objectStore(heads).getAll()) : []
+  return all.flatMap((one) => readSessionHead(one) ?? [])
+}
+
+/** The run is as it was stored, by any release. */
+export async function storedSession(id: string): Promise<{ head: SessionHead; run: StoredRun } | undefined> {
+  const transaction = (await database())?.transaction([heads, runs])
+  if (!transaction) return undefined
+  const [stored, run] = await Promise.all([heads, runs].map((name) => respond(transaction.objectStore(name).get(id))))
+  const head = readSessionHead(stored)
+  return head && { head, run: run ?? {} }
+}
+
+/** Sets fields of a stored session, and keeps its revision. False if it is missing or the write fails. */
+export async function patchSession(
+  id: string,
+  patch: { head?: Partial<SessionHead>; run?: StoredRun },
+): Promise<boolean> {
+  let isFound = false
+  const isDone = await write((headStore, runStore) => {
+    for (const [store, fields, key] of [
+      [headStore, patch.head],
+      [runStore, patch.run, id],
+    ] as const) {
+      if (!fields) continue
+      const request = store.get(id)
+      request.onsuccess = () => {
+        isFound = request.result !== undefined
+        if (isFound) store.put({ ...request.result, ...fields }, key)
+      }
+    }
+  })
+  return isDone && isFound
+}
+
+export function deleteStoredSession(id: string): Promise<boolean> {
+  return write((headStore, runStore) => {
+    headStore.delete(id)
+    runStore.delete(id)
+  })
+}
+
+/** Resolves with whether the transaction has been committed. */
+async function write(act: (heads: IDBObjectStore, runs: IDBObjectStore) => void): Promise<boolean> {
+  const db = await database()
+  if (!db) return false
+  return new Promise<boolean>((resolve) => {
+    const transaction = db.transaction([heads, runs], 'readwrite')
+    act(transaction.objectStore(heads), transaction.objectStore(runs))
+    transaction.oncomplete = () => resolve(true)
+    transaction.onabort = () => resolve(false)
+  }).catch(() => false)
+}
+
+function respond<T>(request: IDBRequest<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    request.onsuccess = () => resolve(request.result)
+    request.onerror = () => reject(request.error)
+  })
+}
