@@ -63,7 +63,7 @@ test('after a hang, a new cluster leaves the stopped run in the list', async ({ 
   await clusterIsUp(page)
   await exec(page, 'touch second')
   await openSessions(page)
-  await expect(page.getByRole('dialog').getByRole('listitem')).toContainText(['second', 'web'])
+  await expect(page.getByRole('dialog').getByRole('listitem')).toContainText(['second', /web.*2 actions/])
 })
 
 test('a run that crashed the tab while opening is not reopened automatically', async ({ page, troubles: _ }) => {

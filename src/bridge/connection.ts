@@ -234,7 +234,8 @@ export function connect(
     if (held) return
     kept = latest
     unconfirmed = unconfirmed.filter((input) => !covered.has(input))
-    onKept(kept)
+    // An input that was sent after this request is already stored, and must stay so.
+    onKept(unconfirmed.length > 0 ? snapshot() : kept)
   }
   let periodsSinceKept = 0
   const keepIfDue = async (): Promise<void> => {

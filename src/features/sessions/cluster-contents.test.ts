@@ -4,7 +4,6 @@ import { clusterContents } from './cluster-contents.ts'
 const object = (kind: string, name: string, more = {}) => ({
   kind,
   name,
-  namespace: 'default',
   owner: '',
   labels: {},
   createdAtMs: 10,
@@ -14,7 +13,7 @@ const object = (kind: string, name: string, more = {}) => ({
 it('names the user’s work first, and nothing that Kubernetes made', () => {
   const objects = [
     object('Deployment', 'shop', { createdAtMs: 0 }),
-    object('Deployment', 'coredns', { namespace: 'kube-system' }),
+    object('Deployment', 'coredns', { origin: 'system' }),
     object('ConfigMap', 'settings'),
     object('ConfigMap', 'kube-root-ca.crt'),
     object('Deployment', 'demo-web', { labels: { 'app.kubernetes.io/instance': 'demo' } }),

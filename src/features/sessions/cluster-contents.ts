@@ -1,12 +1,11 @@
 import type { ObjectView } from '#workers/contract/views.ts'
-import { isSystemNamespace } from '../../state/cluster/namespaces.ts'
 
-type Listed = Pick<ObjectView, 'kind' | 'name' | 'namespace' | 'owner' | 'labels' | 'createdAtMs'>
+type Listed = Pick<ObjectView, 'kind' | 'name' | 'origin' | 'owner' | 'labels' | 'createdAtMs'>
 
 const maxNames = 4
 const workloads = /^(Deployment|StatefulSet|DaemonSet|CronJob|Job|ReplicaSet|Pod)$/
 /** What Kubernetes and Helm write by themselves. */
-const automatic = /^(Event|Endpoints|EndpointSlice|Lease)\/|\/(default|kubernetes|kube-root-ca\.crt|sh\.helm\..*)$/
+const automatic = /^(Node|Event|Endpoints|EndpointSlice|Lease)\/|\/(default|kubernetes|kube-root-ca\.crt|sh\.helm\..*)$/
 
 /**
  * Names what a cluster holds, in words that need no translation: the user's workloads, files and other objects, and then the
@@ -14,10 +13,7 @@ const automatic = /^(Event|Endpoints|EndpointSlice|Lease)\/|\/(default|kubernete
  */
 export function clusterContents(objects: readonly Listed[], files: readonly string[], firstInputMs: number): string {
   const roots = objects.filter(
-    ({ kind, name, namespace, owner }) =>
-      owner === '' &&
-      (kind === 'Namespace' || (namespace !== '' && !isSystemNamespace(namespace))) &&
-      !automatic.test(`${kind}/${name}`),
+    ({ kind, name, origin, owner }) => owner === '' && !origin && !automatic.test(`${kind}/${name}`),
   )
   const namesOf = (isWorkload: boolean, isUsers: boolean): string[] =>
     roots

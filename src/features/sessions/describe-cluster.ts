@@ -1,3 +1,4 @@
+import type { ListedFile } from '#workers/contract/files.ts'
 import { filesApi, isOpening, snapshot } from '../../bridge/commands.ts'
 import { currentCluster } from '../../state/cluster/cluster-store.ts'
 import { buffers } from '../../state/files/buffers.ts'
@@ -5,6 +6,9 @@ import { firstExample, hasTypedText } from '../../state/files/file-buffer.ts'
 import { ownInputs, shopFile } from '../../state/welcome.ts'
 import { clusterContents } from './cluster-contents.ts'
 import { currentWriter, summarizeSession } from './keep-session.ts'
+
+/** As last listed, for when the worker has stopped. */
+const homes = new WeakMap<object, readonly ListedFile[]>()
 
 /** Updates what the list says that the open cluster holds. The next autosave stores it. */
 export async function describeCluster(): Promise<void> {
@@ -14,8 +18,10 @@ export async function describeCluster(): Promise<void> {
   const listing = await filesApi()
     .listFiles({ unfolded: [] })
     .catch(() => undefined)
-  const home = listing?.directories.get('')
-  if (typeof home !== 'object' || writer !== currentWriter()) return
+  const listed = listing?.directories.get('')
+  const home = typeof listed === 'object' ? listed : homes.get(writer)
+  if (!home || writer !== currentWriter() || currentCluster().objects.size === 0) return
+  homes.set(writer, home)
   const onDisk = home.filter(({ name, isQuiet }) => !isQuiet && name !== firstExample && name !== shopFile)
   const typed = buffers.store.getState().files.filter(hasTypedText)
   const files = [

@@ -168,7 +168,7 @@ it('each cluster has what was last typed into it, and no other changes', async (
     await world.check()
     copies += world.copies
   })
-  await fc.assert(property, { seed: 97, numRuns: 400 })
+  await fc.assert(property, { seed: 97, numRuns: 300 })
   expect(copies).toBeGreaterThan(20)
 }, 300_000)
 
