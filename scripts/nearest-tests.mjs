@@ -1,10 +1,10 @@
 // Selects the tests for `npm run test:quick`. Nearly every test imports the whole engine indirectly, so "all dependents"
-// (`vitest --changed`) would be the full suite. This takes the tests beside a file and those that import it almost directly.
+// (`vitest --changed`) would be the full suite. This takes the nearest of the tests that import a file.
 import { posix } from 'node:path'
 import { parseImports } from './parse-imports.mjs'
 
 const maxTestsPerFile = 6
-/** A test that is further away reaches the file through a catalog, and rarely runs it. */
+/** A test in another directory that is further away reaches the file through a catalog, and rarely runs it. */
 const maxDistance = 2
 /** These run a whole directory through a catalog or from data files, so no import leads to them. */
 const directoryTests = [
@@ -13,27 +13,31 @@ const directoryTests = [
   'workers/os/tools/snippets.test.ts',
 ]
 const isQuickTest = (path) => /\.test\.tsx?$/.test(path) && !/\.(soak|sample|package)\.test\.|^examples\//.test(path)
-const isCode = (path) => /\.(tsx?|mjs)$/.test(path)
+const isSource = (path) => /\.(tsx?|m?js|css|html)$/.test(path) && !path.startsWith('public/lessons/')
 
 /**
  * @param {readonly string[]} changed paths relative to the repository root
  * @param {ReadonlyMap<string, string>} sources the text of every source and test file
- * @returns {{ tests: string[], uncovered: string[] }} `uncovered` has the changed source files without a test nearby
+ * @returns {{ tests: string[], indirect: string[], untested: string[] }} `indirect` has the changed files that these tests import
+ *   only through other modules, and may never call. `untested` has those that they do not import at all.
  */
 export function nearestTests(changed, sources) {
   const importers = new Map()
   for (const [path, text] of sources)
-    for (const { to } of parseImports(path, text)) {
+    for (const { to } of parseImports(path, text).filter(({ kind }) => kind !== 'type')) {
       const [imported] = to.split('?')
       importers.set(imported, [...(importers.get(imported) ?? []), path])
     }
-  const allTests = [...sources.keys()].filter(isQuickTest)
-  const selected = changed.filter(isCode).map((path) => ({ path, tests: testsFor(path, importers, allTests) }))
+  const files = changed.filter(isSource).map((path) => ({ path, importing: importingTests(path, importers) }))
   const enclosing = directoryTests.filter((test) => changed.some((path) => path.startsWith(`${posix.dirname(test)}/`)))
-  return {
-    tests: [...new Set([...selected.flatMap(({ tests }) => tests), ...enclosing])].sort(),
-    uncovered: selected.flatMap(({ path, tests }) => (tests.length === 0 && !/\.(test|spec)\./.test(path) ? path : [])),
+  const tests = [...new Set([...files.flatMap(nearestOf), ...enclosing])].sort()
+  const [indirect, untested] = [[], []]
+  for (const { path, importing } of files) {
+    const nearest = importing.find(({ test }) => tests.includes(test))
+    if (!nearest) untested.push(path)
+    else if (nearest.distance > 1) indirect.push(path)
   }
+  return { tests, indirect, untested }
 }
 
 /**
@@ -48,19 +52,21 @@ export function changedLessons(changed, files) {
     .filter((directory) => changed.some((path) => path.startsWith(`${directory}/`)))
 }
 
-function testsFor(path, importers, allTests) {
-  if (isQuickTest(path)) return [path]
-  const sharedPrefix = (test) => [...test].findIndex((character, index) => character !== path[index])
-  const byName = (tests) => tests.toSorted((a, b) => sharedPrefix(b) - sharedPrefix(a))
-  const beside = allTests.filter((test) => posix.dirname(test) === posix.dirname(path))
-  const importing = importingTests(path, importers)
-  const both = beside.filter((test) => importing.includes(test))
-  return [...new Set([...byName(both), ...byName(beside), ...byName(importing)])].slice(0, maxTestsPerFile)
+function nearestOf({ path, importing }) {
+  const sharedPrefix = ({ test }) => [...test].findIndex((character, index) => character !== path[index])
+  const reach = Math.min(importing[0]?.distance ?? 0, maxDistance)
+  return importing
+    .filter(({ test, distance }) => distance <= reach || posix.dirname(test) === posix.dirname(path))
+    .toSorted((a, b) => a.distance - b.distance || sharedPrefix(b) - sharedPrefix(a))
+    .slice(0, maxTestsPerFile)
+    .map(({ test }) => test)
 }
 
+/** Every test that imports the file, with the number of imports between them. The nearest comes first. */
 function importingTests(path, importers) {
-  let level = [path]
-  for (let distance = 0; distance < maxDistance && !level.some(isQuickTest); distance++)
-    level = [...new Set(level.flatMap((file) => importers.get(file) ?? []))]
-  return level.filter(isQuickTest)
+  const distances = new Map([[path, 0]])
+  for (const [file, distance] of distances)
+    for (const importer of importers.get(file) ?? [])
+      if (!distances.has(importer)) distances.set(importer, distance + 1)
+  return [...distances].flatMap(([test, distance]) => (isQuickTest(test) ? { test, distance } : []))
 }

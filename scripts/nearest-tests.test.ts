@@ -10,14 +10,15 @@ const sources = new Map([
   ['b/all.test.ts', "import { all } from './all.ts'"],
   ['c/commands.test.ts', "import { all } from '../b/all.ts'"],
   ['d/image.ts', "import './client.ts'"],
+  ['e/route.test.ts', "import { route } from './route.ts'\nimport type { Entry } from './entry.ts'"],
 ])
 
 it.each([
   ['the fewest imports away, without soak tests', ['a/parts/part.ts'], ['a/main.test.ts']],
-  ['in the same directory, however they reach the file', ['c/command.ts'], ['a/main.test.ts', 'c/commands.test.ts']],
+  ['in the same directory, however many imports away', ['c/command.ts'], ['a/main.test.ts', 'c/commands.test.ts']],
   ['that changed, and none for a document', ['b/all.test.ts', 'README.md'], ['b/all.test.ts']],
 ])('selects the tests %s', (_, changed, tests) => {
-  expect(nearestTests(changed, sources)).toEqual({ tests, uncovered: [] })
+  expect(nearestTests(changed, sources)).toMatchObject({ tests, untested: [] })
 })
 
 it.each([
@@ -30,8 +31,22 @@ it.each([
   expect(existsSync(test)).toBe(true)
 })
 
-it('names a file that only distant tests import', () => {
-  expect(nearestTests(['d/client.ts'], sources)).toEqual({ tests: [], uncovered: ['d/client.ts'] })
+it.each([
+  ['a file that only distant tests import', 'd/client.ts'],
+  ['a file that the test beside it does not import', 'e/history.ts'],
+  ['a file of which a test imports only types', 'e/entry.ts'],
+  ['a style sheet', 'e/page.css'],
+  ['a test that is not run', 'e/page.spec.ts'],
+])('names as untested %s', (_, path) => {
+  expect(nearestTests([path], sources)).toEqual({ tests: [], indirect: [], untested: [path] })
+})
+
+it('names the files that the selected tests import only indirectly', () => {
+  expect(nearestTests(['a/main.ts', 'd/image.ts', 'd/client.ts'], sources)).toEqual({
+    tests: ['a/main.test.ts'],
+    indirect: ['d/image.ts', 'd/client.ts'],
+    untested: [],
+  })
 })
 
 it('finds the lessons of changed files', () => {

@@ -24,7 +24,7 @@ if (changed.length === 0 && ref === undefined) changed.push(...gitFiles('show', 
 const isCode = (path) => /\.(tsx?|mjs)$/.test(path)
 const files = [...gitFiles('ls-files'), ...untracked]
 const sources = new Map(files.filter(isCode).map((path) => [path, readFileSync(join(root, path), 'utf8')]))
-const { tests: nearest, uncovered } = nearestTests(changed, sources)
+const { tests: nearest, indirect, untested } = nearestTests(changed, sources)
 const lessons = changedLessons(changed, files)
 const tests = [...new Set(['e2e/tidy.test.ts', ...nearest])]
 const scenarios = changed
@@ -54,7 +54,14 @@ const results = {
     .map((directory) => run(['node', '--import', 'tsx', 'cli/wheelhouse.ts', 'lesson', 'test', directory]))
     .every(Boolean),
 }
-if (uncovered.length > 0) console.log(`No unit test is near these files:\n  ${uncovered.join('\n  ')}`)
+for (const [heading, paths] of [
+  ['Possibly untested: the tests import these files only through other modules', indirect],
+  ['Untested: none of the tests imports these files', untested],
+])
+  if (paths.length > 0) console.log([heading, ...paths].join('\n  '))
+const gaps = indirect.length + untested.length
+const passed =
+  gaps === 0 ? 'All quick checks passed' : `No check failed, but ${gaps} of the changed files had no direct test`
 const failed = Object.keys(results).filter((name) => !results[name])
-console.log(failed.length === 0 ? 'All quick checks passed' : `Failed: ${failed.join(', ')}`)
+console.log(failed.length === 0 ? passed : `Failed: ${failed.join(', ')}`)
 process.exitCode = failed.length === 0 ? 0 : 1
