@@ -54,6 +54,9 @@ test('Back and Forward pass through views, dialogs and a lesson, and each place 
   await page.goBack()
   await expectWork()
   await expect(diagram(page)).toBeFocused()
+  // A dialog keeps Forward.
+  await button(page, 'Lessons').click()
+  await page.getByRole('dialog').press('Escape')
   await page.goForward()
   await expect(page.locator('.xterm-rows')).toContainText('in-the-lesson')
   await lessonIsReady(page)

@@ -1,34 +1,17 @@
 // The only user of the History API. It follows the page's stores, and keeps the address and the entries true to them.
-//
-// Another run and a view that the user chose each add an entry. So does a layer over the place: a dialog, the stage or a phone's
-// panel. Everything else replaces the entry. A step belongs to its run and not to an entry, so Back never returns to an earlier step.
-//
-// Closing a layer does not go back, because a traversal is asynchronous and would race with what the user chose in the dialog.
-// Its entry is spent instead: the next entry takes its position, and Back passes over it.
+// history-rules.ts makes the decisions.
 import type { Recording } from '#workers/contract/recording.ts'
 import { useConnection } from '../cluster/connection.ts'
 import { can } from '../mode/use-can.ts'
-import type { PhoneTab } from '../panel-names.ts'
 import { enqueueRequest, takeRequests } from '../requests.ts'
 import { newSessionId, rememberTab, useSession } from '../storage/session.ts'
 import { isPhone } from '../use-is-phone.ts'
 import { homeView, openView, showStepView, useShownView } from '../views/shown-view.ts'
 import { changeWorkspace, useWorkspace } from '../workspace.ts'
+import { type Entry, firstEntry, planTraversal, planWrite } from './history-rules.ts'
 import { markExamLeft, usePlace } from './place.ts'
 import { addressOf, isLessonLink, isRunLink, viewOf, withoutView } from './route.ts'
 import { activityOf, asLeft, storeVisit, type VisitedRun, visitedRuns } from './visited-runs.ts'
-
-type Entry = {
-  /** The key of a visited run. */
-  readonly run: string
-  /** Tells Back from Forward. */
-  readonly index: number
-  readonly layers: number
-  /** If a layer added the entry: the number of layers under that one. */
-  readonly below?: number | undefined
-  readonly panel?: PhoneTab | undefined
-  readonly isStage?: boolean
-}
 
 /** Opens the run of the entry that the browser has gone to, or else what the address names. */
 type Reopen = (run: VisitedRun | undefined) => Promise<void>
@@ -64,7 +47,7 @@ export function watchForTraversal(): () => boolean {
 
 /** Call once, when the first run has its session. */
 export function followRoute(reopen: Reopen): void {
-  const first = browserEntry() ?? { run: '', index: 0, layers: Number.POSITIVE_INFINITY }
+  const first = browserEntry() ?? firstEntry
   takeRun(first.run, true)
   showEntry(first, false)
   write()
@@ -127,26 +110,21 @@ function isLinkFragment(): boolean {
 
 /** Resolves when the page has switched to the entry's run, or has failed to. It does not wait for the replay. */
 async function restore(reopen: Reopen): Promise<void> {
-  const [before, target] = [entry, browserEntry()]
-  const added = { run: '', index: before.index + 1, layers: before.layers }
-  if (!target && !isLinkFragment()) {
-    // A link within the page, such as "Skip to the diagram".
-    entry = { ...added, below: before.layers }
-  } else if (target?.run !== run.key) {
-    entry = target ?? added
+  const plan = planTraversal(entry, browserEntry() ?? (isLinkFragment() ? 'link' : 'anchor'), run.key)
+  entry = plan.entry
+  if (plan.action === 'reopen') {
     await new Promise<void>((arrive, fail) => {
       awaited = { entry, arrive }
       reopen(runOfEntry()).then(arrive, fail)
     }).finally(() => {
       awaited = undefined
     })
-  } else if (isSpent(before) && target.index === before.index - 1) {
-    entry = { ...before, index: target.index, below: target.below }
+  } else if (plan.action === 'skip') {
     commit(false)
     history.back()
-  } else {
+  } else if (plan.action === 'show') {
     fragment = isLinkFragment() ? location.hash : ''
-    showEntry(target)
+    showEntry(entry)
   }
 }
 
@@ -158,10 +136,6 @@ function showEntry(target: Entry, closesDialog = true): void {
   if (view !== undefined && run.activity) enqueueRequest('chosenView', view)
   openView(view ?? useShownView.getState().stepView ?? homeView, false)
   changeWorkspace({ phone: panel, isStage, ...(closesDialog && { overlay: undefined }) })
-}
-
-function isSpent({ layers, below = -1 }: Entry): boolean {
-  return layers <= below
 }
 
 function write(isNewPlace = false): void {
@@ -177,20 +151,24 @@ function commit(isNewPlace: boolean): void {
   if (!can('writeAddress')) return
   const { overlay, isStage, phone } = useWorkspace.getState()
   const panel = isPhone() && phone !== 'diagram' && phone !== 'lesson' ? phone : undefined
-  const layers = [overlay, isStage, panel].filter(Boolean).length
-  const isNewLayer = !isNewPlace && layers > entry.layers
-  // A frame shares the history of the page around it.
-  const isAdded = (isNewPlace || isNewLayer) && !isSpent(entry) && self === top
-  const below = isNewPlace ? undefined : isNewLayer ? entry.layers : entry.below
-  entry = { run: run.key, index: entry.index + Number(isAdded), layers, below, panel, isStage }
+  const plan = planWrite(entry, {
+    run: run.key,
+    isNewPlace,
+    hasDialog: Boolean(overlay),
+    isStage,
+    panel,
+    isFramed: self !== top,
+  })
   const { pathname, search, hash } = location
-  const query = queryOfPlace(id, isNewPlace).replace(/\?$/, '')
-  if (!isAdded && query + fragment === search + hash && JSON.stringify(entry) === JSON.stringify(browserEntry())) return
+  const query = queryOfPlace(id, plan.isNewPlace).replace(/\?$/, '')
+  const isWritten = (): boolean => JSON.stringify(plan.entry) === JSON.stringify(browserEntry())
   try {
-    history[isAdded ? 'pushState' : 'replaceState']({ wheelhouse: entry }, '', pathname + query + fragment)
+    if (query + fragment !== search + hash || !isWritten())
+      history[plan.method]({ wheelhouse: plan.entry }, '', pathname + query + fragment)
   } catch {
-    // Safari limits the rate of changes, and a sandboxed frame allows none. The next change tries again.
+    // A sandboxed frame allows no changes. Browsers also limit their rate: Safari throws, and Chromium ignores the call.
   }
+  entry = isWritten() ? plan.entry : plan.ifRefused
   if (withoutView(query) + fragment !== withoutView(search) + hash) rememberTab(id)
 }
 
