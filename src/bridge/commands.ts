@@ -265,6 +265,10 @@ export const outcome = (): Promise<RunOutcome> => api().outcome()
 /** Replaces this run with another, as when a link or a file is opened. Returns the outcome of its replay. */
 export async function startOver(run: Recording, keepsPicture = false): Promise<Replayed | undefined> {
   const replayed = await connected?.restart(run, keepsPicture)
-  void connected?.keep().catch(() => undefined)
+  const keep = (): void => void connected?.keep().catch(() => undefined)
+  // A command that waited for a rewind now waits for the open files. It must not also wait for this autosave's checkpoint.
+  const catchingUp = keepsPicture && fileSaver?.catchUp()
+  if (catchingUp) void catchingUp.then(keep)
+  else keep()
   return replayed
 }

@@ -4,7 +4,7 @@ import type { RecordedInput, Recording } from '../../workers/contract/recording.
 import { useConnection } from '../state/cluster/connection.ts'
 import { useRunProblems } from '../state/storage/run-problems.ts'
 import { emptyFrame } from '../state/testing/empty-frame.ts'
-import { recording as currentRecording, exec, setConnected } from './commands.ts'
+import { recording as currentRecording, exec, setConnected, setFileSaver, startOver } from './commands.ts'
 import type { ClusterLink } from './connect.ts'
 import { type Connected, connect } from './connection.ts'
 import { openFakeCluster } from './testing/fake-cluster.ts'
@@ -165,4 +165,26 @@ test('an autosave that fails in the worker is reported until one succeeds, and s
   expect(useRunProblems.getState().problem).toEqual({ type: 'autosave', detail: 'out of memory' })
   await connected.keep()
   expect(useRunProblems.getState().problem).toBeUndefined()
+})
+
+test('a command that waited for a rewind goes ahead of the autosave', async () => {
+  const calls: string[] = []
+  const { open } = clusters(() => ({
+    exec: async () => {
+      calls.push('exec')
+      return 0
+    },
+    recording: async () => {
+      calls.push('autosave')
+      return recording
+    },
+  }))
+  connected = connect(recording, open, () => undefined)
+  setConnected(connected)
+  await connected.begun
+  let reading: Promise<void> | undefined
+  setFileSaver({ catchUp: () => (reading ??= new Promise((resolve) => setTimeout(resolve))), send: () => undefined })
+  onTestFinished(() => setFileSaver({ catchUp: () => undefined, send: () => undefined }))
+  await Promise.all([startOver(recording, true), exec('true')])
+  expect(calls).toEqual(['exec', 'autosave', 'autosave'])
 })
