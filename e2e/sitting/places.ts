@@ -14,7 +14,7 @@ const addresses: Readonly<Record<Place, RegExp>> = {
   puzzle: /\?lesson=puzzle-scheduler[\w-]*&step=1$/,
 }
 const landmarks: Readonly<Record<Place, string>> = {
-  playground: `#diagram:not(.is-opening) ${drawn.object()}`,
+  playground: `#diagram:not(.is-opening) ${drawn.object('ConfigMap settings')}`,
   view: '[data-view="node:worker-1"] .view-stage',
   lesson: '.lesson[data-ready="true"]',
   puzzle: '.board[data-ready="true"]',
@@ -38,8 +38,11 @@ export class Places {
     return this.#entries[this.#index] ?? 'playground'
   }
 
-  begin(): Promise<void> {
-    return this.#check()
+  /** The user may have deleted the playground's landmark, or undone its creation. */
+  async begin(): Promise<void> {
+    await this.#page.evaluate(() => window.wheelhouse.play())
+    expect(await exec(this.#page, 'kubectl get configmap settings || kubectl create configmap settings')).toBe(0)
+    await this.#check()
   }
 
   async go(place: Place): Promise<void> {
