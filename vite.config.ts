@@ -12,20 +12,16 @@ import { hoistImports } from './build/hoist-imports.ts'
 import { inlineLazyStyles } from './build/inline-lazy-styles.ts'
 import { isolatedEntries } from './build/isolated-entries.ts'
 import { koreanFont } from './build/korean-font.ts'
-import { lazySha512 } from './build/lazy-sha512.ts'
 import { lessonBundle } from './build/lesson-bundle.ts'
 import { licenses } from './build/licenses.ts'
 import { linkPreviews } from './build/link-previews.ts'
 import { manual } from './build/manual.ts'
-import { plainImports } from './build/plain-imports.ts'
 import { repositoryUrl } from './build/repository-url.ts'
 import { scormFiles } from './build/scorm-files.ts'
 import { search } from './build/search.ts'
 import { serviceWorker } from './build/service-worker.ts'
-import { shakeLibraries } from './build/shake-libraries.ts'
 import { splitLanguages } from './build/split-languages.ts'
 import { widgetScenes } from './build/widget-scenes.ts'
-import { workerChunkNames } from './build/worker-chunk-names.ts'
 
 export const alias = [
   // monaco-worker-manager imports the path that monaco-editor had before 0.56's exports map.
@@ -45,8 +41,6 @@ export default defineConfig({
   plugins: [
     react(),
     splitLanguages(),
-    plainImports(),
-    shakeLibraries(),
     koreanFont(),
     inlineLazyStyles(),
     lessonBundle(),
@@ -70,9 +64,7 @@ export default defineConfig({
     format: 'es',
     plugins: () => [
       frozenEngine(),
-      lazySha512(),
       splitLanguages(),
-      workerChunkNames(),
       hoistImports(),
       clusterWorker.plugin,
       isolatedEntries(),
@@ -82,6 +74,7 @@ export default defineConfig({
       output: {
         // The build ships the full license texts in a file of their own.
         comments: false,
+        chunkFileNames: 'assets/[name]-[hash].worker.js',
         codeSplitting: { groups: [...workerGroups, ...frozenEngineGroups] },
       },
     },
@@ -102,9 +95,6 @@ export default defineConfig({
       preserveEntrySignatures: 'allow-extension',
       input: { main: 'index.html', embed: 'embed/index.html', figure: 'figure.html' },
       output: {
-        // The first load lists some 300 lazy files, and their hashes do not compress. The bundler allows no shorter one.
-        chunkFileNames: 'assets/[name]-[hash:7].js',
-        hashCharacters: 'base36',
         codeSplitting: { groups: pageGroups },
       },
     },

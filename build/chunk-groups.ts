@@ -1,5 +1,6 @@
 // Groups modules into files by when they are needed. Left to itself, the bundler writes one file for each lazy module and
-// each set of modules that they share, and a first visit waits for over a hundred round trips.
+// each set of modules that they share, and a first visit waits for over a hundred round trips. A group must save a first visit
+// requests or bytes, or help to keep an export under 1,000 files.
 
 type ModuleInfo = {
   readonly importers: readonly string[]
@@ -202,25 +203,21 @@ export const pageGroups = [
   // A first visit requests these at once. As two dozen small files, they would hold up the worker's on an HTTP/1.1 host.
   oneFile('traffic', /\/views\/traffic\/diagram-traffic\.tsx$/),
   oneFile('caption', anyOf('src/explain', ['caption', 'step-pacing'])),
-  // The tour's invitation needs these texts without the welcome.
-  oneFile('tour-text', anyOf('src/i18n', ['core/tour'])),
   oneFile('welcome', /\/tour\/welcome\.tsx$/),
-  oneFile('editor-panel', /\/manifest-editor\/editor-panel\.tsx$/),
   // Each would get a script and a style sheet, and an export must stay under 1,000 files.
   oneFile('controls', anyOf('src/ui', ['badge', 'copy-text', 'kbd', 'search-field', 'segmented', 'toggle'])),
   oneFile(
     'view-parts',
     /\/src\/.*\/(keep-subjects|kit\/card|kit\/wires|lesson-link|sentence-text|use-cause-names)\.tsx?$/,
   ),
-  // Small modules that several lazy features share. They import nothing but the first load, which needs none of them.
-  oneFile('view-name', anyOf('common/lesson', ['view-name'])),
+  // The widget's lazy modules would otherwise import these from its entry.
   oneFile('widget-options', anyOf('(embed|poster)', ['address', 'embed', 'options', 'player', 'protocol'])),
+  // Small modules that several lazy features share. They import nothing but the first load, which needs none of them.
   oneFile('script-parts', scriptParts),
   oneFile('small-parts', smallParts),
   // A player needs the seeker without the time bar.
   oneFile('seeker', anyOf('timeline', ['seeker'])),
   oneFile('time-bar', anyOf('timeline', ['time-bar', 'undo-buttons'])),
-  oneFile('action-table', anyOf('actions', ['table/actions-of', 'table/placement'])),
   oneFile('run-link', anyOf('src/features', ['share/run-link', 'sessions/storage/read-branches'])),
   ownParts('open-place', /\/runs\/(open-place|restore-run|return-to-playground)\.ts$/, lessonsEntry),
   ownParts('lesson-player', lessonsEntry, /\/(features\/lessons\/|(board|talk)-workspace)/),

@@ -2,9 +2,6 @@
 // Only chunks that no other imports statically are changed. Their styles come last anyway, so the cascade keeps its order.
 import type { Plugin } from 'vite'
 
-/** Lazy, but part of the first load, whose scripts must not grow. */
-const loadedAtOnce = 'time-bar'
-
 export function inlineLazyStyles(): Plugin {
   return {
     name: 'wheelhouse-inline-lazy-styles',
@@ -17,7 +14,7 @@ export function inlineLazyStyles(): Plugin {
       const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
       const imported = new Set(chunks.flatMap(({ imports }) => imports))
       const uses = chunks.flatMap(({ viteMetadata }) => [...(viteMetadata?.importedCss ?? [])])
-      for (const chunk of chunks.filter(({ name }) => name !== loadedAtOnce)) {
+      for (const chunk of chunks) {
         const [name = '', ...others] = chunk.viteMetadata?.importedCss ?? []
         const sheet = bundle[name]
         const isOnlyUse = others.length === 0 && uses.indexOf(name) === uses.lastIndexOf(name)

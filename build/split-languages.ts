@@ -45,20 +45,16 @@ export function splitLanguages(): Plugin {
         return { code: keepLanguage(code, language, reference), map: null }
       },
     },
-    renderChunk: {
-      // After plain-imports.ts, which looks for bare imports.
-      order: 'post',
-      handler(code, chunk, _, { chunks }) {
-        const loaded = koreanChunksOf(chunk.fileName, chunks)
-        // Nothing would load their Korean texts: `withTexts` is itself part of the first load.
-        if (loaded.length > 0 && (chunk.isEntry || chunk.moduleIds.some((id) => id.endsWith('/embed/run.tsx'))))
-          this.error(`${chunk.name} is part of a first load, and may import only the texts in src/i18n/core`)
-        return code.replace(/\bimport\("(\.[^"]+)"\)/g, (call, path: string) => {
-          const target = posix.join(posix.dirname(chunk.fileName), path)
-          const needed = koreanChunksOf(target, chunks).filter((index) => !loaded.includes(index))
-          return needed.length > 0 ? `withTexts(${call}, ${needed})` : call
-        })
-      },
+    renderChunk(code, chunk, _, { chunks }) {
+      const loaded = koreanChunksOf(chunk.fileName, chunks)
+      // Nothing would load their Korean texts: `withTexts` is itself part of the first load.
+      if (loaded.length > 0 && (chunk.isEntry || chunk.moduleIds.some((id) => id.endsWith('/embed/run.tsx'))))
+        this.error(`${chunk.name} is part of a first load, and may import only the texts in src/i18n/core`)
+      return code.replace(/\bimport\("(\.[^"]+)"\)/g, (call, path: string) => {
+        const target = posix.join(posix.dirname(chunk.fileName), path)
+        const needed = koreanChunksOf(target, chunks).filter((index) => !loaded.includes(index))
+        return needed.length > 0 ? `withTexts(${call}, ${needed})` : call
+      })
     },
   }
 }

@@ -1,5 +1,5 @@
-// How much JavaScript a first visit loads, gzipped. Reads the build's manifest: run `npm run build` before.
-import { readdirSync, readFileSync } from 'node:fs'
+// How much JavaScript a host page loads before a figure runs, gzipped. Reads the build's manifest: run `npm run build` before.
+import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { gzipSync } from 'node:zlib'
@@ -25,28 +25,9 @@ export async function* measureSizes(only: string | undefined): AsyncGenerator<Me
     for (const key of keys) load(key)
     return [...files]
   }
-  yield { name: 'size: page, first load', value: kib(loadedWith('index.html')), unit: 'KiB gz', goal: null }
-  yield { name: 'size: cluster worker, first load', value: kib(workerFiles()), unit: 'KiB gz', goal: null }
-  const widget = loadedWith('embed/index.html', 'embed/run.tsx')
-  yield { name: 'size: widget, without the worker', value: kib(widget), unit: 'KiB gz', goal: null }
   yield { name: 'size: widget, before it runs', value: kib(loadedWith('embed/index.html')), unit: 'KiB gz', goal: 10 }
   yield { name: 'size: the element', value: kib(['embed/wheelhouse-cluster.js']), unit: 'KiB gz', goal: 2 }
   yield { name: 'size: the host script', value: kib(['embed/wheelhouse-cluster.host.js']), unit: 'KiB gz', goal: 5 }
-}
-
-/** The worker's entry and its static imports: Vite omits workers from the manifest. */
-function workerFiles(): string[] {
-  const found = new Set<string>()
-  const follow = (file: string): void => {
-    if (found.has(file)) return
-    found.add(file)
-    const code = readFileSync(new URL(file, dist), 'utf8')
-    for (const match of code.matchAll(/(?:from|import)\s*"\.\/([^"]+\.js)"/g)) follow(`assets/${match[1]}`)
-  }
-  const worker = readdirSync(new URL('assets/', dist)).find((name) => /^cluster\.worker-.*\.js$/.test(name))
-  if (worker === undefined) throw new Error('the build has no cluster worker: npm run build')
-  follow(`assets/${worker}`)
-  return [...found]
 }
 
 function kib(files: readonly string[]): number {

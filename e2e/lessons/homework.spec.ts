@@ -117,7 +117,7 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   const released = new Promise<void>((resolve) => {
     release = resolve
   })
-  await page.context().route('**/part-*.js', (route) => released.then(() => route.continue()).catch(() => undefined))
+  await page.context().route('**/*.worker.js', (route) => released.then(() => route.continue()).catch(() => undefined))
   await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByRole('tab', { name: 'Class results' }).click()
   await page.locator('.homework-results input[type=file]').setInputFiles(files)

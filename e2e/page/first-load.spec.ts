@@ -1,4 +1,8 @@
 import { clusterIsUp, expect, test } from '../visit.ts'
+import { watchDownloads } from './watch-downloads.ts'
+
+/** Everything until the first command answers, with 15% to spare on a slow machine, where more panels have loaded by then. */
+const budgets = { page: { kib: 1430, requests: 83 }, widget: { kib: 1600, requests: 94 } }
 
 test('the first load is small: no editor, terminal or schema before they are needed', { tag: '@core' }, async ({
   page,
@@ -25,7 +29,8 @@ test('the first load is small: no editor, terminal or schema before they are nee
   expect(names.filter((name) => /AGFzbQE|RuntimeSetMaxStackSize/.test(loaded.get(name) ?? ''))).toEqual([])
 })
 
-test('a first visit and its first command load the worker in a few files', async ({ page, troubles: _ }) => {
+test('a first visit and its first command stay within the budget @always', async ({ page, troubles: _ }) => {
+  const expectWithin = watchDownloads(page)
   const names = new Set<string>()
   page.on('request', (request) => names.add(request.url().split('/').at(-1) ?? ''))
   // A first visit draws its seed, and a rare race would load one more part.
@@ -37,13 +42,18 @@ test('a first visit and its first command load the worker in a few files', async
   await page.goto('./')
   await clusterIsUp(page)
   expect(await page.evaluate(() => window.wheelhouse.exec('kubectl get nodes'))).toBe(0)
-  const chunks = [...names].flatMap((name) => /^(first|laptop|workload|part)-/.exec(name)?.[1] ?? [])
-  // The one part is the bundler's runtime. Add the module of any other to build/chunk-groups.ts.
-  expect(chunks.sort(), [...names].join(' ')).toEqual(['first', 'laptop', 'part', 'workload'])
+  const chunks = [...names].flatMap((name) => /^(.+)-[\w-]{8}\.worker\.js$/.exec(name)?.[1] ?? [])
+  await expectWithin(budgets.page)
+  // The cluster stands still while a file loads. Add the module of any other to build/chunk-groups.ts.
+  expect(chunks.sort()).toEqual(['first', 'laptop', 'rolldown-runtime', 'workload'])
 })
 
-test('a figure and a link to a lesson request the worker’s files ahead of need', async ({ page, troubles: _ }) => {
-  const isOfWorker = (url: string) => /\/(first|laptop|workload|expressions|problems|part)-[0-9a-f]{10,}\.js$/.test(url)
+test('a figure stays within the budget, and like a link to a lesson requests the worker’s files early @always', async ({
+  page,
+  troubles: _,
+}) => {
+  const expectWithin = watchDownloads(page)
+  const isOfWorker = (url: string) => url.endsWith('.worker.js')
   let requested: string[] = []
   page.on('request', (request) => requested.push(request.url()))
   const lateFiles = async () => {
@@ -59,6 +69,8 @@ test('a figure and a link to a lesson request the worker’s files ahead of need
   )
   await expect(page.getByText('--replicas=2').first()).toBeVisible({ timeout: 60_000 })
   expect(await lateFiles()).toEqual([])
+  await expect(page.getByText('deployment.apps/web scaled').first()).toBeAttached()
+  await expectWithin(budgets.widget)
 
   requested = []
   await page.goto('?lesson=services&seed=1')

@@ -9,9 +9,7 @@ const palette = (page: Page, name: string) => page.getByRole('dialog', { name, e
 test('Korean texts are built into chunks of their own', () => {
   const read = (path: string): string => readFileSync(path, 'utf8')
   // The worker's parts word their problems in both languages, sometimes as the editor does.
-  const scripts = readdirSync('dist/assets').filter(
-    (name) => name.endsWith('.js') && !/^(part|problems)-[0-9a-f]{10}/.test(name),
-  )
+  const scripts = readdirSync('dist/assets').filter((name) => name.endsWith('.js') && !name.endsWith('.worker.js'))
   const sentencesOf = (code: string): string[] => code.match(/[가-힣][가-힣 ]{24,}/g) ?? []
   const parts = readdirSync('src/i18n', { recursive: true, encoding: 'utf8' }).filter((name) =>
     /^(core|explain|lessons|panels)\b.*\.ts$/.test(name),
@@ -22,7 +20,7 @@ test('Korean texts are built into chunks of their own', () => {
   ]
   const sentences = new Set(sources.map(read).flatMap(sentencesOf))
   const holders = scripts.filter((name) => sentencesOf(read(`dist/assets/${name}`)).some((one) => sentences.has(one)))
-  expect(holders.map((name) => name.replace(/-\w+\.js$/, '')).sort()).toEqual([
+  expect(holders.map((name) => name.replace(/-[\w-]{8}\.js$/, '')).sort()).toEqual([
     'korean',
     'korean-explain',
     'korean-lessons',
