@@ -4,7 +4,7 @@ import {
   Handle,
   MiniMap,
   type Node,
-  type NodeChange,
+  type NodeChangeset,
   Position,
   ReactFlow,
   ReactFlowProvider,
@@ -85,7 +85,7 @@ function Flow({ layout, cards, wires, handle, onUserMove, onPaneClick, children 
     [text],
   )
   const isZoomedIn = useViewport(({ zoom }) => zoom > layout.zoom * 1.1)
-  const onNodesChange = (changes: readonly NodeChange[]): void => {
+  const onNodesChange = (changes: NodeChangeset<Node<Content>>): void => {
     for (const change of changes) {
       const name = change.type === 'select' && change.selected && cards.find(({ id }) => id === change.id)?.machine
       if (name) select({ type: 'machine', name })
@@ -103,6 +103,7 @@ function Flow({ layout, cards, wires, handle, onUserMove, onPaneClick, children 
       edges={edges}
       nodeTypes={nodeTypes}
       edgeTypes={edgeTypes}
+      defaultViewport={useViewport.getState()}
       minZoom={min}
       maxZoom={max}
       nodesDraggable={false}
@@ -110,7 +111,7 @@ function Flow({ layout, cards, wires, handle, onUserMove, onPaneClick, children 
       edgesFocusable={false}
       elevateNodesOnSelect={false}
       zoomOnDoubleClick={false}
-      paneClickDistance={4}
+      paneDragThreshold={4}
       // These keys belong to the page: Space, for example, pauses.
       panActivationKeyCode={null}
       deleteKeyCode={null}

@@ -144,7 +144,7 @@ export function MapCanvas(props: MapCanvasProps): ReactNode {
           zoomOnPinch={!isList}
           preventScrolling={!isList && window.self === window.top}
           zoomOnDoubleClick={false}
-          paneClickDistance={4}
+          paneDragThreshold={4}
           // These keys belong to the page: Space, for example, pauses.
           panActivationKeyCode={null}
           deleteKeyCode={null}
