@@ -5,7 +5,7 @@ import { AddMenu } from '../../explain/add/add-menu.tsx'
 import { addWorkerCards } from '../../features/diagram/cards/machines/add-worker-card.tsx'
 import { ObjectListControl } from '../../features/diagram/cards/objects/object-list.tsx'
 import { Diagram } from '../../features/diagram/diagram.tsx'
-import { FlowSurface } from '../../features/diagram/viewport/flow-surface.tsx'
+import { LazyFlowSurface } from '../../features/diagram/viewport/lazy-flow-surface.tsx'
 import { commonText } from '../../i18n/core/common.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster/cluster-store.ts'
@@ -53,7 +53,7 @@ export function MainPane(props: { readonly caption?: ReactNode; readonly control
   const hasChanges = usePlayback(({ changeCount }) => changeCount > 0)
   const diagram = (
     <Diagram
-      surface={FlowSurface}
+      surface={LazyFlowSurface}
       gestures={(layout) => <PodGestures layout={layout} />}
       extraCards={canAdd ? addWorkerCards : undefined}
       caption={props.caption}
