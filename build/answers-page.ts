@@ -43,10 +43,10 @@ export function answersPage(course: readonly Chapter[], language: Language): str
     .filter(({ lessons }) => lessons.some(({ questions }) => questions.length > 0))
     .map(({ title, lessons }, at) => ({ id: `chapter-${at + 1}`, title: inLanguage(title, language), lessons }))
   const answersOf = ({ lesson, questions }: CourseLesson): string[] =>
-    questions.map(({ question, answer }, at) => {
-      const address = escapeHtml(`../${addressOf({ lesson: lesson.id, step: at + 1 })}`)
-      const label = escapeHtml(text.link(inLanguage(lesson.title, language), at + 1))
-      return `<h3 id="${lesson.id}-${at + 1}">${escapeHtml(question[language])}</h3>
+    questions.map(({ question, answer, step, stepNumber }) => {
+      const address = escapeHtml(`../${addressOf({ lesson: lesson.id, step })}`)
+      const label = escapeHtml(text.link(inLanguage(lesson.title, language), stepNumber))
+      return `<h3 id="${lesson.id}-${stepNumber}">${escapeHtml(question[language])}</h3>
 <p>${escapeHtml(answer[language])} <a href="${address}">${label}</a></p>`
     })
   return `<!doctype html>

@@ -38,13 +38,14 @@ describe('public/lessons/questions.yaml', () => {
   const questions = readQuestions()
 
   it('has one entry for each teaching step, and no other', () => {
-    const counts = (lists: Iterable<[string, readonly unknown[]]>) =>
-      Object.fromEntries([...lists].map(([id, list]) => [id, list.length]))
-    expect(counts(Object.entries(questions))).toEqual(counts(teaching))
+    const listed = Object.entries(questions).flatMap(([id, steps]) => Object.keys(steps).map((name) => `${id}/${name}`))
+    expect(listed.sort()).toEqual(
+      [...teaching].flatMap(([id, steps]) => steps.map(({ name }) => `${id}/${name}`)).sort(),
+    )
   })
 
   it('has a question and a short answer in both languages', () => {
-    for (const { question, answer, keywords } of Object.values(questions).flat()) {
+    for (const { question, answer, keywords } of Object.values(questions).flatMap((steps) => Object.values(steps))) {
       expect(question).toEqual({ en: expect.stringMatching(/^[^가-힣]+\?$/), ko: expect.stringMatching(/[가-힣]\?$/) })
       expect(answer).toEqual({
         en: expect.stringMatching(/^[^가-힣]{20,170}\.$/),
@@ -64,7 +65,7 @@ describe('the table of teaching steps', () => {
     expect(listed.filter((name, at) => !names[subject].includes(name) || listed.indexOf(name) !== at)).toEqual([])
     const isMissing = (place: string): boolean => {
       const [lesson = '', step] = place.split('/')
-      return !teaching.get(lesson)?.[Number(step) - 1]
+      return !teaching.get(lesson)?.some(({ name }) => name === step)
     }
     expect(Object.keys(teachingSteps[subject]).filter(isMissing)).toEqual([])
   })
@@ -72,8 +73,13 @@ describe('the table of teaching steps', () => {
   const shown = views.filter((type) => [...teaching.values()].flat().some(({ view }) => view?.split(':')[0] === type))
 
   it.each(shown)('leads from the view %s to a step that shows it', (type) => {
-    const { lesson = '', step = 0 } = stepThatTeaches('view', type) ?? {}
-    expect(teaching.get(lesson)?.[step - 1]?.view?.split(':')[0]).toBe(type)
+    const { lesson = '', step } = stepThatTeaches('view', type) ?? {}
+    expect(
+      teaching
+        .get(lesson)
+        ?.find(({ name }) => name === step)
+        ?.view?.split(':')[0],
+    ).toBe(type)
   })
 })
 
@@ -86,23 +92,23 @@ it('has nothing of an exam task, and only the card of a practice task or a troub
 })
 
 it.each([
-  ['NodePort', 'services&step=5'],
-  ['imagePullPolicy', 'build-an-image&step=4'],
-  ['readwriteonce', 'cloud-and-storage&step=3'],
-  ['crashloopb', 'debug-a-pod&step=2'],
-  ['ping to a service ip times out', 'kube-proxy&step=1'],
-  ['edited my config map but the pod has the old values', 'configuration&step=3'],
-  ['statefullset or deployment for postgres', 'statefulsets&step=1'],
+  ['NodePort', 'services&step=let-the-outside-in'],
+  ['imagePullPolicy', 'build-an-image&step=the-same-tag-again'],
+  ['readwriteonce', 'cloud-and-storage&step=move-to-another-node'],
+  ['crashloopb', 'debug-a-pod&step=it-keeps-ending'],
+  ['ping to a service ip times out', 'kube-proxy&step=is-the-shop-down'],
+  ['edited my config map but the pod has the old values', 'configuration&step=the-sale-begins'],
+  ['statefullset or deployment for postgres', 'statefulsets&step=three-database-servers'],
   [
     'Back-off restarting failed container api in pod api-7d9c6b5f4-x2k8q_default(0b5c1e2a-77f1-4c1d-9a0e-3f2b8c7d6e5f)',
-    'debug-a-pod&step=2',
+    'debug-a-pod&step=it-keeps-ending',
   ],
   [
     'Error from server (Forbidden): pods is forbidden: User "system:serviceaccount:ci:runner" cannot list resource "pods" in API group "" in the namespace "ci"',
-    'service-accounts&step=1',
+    'service-accounts&step=a-program-asks-the-api',
   ],
-  ['컨피그맵 바꿨는데 반영이 안돼요', 'configuration&step=3'],
-  ['liveness랑 readiness 차이', 'probes&step=3'],
+  ['컨피그맵 바꿨는데 반영이 안돼요', 'configuration&step=the-sale-begins'],
+  ['liveness랑 readiness 차이', 'probes&step=with-a-liveness-probe'],
 ])('answers "%s" with %s', (question, place) => {
   expect(ask(question).answers.map(({ document }) => document.url)).toContain(`?lesson=${place}`)
 })
@@ -137,6 +143,6 @@ it.each([
 it.each(['en', 'ko'] as const)('lists every step on the page of questions in %s, without a script', (language) => {
   const page = answersPage(course, language)
   expect(page.match(/<h3 /g)).toHaveLength([...teaching.values()].flat().length)
-  expect(page).toMatch(/href="\.\.\/\?lesson=services&(amp|#38);step=5"/)
+  expect(page).toMatch(/href="\.\.\/\?lesson=services&(amp|#38);step=let-the-outside-in"/)
   expect(page).not.toContain('<script')
 })

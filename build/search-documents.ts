@@ -15,7 +15,7 @@ import { causes } from '../workers/playground/problems/causes/table.ts'
 import { type Chapter, type CourseLesson, inLanguage } from './course-questions.ts'
 
 type Term = { readonly name: string; readonly what: string; readonly without?: string }
-type Destination = Pick<SourceDocument, 'source' | 'url' | 'place'>
+type Destination = Pick<SourceDocument, 'source' | 'url' | 'place' | 'stepNumber'>
 
 export function searchDocuments(
   course: readonly Chapter[],
@@ -24,8 +24,9 @@ export function searchDocuments(
 ): SourceDocument[] {
   const lessons = course.flatMap((chapter) => chapter.lessons)
   const destinationOf = (place: LessonPlace | undefined): Destination | undefined => {
-    const title = lessons.find(({ lesson }) => lesson.id === place?.lesson)?.lesson.title
-    return place && { source: inLanguage(title, language), url: addressOf(place), place }
+    const { lesson, questions } = lessons.find((one) => one.lesson.id === place?.lesson) ?? {}
+    const { stepNumber = 1 } = questions?.find(({ step }) => step === place?.step) ?? {}
+    return place && { source: inLanguage(lesson?.title, language), url: addressOf(place), place, stepNumber }
   }
   const english = language === 'en' ? {} : ({ language: 'en' } as const)
   const terms = termsOf(language).map(
@@ -78,11 +79,11 @@ export function termsOf(language: Language): [string, Term][] {
 
 function stepDocuments({ lesson, questions }: CourseLesson, language: Language): SourceDocument[] {
   const steps = lesson.pages.filter(({ type }) => type === 'step')
-  return questions.map(({ question, answer, keywords }, index) => {
-    const page = steps[index]
-    const place = { lesson: lesson.id, step: index + 1 }
+  return questions.map(({ question, answer, keywords, step, stepNumber }) => {
+    const page = steps[stepNumber - 1]
+    const place = { lesson: lesson.id, step }
     // The explanation of a task names its solution or its fault.
-    const isTask = page?.fault !== undefined || index === steps.length - 1
+    const isTask = page?.fault !== undefined || page === steps.at(-1)
     const texts = [lesson.title, page?.title, page?.text, isTask ? undefined : page?.explanation]
     return {
       type: 'step',
@@ -91,6 +92,7 @@ function stepDocuments({ lesson, questions }: CourseLesson, language: Language):
       source: inLanguage(lesson.title, language),
       url: addressOf(place),
       place,
+      stepNumber,
       // Koreans often write the names of Kubernetes in English.
       keywords: language === 'en' ? keywords : `${keywords}, ${question.en}`,
       text: [...texts.map((text) => prose(inLanguage(text, language))), language === 'en' ? '' : answer.en].join(' '),

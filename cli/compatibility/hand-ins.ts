@@ -2,7 +2,9 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { pickEdition } from '../../common/lesson/editions/pick-edition.ts'
 import type { LessonWork } from '../../common/lesson/homework/hand-in.ts'
+import { readableRuns } from '../../common/lesson/homework/packed-runs.ts'
 import { claimsOf, reaches } from '../../common/lesson/homework/verdict.ts'
 import type { LessonFiles } from '../../common/lesson/lesson-files.ts'
 import type * as Puzzles from '../../common/lesson/puzzles/puzzle-files.ts'
@@ -13,6 +15,7 @@ import type { Lesson } from '../../workers/contract/lesson.ts'
 import type * as Verifier from '../../workers/lessons/homework/verify-runs.ts'
 import { archivedPuzzleFiles, puzzleArchivePath } from '../lessons/archived-puzzles.ts'
 import { lessonsIn, readLessonDirectory } from '../lessons/lesson-directory.ts'
+import type * as Released from '../lessons/released-lessons.ts'
 import type * as Learner from '../lessons/simulated-class.ts'
 import type * as Platform from '../lessons/test-directory.ts'
 import { packagePath } from '../package-path.ts'
@@ -41,7 +44,9 @@ async function lessonOf(checkout: string, id: string): Promise<Lesson> {
   const { readLesson } = await importFrom<typeof Reader>(checkout, 'common/lesson/read-lesson.ts')
   const readFiles = (await lessonsOf(checkout)).get(id)
   if (!readFiles) throw new Error('the lesson no longer exists')
-  return readLesson(id, readFiles(), seed)
+  const archiveModule = 'cli/lessons/released-lessons.ts'
+  if (!existsSync(join(checkout, archiveModule))) return readLesson(id, readFiles(), seed)
+  return (await importFrom<typeof Released>(checkout, archiveModule)).readWithEditions(id, readFiles(), seed)
 }
 
 /** Cached by commit, unless the checkout has uncommitted changes. */
@@ -62,7 +67,7 @@ export async function solvedWork(checkout: string, id: string): Promise<LessonWo
 export async function verificationFailure(checkout: string, work: LessonWork): Promise<string | undefined> {
   const { verifyRuns } = await importFrom<typeof Verifier>(checkout, 'workers/lessons/homework/verify-runs.ts')
   const { nodePlatform } = await importFrom<typeof Platform>(checkout, 'cli/lessons/test-directory.ts')
-  const lesson = await lessonOf(checkout, work.source)
+  const lesson = pickEdition(await lessonOf(checkout, work.source), { run: readableRuns(work.runs)[0] })
   const { scores, doubt } = await verifyRuns(nodePlatform, lesson, work.runs ?? '', claimsOf(lesson, work))
   const missed = lesson.pages.flatMap(({ verify }, page) => (verify && !reaches(scores[page], 1) ? page + 1 : []))
   return missed.length > 0 ? `not verified on page ${missed.join(', ')}${doubt ? ` (${doubt})` : ''}` : undefined

@@ -1,15 +1,17 @@
 // Packs the built-in course: the puzzles, and then the lessons on disk.
 import { zipFiles } from '../../common/lesson/archive.ts'
 import { archivePath, type CatalogSection, catalogPath, readCard } from '../../common/lesson/catalog.ts'
+import { lessonHistory } from '../../common/lesson/editions/lesson-history.ts'
 import { puzzleFacts, puzzleMinutes } from '../../common/lesson/puzzles/puzzle-facts.ts'
 import { allEditions, puzzleKey } from '../../common/lesson/puzzles/puzzle-key.ts'
 import { archivedPuzzles } from '../../common/lesson/puzzles/successor.ts'
 import { archivedPuzzleFiles } from './archived-puzzles.ts'
 import { bundleLessons } from './bundle.ts'
+import { readWithEditions } from './released-lessons.ts'
 
 /** Content by path in the site. */
 export function bundleBuiltIn(root: string): Map<string, Uint8Array> {
-  const bundle = bundleLessons(root)
+  const bundle = bundleLessons(root, [], (key, files) => lessonHistory(readWithEditions(key, files, 1)))
   for (const key of archivedPuzzles.keys()) bundle.set(archivePath(key), zipFiles(archivedPuzzleFiles(key)))
   // Links and assignments can also name a lesson by the URL of its directory.
   for (const [path, content] of archivedPuzzleFiles()) bundle.set(`lessons/puzzles/${path}`, content)

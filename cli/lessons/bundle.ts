@@ -1,14 +1,26 @@
 // Packs lessons for a static site: one catalog, and one zip for each lesson.
 
 import { zipFiles } from '../../common/lesson/archive.ts'
-import { archivePath, type CatalogSection, catalogPath, mainPath, readCard } from '../../common/lesson/catalog.ts'
+import {
+  archivePath,
+  type CatalogSection,
+  catalogPath,
+  type LessonHistory,
+  mainPath,
+  readCard,
+} from '../../common/lesson/catalog.ts'
+import type { LessonFiles } from '../../common/lesson/lesson-files.ts'
 import { readLesson } from '../../common/lesson/read-lesson.ts'
 import { planRecalls } from '../../common/lesson/recall.ts'
 import type { Lesson } from '../../workers/contract/lesson.ts'
 import { lessonsIn, readLessonDirectory, sectionsIn } from './lesson-directory.ts'
 
 /** Content by path in the site. The catalog ends with `existing`. Throws if a lesson is malformed or its ID is taken. */
-export function bundleLessons(root: string, existing: readonly CatalogSection[] = []): Map<string, Uint8Array> {
+export function bundleLessons(
+  root: string,
+  existing: readonly CatalogSection[] = [],
+  historyOf?: (key: string, files: LessonFiles) => LessonHistory | undefined,
+): Map<string, Uint8Array> {
   const sections = sectionsIn(root)
   const directories = lessonsIn(root, sections)
   const taken = new Set(existing.flatMap((section) => section.lessons.map(({ key }) => key)))
@@ -20,7 +32,7 @@ export function bundleLessons(root: string, existing: readonly CatalogSection[] 
       const files = readLessonDirectory(directory)
       lessons.set(id, readLesson(id, files, 1))
       bundle.set(archivePath(id), zipFiles(files))
-      return readCard(id, id, files.get('index.json') ?? new Uint8Array())
+      return { ...readCard(id, id, files.get('index.json') ?? new Uint8Array()), history: historyOf?.(id, files) }
     } catch (error) {
       throw new Error(`${directory}: ${(error as Error).message}`)
     }

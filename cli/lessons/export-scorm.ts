@@ -1,7 +1,7 @@
 import { mkdirSync, statSync, writeFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import { isPackedItem, readAssignment } from '#common/lesson/homework/assignment.ts'
+import { isPackedItem, queryOfLink, readAssignment } from '#common/lesson/homework/assignment.ts'
 import { packedItem } from '#common/lesson/homework/packed-item.ts'
 import { packScorm } from '#common/lesson/scorm/pack-scorm.ts'
 import { unzipFiles } from '#common/lesson/unzip.ts'
@@ -18,8 +18,8 @@ export async function exportScorm(file: string, flags: Flags, io: Io): Promise<n
   if (!/\.zip$/i.test(file) || existing?.isDirectory())
     throw new UsageError(`--scorm writes a .zip file, got "${file}"`)
   if (existing && !flags.has('force')) throw new Error(`${file} exists. Use --force to replace it`)
-  const [, query = '', fragment = ''] = /^(?:[^?=]*\?)?([^#]*)(.*)/s.exec(flags.text('scorm').trim()) ?? []
-  const assignment = asUsage(() => readAssignment(query))
+  const [fragment = ''] = /#.*/s.exec(flags.text('scorm').trim()) ?? []
+  const assignment = asUsage(() => readAssignment(queryOfLink(flags.text('scorm'))))
   await checkPackedLessons(assignment.items.filter(isPackedItem), fragment)
   const site = builtSite()
   const course = flags.has('course')

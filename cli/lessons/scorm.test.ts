@@ -116,3 +116,9 @@ it('has show-me in a link only if it is off', () => {
     expect(assignmentQuery(readAssignment(query))).toBe(query)
   expect(() => readAssignment('seed=1&item=a&show-me=no')).toThrow('show-me must be on or off')
 })
+
+it('keeps the release in the link', () => {
+  const query = 'assignment=A&seed=1&release=1.1.0&item=a'
+  expect(assignmentQuery(readAssignment(query))).toBe(query)
+  expect(() => readAssignment('seed=1&item=a&release=latest')).toThrow('release must be a version')
+})

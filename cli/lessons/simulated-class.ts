@@ -10,6 +10,7 @@ import type { Lesson } from '../../workers/contract/lesson.ts'
 import { SimulatedLearner } from '../../workers/lessons/simulated-learner.ts'
 import { archivedPuzzleFiles } from './archived-puzzles.ts'
 import { lessonsIn, readLessonDirectory } from './lesson-directory.ts'
+import { readWithEditions } from './released-lessons.ts'
 import { nodePlatform } from './test-directory.ts'
 
 /** Each list names pages. Everywhere else the student answers correctly and follows the solution. */
@@ -25,12 +26,13 @@ export type Habits = {
   readonly givesUpAt?: number | undefined
 }
 
+/** With its earlier editions, so that it verifies the hand-ins of every release. */
 export function builtInLesson(id: string, seed: number): Lesson {
   const puzzle = parsePuzzleKey(id)
   if (puzzle) return readLesson(id, puzzleFiles(puzzle, seed), seed)
   if (archivedPuzzles.has(id)) return readLesson(id, archivedPuzzleFiles(id), seed)
   const { directory = id } = lessonsIn('public/lessons').find((one) => one.id === id) ?? {}
-  return readLesson(id, readLessonDirectory(directory), seed)
+  return readWithEditions(id, readLessonDirectory(directory), seed)
 }
 
 export async function simulateStudent(lesson: Lesson, habits: Habits = {}): Promise<SimulatedLearner> {

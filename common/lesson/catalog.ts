@@ -21,6 +21,17 @@ export type LessonCard = {
   readonly weight?: number
   /** Only the built-in course has them. */
   readonly recalls?: readonly Recall[] | undefined
+  /** Set for a built-in lesson that has earlier editions. */
+  readonly history?: LessonHistory | undefined
+}
+
+export type LessonHistory = {
+  /** The last release with another edition. */
+  readonly changedAfter: string
+  /** The names of the steps that numbers in links mean. Absent while no step has moved. */
+  readonly numberedSteps?: Readonly<Record<number, string | undefined>>
+  /** The names of the graded steps in the order of their SCORM marks. Absent while that is the order of the steps. */
+  readonly markOrder?: readonly string[]
 }
 
 export type CatalogSection = Omit<Section, 'lessons'> & { readonly lessons: readonly LessonCard[] }

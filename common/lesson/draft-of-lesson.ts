@@ -113,7 +113,8 @@ function trafficActions(pages: readonly LessonPage[]): DraftAction[] {
 
 /** Without file names and blank space. Earlier releases did not write the key that makes checks repeat. */
 function contentOf(lesson: Lesson): string {
-  return JSON.stringify({ ...lesson, repeatsChecks: true }, (key, value: unknown) => {
+  const stepNames = lesson.pages.map(({ name }) => name)
+  return JSON.stringify({ ...lesson, stepNames, repeatsChecks: true }, (key, value: unknown) => {
     if (key === 'name' || key === 'directory') return undefined
     return typeof value === 'string' ? value.replace(/\n+/g, '\n').trim() : value
   })

@@ -31,13 +31,14 @@ import {
   readTraffic,
 } from './read-step-keys.ts'
 import { readAllowedEffect, readTaskKeys } from './read-task-keys.ts'
+import { stepNameReader } from './step-name.ts'
 import { readVariables } from './variables.ts'
 import { parseViewName, unknownViewMessage } from './view-name.ts'
 
 export const lessonKeys =
   'title description minutes settle revision introduces puzzle topology kubernetesVersion workers cpus login host user troubleshooting domain exams weight docs allowedEffects variables captions parts intro steps finish'
 export const pageKeys =
-  'title earlierBackground fault solution alternatives wrong hints quiz predict observe proof settle expect goals control focus objects view speed moment captions parts aspect pane traffic editor compare moves rival notes explanation'
+  'title name earlierBackground fault solution alternatives wrong hints quiz predict observe proof settle expect goals control focus objects view speed moment captions parts aspect pane traffic editor compare moves rival notes explanation'
 /** The keys that 0.2.0 rejects. A lesson with one of them was written for checks that repeat. */
 const repeatingKeys =
   'revision host exams weight docs alternatives predict observe proof view speed traffic editor compare moves'.split(
@@ -70,11 +71,13 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
   if (steps.length > lessonLimits.steps) details.get('steps').fail(`has more than ${lessonLimits.steps} steps`)
   const additions = ours.get('steps').items()
   if (additions.length > steps.length) ours.get('steps').fail('has more entries than details.steps')
+  const readName = stepNameReader()
   const page = (type: LessonPage['type'], field: JsonField, addition: JsonField): LessonPage[] =>
     field.isPresent
       ? [
           {
             ...readPage(reader, type, field, addition, ours.isPresent),
+            name: readName(type, field.get('title'), addition.get('name')),
             ...((readFlag(addition.get('settle')) ?? readFlag(ours.get('settle'))) && { settles: true as const }),
             ...addition
               .get('control')

@@ -367,7 +367,9 @@ test("a teacher's own lesson is included in the assignment, and is verified with
   await page.getByRole('tab', { name: 'For teachers' }).click()
   await page.getByLabel('Seed', { exact: true }).fill('42 ')
   await page.getByRole('checkbox', { name: 'Be the scheduler' }).check()
-  await expect(page.getByLabel('Link for your students')).toHaveValue(/seed=42&item=packed[^&]+&item=puzzle-scheduler/)
+  await expect(page.getByLabel('Link for your students')).toHaveValue(
+    /seed=42&release=[^&]+&item=packed[^&]+&item=puzzle-scheduler/,
+  )
   await page.getByRole('tab', { name: 'Class results' }).click()
   const results = page.locator('.homework-results')
   await results.locator('input[type=file]').setInputFiles(file)

@@ -47,7 +47,7 @@ test('Back and Forward pass through views, dialogs and a lesson, and each place 
   await button(page, 'Lessons').click()
   await button(page, /^Your first pod/).click()
   await lessonIsReady(page)
-  await expectAddress(page, '?lesson=first-pod&step=1')
+  await expectAddress(page, '?lesson=first-pod&step=start-the-shop')
   await expect(page).toHaveTitle(/ · Your first pod · Wheelhouse$/)
   await expect(page.locator('.lesson-body h3').first()).toBeFocused()
   await exec(page, 'echo in-the-lesson')
@@ -92,7 +92,7 @@ test('a pasted link has one entry and one session, and its address ends with it 
   await page.keyboard.press('Escape')
   await button(page, 'Lessons').click()
   await button(page, /^Your first pod/).click()
-  await expectAddress(page, '?lesson=first-pod&step=1')
+  await expectAddress(page, '?lesson=first-pod&step=start-the-shop')
 })
 
 test('leaving a running exam says that its clock runs on, and leads back @always', async ({ page, troubles: _ }) => {
@@ -157,7 +157,7 @@ test('a talk names its slide, and its address opens that slide', async ({ page, 
   await page.goto('?lesson=first-pod&talk')
   await expect(page.locator('.talk')).toHaveAttribute('data-status', 'ready')
   for (const key of ['PageDown', 'PageDown']) await page.keyboard.press(key)
-  await expectAddress(page, '?lesson=first-pod&talk&step=1&slide=3')
+  await expectAddress(page, '?lesson=first-pod&talk&step=start-the-shop&slide=3')
   const address = page.url()
   await page.close()
   const other = await context.newPage()

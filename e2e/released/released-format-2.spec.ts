@@ -74,23 +74,28 @@ test.describe('browser-storage.json', () => {
     await expectCommands(page, ['grep task-one ~/mine'])
   })
 
-  test('keeps the run of a rewritten lesson, and resumes an imported one', async ({ page, troubles: _ }) => {
+  test('resumes a rewritten lesson and an imported one', async ({ page, troubles: _ }) => {
     await restoreStorage(page)
     await page.goto('?lesson=first-pod')
-    await expect(lesson(page)).toContainText('This lesson has changed', { timeout: 90_000 })
+    await isReady(page)
+    await expect(lesson(page)).toContainText('You can finish the edition that you began')
     await clusterIsUp(page)
     await expectCommands(page, ['kubectl get pod web'])
     const earlier = await page.evaluate(
       () => JSON.parse(localStorage['wheelhouse.lesson-progress'])['first-pod'].sessionId,
     )
-    await page.getByRole('button', { name: 'Start the new lesson' }).click()
+    await page.getByRole('button', { name: 'Restart in the current edition' }).click()
+    await expect(lesson(page)).toContainText('Start the shop', { timeout: 90_000 })
     await isReady(page)
-    await expect(lesson(page)).toContainText('Start the shop')
     await page.goto('blank')
     await page.evaluate(
       (id) => sessionStorage.setItem('wheelhouse.tab', JSON.stringify({ id, search: '', hash: '' })),
       earlier,
     )
+    // A revision that no archive has, as after an author has changed an imported lesson.
+    await page.evaluate((key) => {
+      localStorage[key] = JSON.stringify({ ...JSON.parse(localStorage[key]), revision: 99 })
+    }, `wheelhouse.attempt.${earlier}`)
     await page.goto('./')
     await page.getByRole('button', { name: 'Go on with this cluster' }).click({ timeout: 90_000 })
     await expect(lesson(page)).toHaveCount(0)

@@ -10,7 +10,7 @@ const lessonName = 'Your first pod'
 const addresses: Readonly<Record<Place, RegExp>> = {
   playground: /\?seed=\d+$/,
   view: /\?seed=\d+&view=node:worker-1$/,
-  lesson: /\?lesson=first-pod&step=1$/,
+  lesson: /\?lesson=first-pod&step=start-the-shop$/,
   puzzle: /\?lesson=puzzle-scheduler[\w-]*&step=1$/,
 }
 const landmarks: Readonly<Record<Place, string>> = {

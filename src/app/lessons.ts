@@ -3,17 +3,17 @@
 import { openingChapters } from '../../common/lesson/catalog.ts'
 import { lessonRecording } from '../../common/lesson/lesson-topology.ts'
 import { puzzleKey } from '../../common/lesson/puzzles/puzzle-key.ts'
-import { readLesson } from '../../common/lesson/read-lesson.ts'
 import type { Recording } from '../../workers/contract/recording.ts'
 import { selectCatalogTab } from '../features/lessons/catalog/catalog-store.ts'
 import { importDropped, lessonOfLink, showProblem } from '../features/lessons/catalog/open-source.ts'
 import { scormLaunch } from '../features/lessons/host-capabilities.ts'
+import { lessonOfAttempt } from '../features/lessons/player/attempt-lesson.ts'
 import { followSession as follow, prepareLesson, startLesson } from '../features/lessons/player/player.ts'
 import { keepNextPrepared, nextUnstartedLesson } from '../features/lessons/player/prepare-next.ts'
 import { keepPlacePublished } from '../features/lessons/player/publish-place.ts'
 import { setRunHost } from '../features/lessons/player/run-host.ts'
 import { loadAttempt } from '../features/lessons/player/stored-attempt.ts'
-import { loadFiles, loadSiteCatalog, useLibrary } from '../features/lessons/sources/library.ts'
+import { loadSiteCatalog, useLibrary } from '../features/lessons/sources/library.ts'
 import { takeSession } from '../features/sessions/keep-session.ts'
 import { continueSession, openFresh } from '../features/sessions/open-run.ts'
 import { loadSession } from '../features/sessions/storage/load-session.ts'
@@ -84,7 +84,7 @@ export async function runOfAttempt(sessionId: string, name: string): Promise<Fir
   const attempt = loadAttempt(sessionId)
   if (!attempt) return undefined
   try {
-    const recording = lessonRecording(readLesson(attempt.key, await loadFiles(attempt.key, attempt.seed), attempt.seed))
+    const recording = lessonRecording((await lessonOfAttempt({ sessionId, attempt })).lesson)
     takeSession(sessionId, name)
     return { recording }
   } catch (error) {

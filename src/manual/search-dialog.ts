@@ -67,8 +67,8 @@ function summaryOf(count: number): string {
 }
 
 function resultOf({ document, terms }: Match, query: string): HTMLElement {
-  const { title, source, url, place, answer, fullText } = document
-  const where = place?.step ? `Lesson: ${source}, step ${place.step}` : source
+  const { title, source, url, stepNumber, answer, fullText } = document
+  const where = stepNumber ? `Lesson: ${source}, step ${stepNumber}` : source
   const text = fullText === undefined ? [answer] : excerptOf(fullText, terms, query)
   const link = element('a', element('b', where === title ? title : `${where} › ${title}`), element('span', ...text))
   link.setAttribute('href', url.startsWith('docs/') ? url.slice('docs/'.length) : `../${url}`)

@@ -1,7 +1,7 @@
 import type { Language } from '../i18n/language.ts'
 
-/** A lesson, or one of its steps by the number that the lesson panel shows. */
-export type LessonPlace = { readonly lesson: string; readonly step?: number }
+/** A lesson, or one of its steps by its name. */
+export type LessonPlace = { readonly lesson: string; readonly step?: string }
 
 /** What search can find. A new type needs a source in build/search-documents.ts and a weight in search-index.ts. */
 export type DocumentType = 'step' | 'lesson' | 'term' | 'cause' | 'manual' | 'figure'
@@ -19,6 +19,8 @@ export type SearchDocument = {
   readonly url: string
   /** Set if the page can open it in place. */
   readonly place?: LessonPlace
+  /** The number that the lesson panel shows for the step of `place`. */
+  readonly stepNumber?: number
   /** Set if its title and answer are not in the index's language. */
   readonly language?: Language
   /** The whole text, where results quote it. */

@@ -27,11 +27,13 @@ export type AttemptRun = {
 export type ReplayDoubt = 'scripts' | 'diverged' | 'unsupported' | 'damaged'
 
 export type ReplayFindings = {
-  /** By page: the best score that the teacher's check gave. */
+  /** By page of the work's edition: the best score that the teacher's check gave. */
   readonly scores: readonly number[]
   readonly doubt?: ReplayDoubt | undefined
   /** The claimed pages that no recording even opens. No release writes such a file. */
   readonly absentPages?: readonly number[]
+  /** By page, for those that pass only in an earlier edition: its release. */
+  readonly passesOnlyIn?: Readonly<Record<number, string>>
 }
 
 export type HomeworkApi = {

@@ -131,6 +131,8 @@ export type RivalPlay = {
 /** The introduction, a step or the closing page. */
 export type LessonPage = {
   readonly type: 'intro' | 'step' | 'finish'
+  /** Identifies it in links and across editions. */
+  readonly name?: string | undefined
   readonly title: Localized | undefined
   readonly text: LessonText
   /** Run out of sight when the page opens, in this order. */
@@ -142,6 +144,10 @@ export type LessonPage = {
   /** Typed into the learner's terminal when the page opens. */
   readonly foreground: string | undefined
   readonly verify: LessonScript | undefined
+  /** In an earlier edition, if the page's set-up or check has changed since: the last release of that edition. */
+  readonly changedAfter?: string | undefined
+  /** The current edition's check, if only that has changed. Passing it counts too. */
+  readonly currentVerify?: LessonScript | undefined
   /** The text's `{{exec}}` blocks. */
   readonly commands: string | undefined
   readonly solution: string | undefined
@@ -214,6 +220,10 @@ export type Lesson = {
   readonly minutes: number | undefined
   /** An attempt at another revision cannot be continued. */
   readonly revision: number
+  /** Set if it was read with the archive of released lessons. `releases` are those that have these files, newest first. */
+  readonly edition?: { readonly id: string; readonly releases: readonly string[] }
+  /** Newest first. */
+  readonly earlierEditions?: readonly Lesson[]
   /** The terms, kinds, fields and kubectl commands that later lessons of its course may take for granted. */
   readonly introduces?: readonly string[] | undefined
   /** Set if it is solved with the diagram's actions. `lesson` is the key of the site's lesson that goes deeper. */

@@ -4,6 +4,7 @@ import { isObserved, isTeaching } from '../../common/lesson/lesson-kind.ts'
 import type { CheckResult, Lesson, LessonPage, LessonScript } from '../contract/lesson.ts'
 import type { Playground } from '../playground/playground.ts'
 import { checkPrelude } from './check-prelude.ts'
+import { currentCheck } from './current-check.ts'
 import { withEvidence } from './evidence.ts'
 import { grade } from './grade-output.ts'
 import { advance, runHidden, virtualNow } from './hidden-script.ts'
@@ -75,9 +76,15 @@ async function checkOnce(
   keepsPace: boolean,
 ): Promise<CheckResult> {
   const verify = verifyOf(lesson, index)
-  if (lesson.pages[index]?.moves || !explainsChecks(lesson, index))
-    return runCheck(playground, lesson, verify, sinceMs, keepsPace)
   const page = lesson.pages[index]
+  // An earlier edition's check may have a fault that the current one has fixed.
+  const runChecks = async (): Promise<CheckResult> => {
+    const own = await runCheck(playground, lesson, verify, sinceMs, keepsPace)
+    const current = own.isPassed ? undefined : currentCheck(page)
+    const second = current && (await runCheck(playground, lesson, current, sinceMs, keepsPace))
+    return second?.isPassed ? second : own
+  }
+  if (page?.moves || !explainsChecks(lesson, index)) return runChecks()
   // Read first: a problem that appears while the script runs may be the very state that the script waits for.
   const problems = await playground.problems()
   const observed = {
@@ -87,7 +94,7 @@ async function checkOnce(
   const valuesByGoal = goalValues(playground, page)
   // The script takes time, in which a rollout can begin or end.
   const wasSettling = await isSettling(playground, page, sinceMs)
-  const scripted = await runCheck(playground, lesson, verify, sinceMs, keepsPace)
+  const scripted = await runChecks()
   const isUnsettled = scripted.isPassed && (wasSettling || (await isSettling(playground, page, sinceMs)))
   const evident = withEvidence(playground, lesson, index, sinceMs, scripted)
   const checked = isUnsettled ? unsettled(evident) : evident

@@ -1,5 +1,6 @@
 // One attempt at a lesson. Its cluster is an ordinary run, and this is the rest. It is stored, so new fields must be optional.
 
+import type { SetUpRange } from '#workers/contract/homework.ts'
 import type { Lesson, Localized, PlayResult, SetUpResult, Sighting } from '#workers/contract/lesson.ts'
 import { isCorrect } from '../quiz.ts'
 
@@ -47,6 +48,8 @@ export type Attempt = {
   readonly seed: number
   /** Of the lesson. Absent for 1. */
   readonly revision?: number
+  /** The `editionId` of a site's lesson. Absent before 1.1.0. */
+  readonly edition?: string
   readonly page: number
   /** By page, up to the furthest that was opened. */
   readonly entries: readonly Entry[]
@@ -102,6 +105,12 @@ export function newAttempt(key: string, lesson: Lesson, isExam: boolean): Attemp
 
 export function isOutdated(lesson: Lesson, attempt: Attempt): boolean {
   return (attempt.revision ?? 1) !== lesson.revision
+}
+
+export function setUpRanges({ entries }: Attempt): SetUpRange[] {
+  return entries.flatMap(({ from, result }) =>
+    result ? [{ from: from.inputCount, to: result.inputCount, readyAtMs: result.readyAtMs }] : [],
+  )
 }
 
 /** A page without a check or a question is solved by opening it. */

@@ -1,5 +1,6 @@
 // An assignment exists only as its link: `?assignment=Week+3&seed=42&item=first-pod&item=exam:cka-short:2`.
 import type { LessonCard } from '../catalog.ts'
+import { releasePattern } from '../editions/compare-releases.ts'
 import { type ExamLink, readExamLink, tasksOfLink } from '../exam-draws/exam-link.ts'
 import { parseIncidentKey } from '../incidents/incident-key.ts'
 import { LessonError } from '../lesson-files.ts'
@@ -13,6 +14,8 @@ export type Assignment = {
   /** Each is the key of a site's lesson or of an incident, the address of an imported lesson, the digest of a packed one, or an exam. */
   readonly items: readonly string[]
   readonly hidesShowMe?: boolean
+  /** Its built-in lessons have this release's edition. Absent before 1.1.0. */
+  readonly release?: string | undefined
 }
 
 const examPrefix = 'exam:'
@@ -57,10 +60,22 @@ export function seedOfItem(item: string, seed: number): number {
 }
 
 /** Without the `?`. Equal assignments have equal queries. */
-export function assignmentQuery({ title, seed, items, hidesShowMe }: Assignment): string {
+export function assignmentQuery({ title, seed, items, hidesShowMe, release }: Assignment): string {
   const pairs = [['assignment', title], ['seed', String(seed)], ...items.map((item) => ['item', item])]
   if (hidesShowMe) pairs.splice(2, 0, ['show-me', 'off'])
+  // Before the items, so that a link that was cut short does not lose it unnoticed.
+  if (release !== undefined) pairs.splice(2, 0, ['release', release])
   return String(new URLSearchParams(pairs as [string, string][]))
+}
+
+/** Whether they differ at most in their release. */
+export function isSameHomework(a: Assignment, b: Assignment): boolean {
+  return assignmentQuery({ ...a, release: b.release }) === assignmentQuery(b)
+}
+
+/** Takes a whole link, or only its query. */
+export function queryOfLink(link: string): string {
+  return link.trim().replace(/^[^?=]*\?|#.*/gs, '')
 }
 
 /** Throws a {@link LessonError} that names the parameter and the cause. */
@@ -81,5 +96,13 @@ export function readAssignment(text: string): Assignment {
   if (items.filter((item) => examOfItem(item, Number(seed))).length > 1) fail('it has more than one exam')
   const showMe = query.get('show-me') ?? 'on'
   if (showMe !== 'on' && showMe !== 'off') fail('show-me must be on or off')
-  return { title, seed: Number(seed), items, ...(showMe === 'off' && { hidesShowMe: true }) }
+  const release = query.get('release')
+  if (release !== null && !releasePattern.test(release)) fail('release must be a version such as 1.1.0')
+  return {
+    title,
+    seed: Number(seed),
+    items,
+    ...(release !== null && { release }),
+    ...(showMe === 'off' && { hidesShowMe: true }),
+  }
 }

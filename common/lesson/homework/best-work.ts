@@ -1,6 +1,7 @@
 // A second tab and Restart the lesson each leave another attempt at the same homework. The best one is handed in.
 import type { AbandonedAttempt } from '../engine/attempt.ts'
 import { abandonFrom, historyLimits } from '../engine/step-history.ts'
+import { samePage } from '../step-name.ts'
 import type { LessonWork } from './hand-in.ts'
 import { isCutShort, lessonWork, type WorkSource } from './lesson-work.ts'
 
@@ -18,11 +19,14 @@ export function bestWork(
   const own = historyOf(best.source)
   const histories = others
     .filter(({ work }) => work.revision === best.work.revision)
-    .map(({ source }) => historyOf(source))
+    .map(({ source }) => ({ lesson: source.lesson, history: historyOf(source) }))
   const steps = best.work.steps.map((step) => {
     // A second tab begins with a copy of the first one's work.
     const keyOf = ({ commands, usedShowMe }: AbandonedAttempt): string => `${usedShowMe} ${commands}`
-    const added = new Map(histories.flatMap((history) => history[step.page] ?? []).map((one) => [keyOf(one), one]))
+    const tries = histories.flatMap(
+      ({ lesson, history }) => history[samePage(best.source.lesson, step.page, lesson)] ?? [],
+    )
+    const added = new Map(tries.map((one) => [keyOf(one), one]))
     for (const one of own[step.page] ?? []) added.delete(keyOf(one))
     const abandoned = [...added.values(), ...(step.abandoned ?? [])].slice(-historyLimits.attempts)
     return added.size > 0 ? { ...step, abandoned } : step

@@ -59,11 +59,19 @@ export function gradeBookCsv(table: ClassTable, verifications: Verifications, se
 /** New columns go last, so that the others keep their positions. `nameOf` names a step in the teacher's language. */
 export function classCsv(table: ClassTable, verifications: Verifications, nameOf: (column: Column) => string): string {
   const fields = table.columns.map((column) => fieldsOf(column, verifications))
+  const earlierPasses = table.rows.map(({ cells }) =>
+    table.columns.flatMap((column, at) => {
+      const verdict = cells[at] && cellVerdict(column, cells[at], verifications)
+      return verdict?.type === 'verified' && verdict.onlyIn ? `${nameOf(column)} (${verdict.onlyIn})` : []
+    }),
+  )
+  const hasEarlierPasses = earlierPasses.flat().length > 0
   const headings = [
     ...['Student', 'File', 'Saved at', 'Steps', 'Solved', 'Verified', 'Edited', 'Unverified'],
     ...(hasExam(table) ? ['Exam %'] : []),
     ...table.columns.flatMap((column, at) => (fields[at] ?? []).map(([heading]) => `${nameOf(column)}: ${heading}`)),
     ...['Student ID', 'Claimed', 'Status', 'Same recording as'],
+    ...(hasEarlierPasses ? ['Passes only in an earlier edition'] : []),
   ]
   const shared = sharedRecordings(table.rows)
   const rows = table.rows.map((row, index): Value[] => {
@@ -79,6 +87,7 @@ export function classCsv(table: ClassTable, verifications: Verifications, nameOf
       ...row.cells.flatMap((cell, at) => (fields[at] ?? []).map(([, value]) => cell.step && value(cell))),
       ...[row.handIn.studentId, claimed, statuses[status]],
       shared[index]?.map(({ fileName }) => fileName).join(', '),
+      ...(hasEarlierPasses ? [earlierPasses[index]?.join(', ')] : []),
     ]
   })
   return csvText([headings, ...rows], ',')

@@ -1,19 +1,31 @@
 // The table of students and steps. Its columns, and which answers are right, come from the teacher's copy of each lesson.
 import type { Lesson, LessonPage, Localized } from '#workers/contract/lesson.ts'
+import { currentRelease } from '../../recording/releases.ts'
+import { compareReleases } from '../editions/compare-releases.ts'
+import { samePage } from '../step-name.ts'
 import { type Assignment, readAssignment } from './assignment.ts'
 import type { HandIn, LessonWork, Part, StepReport } from './hand-in.ts'
 import { type Verdict, type Verification, verdictOf } from './verdict.ts'
 
 export type Submission = { readonly id: number; readonly fileName: string; readonly handIn: HandIn }
 
-/** `lesson` is undefined if the teacher has no copy. */
-export type TeacherCopy = Part & { readonly lesson: Lesson | undefined }
+export type TeacherCopy = Part & {
+  /** Undefined if the teacher has no copy. */
+  readonly lesson: Lesson | undefined
+  /** For a lesson with several editions: the one that each work is graded in. */
+  readonly editions?: ReadonlyMap<LessonWork, Lesson> | undefined
+}
 
 /** The columns of one lesson. */
 export type Section = TeacherCopy & { readonly title: Localized; readonly pages: readonly number[] }
 export type Column = { readonly section: Section; readonly page: number; readonly content: LessonPage | undefined }
-/** `step` is undefined if the student did not open the page. */
-export type Cell = { readonly work: LessonWork | undefined; readonly step: StepReport | undefined }
+export type Cell = {
+  readonly work: LessonWork | undefined
+  /** Undefined if the student did not open the page. Its `page` counts in the work's edition. */
+  readonly step: StepReport | undefined
+  /** Set if the work has an edition of its own. `content` is undefined if that lacks the column's step. */
+  readonly edition?: { readonly content: LessonPage | undefined }
+}
 export type Row = Submission & { readonly cells: readonly Cell[] }
 
 export type ClassTable = {
@@ -40,9 +52,10 @@ export function classTable(
   const sections = copies.map((copy): Section => {
     const works = submissions.flatMap(({ handIn }) => workOf(handIn, copy) ?? [])
     const reported = new Set(works.flatMap(({ steps }) => steps.map(({ page }) => page)))
-    const pages = copy.lesson ? gradedPages(copy.lesson, copy.task !== undefined) : [...reported].sort((a, b) => a - b)
+    const lesson = withAllSteps([...(copy.editions?.values() ?? [])]) ?? copy.lesson
+    const pages = lesson ? gradedPages(lesson, copy.task !== undefined) : [...reported].sort((a, b) => a - b)
     const title = copy.lesson?.title ?? works[0]?.title ?? { en: copy.source }
-    return { ...copy, title, pages: pages.length > 0 ? pages : [0] }
+    return { ...copy, lesson, title, pages: pages.length > 0 ? pages : [0] }
   })
   const columns = sections.flatMap((section) =>
     section.pages.map((page) => ({ section, page, content: section.lesson?.pages[page] })),
@@ -54,21 +67,44 @@ export function classTable(
     )
     .map((submission) => ({
       ...submission,
-      cells: columns.map(({ section, page }) => {
-        const work = workOf(submission.handIn, section)
-        return { work, step: work?.steps.find((step) => step.page === page) }
-      }),
+      cells: columns.map((column) => cellOf(column, workOf(submission.handIn, column.section))),
     }))
   const [{ handIn }] = submissions
   const assignment = handIn.assignment === undefined ? undefined : readAssignment(handIn.assignment)
   return { group: groupOf(handIn), assignment, sections, columns, rows }
 }
 
+/** The newest of the editions, followed by the steps that only the others have. */
+function withAllSteps(editions: readonly Lesson[]): Lesson | undefined {
+  const releaseOf = ({ edition }: Lesson): string => edition?.releases[0] ?? currentRelease
+  const [newest, ...others] = editions.toSorted((a, b) => compareReleases(releaseOf(b), releaseOf(a)))
+  if (!newest) return undefined
+  const pages = [...newest.pages]
+  for (const other of others)
+    for (const [index, page] of other.pages.entries()) {
+      const at = samePage(other, index, { pages })
+      if (page.verify && !pages[at]?.verify) pages[at < 0 ? pages.length : at] = page
+    }
+  return { ...newest, pages }
+}
+
+function cellOf({ section, page }: Column, work: LessonWork | undefined): Cell {
+  const own = work && section.editions?.get(work)
+  const ownPage = own && section.lesson ? samePage(section.lesson, page, own) : page
+  const step = work?.steps.find((one) => one.page === ownPage)
+  return { work, step, ...(own && { edition: { content: own.pages[ownPage] } }) }
+}
+
+/** Without a copy of the lesson, every step may have one. */
+export function hasCheck({ content }: Column, { edition }: Cell): boolean {
+  return !content || (edition ? edition.content : content)?.verify !== undefined
+}
+
 export function hasExam({ sections }: ClassTable): boolean {
   return sections.some(({ task }) => task !== undefined)
 }
 
-function workOf({ lessons }: HandIn, { source, task }: Part): LessonWork | undefined {
+export function workOf({ lessons }: HandIn, { source, task }: Part): LessonWork | undefined {
   return lessons.find((work) => work.source === source && work.task === task)
 }
 
@@ -80,13 +116,19 @@ export function gradedPages({ pages }: Lesson, isTask: boolean): number[] {
   return graded.length > 0 ? graded : [pages.length - 1]
 }
 
-export function cellVerdict({ page, content }: Column, { work, step }: Cell, verifications: Verifications): Verdict {
-  const claim = content && !content.verify ? 0 : (step?.score ?? 0)
-  return verdictOf(page, claim, work && verifications.get(work))
+export function cellVerdict(column: Column, cell: Cell, verifications: Verifications): Verdict {
+  const { work, step } = cell
+  const claim = hasCheck(column, cell) ? (step?.score ?? 0) : 0
+  return verdictOf(step?.page ?? column.page, claim, work && verifications.get(work))
 }
 
-/** The choices of another revision may have other meanings, so its answers are left out. */
-export function answersOf({ section }: Column, { work, step }: Cell): StepReport | undefined {
+/** The choices of another revision or edition may have other meanings, so its answers are left out. */
+export function answersOf({ section, content }: Column, { work, step, edition }: Cell): StepReport | undefined {
+  // The wording of a choice can depend on the seed, which differs without an assignment.
+  const isSameEdition = work && section.editions?.get(work)?.edition?.id === section.lesson?.edition?.id
+  const choicesOf = (page: LessonPage | undefined): string =>
+    JSON.stringify([page?.prediction, ...(page?.quizzes ?? [])].map((quiz) => quiz?.choices.map(({ en }) => en)))
+  if (edition && !isSameEdition && choicesOf(edition.content) !== choicesOf(content)) return undefined
   return work?.revision === section.lesson?.revision ? step : undefined
 }
 

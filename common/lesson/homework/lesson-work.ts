@@ -1,9 +1,9 @@
 // What a hand-in holds about one attempt.
 
-import type { AttemptRun, SetUpRange } from '#workers/contract/homework.ts'
+import type { AttemptRun } from '#workers/contract/homework.ts'
 import type { Lesson } from '#workers/contract/lesson.ts'
 import type { Recording } from '#workers/contract/recording.ts'
-import { type Attempt, isSolved } from '../engine/attempt.ts'
+import { type Attempt, isSolved, setUpRanges } from '../engine/attempt.ts'
 import { gradedPages } from './class-table.ts'
 import type { LessonWork, Part, StepReport } from './hand-in.ts'
 import { homeworkLimits } from './limits.ts'
@@ -70,9 +70,7 @@ function attemptRuns(attempt: Attempt, branches: readonly Branch[]): AttemptRun[
   const own = branches.filter(({ name }, at) => name !== modelAnswer?.model && (at > 0 || !kept || kept.name === name))
   const main = kept ?? (branches[0] === own[0] ? own[0] : own.find(({ name }) => name === modelAnswer?.own))
   if (!main) return []
-  const ranges = entries.flatMap(({ from, result }): SetUpRange[] =>
-    result ? [{ from: from.inputCount, to: result.inputCount, readyAtMs: result.readyAtMs }] : [],
-  )
+  const ranges = setUpRanges(attempt)
   const { inputs } = main.recording
   const others = own.filter((branch) => branch !== main)
   const isCompared = ({ name }: Branch): number => Number(entries.some(({ branch }) => branch === name))

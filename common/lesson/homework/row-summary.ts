@@ -2,7 +2,7 @@
 // its release, can at most leave the score open.
 import { scoreExam } from '../exam.ts'
 import { examOf } from './assignment.ts'
-import { type ClassTable, cellVerdict, type Row, type Verifications } from './class-table.ts'
+import { type ClassTable, cellVerdict, hasCheck, type Row, type Verifications } from './class-table.ts'
 import { isOutdatedDoubt, reaches, type Verdict } from './verdict.ts'
 
 /** `outdated`: the file is of an earlier release or lesson revision, and no longer replays to its result. */
@@ -35,13 +35,14 @@ export function summarize(
 ): RowSummary {
   const counts = { none: 0, pending: 0, verified: 0, edited: 0, unverified: 0 }
   const steps = columns.flatMap((column, at) => {
-    const { section, page, content } = column
-    const { work, step } = cells[at] ?? {}
-    const verdict = cellVerdict(column, { work, step }, verifications)
+    const { section } = column
+    const cell = cells[at] ?? { work: undefined, step: undefined }
+    const { work, step } = cell
+    const verdict = cellVerdict(column, cell, verifications)
     counts[verdict.type]++
-    if (content && !content.verify) return []
+    if (!hasCheck(column, cell)) return []
     const claim = step?.score ?? 0
-    const replayed = (work && verifications.get(work)?.scores[page]) ?? 0
+    const replayed = (work && step && verifications.get(work)?.scores[step.page]) ?? 0
     // An exam offers solutions only after it has been graded.
     const isAided = step?.usedShowMe === true && section.task === undefined
     const credit = isAided ? 0 : reaches(replayed, claim) ? claim : replayed

@@ -1,7 +1,9 @@
 // Compares the score that a student reports with the one that a replay reached.
 import type { ReplayDoubt, ReplayFindings } from '#workers/contract/homework.ts'
 import type { Lesson } from '#workers/contract/lesson.ts'
+import { pickEdition } from '../editions/pick-edition.ts'
 import type { LessonWork } from './hand-in.ts'
+import { readableRuns } from './packed-runs.ts'
 
 /** `release` and `revision` mean an earlier one than the teacher's. */
 export type Doubt =
@@ -20,7 +22,8 @@ export type Verification = Omit<ReplayFindings, 'doubt'> & { readonly doubt?: Do
 
 /** `none`: the step has no check, or the student reports no credit for it. */
 export type Verdict =
-  | { readonly type: 'none' | 'pending' | 'verified' }
+  | { readonly type: 'none' | 'pending' }
+  | { readonly type: 'verified'; readonly onlyIn?: string | undefined }
   | { readonly type: 'edited'; readonly score: number }
   | { readonly type: 'unverified'; readonly doubt: Doubt }
 
@@ -30,23 +33,14 @@ export function reaches(score: number | undefined, claim: number): boolean {
   return (score ?? 0) >= claim - tolerance
 }
 
-/** By page of the teacher's copy: the score that a replay has to reach. */
-export function claimsOf({ pages }: Lesson, { steps }: LessonWork): number[] {
+/** By page of the work's edition: the score that a replay has to reach. */
+export function claimsOf(lesson: Lesson, { steps, runs }: LessonWork): number[] {
+  const { pages } = lesson.earlierEditions ? pickEdition(lesson, { run: readableRuns(runs)[0] }) : lesson
   return pages.map(({ verify }, page) => (verify ? (steps.find((step) => step.page === page)?.score ?? 0) : 0))
 }
 
 export function isOutdatedDoubt(doubt: Doubt): boolean {
   return doubt === 'release' || doubt === 'revision'
-}
-
-/** Negative if `release` is earlier than `own`. Text that is no version number counts as later, which excuses nothing. */
-export function compareReleases(release: string, own: string): number {
-  if (release === own) return 0
-  // A development version comes before its release.
-  const sortKey = (version: string): string => (version.endsWith('-dev') ? version : `${version}-final`)
-  return /^\d+\.\d+\.\d+(-dev)?$/.test(release)
-    ? sortKey(release).localeCompare(sortKey(own), 'en', { numeric: true })
-    : 1
 }
 
 /**
@@ -64,8 +58,8 @@ export function withVersionDoubt(findings: ReplayFindings, releaseOrder: number,
 export function verdictOf(page: number, claim: number, verification: Verification | undefined): Verdict {
   if (claim === 0) return { type: 'none' }
   if (!verification) return { type: 'pending' }
-  const { scores, doubt, absentPages } = verification
-  if (reaches(scores[page], claim)) return { type: 'verified' }
+  const { scores, doubt, absentPages, passesOnlyIn } = verification
+  if (reaches(scores[page], claim)) return { type: 'verified', onlyIn: passesOnlyIn?.[page] }
   return doubt && !absentPages?.includes(page)
     ? { type: 'unverified', doubt }
     : { type: 'edited', score: scores[page] ?? 0 }

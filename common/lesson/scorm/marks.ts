@@ -4,6 +4,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { Lesson } from '#workers/contract/lesson.ts'
 import { type Attempt, isOutdated, isSolved } from '../engine/attempt.ts'
 import { gradedPages } from '../homework/class-table.ts'
+import { samePage } from '../step-name.ts'
 import type { Objective, Report } from './lms-session.ts'
 
 /** A step that was solved with Show me is `finished`, and earns nothing. */
@@ -13,20 +14,33 @@ export type ItemMarks = {
   readonly item: string
   /** Changes with the seed and the lesson's revision, so that a replaced package does not credit other steps. */
   readonly id: string
-  readonly steps: readonly { readonly mark: number; readonly points: number }[]
+  /** `slot` is the position of a step's stored mark, if steps have moved between editions. */
+  readonly steps: readonly { readonly mark: number; readonly points: number; readonly slot?: number }[]
 }
 
 export function shortDigest(text: string): string {
   return bytesToHex(sha256(utf8ToBytes(text))).slice(0, 12)
 }
 
-/** As in Class results, only a step with a check has a point. */
-export function lessonMarks(item: string, lesson: Lesson, attempts: readonly Attempt[]): ItemMarks {
+/** As in Class results, only a step with a check has a point. An attempt has a `lesson` if that may be another edition. */
+export function lessonMarks(
+  item: string,
+  lesson: Lesson,
+  attempts: readonly (Attempt & { readonly lesson?: Lesson })[],
+  markOrder?: readonly string[],
+): ItemMarks {
   const steps = gradedPages(lesson, false).map((page) => {
-    const marks = attempts
-      .filter((attempt) => !isOutdated(lesson, attempt) && isSolved(lesson, attempt, page))
-      .map(({ shown }) => (shown?.includes(page) ? mark.finished : mark.earned))
-    return { mark: Math.max(mark.open, ...marks), points: lesson.pages[page]?.verify ? 1 : 0 }
+    const marks = attempts.map(({ lesson: own = lesson, ...attempt }) => {
+      const ownPage = samePage(lesson, page, own)
+      if (isOutdated(own, attempt) || !isSolved(own, attempt, ownPage)) return mark.open
+      return attempt.shown?.includes(ownPage) ? mark.finished : mark.earned
+    })
+    const { name = '', verify } = lesson.pages[page] ?? {}
+    return {
+      mark: Math.max(mark.open, ...marks),
+      points: verify ? 1 : 0,
+      ...(markOrder && { slot: markOrder.indexOf(name) }),
+    }
   })
   return { item, id: shortDigest(`${item} ${lesson.seed} ${lesson.revision}`), steps }
 }
@@ -46,7 +60,10 @@ export function mergeMarks(items: readonly ItemMarks[], suspendData: string): It
   return items.map((item) => {
     const [digits = ''] = /^[0-8]+$/.exec(stored.get(item.id) ?? '') ?? []
     const marks = Array.from(digits, Number).flatMap((digit) => [Math.floor(digit / 3), digit % 3])
-    return { ...item, steps: item.steps.map((step, at) => ({ ...step, mark: Math.max(step.mark, marks[at] ?? 0) })) }
+    return {
+      ...item,
+      steps: item.steps.map((step, at) => ({ ...step, mark: Math.max(step.mark, marks[step.slot ?? at] ?? 0) })),
+    }
   })
 }
 
@@ -81,5 +98,7 @@ export function nextPage(lesson: Lesson, { steps }: ItemMarks): number | undefin
 
 /** A digit holds two marks, so 50 items of 102 pages take 50 × (14 + 51) = 3,250 of the 4,096 characters. */
 function encode({ id, steps }: ItemMarks): string {
-  return `${id}:${steps.map((step, at) => (at % 2 === 0 ? step.mark * 3 + (steps[at + 1]?.mark ?? 0) : '')).join('')}`
+  const marks: (number | undefined)[] = []
+  for (const [at, step] of steps.entries()) marks[step.slot ?? at] = step.mark
+  return `${id}:${Array.from(marks, (first, at) => (at % 2 === 0 ? (first ?? 0) * 3 + (marks[at + 1] ?? 0) : '')).join('')}`
 }

@@ -1,8 +1,16 @@
 // Zips the site and an assignment as a SCORM 1.2 package, for the page and the CLI.
 import { strFromU8, strToU8 } from 'fflate'
 import { archivePath, type CatalogSection, catalogPath } from '../catalog.ts'
+import { lessonArchivePath, trimArchive } from '../editions/lesson-archive.ts'
 import { forEachLimited } from '../file-list.ts'
-import { type Assignment, assignmentQuery, examOfItem, isAddress, isPackedItem } from '../homework/assignment.ts'
+import {
+  type Assignment,
+  assignmentQuery,
+  examOfItem,
+  isAddress,
+  isPackedItem,
+  partsOf,
+} from '../homework/assignment.ts'
 import { parseIncidentKey } from '../incidents/incident-key.ts'
 import { LessonError, parseJson } from '../lesson-files.ts'
 import { parsePuzzleKey } from '../puzzles/puzzle-key.ts'
@@ -25,7 +33,8 @@ type Options = {
 export async function packScorm(options: Options): Promise<Uint8Array<ArrayBuffer>> {
   const { assignment, fragment, read, onProgress, signal } = options
   const readJson = async <T>(path: string): Promise<T> => parseJson(path, strFromU8(await read(path))) as T
-  const keys = (await readJson<CatalogSection[]>(catalogPath)).flatMap(({ lessons }) => lessons.map(({ key }) => key))
+  const cards = (await readJson<CatalogSection[]>(catalogPath)).flatMap(({ lessons }) => lessons)
+  const keys = cards.map(({ key }) => key)
   checkItems(assignment, keys)
   const archives = keys.filter((key) => !parsePuzzleKey(key)).map(archivePath)
   // The catalog also has the lessons of `export --course`, which were added after the build.
@@ -40,10 +49,16 @@ export async function packScorm(options: Options): Promise<Uint8Array<ArrayBuffe
   const title = assignment.title || 'Wheelhouse'
   await add('imsmanifest.xml', strToU8(manifest(id, title, [launchPath, ...paths])))
   await add(launchPath, strToU8(launchPage(title, { id, query, fragment })))
+  const adapt = (path: string, content: Uint8Array): Uint8Array => {
+    if (path === 'index.html') return strToU8(withRuntime(strFromU8(content)))
+    if (path !== lessonArchivePath) return content
+    // A package opens only its assignment, and platforms limit its size.
+    const assigned = partsOf(assignment, cards).map(({ source }) => source)
+    return trimArchive(content, assigned)
+  }
   let done = 0
   await forEachLimited(paths, async (path) => {
-    const content = await read(path)
-    await add(path, path === 'index.html' ? strToU8(withRuntime(strFromU8(content))) : content)
+    await add(path, adapt(path, await read(path)))
     signal?.throwIfAborted()
     onProgress(++done, paths.length)
   })

@@ -36,9 +36,9 @@ export function answerGroups(query: string, state: SearchState): EntryGroup[] {
   ].filter(({ entries }) => entries.length > 0)
 }
 
-function placeName({ type, source, place }: SearchDocument): string {
+function placeName({ type, source, place, stepNumber }: SearchDocument): string {
   const text = textOf(paletteText)
-  if (place) return place.step ? text.lessonStep(source, place.step) : text.lessonIn(source)
+  if (place) return stepNumber ? text.lessonStep(source, stepNumber) : text.lessonIn(source)
   if (type === 'figure') return source
   return type === 'term' ? text.actionGlossary : `${text.actionManual}: ${source}`
 }

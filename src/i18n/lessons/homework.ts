@@ -128,6 +128,19 @@ const en = {
       unverified: 'Unverified',
       outdated: 'Earlier release',
     },
+    onlyIn: (release: string) => `it passes only in the edition of release ${release}`,
+    someOnlyIn: (release: string) => `marked steps pass only in the edition of release ${release}`,
+    link: {
+      unconfirmed: (release: string | undefined) =>
+        `${release ? `These files ask for the lessons of release ${release}` : 'These files name no release, so each is graded in the edition that it recorded'}. A student can edit that. Paste your link to confirm it.`,
+      confirmed: (release: string | undefined) =>
+        release
+          ? `Graded with the lessons of release ${release}, as your link says.`
+          : 'Your link names no release, so each file is graded in the edition that it recorded.',
+      label: 'Your assignment’s link',
+      use: 'Grade by this link',
+      other: 'This link is for another assignment.',
+    },
     edited: (percent: number) => `the replay reaches ${percent}%`,
     doubts: {
       scripts: 'its set-up or hidden scripts differ from your copy of the lesson',
@@ -299,6 +312,19 @@ const ko: typeof en = {
       edited: '수정된 점수',
       unverified: '미검증',
       outdated: '이전 릴리스',
+    },
+    onlyIn: (release) => `${release} 릴리스의 레슨에서만 통과합니다`,
+    someOnlyIn: (release) => `표시된 단계는 ${release} 릴리스의 레슨에서만 통과합니다`,
+    link: {
+      unconfirmed: (release) =>
+        `${release ? `파일에 ${release} 릴리스의 레슨이 지정되어 있습니다` : '파일에 릴리스가 지정되어 있지 않아 각각 기록된 버전의 레슨으로 채점합니다'}. 학생이 고칠 수 있는 값이니 과제 링크를 붙여 넣어 확인하세요.`,
+      confirmed: (release) =>
+        release
+          ? `링크에 지정된 ${release} 릴리스의 레슨으로 채점합니다.`
+          : '링크에 릴리스가 없어 파일마다 기록된 버전의 레슨으로 채점합니다.',
+      label: '선생님의 과제 링크',
+      use: '이 링크로 채점',
+      other: '다른 과제의 링크입니다.',
     },
     edited: (percent) => `재생 결과는 ${percent}%입니다`,
     doubts: {

@@ -132,10 +132,14 @@ const en = {
     whyNot: ['Why not “', '”?'],
     answerFirst: 'Answer the question to go on.',
     changed: 'This lesson has changed since you began it.',
-    changedDetail:
-      'Your run is open beside this notice and stays under Sessions. The new lesson starts with a new cluster.',
+    changedDetail: 'Your cluster is open beside this notice and stays saved. The new lesson starts with a new cluster.',
     startNew: 'Start the new lesson',
-    keepRun: 'Go on with this run',
+    keepRun: 'Go on with this cluster',
+    otherEdition: {
+      current: 'This lesson has been updated. You can finish the edition that you began.',
+      assigned: 'Your homework uses another edition of this lesson, so steps that differ may not count.',
+    },
+    restartIn: { current: 'Restart in the current edition', assigned: 'Restart in the assigned edition' },
     hint: 'Hint',
     hintsLeft: (count: number) => `Hint (${count})`,
     showMe: 'Show me',
@@ -191,8 +195,10 @@ const en = {
       wasSkipped:
         'This step was skipped, and the cluster is at a later one. If you do it now, your later work stays as a branch.',
       doStep: 'Do this step',
-      unknown: (step: number) =>
-        Number.isInteger(step) ? `This lesson has no step ${step}.` : 'The link’s step is not a step number.',
+      unknown: (step: number | string) =>
+        Number.isInteger(step)
+          ? `This lesson has no step ${step}.`
+          : 'This lesson has no step with the name in the link.',
       open: (step: number) => `Open step ${step}`,
       inOrder: 'Homework and exams are done in order, so that step is not open yet.',
     },
@@ -525,9 +531,14 @@ const ko: typeof en = {
     whyNot: ['“', '” 예측이 빗나간 이유'],
     answerFirst: '문제를 풀면 다음으로 넘어갑니다.',
     changed: '시작한 뒤에 레슨 내용이 바뀌었습니다.',
-    changedDetail: '진행하던 클러스터는 지금 열려 있고 세션 목록에도 남습니다. 새 레슨은 새 클러스터에서 시작합니다.',
+    changedDetail: '진행하던 클러스터는 지금 열려 있고 계속 보관됩니다. 새 레슨은 새 클러스터에서 시작합니다.',
     startNew: '새 레슨 시작',
     keepRun: '이 클러스터 계속 쓰기',
+    otherEdition: {
+      current: '레슨이 업데이트되었습니다. 시작했던 버전으로 끝까지 진행할 수 있습니다.',
+      assigned: '과제에는 이 레슨의 다른 버전이 지정되어 있어, 내용이 다른 단계는 인정되지 않을 수 있습니다.',
+    },
+    restartIn: { current: '최신 버전으로 다시 시작', assigned: '과제의 버전으로 다시 시작' },
     hint: '힌트',
     hintsLeft: (count) => `힌트 (${count})`,
     showMe: '풀이 보기',
@@ -580,7 +591,9 @@ const ko: typeof en = {
         '건너뛴 단계이며, 클러스터는 이후 단계의 상태입니다. 지금 이 단계를 하면 이후 작업은 분기로 보관됩니다.',
       doStep: '이 단계 하기',
       unknown: (step) =>
-        Number.isInteger(step) ? `이 레슨에는 ${step}단계가 없습니다.` : '링크의 step 값이 단계 번호가 아닙니다.',
+        Number.isInteger(step)
+          ? `이 레슨에는 ${step}단계가 없습니다.`
+          : '이 레슨에는 링크에 적힌 이름의 단계가 없습니다.',
       open: (step) => `${step}단계 열기`,
       inOrder: '숙제와 시험은 순서대로 진행하므로 그 단계는 아직 열 수 없습니다.',
     },

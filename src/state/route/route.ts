@@ -4,8 +4,8 @@
 export type Route = {
   /** A lesson's key, or the URL that it was imported from. */
   readonly lesson?: string | undefined
-  /** The number that the lesson's panel shows. */
-  readonly step?: number | undefined
+  /** The step's name, or the number of one that has none. */
+  readonly step?: number | string | undefined
   readonly isTalk?: boolean | undefined
   /** Counted from 1. */
   readonly slide?: number | undefined
@@ -15,7 +15,7 @@ export type Route = {
 }
 
 /**
- * A query such as `?lesson=services&step=5`, or `?` for the empty route. `origin` is the query that the run was opened with.
+ * A query such as `?lesson=services&step=call-it-by-name`, or `?` for the empty route. `origin` is the query that the run was opened with.
  * Colons and slashes stay readable, as in `?view=workload:shop/cart`.
  */
 export function addressOf({ lesson, step, isTalk, slide, isExam, view }: Route, origin = ''): string {

@@ -6,6 +6,7 @@
 // In another release, a script or command can end slightly later than it did. The replay then delays all remaining inputs. That
 // gives a forger nothing, because the times come from the file anyway.
 
+import { pickEdition } from '#common/lesson/editions/pick-edition.ts'
 import { isChange } from '#common/lesson/engine/learner-inputs.ts'
 import { hasSkippedCheck, skippedCheck } from '#common/lesson/engine/skip.ts'
 import { unpackRuns } from '#common/lesson/homework/packed-runs.ts'
@@ -23,6 +24,7 @@ import { Playground } from '../../playground/playground.ts'
 import type { ProgramGate } from '../../simulation/program-gate.ts'
 import type { ReleaseGate } from '../../simulation/release-gate.ts'
 import { runCheck } from '../check-page.ts'
+import { currentCheck } from '../current-check.ts'
 import { advance, maxScriptWaitMs, virtualNow } from '../hidden-script.ts'
 import { baselineScript } from '../side-effects.ts'
 import { expectedSetUp, isEditorSave, isSameInput } from './expected-inputs.ts'
@@ -49,19 +51,44 @@ const maxDelayMs = 1000
 /** How much later a page's goals can hold if the checks have changed, which shifts every random delay in the cluster. */
 const maxGraceMs = 15_000
 
+/** Work on an earlier edition is replayed with that edition's checks, and again with those that have replaced them. */
 export async function verifyRuns(
   platform: Platform,
   lesson: Lesson,
   packedRuns: string,
   claims: readonly number[],
 ): Promise<ReplayFindings> {
-  const scores = lesson.pages.map(() => 0)
   let runs: readonly AttemptRun[]
   try {
     runs = unpackRuns(packedRuns)
   } catch {
-    return { scores, doubt: 'damaged' }
+    return { scores: lesson.pages.map(() => 0), doubt: 'damaged' }
   }
+  const edition = pickEdition(lesson, { run: runs[0] })
+  const findings = await replayRuns(platform, edition, runs, claims)
+  const pages = edition.pages.map((page) => ({ ...page, verify: currentCheck(page) ?? page.verify }))
+  const changedClaims = claims.map((claim, page) => (currentCheck(edition.pages[page]) ? claim : 0))
+  const current = changedClaims.some(Boolean)
+    ? (await replayRuns(platform, { ...edition, pages }, runs, changedClaims)).scores
+    : []
+  const scores = [...findings.scores]
+  const passesOnlyIn: Record<number, string> = {}
+  for (const [page, { changedAfter }] of pages.entries()) {
+    const [claim = 0, own = 0] = [claims[page], scores[page]]
+    const currentScore = changedClaims[page] ? (current[page] ?? 0) : 0
+    scores[page] = Math.max(own, currentScore)
+    if (changedAfter && reaches(own, claim) && !reaches(currentScore, claim)) passesOnlyIn[page] = changedAfter
+  }
+  return { ...findings, scores, ...(Object.keys(passesOnlyIn).length > 0 && { passesOnlyIn }) }
+}
+
+async function replayRuns(
+  platform: Platform,
+  lesson: Lesson,
+  runs: readonly AttemptRun[],
+  claims: readonly number[],
+): Promise<ReplayFindings> {
+  const scores = lesson.pages.map(() => 0)
   let doubt: ReplayDoubt | undefined
   for (const [index, run] of runs.entries()) {
     const isOpen = (page: number): boolean => !reaches(scores[page], claims[page] ?? 0)
@@ -317,7 +344,8 @@ class Verifier {
   /** Resolves when the check has started. It then runs beside the learner's later inputs, as the recorded one did. */
   async #startCheck(page: number, recorded: Script): Promise<true> {
     const playground = this.#playground
-    const verify = this.#lesson.pages[page]?.verify
+    const current = currentCheck(this.#lesson.pages[page])
+    const verify = current && recorded.text.endsWith(current.text) ? current : this.#lesson.pages[page]?.verify
     if (!verify) return true
     this.hasOtherChecks ||= !recorded.text.endsWith(verify.text)
     if (this.hasOtherChecks) this.#doubt ??= 'scripts'

@@ -43,7 +43,7 @@ function Steps(props: { readonly heading: string; readonly matches: readonly Mat
         <h3>{props.heading}</h3>
       </header>
       <ol className="catalog-cards">
-        {props.matches.map(({ document: { url, title, answer, source, place } }) => (
+        {props.matches.map(({ document: { url, title, answer, source, place, stepNumber } }) => (
           <li key={url}>
             <button
               type="button"
@@ -55,7 +55,7 @@ function Steps(props: { readonly heading: string; readonly matches: readonly Mat
             >
               <strong>{title}</strong>
               <span className="catalog-card-text">{answer}</span>
-              <small>{text.catalog.stepOf(source, place?.step ?? 1)}</small>
+              <small>{text.catalog.stepOf(source, stepNumber ?? 1)}</small>
             </button>
           </li>
         ))}

@@ -9,13 +9,14 @@ import { nearestName } from '#common/lesson/nearest-name.ts'
 import { parsePuzzleKey } from '#common/lesson/puzzles/puzzle-key.ts'
 import { successorOf } from '#common/lesson/puzzles/successor.ts'
 import { enqueueRequest } from '#src/state/requests.ts'
+import type { Route } from '#src/state/route/route.ts'
 import { openOverlay } from '#src/state/workspace.ts'
 import { addAssignment, assignedSeed } from '../homework/assignment-store.ts'
 import { scormLaunch } from '../host-capabilities.ts'
 import { startLesson } from '../player/player.ts'
 import { githubTree, isGitHub } from '../sources/github-tree.ts'
 import { packedPrefix, unpackLink } from '../sources/lesson-link.ts'
-import { addImport, keysOf, loadSiteCatalog, useLibrary } from '../sources/library.ts'
+import { addImport, historyOf, keysOf, loadSiteCatalog, useLibrary } from '../sources/library.ts'
 import { directoryTree, listDirectory, zipTree } from '../sources/local-tree.ts'
 import { type ImportControl, type Tree, treeOf } from '../sources/tree.ts'
 import { webTree } from '../sources/web-tree.ts'
@@ -30,7 +31,7 @@ import {
 } from './catalog-store.ts'
 import { useProgress } from './progress.ts'
 
-type StartOptions = { readonly seed: number | undefined; readonly isTalk: boolean; readonly step: number | undefined }
+type StartOptions = { readonly seed: number | undefined; readonly isTalk: boolean; readonly step: Route['step'] }
 type Link = StartOptions & { readonly key: string }
 
 /** What the page's address asked for, until the user has confirmed the download from another site. */
@@ -69,7 +70,11 @@ export async function lessonOfLink(): Promise<Link | undefined> {
   if (parseIncidentKey(name) || parsePuzzleKey(name)) return link(name)
   await loadSiteCatalog()
   const known = [wanted, name].find((one) => useLibrary.getState().siteCards.some(({ key }) => key === one))
-  if (known) return link(known)
+  if (known) {
+    const { step } = options
+    const moved = typeof step === 'number' ? (await historyOf(known))?.numberedSteps?.[step] : undefined
+    return { ...options, key: known, step: moved ?? step }
+  }
   if (!/[/.]/.test(name || wanted)) return showUnknown(wanted)
   const url = parseUrl(wanted)
   if (url.origin !== location.origin) {
@@ -207,9 +212,8 @@ function withoutPunctuation(text: string): string {
   return text.replace(/[.,;:!?)\]]{1,4}$/, '')
 }
 
-/** Not a number if the address has something else, which the player then reports. */
-function stepIn(query: URLSearchParams): number | undefined {
-  return query.get('step') ? (seedIn(query, 'step') ?? Number.NaN) : undefined
+function stepIn(query: URLSearchParams): Route['step'] {
+  return seedIn(query, 'step') ?? (withoutPunctuation(query.get('step') ?? '') || undefined)
 }
 
 function seedIn(query: URLSearchParams, name: string): number | undefined {

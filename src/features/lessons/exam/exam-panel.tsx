@@ -97,7 +97,12 @@ function Running({ exam }: { readonly exam: Exam }): ReactNode {
         </h3>
         {error && <code className="lesson-box is-danger">{error}</code>}
         {task && (
-          <TaskText taskKey={task.key} seed={taskSeed(exam, index)} opened={index === shown ? lesson : undefined} />
+          <TaskText
+            taskKey={task.key}
+            index={index}
+            seed={taskSeed(exam, index)}
+            opened={index === shown ? lesson : undefined}
+          />
         )}
       </section>
       {!isReady && <div className="exam-set-up">{index === shown ? <SetUpStatus isExam /> : <SettingUp isExam />}</div>}

@@ -11,6 +11,7 @@ import { incidentText } from '#src/i18n/lessons/incidents.ts'
 import { lessonText } from '#src/i18n/lessons/lessons.ts'
 import { useText } from '#src/i18n/text.ts'
 import { Button } from '#src/ui/button.tsx'
+import { version as release } from '../../../../package.json'
 import { editAssignmentDraft, useCatalog } from '../catalog/catalog-store.ts'
 import { formatLabel } from '../exam/format-label.ts'
 import { randomSeed } from '../player/player.ts'
@@ -51,7 +52,7 @@ export function AssignmentForm(): ReactNode {
   const lessonItems = options.flatMap(({ id, item }) => item ?? packed?.lessons.get(id)?.item ?? [])
   const items = [...new Set([...lessonItems, ...(exam === '' ? [] : [exam])])]
   const fragment = fragmentOf([...(packed?.lessons.values() ?? [])])
-  const assignment = { title: cleanName(title), seed: Number(seed), items, hidesShowMe }
+  const assignment = { title: cleanName(title), seed: Number(seed), items, hidesShowMe, release }
   const minutes = useMinutes(items)
   const link = `${pageUrl({})}?${assignmentQuery(assignment)}${fragment}`
   const problem =

@@ -3,6 +3,7 @@ import { create } from 'zustand'
 import {
   type Assignment,
   assignmentQuery,
+  examOf,
   isPackedItem,
   readAssignment,
   seedOfItem,
@@ -36,6 +37,13 @@ export function removeAssignment(assignment: Assignment): void {
 /** A lesson's seed in the newest assignment that has it. With `wanted`, only an assignment with that seed counts. */
 export async function assignedSeed(lesson: string, wanted: number | undefined): Promise<number | undefined> {
   return (await assignmentsOf(lesson)).find(({ seed }) => (wanted ?? seed) === seed)?.seed
+}
+
+/** The release of the newest assignment that has a lesson with this seed, or an exam whose `task` has it. */
+export async function assignedRelease(lesson: string, seed: number, task?: number): Promise<string | undefined> {
+  const assignments =
+    task === undefined ? await assignmentsOf(lesson) : useAssignments.getState().assignments.filter(examOf)
+  return assignments.find((one) => one.seed + (task ?? 0) === seed)?.release
 }
 
 /** The assignments that have a lesson, each with the lesson's seed in place of its own. */

@@ -1,24 +1,40 @@
 // The hand-ins that a teacher has opened. They are students' personal data, so they are never stored.
 
 import { create } from 'zustand'
-import { partsOf, readAssignment } from '#common/lesson/homework/assignment.ts'
-import { type ClassTable, classTable, groupOf, type Submission } from '#common/lesson/homework/class-table.ts'
+import { compareReleases } from '#common/lesson/editions/compare-releases.ts'
+import type { StoredWork } from '#common/lesson/editions/pick-edition.ts'
+import {
+  type Assignment,
+  assignmentQuery,
+  isSameHomework,
+  partsOf,
+  readAssignment,
+} from '#common/lesson/homework/assignment.ts'
+import {
+  type ClassTable,
+  classTable,
+  groupOf,
+  type Submission,
+  type TeacherCopy,
+  workOf,
+} from '#common/lesson/homework/class-table.ts'
 import { combineRows, rowsOfStudent } from '#common/lesson/homework/combine-rows.ts'
 import { Duplicates } from '#common/lesson/homework/duplicates.ts'
 import type { LessonWork, Part } from '#common/lesson/homework/hand-in.ts'
 import { HandInError } from '#common/lesson/homework/hand-in-error.ts'
 import { homeworkLimits } from '#common/lesson/homework/limits.ts'
+import { readableRuns } from '#common/lesson/homework/packed-runs.ts'
 import { checkHandInSize, readHandIn } from '#common/lesson/homework/read-hand-in.ts'
-import { compareReleases, type Verification } from '#common/lesson/homework/verdict.ts'
+import type { Verification } from '#common/lesson/homework/verdict.ts'
 import { LessonError } from '#common/lesson/lesson-files.ts'
-import { readLesson } from '#common/lesson/read-lesson.ts'
 import { openReplayWorker } from '#src/bridge/replay-worker.ts'
 import { homeworkText } from '#src/i18n/lessons/homework.ts'
 import { textOf } from '#src/i18n/text.ts'
 import type { Dropped } from '#src/ui/dropped-items.ts'
 import type { Lesson } from '#workers/contract/lesson.ts'
 import { version as release } from '../../../../package.json'
-import { loadFiles, loadSiteCatalog, useLibrary } from '../sources/library.ts'
+import { loadEdition } from '../sources/editions.ts'
+import { historyOf, loadSiteCatalog, useLibrary } from '../sources/library.ts'
 import { localize } from '../text/localize.ts'
 import { filesIn, type NamedFile } from './dropped-files.ts'
 import { keysOfSource } from './lesson-source.ts'
@@ -30,16 +46,22 @@ type Results = {
   readonly tables: readonly ClassTable[]
   /** The group that the teacher chose. */
   readonly group: string | undefined
+  /** The teacher's own links. Their releases replace those that the files name. */
+  readonly links: readonly Assignment[]
   readonly messages: readonly string[]
   readonly verifications: ReadonlyMap<LessonWork, Verification>
   readonly reading: { readonly done: number; readonly total: number } | undefined
   readonly isVerifying: boolean
 }
 
+/** How long a large class may block the page at a time. */
+const maxBusyMs = 50
+
 const noResults: Results = {
   submissions: [],
   tables: [],
   group: undefined,
+  links: [],
   messages: [],
   verifications: new Map(),
   reading: undefined,
@@ -49,6 +71,8 @@ const noResults: Results = {
 export const useResults = create<Results>(() => noResults)
 
 let lastId = 0
+/** Finding a work's edition unpacks its recordings, so it is done once. */
+let knownEditions = new WeakMap<LessonWork, Lesson>()
 let verification = new AbortController()
 let reading = new AbortController()
 /** Changes of the submissions run one after another. */
@@ -94,6 +118,22 @@ export function combineSubmissions(id: number): Promise<void> {
     const others = submissions.filter((one) => !replaced.has(one.id))
     useResults.setState({ submissions: [...others, combineRows(table, row, verifications)] })
     await showTables()
+  })
+}
+
+export function gradeByLink(link: Assignment): Promise<void> {
+  return change(async () => {
+    cancel()
+    knownEditions = new WeakMap()
+    const links = [link, ...useResults.getState().links.filter((one) => !isSameHomework(one, link))]
+    const group = assignmentQuery(link)
+    const verifications = new Map(useResults.getState().verifications)
+    for (const table of useResults.getState().tables)
+      if (table.group !== group && table.assignment && isSameHomework(table.assignment, link))
+        for (const work of table.rows.flatMap(({ handIn }) => handIn.lessons)) verifications.delete(work)
+    useResults.setState({ links, group, verifications })
+    await showTables()
+    startVerification()
   })
 }
 
@@ -169,7 +209,7 @@ function messageOf(name: string, error: unknown): string {
 async function showTables(): Promise<void> {
   await loadSiteCatalog()
   const groups = new Map<string, [Submission, ...Submission[]]>()
-  for (const submission of useResults.getState().submissions) {
+  for (const submission of useResults.getState().submissions.map(withTeacherLink)) {
     const group = groupOf(submission.handIn)
     if (!groups.get(group)?.push(submission)) groups.set(group, [submission])
   }
@@ -177,28 +217,58 @@ async function showTables(): Promise<void> {
   for (const submissions of groups.values()) {
     const [{ handIn, fileName }] = submissions
     try {
-      const parts: readonly Part[] =
-        handIn.assignment === undefined
-          ? handIn.lessons
-          : partsOf(readAssignment(handIn.assignment), useLibrary.getState().siteCards)
-      const copies = parts.map(async ({ source, seed, task }) => ({
-        source,
-        seed,
-        task,
-        lesson: await teacherCopy(source, seed),
-      }))
+      const assignment = handIn.assignment === undefined ? undefined : readAssignment(handIn.assignment)
+      const parts = assignment ? partsOf(assignment, useLibrary.getState().siteCards) : handIn.lessons
+      const copies = parts.map((part) => copyForClass(part, submissions, assignment?.release))
       tables.push(classTable(submissions, await Promise.all(copies)))
     } catch (error) {
       addMessage(new Error(messageOf(fileName, error)))
     }
   }
-  useResults.setState({ tables: tables.sort((a, b) => b.rows.length - a.rows.length) })
+  // A copy that could not be downloaded before may have arrived.
+  const kept = [...useResults.getState().verifications].filter(
+    ([work, { doubt }]) => doubt !== 'no-copy' || !knownEditions.has(work),
+  )
+  useResults.setState({ tables: tables.sort((a, b) => b.rows.length - a.rows.length), verifications: new Map(kept) })
 }
 
-async function teacherCopy(source: string, seed: number): Promise<Lesson | undefined> {
+function withTeacherLink(submission: Submission): Submission {
+  const { handIn } = submission
+  const { assignment } = handIn
+  const link = useResults.getState().links.find((one) => assignment && isSameHomework(one, readAssignment(assignment)))
+  return link ? { ...submission, handIn: { ...handIn, assignment: assignmentQuery(link) } } : submission
+}
+
+async function copyForClass(
+  { source, seed, task }: Part,
+  submissions: readonly Submission[],
+  assignedRelease: string | undefined,
+): Promise<TeacherCopy> {
+  const copy = { source, seed, task, lesson: await teacherCopy(source, seed, { assignedRelease }) }
+  if (!copy.lesson || !(await historyOf(source))) return copy
+  const editions = new Map<LessonWork, Lesson>()
+  let pausedAtMs = performance.now()
+  for (const { handIn } of submissions) {
+    const work = workOf(handIn, copy)
+    if (!work) continue
+    const facts = { assignedRelease, revision: work.revision, latestRelease: handIn.release }
+    const edition =
+      knownEditions.get(work) ?? (await teacherCopy(source, work.seed, { ...facts, run: readableRuns(work.runs)[0] }))
+    // Without the archive, the scores stay open.
+    if (!edition) return { ...copy, lesson: undefined }
+    knownEditions.set(work, edition)
+    editions.set(work, edition)
+    if (performance.now() - pausedAtMs < maxBusyMs) continue
+    await new Promise((resolve) => setTimeout(resolve))
+    pausedAtMs = performance.now()
+  }
+  return { ...copy, editions }
+}
+
+async function teacherCopy(source: string, seed: number, work: StoredWork = {}): Promise<Lesson | undefined> {
   try {
     const [key] = await keysOfSource(source)
-    return key === undefined ? undefined : readLesson(key, await loadFiles(key, seed), seed)
+    return key === undefined ? undefined : (await loadEdition(key, seed, work)).lesson
   } catch (error) {
     const message = messageOf(source, error)
     if (!useResults.getState().messages.includes(message)) addMessage(new Error(message))
@@ -228,7 +298,8 @@ function nextJob(): Job | undefined {
         return {
           work,
           releaseOrder: compareReleases(handIn.release, release),
-          lesson: () => teacherCopy(work.source, work.seed),
+          lesson: async () =>
+            (await historyOf(work.source)) ? knownEditions.get(work) : teacherCopy(work.source, work.seed),
         }
     }
   return undefined

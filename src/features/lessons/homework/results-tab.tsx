@@ -14,6 +14,7 @@ import { FileButton } from '../catalog/file-button.tsx'
 import { localize } from '../text/localize.ts'
 import { ClassStatistics } from './class-statistics.tsx'
 import { columnName } from './column-name.ts'
+import { LinkForm } from './link-form.tsx'
 import { addFiles, cancel, clearResults, selectGroup, startVerification, useResults } from './results-store.ts'
 import { ResultsTable } from './results-table.tsx'
 import './homework.css'
@@ -90,6 +91,7 @@ export function ResultsTab(): ReactNode {
             {isPackedItem(source) ? text.noPackedCopy(localize(title)) : text.noCopy(source)}
           </p>
         ))}
+      {table && <LinkForm table={table} />}
       {table && <SeveralFiles table={table} />}
       {table && <ResultsTable table={table} />}
       {table && <ClassStatistics table={table} />}

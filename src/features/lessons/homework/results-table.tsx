@@ -125,6 +125,7 @@ const StudentRow = memo(function StudentRow({ table, row }: { readonly table: Cl
   } as const
   const doubts = table.columns.flatMap((column, at) => {
     const found = row.cells[at] && cellVerdict(column, row.cells[at], verifications)
+    if (found?.type === 'verified' && found.onlyIn) return text.someOnlyIn(found.onlyIn)
     return found?.type === 'unverified' ? [text.doubts[found.doubt]] : []
   })
   return (
@@ -229,6 +230,7 @@ function StepCell({ student, column, cell, verdict }: CellProps): ReactNode {
         {icons[state]}
         {isPartial && percent}
         <small>
+          {verdict.type === 'verified' && verdict.onlyIn && icons.outdated}
           {isWrong && markIcons.prediction}
           {step.hints > 0 && markIcons.hints}
           {step.usedShowMe && markIcons.showMe}
@@ -250,6 +252,7 @@ function StepCell({ student, column, cell, verdict }: CellProps): ReactNode {
 
 function verdictText(verdict: Verdict, text: HomeworkText['results']): string {
   const label = text.verdicts[statusOf(verdict)]
+  if (verdict.type === 'verified' && verdict.onlyIn) return `${label}: ${text.onlyIn(verdict.onlyIn)}`
   if (verdict.type === 'edited') return `${label}: ${text.edited(Math.round(verdict.score * 100))}`
   return verdict.type === 'unverified' ? `${label}: ${text.doubts[verdict.doubt]}` : label
 }

@@ -29,7 +29,7 @@ type Props = {
 export function StepDialog({ student, column, work, step, description, onClose }: Props): ReactNode {
   const text = useText(homeworkText).results
   const { close } = useText(lessonText)
-  const recorded = useMemo(() => stepCommands(readableRuns(work.runs), column.page, column.content), [work, column])
+  const recorded = useMemo(() => stepCommands(readableRuns(work.runs), step.page, column.content), [work, step, column])
   return (
     <Dialog title={student} closeLabel={close} width={720} onClose={onClose}>
       <div className="lesson-stack homework-step">
@@ -55,7 +55,7 @@ export function StepDialog({ student, column, work, step, description, onClose }
             <Button
               variant="primary"
               icon={<Play />}
-              onClick={() => void openStudentReplay(student, work, column).catch(showProblem)}
+              onClick={() => void openStudentReplay(student, work, step.page, column).catch(showProblem)}
             >
               {text.history.replay}
             </Button>

@@ -19,10 +19,15 @@ import { abortSetUp } from '../player/player.ts'
 import { runHost } from '../player/run-host.ts'
 import { columnName } from './column-name.ts'
 
-/** Rejects if the file has no readable recording of the step. */
-export async function openStudentReplay(student: string, work: LessonWork, column: Column): Promise<void> {
+/** Rejects if the file has no readable recording of the step. `page` counts in the work's edition. */
+export async function openStudentReplay(
+  student: string,
+  work: LessonWork,
+  page: number,
+  column: Column,
+): Promise<void> {
   const text = textOf(homeworkText).results
-  const replay = stepReplay(readableRuns(work.runs), column.page)
+  const replay = stepReplay(readableRuns(work.runs), page)
   if (!replay) throw new Error(`${student}: ${text.noReplay}`)
   const sessionId = newSessionId()
   closeOverlay()

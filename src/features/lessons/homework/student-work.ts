@@ -1,20 +1,22 @@
 // Finds the attempts that belong to an assignment, and collects the best of them for a hand-in.
+
+import { editionId } from '#common/lesson/editions/edition-id.ts'
 import type { ExamLink } from '#common/lesson/exam-draws/exam-link.ts'
 import { type Assignment, examOfItem, seedOfItem } from '#common/lesson/homework/assignment.ts'
 import { bestWork } from '#common/lesson/homework/best-work.ts'
 import type { LessonWork } from '#common/lesson/homework/hand-in.ts'
 import type { Branch, WorkSource } from '#common/lesson/homework/lesson-work.ts'
-import { readLesson } from '#common/lesson/read-lesson.ts'
 import { recording } from '#src/bridge/commands.ts'
 import { useSession } from '#src/state/storage/session.ts'
 import { type SavedBranches, useBranches } from '#src/state/time/branches.ts'
 import type { Lesson } from '#workers/contract/lesson.ts'
 import type { Recording } from '#workers/contract/recording.ts'
 import { type Exam, useExam } from '../exam/exam.ts'
+import { lessonOfAttempt } from '../player/attempt-lesson.ts'
 import { usePlayer } from '../player/player-store.ts'
 import { runHost } from '../player/run-host.ts'
 import { findAttempts, loadAttempt, type StoredAttempt } from '../player/stored-attempt.ts'
-import { loadFiles } from '../sources/library.ts'
+import { loadEdition } from '../sources/editions.ts'
 import { keysOfSource, sourceOf } from './lesson-source.ts'
 
 export type CollectedWork = { readonly lesson: Lesson; readonly work: LessonWork }
@@ -36,7 +38,7 @@ export async function collectWork(assignment: Assignment | undefined): Promise<C
   for (const source of assignment.items) {
     const link = examOfItem(source, assignment.seed)
     const found = link ? [] : findAttempts(await keysOfSource(source), seedOfItem(source, assignment.seed))
-    collected.push(...(await collect(found, { source })))
+    collected.push(...(await collect(await preferAssigned(found, assignment), { source })))
     const { exam } = useExam.getState()
     if (!link || !isExamOf(link, exam) || exam.phase !== 'finished') continue
     for (const [task, { key, sessionId = '', result }] of exam.tasks.entries()) {
@@ -48,6 +50,16 @@ export async function collectWork(assignment: Assignment | undefined): Promise<C
   return collected
 }
 
+/** The teacher grades the assigned edition, so work on it comes before any other. */
+async function preferAssigned(attempts: StoredAttempt[], { release }: Assignment): Promise<StoredAttempt[]> {
+  const [first, second] = attempts
+  if (!first || !second || release === undefined) return attempts
+  const { files } = await loadEdition(first.attempt.key, first.attempt.seed, { assignedRelease: release })
+  const assigned: StoredAttempt[] = []
+  for (const one of attempts) if (editionId((await lessonOfAttempt(one)).files) === editionId(files)) assigned.push(one)
+  return assigned.some(({ attempt }) => attempt.passed.length > 0) ? assigned : attempts
+}
+
 /** The best of the attempts, or nothing if there are none. */
 async function collect(
   attempts: readonly StoredAttempt[],
@@ -55,7 +67,7 @@ async function collect(
 ): Promise<CollectedWork[]> {
   const sources: WorkSource[] = []
   for (const { sessionId, attempt } of attempts) {
-    const lesson = readLesson(attempt.key, await loadFiles(attempt.key, attempt.seed), attempt.seed)
+    const { lesson } = await lessonOfAttempt({ sessionId, attempt })
     if (sessionId === useSession.getState().id) {
       const open = usePlayer.getState().attempt ?? attempt
       const branches = branchesOf({ recording: await recording(), futures: useBranches.getState() })

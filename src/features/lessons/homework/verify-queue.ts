@@ -39,7 +39,9 @@ export async function runQueue({ next, report, openWorker, signal }: Queue): Pro
     if (!claims.some(Boolean)) return { scores: [] }
     if (work.runs === undefined) return { scores: [], doubt: 'no-recording' }
     worker ??= openWorker()
-    const timer = setTimeout(stopWorker, homeworkLimits.replayMs)
+    // The current checks get a replay of their own, which can run twice.
+    const replays = lesson.pages.some(({ currentVerify }) => currentVerify) ? 3 : 1
+    const timer = setTimeout(stopWorker, replays * homeworkLimits.replayMs)
     try {
       const findings = await worker.api.verifyRuns(lesson, work.runs, claims)
       return withVersionDoubt(findings, releaseOrder, work.revision - lesson.revision)

@@ -5,7 +5,7 @@ import { Button } from '#src/ui/button.tsx'
 import { showProblem } from '../catalog/open-source.ts'
 import { keepAsSession, startLesson } from './player.ts'
 
-/** Shown beside the run of an attempt at an earlier revision of the lesson. */
+/** Shown beside the run of an attempt at an earlier revision of a lesson that has no archived editions. */
 export function ChangedNotice({ lessonKey }: { readonly lessonKey: string }): ReactNode {
   const text = useText(lessonText).player
   return (

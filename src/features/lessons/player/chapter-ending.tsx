@@ -3,14 +3,14 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { type AnsweredPrediction, answeredPredictions } from '#common/lesson/answered-predictions.ts'
 import type { CatalogSection } from '#common/lesson/catalog.ts'
 import { isOutdated } from '#common/lesson/engine/attempt.ts'
-import { readLesson } from '#common/lesson/read-lesson.ts'
 import { recallText } from '#src/i18n/lessons/recall.ts'
 import { useText } from '#src/i18n/text.ts'
 import { Button } from '#src/ui/button.tsx'
 import { showProblem } from '../catalog/open-source.ts'
 import { useProgress } from '../catalog/progress.ts'
-import { loadFiles, useLibrary } from '../sources/library.ts'
+import { useLibrary } from '../sources/library.ts'
 import { useLocalize } from '../text/localize.ts'
+import { lessonOfAttempt } from './attempt-lesson.ts'
 import { MissedPredictions } from './missed-predictions.tsx'
 import { startLesson } from './player.ts'
 import { usePlayer } from './player-store.ts'
@@ -43,10 +43,12 @@ export function ChapterEnding({ chapter }: { readonly chapter: CatalogSection })
 }
 
 async function missedIn(key: string): Promise<AnsweredPrediction[]> {
-  const open = usePlayer.getState().attempt
-  const attempt = open?.key === key ? open : loadAttempt(useProgress.getState()[key]?.sessionId ?? '')
+  const open = usePlayer.getState()
+  const isOpen = open.attempt?.key === key
+  const sessionId = isOpen ? open.sessionId : (useProgress.getState()[key]?.sessionId ?? '')
+  const attempt = isOpen ? open.attempt : loadAttempt(sessionId)
   if (!attempt) return []
-  const lesson = readLesson(key, await loadFiles(key), attempt.seed)
+  const { lesson } = await lessonOfAttempt({ sessionId, attempt })
   if (isOutdated(lesson, attempt)) return []
   return answeredPredictions(lesson, attempt).filter(({ chosen, answer }) => chosen !== answer)
 }

@@ -6,7 +6,7 @@ import { openPage, skipTo } from './page-actions.ts'
 import { refuseStep, requestSlide, usePlayer } from './player-store.ts'
 
 export type StepRequest = {
-  readonly step: number
+  readonly step: number | string
   /** Whether the attempt is homework. */
   readonly keepsOrder: boolean
   /** A learning platform says that the earlier steps were finished on another computer. */
@@ -31,7 +31,7 @@ export function applyRequest({ step, keepsOrder, isResumed = false }: StepReques
   if (!lesson || !attempt) return
   const page = pageOfStep(lesson, step)
   refuseStep(undefined)
-  if (page === undefined) refuseStep({ type: 'unknown', step, nearest: nearestStep(lesson, step) })
+  if (page === undefined) refuseStep({ type: 'unknown', step, nearest: nearestStep(lesson, Number(step)) })
   else if (attempt.isTalk) requestSlide(page)
   else if (page === attempt.page) return
   else if (page < Math.max(1, attempt.entries.length)) openPage(page)

@@ -33,10 +33,11 @@ import { hostAllows } from '../host-capabilities.ts'
 import { useIsModelAnswer } from '../review/model-answer.ts'
 import { ModelAnswerFooter } from '../review/review.tsx'
 import { LmsNotice, SentScore } from '../scorm/lms-notice.tsx'
-import { isImported } from '../sources/library.ts'
+import { isImported, isSiteLesson } from '../sources/library.ts'
 import { startTalk } from '../talk/start-talk.ts'
 import { useLocalize } from '../text/localize.ts'
 import { ChangedNotice } from './changed-notice.tsx'
+import { EditionNotice } from './edition-notice.tsx'
 import { enterStep, skipStep } from './enter-step.ts'
 import { LeaveButton } from './leave-button.tsx'
 import { resetPage, reveal, tryAgain } from './page-actions.ts'
@@ -109,6 +110,9 @@ export function LessonPanel(): ReactNode {
           </code>
         )}
         <StepRefusal />
+        {lesson && attempt && !attempt.exam && isSiteLesson(lesson.id) && (
+          <EditionNotice lesson={lesson} page={attempt.page} />
+        )}
         {props && isStarted && <SkipNotice {...props} />}
         {props && isStarted ? (
           <PageBody {...props} />

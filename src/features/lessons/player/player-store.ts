@@ -30,7 +30,7 @@ export type Player = Omit<LessonState, 'attempt'> & {
   readonly error: string | undefined
   /** Why the step that was asked for has not opened. */
   readonly refusal:
-    | { readonly type: 'unknown'; readonly step: number; readonly nearest: number }
+    | { readonly type: 'unknown'; readonly step: number | string; readonly nearest: number }
     | { readonly type: 'order' }
     | undefined
   /** The page whose first slide a talk has yet to go to. */

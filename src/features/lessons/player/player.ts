@@ -1,12 +1,13 @@
 // Starts and leaves lessons. The player follows the page's session: it shows a lesson whenever the session has an attempt.
 
 import { sectionOf } from '#common/lesson/catalog.ts'
+import { editionId } from '#common/lesson/editions/edition-id.ts'
 import { type Attempt, isOutdated, isPredicting, newAttempt, solvedCount } from '#common/lesson/engine/attempt.ts'
 import { isDiagnosis, isPresentable, isTeaching } from '#common/lesson/lesson-kind.ts'
 import { lessonRecording } from '#common/lesson/lesson-topology.ts'
 import { mainPane } from '#common/lesson/main-pane.ts'
 import { parsePuzzleKey, seedInKey } from '#common/lesson/puzzles/puzzle-key.ts'
-import { readLesson } from '#common/lesson/read-lesson.ts'
+import { pageOfStep } from '#common/lesson/step-number.ts'
 import { play, setSpeed, stopWorker } from '#src/bridge/commands.ts'
 import { preparedLesson } from '#src/bridge/standby/prepared-lesson.ts'
 import { lessonText } from '#src/i18n/lessons/lessons.ts'
@@ -27,8 +28,9 @@ import type { Lesson } from '#workers/contract/lesson.ts'
 import type { Recording } from '#workers/contract/recording.ts'
 import { useProgress } from '../catalog/progress.ts'
 import { assignedSeed } from '../homework/assignment-store.ts'
-import { loadFiles, loadSiteCatalog, useLibrary } from '../sources/library.ts'
+import { isSiteLesson, loadSiteCatalog, useLibrary } from '../sources/library.ts'
 import { localize } from '../text/localize.ts'
+import { currentLesson, lessonOfAttempt, lessonToBegin } from './attempt-lesson.ts'
 import { dispatch, storeAttempt, whenSetUp } from './driver.ts'
 import { applyRequest, type StepRequest } from './enter-step.ts'
 import { isPausedUntilInput, pauseUntilInput } from './pause-until-input.ts'
@@ -56,8 +58,8 @@ type Options = {
   readonly examTask?: number
   /** Presents the lesson, in an attempt of its own. */
   readonly isTalk?: boolean
-  /** The step to open, as the panel numbers it. */
-  readonly step?: number | undefined
+  /** The step to open: its name, or its number in the panel. */
+  readonly step?: number | string | undefined
   /** The steps before it were finished on another computer. */
   readonly isResumed?: boolean
 }
@@ -107,7 +109,9 @@ export async function prepareLesson(
   const anySeed = waiting?.id === key ? waiting.seed : randomSeed()
   // A class sees the names that its teacher saw in the rehearsal.
   const ownSeed = seedInKey(key) ?? seed ?? (isTalk ? 1 : (assigned ?? anySeed))
-  const lesson = readLesson(key, await loadFiles(key, ownSeed), ownSeed)
+  const { lesson, files } = await (isTalk
+    ? currentLesson(key, ownSeed)
+    : lessonToBegin(key, ownSeed, examTask && examTask - 1))
   if (isTalk && !isPresentable(lesson)) throw new Error(textOf(lessonText).player.notPresentable)
   const open = usePlayer.getState()
   const isOpen =
@@ -116,13 +120,16 @@ export async function prepareLesson(
   const storedId = examTask === undefined && !isTalk ? (homework ?? useProgress.getState()[key])?.sessionId : undefined
   const earlierId = isOpen && (seed ?? open.attempt?.seed) === open.attempt?.seed ? open.sessionId : storedId
   const earlier = earlierId === undefined ? undefined : loadAttempt(earlierId)
-  const isUnfinished =
-    earlier &&
-    (isOutdated(lesson, earlier)
-      ? !useProgress.getState()[key]?.isDone
-      : // Finished homework opens as it was left, and so does a finished lesson for a link to one of its steps.
-        step !== undefined || earlier.seed === assigned || solvedCount(lesson, earlier) < lesson.pages.length)
-  const saved = !isFresh && isUnfinished && (seed ?? earlier.seed) === earlier.seed ? earlier : undefined
+  const isUnfinished = async (sessionId: string, attempt: Attempt): Promise<boolean> => {
+    const { lesson: own } = await lessonOfAttempt({ sessionId, attempt })
+    if (isOutdated(own, attempt)) return !useProgress.getState()[key]?.isDone
+    // Finished homework opens as it was left, and so does a finished lesson for a link to one of its steps.
+    const isLinked =
+      step !== undefined && (pageOfStep(own, step) !== undefined || pageOfStep(lesson, step) === undefined)
+    return isLinked || attempt.seed === assigned || solvedCount(own, attempt) < own.pages.length
+  }
+  const isWanted = earlierId && earlier && !isFresh && (seed ?? earlier.seed) === earlier.seed
+  const saved = isWanted && (await isUnfinished(earlierId, earlier)) ? earlier : undefined
   if (step !== undefined) {
     const keepsOrder = (await assignedSeed(key, saved?.seed ?? ownSeed)) !== undefined
     requested = { key, step, isResumed, keepsOrder }
@@ -137,6 +144,7 @@ export async function prepareLesson(
       saveAttempt(sessionId, {
         ...newAttempt(key, lesson, examTask !== undefined),
         entries,
+        ...(isSiteLesson(key) && { edition: editionId(files) }),
         ...(isTalk && { isTalk }),
       })
       const name = examTask === undefined ? localize(lesson.title) : textOf(lessonText).exam.sessionName(examTask)
@@ -201,9 +209,8 @@ export async function followSession(): Promise<void> {
   // The catalog says how the lesson's chapter presents it.
   void loadSiteCatalog().catch(() => undefined)
   try {
-    const files = await loadFiles(attempt.key, attempt.seed)
+    const { lesson, files } = await lessonOfAttempt({ sessionId: id, attempt })
     if (usePlayer.getState().sessionId !== id) return
-    const lesson = readLesson(attempt.key, files, attempt.seed)
     if (isOutdated(lesson, attempt)) return markOutdated()
     const earlierId = attempt.exam || attempt.isTalk ? undefined : useProgress.getState()[attempt.key]?.sessionId
     attachLesson(lesson, files)
@@ -213,10 +220,11 @@ export async function followSession(): Promise<void> {
     // The lesson may have lost pages since the attempt began.
     void dispatch({ type: 'open', page: attempt.page })
     openRequestedStep()
-    // A new attempt replaces the one before, so that the list of sessions has each lesson once.
+    // A new attempt replaces the one before, so that the list of sessions has each edition of a lesson once.
     if (earlierId && earlierId !== id && isNew) {
       const earlier = loadAttempt(earlierId)
-      if (earlier && !isOutdated(lesson, earlier)) void removeUnlessHomework(earlierId, earlier).catch(reportFailure)
+      if (earlier && earlier.edition === attempt.edition && !isOutdated(lesson, earlier))
+        void removeUnlessHomework(earlierId, earlier).catch(reportFailure)
     }
     await resumeOnCluster()
   } catch (error) {

@@ -1,5 +1,5 @@
 // Tells the route which lesson, step and slide are shown.
-import { stepOfPage } from '#common/lesson/step-number.ts'
+import { stepInLink } from '#common/lesson/step-number.ts'
 import { lessonFrameText } from '#src/i18n/core/lesson-frame.ts'
 import { talkText } from '#src/i18n/lessons/talk.ts'
 import { textOf } from '#src/i18n/text.ts'
@@ -39,7 +39,7 @@ function publish(): void {
     route:
       source === undefined && location.hash === ''
         ? {}
-        : { lesson: source, isTalk, step: hasSteps ? stepOfPage(lesson, page) : undefined, slide: slide && index + 1 },
+        : { lesson: source, isTalk, step: hasSteps ? stepInLink(lesson, page) : undefined, slide: slide && index + 1 },
     titles: [...new Set(titles), ...(isTalk ? [textOf(talkText).stage] : [])],
   })
 }

@@ -3,7 +3,6 @@
 import { create } from 'zustand'
 import { examSize } from '#common/lesson/exam.ts'
 import { type Assignment, assignmentQuery, examOfItem, seedOfItem } from '#common/lesson/homework/assignment.ts'
-import { readLesson } from '#common/lesson/read-lesson.ts'
 import {
   examMarks,
   type ItemMarks,
@@ -21,8 +20,9 @@ import { useAssignments } from '../homework/assignment-store.ts'
 import { keysOfSource } from '../homework/lesson-source.ts'
 import { isExamOf } from '../homework/student-work.ts'
 import { scormLaunch } from '../host-capabilities.ts'
+import { lessonOfAttempt, lessonToBegin } from '../player/attempt-lesson.ts'
 import { findAttempts } from '../player/stored-attempt.ts'
-import { loadFiles } from '../sources/library.ts'
+import { historyOf } from '../sources/library.ts'
 
 type LmsReport = {
   readonly items: readonly ItemMarks[]
@@ -110,8 +110,11 @@ async function marksOf(item: string, seed: number): Promise<ItemMarks> {
   }
   const keys = lessons.get(item)?.keys ?? (await keysOfSource(item))
   const [key = item] = keys
-  const lesson = lessons.get(item)?.lesson ?? readLesson(key, await loadFiles(key, seed), seedOfItem(item, seed))
+  const lesson = lessons.get(item)?.lesson ?? (await lessonToBegin(key, seedOfItem(item, seed))).lesson
   lessons.set(item, { keys, lesson })
-  const attempts = findAttempts(keys, lesson.seed).map(({ attempt }) => attempt)
-  return lessonMarks(item, lesson, attempts)
+  const attempts = findAttempts(keys, lesson.seed).map(async (stored) => ({
+    ...stored.attempt,
+    lesson: (await lessonOfAttempt(stored)).lesson,
+  }))
+  return lessonMarks(item, lesson, await Promise.all(attempts), (await historyOf(key))?.markOrder)
 }

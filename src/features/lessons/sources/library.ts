@@ -8,6 +8,7 @@ import {
   type CatalogSection,
   catalogPath,
   type LessonCard,
+  type LessonHistory,
   listedSections,
   readCard,
 } from '#common/lesson/catalog.ts'
@@ -22,6 +23,7 @@ import { lessonText } from '#src/i18n/lessons/lessons.ts'
 import { textOf } from '#src/i18n/text.ts'
 import { readLocal, updateLocal, watchLocal } from '#src/state/storage/local-json.ts'
 import { showWarning } from '#src/state/storage/page-problems.ts'
+import type { Lesson } from '#workers/contract/lesson.ts'
 import { download, UnreachableError } from './download.ts'
 import { downloadFile } from './github-tree.ts'
 import type { Tree } from './tree.ts'
@@ -32,6 +34,7 @@ export type Import = {
   /** Storage is full or unavailable, so the import lasts until the page is closed. */
   readonly isUnsaved?: boolean
 }
+export type LoadedLesson = { readonly lesson: Lesson; readonly files: LessonFiles }
 type StoredLesson = {
   readonly files: LessonFiles
   /** The paths that are still to be downloaded. */
@@ -76,6 +79,17 @@ export async function loadSiteCatalog(): Promise<void> {
     site: listedSections(sections),
     siteCards: sections.flatMap(({ lessons }) => lessons),
   })
+}
+
+/** Puzzles and incidents are generated, and their keys name their editions. */
+export function isSiteLesson(key: string): boolean {
+  return !isImported(key) && !parsePuzzleKey(key) && !parseIncidentKey(key)
+}
+
+export async function historyOf(key: string): Promise<LessonHistory | undefined> {
+  if (!isSiteLesson(key)) return undefined
+  await loadSiteCatalog()
+  return useLibrary.getState().siteCards.find((card) => card.key === key)?.history
 }
 
 /** `seed` draws the last round of a puzzle. */
@@ -193,10 +207,13 @@ function lessonUrl(url: string, directory: string): string {
 
 async function readFromSite(key: string): Promise<StoredLesson> {
   const path = archivePath(key)
-  const archive = await download(path, courseLimits.totalBytes).catch((error: unknown) => {
+  return { files: await unzipFiles(path, await downloadFromSite(path)), missing: [], url: undefined }
+}
+
+export function downloadFromSite(path: string): Promise<Uint8Array> {
+  return download(path, courseLimits.totalBytes).catch((error: unknown) => {
     throw error instanceof UnreachableError ? new Error(textOf(recoveryText).chunkMissing) : error
   })
-  return { files: await unzipFiles(path, archive), missing: [], url: undefined }
 }
 
 async function readImported(key: string): Promise<StoredLesson> {

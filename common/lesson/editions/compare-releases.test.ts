@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { compareReleases } from './verdict.ts'
+import { compareReleases } from './compare-releases.ts'
 
 it.each([
   ['0.4.0', '0.5.0-dev', -1],
