@@ -59,6 +59,8 @@ export type ImageBehavior = {
   readonly files?: ImageFiles
   /** Files that depend on the image's version. */
   versionedFiles?(version: string): ImageFiles
+  /** What the published image adds or lacks. See version.ts for `known`. Images that 1.0.0 or an earlier release pulled do not get it. */
+  forVersion?(known: string, isAlpine: boolean): { readonly files?: ImageFiles; readonly lacks?: string }
   /** `image`: any command that it lacks is a stand-in. `scripts`: only a script that cannot run is. */
   readonly standIn?: 'image' | 'scripts'
   /** The model covers only these tags, and runs a stand-in for the others. */

@@ -1,4 +1,5 @@
-// An entry of the registry's lists of images.
+// An entry of the registry's lists of images. Sizes and layer counts are approximate. A comment beside an entry names the repository of
+// its Dockerfile. Without one, the command and ports describe only the model, and nothing is claimed about the real image.
 
 export type KnownImage = {
   /** `docker.io/library/nginx`. */
@@ -17,6 +18,14 @@ export type KnownImage = {
   /** The user in the image's configuration, if not root: a UID or a name. */
   readonly user?: string
   readonly labels?: Readonly<Record<string, string>>
+  /** The official image whose tags it shares. An official image gets its own from official-tags.json. */
+  readonly tagsOf?: string
+  /** What replaces the fields above, which saved runs of 1.0.0 and earlier still get. See version.ts for `known`. */
+  forVersion?(known: string): Partial<KnownImage>
+  /** The version that its program reports. */
+  readonly version?: string
+  /** Set by the registry, for the tag that it serves. */
+  readonly knownVersion?: string
   /** Non-version tags; `latest` is implied. */
   readonly tags?: readonly string[]
   /** If set, no other tag exists. */
@@ -32,14 +41,3 @@ export type KnownImage = {
   /** What may follow a version or a named tag after a dash: `alpine`. */
   readonly variants?: readonly string[]
 }
-
-export const debianVariants: readonly string[] = [
-  'bookworm',
-  'trixie',
-  'bullseye',
-  'slim',
-  'slim-bookworm',
-  'slim-trixie',
-  'bookworm-slim',
-  'alpine',
-]

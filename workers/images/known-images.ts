@@ -41,5 +41,3 @@ export const knownImages: readonly KnownImage[] = [
   webApps,
   zookeeper,
 ].flat()
-
-export { postgres18 } from './postgres/metadata.ts'

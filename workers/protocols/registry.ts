@@ -29,6 +29,12 @@ export function outdatedImagePath(id: string): string {
 /** The version of an image's program, which follows the tag that it was pulled by. */
 export const versionLabel = 'org.opencontainers.image.version'
 
+/** The part of that version which is certain. Images that 1.0.0 or an earlier release pulled do not have this label. */
+export const knownVersionLabel = 'wheelhouse/known-version'
+
+/** A request header with the tag beside a digest. Unlike a real registry, this one cannot tell a version from the digest. */
+export const tagHeader = 'x-simulation-tag'
+
 /** A request header: respond only with a registered image. */
 export const registeredOnlyHeader = 'x-simulation-registered-only'
 

@@ -52,6 +52,10 @@ export const behaviorChanges = {
   'local-path-config': '0.7.0',
   /** Servers stop on SIGINT, and a stand-in with ports serves under `docker run -it`. */
   'server-interrupt': '0.7.0',
+  /** Tags, versions, users and start-up rules are those of the published images, and a tag beside a digest gives the version. */
+  'published-images': '1.1.0',
+  /** A MariaDB or PostgreSQL 18 that started before 1.0.0 also starts in a new pod. */
+  'old-database-restart': '1.1.0',
   /** PostgreSQL 18 has a data directory of its own. */
   'postgres-18': '0.7.0',
   /** A Redis client notices a lost server without sending a command. */

@@ -28,7 +28,11 @@ export type ReportedCause = (
   | { readonly type: 'data-not-on-volume'; readonly directory: string; readonly coveredPath: string | undefined }
   | { readonly type: 'no-database-password'; readonly variable: string }
   | { readonly type: 'data-version'; readonly written: string; readonly running: string }
-  | { readonly type: 'old-data-path' | 'cannot-switch-user' | 'unchecked-login' }
+  | { readonly type: 'old-data-path'; readonly running?: string }
+  | { readonly type: 'cannot-switch-user'; readonly user?: number }
+  | { readonly type: 'data-directory-owner'; readonly directory: string; readonly user: number }
+  | { readonly type: 'guessed-version'; readonly version: string }
+  | { readonly type: 'unchecked-login' | 'unchecked-user-switch' }
   | { readonly type: 'skipped-entrypoint'; readonly server: string; readonly isFatal: boolean }
   /** A web server has refused a request for a directory that is empty. */
   | { readonly type: 'empty-host-path'; readonly directory: string }

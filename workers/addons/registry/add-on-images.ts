@@ -12,6 +12,7 @@ export const addOnImages: readonly KnownImage[] = [
     entrypoint: ['/cloud-controller-manager'],
     versions: ['1.36', simulatedVersion],
   },
+  // Source: github.com/kubernetes/ingress-nginx, rootfs. It calls user 101 by its name, www-data.
   {
     // Unlike the real image, the controller does not run under dumb-init.
     repository: 'registry.k8s.io/ingress-nginx/controller',
@@ -22,6 +23,7 @@ export const addOnImages: readonly KnownImage[] = [
     user: '101',
     versions: ['1.0', '1.15'],
   },
+  // Source: github.com/kubernetes/ingress-nginx, images/kube-webhook-certgen
   {
     repository: 'registry.k8s.io/ingress-nginx/kube-webhook-certgen',
     megabytes: 25.9,
@@ -29,6 +31,7 @@ export const addOnImages: readonly KnownImage[] = [
     entrypoint: ['/kube-webhook-certgen'],
     user: '65532',
   },
+  // Source: github.com/traefik/traefik-library-image. The real entrypoint is a script that runs traefik.
   { repository: 'docker.io/library/traefik', megabytes: 49.7, layers: 4, entrypoint: ['traefik'], ports: ['80/tcp'] },
   {
     repository: 'quay.io/jetstack/cert-manager-controller',

@@ -2,7 +2,7 @@
 
 import type { KnownImage } from '../../images/known-image.ts'
 import type { ImageConfig } from '../../protocols/containerd.ts'
-import { versionLabel } from '../../protocols/registry.ts'
+import { knownVersionLabel, versionLabel } from '../../protocols/registry.ts'
 import { Random } from '../../simulation/random.ts'
 import { hasTag, versionOf } from './tags.ts'
 
@@ -22,10 +22,14 @@ function describe(image: KnownImage, tag: string): RegistryImage {
   const random = new Random(0, `${image.repository}:${tag}${image.labels ? JSON.stringify(image.labels) : ''}`)
   const word = Object.keys(image.smaller ?? {}).find((one) => tag.includes(one))
   const megabytes = (word === undefined ? undefined : image.smaller?.[word]) ?? image.megabytes
-  const { entrypoint, cmd, ports, user, versionVariable } = image
-  const version = versionOf(image, tag)
+  const { entrypoint, cmd, ports, user, versionVariable, knownVersion } = image
+  const version = versionOf(image, tag) ?? image.version
   const env = [...(image.env ?? []), ...(version && versionVariable ? [`${versionVariable}=${version}`] : [])]
-  const labels = version ? { ...image.labels, [versionLabel]: version } : image.labels
+  const labels = {
+    ...image.labels,
+    ...(version && { [versionLabel]: version }),
+    ...(knownVersion !== undefined && { [knownVersionLabel]: knownVersion }),
+  }
   return {
     digest: digestFrom(random),
     configDigest: digestFrom(random),
@@ -34,7 +38,7 @@ function describe(image: KnownImage, tag: string): RegistryImage {
       ...(cmd ? { Cmd: cmd } : {}),
       Env: ['PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', ...env],
       ...(image.workingDir && { WorkingDir: image.workingDir }),
-      ...(labels && { Labels: labels }),
+      ...(Object.keys(labels).length > 0 && { Labels: labels }),
       ...(user ? { User: user } : {}),
       ...(image.volumes && { Volumes: Object.fromEntries(image.volumes.map((path) => [path, {}])) }),
       ...(ports ? { ExposedPorts: Object.fromEntries(ports.map((port) => [port, {}])) } : {}),

@@ -8,6 +8,7 @@ import {
   descriptionsPath,
   registeredImagePath,
   registeredOnlyHeader,
+  tagHeader,
 } from '../../protocols/registry.ts'
 import type { Program, ServerExchange } from '../../simulation/host.ts'
 import { Lazy } from '../../simulation/lazy.ts'
@@ -78,7 +79,14 @@ export const registry: Program = async (host) => {
     const own = clusterImages.find((one) => one.repository === asked.repository)
     if (own || shelf.has(asked.reference)) return send(exchange, respond(shelf, asked, own))
     publicImages.use(({ findTaggedImage }) =>
-      send(exchange, respond(shelf, asked, findTaggedImage(host, asked.repository, asked.reference))),
+      send(
+        exchange,
+        respond(
+          shelf,
+          asked,
+          findTaggedImage(host, asked.repository, asked.reference, exchange.request.headers[tagHeader]),
+        ),
+      ),
     )
   }
   const send = (exchange: ServerExchange<Http>, { response, bytes }: SizedResponse) => {

@@ -4,6 +4,7 @@ import { at, listAt, stringAt } from '../../apimachinery/json-value.ts'
 import { RunningContainer } from '../../runtime/containerd/core/container.ts'
 import { storedFiles } from '../../runtime/containerd/runc/root-fs.ts'
 import type { ReleaseGate } from '../../simulation/release-gate.ts'
+import { canonicalRepository } from '../../well-known/image-aliases.ts'
 import type { MachineState } from './machine-state.ts'
 import { currentKeys } from './stored-objects.ts'
 
@@ -11,6 +12,8 @@ const podSpecPaths = [['spec'], ['spec', 'template', 'spec'], ['spec', 'jobTempl
 
 /** `gate` must have the release of the last input before the checkpoint. */
 export function exemptStoredWork(gate: ReleaseGate, machines: readonly MachineState[]): void {
+  if (!gate.applies('published-images'))
+    for (const name of storedImages(machines)) gate.applies('published-images', name)
   if (gate.applies('image-start-up')) return
   const inObjects = currentKeys(machines).flatMap(({ value }) =>
     podSpecPaths
@@ -26,4 +29,16 @@ export function exemptStoredWork(gate: ReleaseGate, machines: readonly MachineSt
         : '',
     )
   for (const subject of [storedFiles, ...inObjects, ...onMachines]) if (subject) gate.applies('image-start-up', subject)
+}
+
+/** As `repository:tag`. The tag is empty for an image that was pulled by its digest alone. */
+function storedImages(machines: readonly MachineState[]): string[] {
+  return machines
+    .flatMap(({ files }) => files)
+    .flatMap((file) => {
+      if (file.type !== 'file' || !/^\/var\/lib\/containerd\/(namespaces\/[^/]+\/)?images\//.test(file.path)) return []
+      const image = at(file.data?.[0], 'base') ?? file.data?.[0]
+      const tags = listAt(image, 'repoTags').map(String)
+      return (tags.length > 0 ? tags : [`${stringAt(image, 'repository')}:`]).map(canonicalRepository)
+    })
 }

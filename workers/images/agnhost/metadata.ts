@@ -1,13 +1,13 @@
 import type { KnownImage } from '../known-image.ts'
 
 export const metadata: readonly KnownImage[] = [
+  // Source: github.com/kubernetes/kubernetes, test/images/agnhost
   {
     repository: 'registry.k8s.io/e2e-test-images/agnhost',
     megabytes: 54.1,
     layers: 9,
     entrypoint: ['/agnhost'],
     cmd: ['pause'],
-    versions: ['2.1', '2.99'],
   },
   { repository: 'registry.k8s.io/liveness', megabytes: 2.4, layers: 1, cmd: ['/server'] },
   { repository: 'registry.k8s.io/serve_hostname', megabytes: 2.5, layers: 2, entrypoint: ['/serve_hostname'] },
@@ -26,6 +26,7 @@ export const metadata: readonly KnownImage[] = [
     entrypoint: ['/agnhost'],
     cmd: ['test-webserver'],
   },
+  // Source: github.com/kubernetes/kubernetes, test/images/kitten
   {
     repository: 'registry.k8s.io/e2e-test-images/kitten',
     megabytes: 49.6,

@@ -1,7 +1,7 @@
 // Only an image's entrypoint initializes a data directory. The servers' models do that work for it, so they ask here whether it ran.
 import type { Host } from '../../simulation/host.ts'
 import type { Behavior, ContainerContext } from '../behavior.ts'
-import { serverEntrypoint } from '../entrypoint.ts'
+import { serverEntrypoint, serverUser } from '../entrypoint.ts'
 import { unmodeledProgram } from '../real-programs.ts'
 import { exitWith } from '../server-flags.ts'
 
@@ -15,16 +15,21 @@ export function checksStartUp(host: Host, { config }: ContainerContext): boolean
 
 export function databaseEntrypoint(account: string, ...options: Parameters<typeof serverEntrypoint>): Behavior {
   return (argv, context) => async (host) => {
-    const { fs } = host
     if (argv[1] === options[0] || argv[1]?.startsWith('-')) {
       startedByEntrypoint.add(context)
-      if (fs.credentials.uid === 0 && !(fs.can('SETUID') && fs.can('SETGID')) && checksStartUp(host, context)) {
-        host.trace.reportCause({ type: 'cannot-switch-user' })
-        exitWith(host, `error: failed switching to "${account}": operation not permitted`)
-      }
+      if (cannotSwitchUser(host) && checksStartUp(host, context)) failToSwitchUser(host, context, account)
     }
     return serverEntrypoint(...options)(argv, context)(host)
   }
+}
+
+export function cannotSwitchUser({ fs }: Host): boolean {
+  return fs.credentials.uid === 0 && !(fs.can('SETUID') && fs.can('SETGID'))
+}
+
+export function failToSwitchUser(host: Host, context: ContainerContext, account: string): never {
+  host.trace.reportCause({ type: 'cannot-switch-user', user: serverUser(host, context) })
+  return exitWith(host, `error: failed switching to "${account}": operation not permitted`)
 }
 
 export function skipsEntrypoint(host: Host, context: ContainerContext): boolean {

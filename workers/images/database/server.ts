@@ -25,6 +25,8 @@ export type Catalog = {
   readonly owners?: readonly (readonly [database: string, owner: string])[]
   /** The options of PostgreSQL's roles, such as `createdb`, oldest first. They are listed and not enforced. */
   readonly roleOptions?: readonly (readonly [role: string, option: string])[]
+  /** Whether an image of unknown version initialized it, so that any version may be the same. */
+  readonly isVersionGuessed?: boolean
   /** Whether any password is accepted. */
   readonly isOpen?: boolean
   /** The statements on tables and other objects that init scripts skipped, such as `CREATE TABLE items`. */

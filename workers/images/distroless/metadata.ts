@@ -1,7 +1,9 @@
 // The configurations of gcr.io/distroless, which follow from an image's name and tag.
+// Source: static/static.bzl and nodejs/nodejs.bzl in github.com/GoogleContainerTools/distroless.
 import { versionLabel } from '../../protocols/registry.ts'
 import type { KnownImage } from '../known-image.ts'
-import { nodeReleases } from '../runtimes/metadata.ts'
+
+const nodeReleases: readonly string[] = '24.11.0 22.21.1 20.19.5 18.20.8'.split(' ')
 
 /** Every distroless image sets this. One without it was pulled by an earlier release, and remains an ordinary stand-in. */
 export const certificatesVariable = 'SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt'

@@ -1,9 +1,9 @@
-import { debianVariants, type KnownImage } from '../known-image.ts'
+import type { KnownImage } from '../known-image.ts'
 
 export const metadata: readonly KnownImage[] = [
+  // Source: github.com/docker-library/httpd
   {
     repository: 'docker.io/library/httpd',
-    releases: '2.4.65 2.2.34'.split(' '),
     versionVariable: 'HTTPD_VERSION',
     megabytes: 58.1,
     smaller: { alpine: 24.2 },
@@ -11,8 +11,6 @@ export const metadata: readonly KnownImage[] = [
     workingDir: '/usr/local/apache2',
     cmd: ['httpd-foreground'],
     ports: ['80/tcp'],
-    versions: ['2.2', '2.4'],
-    variants: debianVariants,
   },
   {
     repository: 'registry.k8s.io/e2e-test-images/httpd',

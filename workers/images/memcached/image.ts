@@ -1,5 +1,5 @@
 import type { ImageBehavior } from '../behavior.ts'
-import { lazyProgram, serverEntrypoint } from '../entrypoint.ts'
+import { entrypointLink, lazyProgram, serverAccount, serverEntrypoint } from '../entrypoint.ts'
 
 export const memcachedImage: ImageBehavior = {
   repositories: ['docker.io/library/memcached'],
@@ -8,5 +8,6 @@ export const memcachedImage: ImageBehavior = {
     memcached: lazyProgram(async () => (await import('./server.ts')).memcached),
     'docker-entrypoint.sh': serverEntrypoint('memcached'),
   },
+  forVersion: () => ({ files: { ...serverAccount('memcache', '/home/memcache', 11_211), ...entrypointLink } }),
   memoryBytes: 3 << 20,
 }

@@ -1,6 +1,7 @@
-import { debianVariants, type KnownImage } from '../known-image.ts'
+import type { KnownImage } from '../known-image.ts'
 
 export const metadata: readonly KnownImage[] = [
+  // Source: github.com/docker-library/memcached
   {
     repository: 'docker.io/library/memcached',
     megabytes: 31.2,
@@ -9,7 +10,6 @@ export const metadata: readonly KnownImage[] = [
     entrypoint: ['docker-entrypoint.sh'],
     cmd: ['memcached'],
     ports: ['11211/tcp'],
-    versions: ['1.4', '1.6'],
-    variants: debianVariants,
+    forVersion: () => ({ user: 'memcache' }),
   },
 ]

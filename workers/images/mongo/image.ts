@@ -2,6 +2,7 @@ import type { Behavior, ImageBehavior } from '../behavior.ts'
 import { databaseEntrypoint } from '../database/entrypoint.ts'
 import { lazyProgram, serverAccount, serverDataDirectory, unsupportedPrograms } from '../entrypoint.ts'
 import { flagValue } from '../server-flags.ts'
+import { isKnownBefore, isKnownFrom } from '../version.ts'
 import { directoryOf } from './directory.ts'
 
 const shell = lazyProgram(async () => {
@@ -34,5 +35,8 @@ export const mongoImage: ImageBehavior = {
     [directoryOf([])]: serverDataDirectory,
     '/docker-entrypoint-initdb.d': {},
   },
+  // github.com/docker-library/docs/pull/2183
+  forVersion: (known) =>
+    isKnownFrom(known, '6') ? { lacks: 'mongo' } : isKnownBefore(known, '5') ? { lacks: 'mongosh' } : {},
   memoryBytes: 40 << 20,
 }

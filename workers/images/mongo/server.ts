@@ -23,7 +23,7 @@ import {
 import { excerpt } from '../database/statements.ts'
 import { readOnce, startUp } from '../resume.ts'
 import { exitWith, rejectHelp, reportUnapplied } from '../server-flags.ts'
-import { imageVersion, isBefore } from '../version.ts'
+import { imageVersion, isBefore, isKnownBefore, knownVersion, oldestVersion } from '../version.ts'
 import { acceptsLogin, addUser } from './accounts.ts'
 import { directoryOf } from './directory.ts'
 import type { MongoServer } from './scripts.ts'
@@ -36,7 +36,7 @@ export const mongod: Behavior = (argv, context) => async (host) => {
   rejectHelp(host, argv)
   const version = imageVersion(context, '8.2.2')
   if (argv.includes('--version')) return host.stdio.stdout(`db version v${version}\n`)
-  const endpoint = readOnce(host, 'endpoint', () => configure(host, argv, version))
+  const endpoint = readOnce(host, 'endpoint', () => configure(host, argv, oldestVersion(context, version)))
   const isDirect = skipsEntrypoint(host, context)
   const rootUser = setting(host, 'MONGO_INITDB_ROOT_USERNAME')
   const [user, password] = isDirect ? ['', ''] : [rootUser, setting(host, 'MONGO_INITDB_ROOT_PASSWORD')]
@@ -90,7 +90,7 @@ export const mongod: Behavior = (argv, context) => async (host) => {
     store,
     handleRequest,
     log: (text) => host.stdio.stdout(`${text}\n`),
-    client: 'mongosh "$MONGO_INITDB_DATABASE"',
+    client: `${isKnownBefore(knownVersion(context), '5') ? 'mongo' : 'mongosh'} "$MONGO_INITDB_DATABASE"`,
     env: { MONGO_INITDB_DATABASE: setting(host, 'MONGO_INITDB_DATABASE') || 'test' },
     extension: 'js',
   })

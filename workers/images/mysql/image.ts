@@ -1,6 +1,7 @@
 import type { ImageBehavior } from '../behavior.ts'
 import { databaseEntrypoint } from '../database/entrypoint.ts'
-import { lazyProgram, serverAccount, serverDataDirectory, unsupportedPrograms } from '../entrypoint.ts'
+import { entrypointLink, lazyProgram, serverAccount, serverDataDirectory, unsupportedPrograms } from '../entrypoint.ts'
+import { isKnownFrom } from '../version.ts'
 import { directoryOf } from './directory.ts'
 
 export const mysqlImage: ImageBehavior = {
@@ -26,5 +27,6 @@ export const mysqlImage: ImageBehavior = {
     '/etc/mysql/conf.d': {},
     '/docker-entrypoint-initdb.d': {},
   },
+  forVersion: (known) => (isKnownFrom(known, '8.1') ? {} : { files: entrypointLink }),
   memoryBytes: 20 << 20,
 }

@@ -26,7 +26,7 @@ import { runSql, type SqlDialect } from '../database/sql.ts'
 import { Splitter } from '../database/statements.ts'
 import { readOnce, sleepUntil, startTimeMs, startUp } from '../resume.ts'
 import { exitWith, rejectHelp, reportUnapplied } from '../server-flags.ts'
-import { imageVersion, isBefore } from '../version.ts'
+import { imageVersion, isBefore, isKnownFrom, knownVersion } from '../version.ts'
 import { accountFor } from './accounts.ts'
 import { directoryOf } from './directory.ts'
 import { readOptions } from './settings.ts'
@@ -51,6 +51,8 @@ type Configuration = DatabaseEndpoint & {
   readonly initFile?: string
 }
 
+const systemDatabases = ['information_schema', 'mysql', 'performance_schema', 'sys']
+const hasFiles = '--initialize specified but the data directory has files in it. Aborting.'
 const passwordVariables = ['MYSQL_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD']
 
 export const mysqld: Behavior = (argv, context) => async (host) => {
@@ -60,11 +62,12 @@ export const mysqld: Behavior = (argv, context) => async (host) => {
   if (argv.includes('--version') || argv.includes('-V'))
     return stdout(`/usr/sbin/mysqld  Ver ${version} for Linux on x86_64 (MySQL Community Server - GPL)\n`)
   const stamp = () => host.clock.timestamp().replace('T', ' ').replace('Z', '+00:00')
-  const note = (text: string) => stdout(`${stamp()} [Note] [Entrypoint]: ${text}\n`)
+  const note = (text: string) => stdout(`${stamp()} [Note] ${isDirect ? '[Server]' : '[Entrypoint]:'} ${text}\n`)
   const fail = (text: string): number => {
     printError(`${stamp()} [ERROR] ${text}\n`)
     return 1
   }
+  const known = knownVersion(context)
   const isDirect = skipsEntrypoint(host, context)
   if (!isDirect) note(`Entrypoint script for MySQL Server ${version}-1.el9 started.`)
   const directory = directoryOf(argv)
@@ -73,6 +76,7 @@ export const mysqld: Behavior = (argv, context) => async (host) => {
       host,
       argv,
       version,
+      known,
       (message) => exitWith(host, `${stamp()} [ERROR] [Server] ${message}`),
       (message) => printError(`${stamp()} [Warning] [Server] ${message}\n`),
     ),
@@ -88,20 +92,34 @@ export const mysqld: Behavior = (argv, context) => async (host) => {
         : '[MY-011011] [Server] Failed to find valid data directory.',
     )
   }
+  // Only the entrypoint reads the variables and runs the init scripts. mysqld itself creates root, and exits.
+  const onlyInitializes =
+    isDirect && known !== undefined && argv.some((arg) => /^--initialize([-_]insecure)?$/.test(arg))
+  if (onlyInitializes && !isNew) return fail(hasFiles)
   if (isNew) {
-    const problem = initializationProblem(host, argv, version, endpoint)
+    const mayInitializeAnywhere = known === undefined ? /^5\.[56]/.test(version) : !isKnownFrom(known, '5.7')
+    const problem =
+      (!onlyInitializes && variableProblem(host)) ||
+      (!mayInitializeAnywhere && directoryProblem(host, argv, version, endpoint))
     if (problem) return fail(problem)
     note('Initializing database files')
     await sleepUntil(host, startTimeMs(host) + 6_000)
-    const random = setting(host, 'MYSQL_RANDOM_ROOT_PASSWORD') && host.random.hex(32)
-    const layout = mysqlLayout(version, fileNameOf(setting(host, 'MYSQL_DATABASE')))
-    const error = initialize(host, directory, catalogOf(host, random), 'ibdata1', 'initialized', layout)
+    const isRandom = onlyInitializes ? argv.includes('--initialize') : setting(host, 'MYSQL_RANDOM_ROOT_PASSWORD')
+    const random = isRandom ? host.random.hex(32) : ''
+    const catalog: Catalog = onlyInitializes
+      ? { passwords: [['root', random]], databases: systemDatabases }
+      : catalogOf(host, random)
+    const layout = mysqlLayout(version, onlyInitializes ? '' : fileNameOf(setting(host, 'MYSQL_DATABASE')))
+    const error = initialize(host, directory, catalog, 'ibdata1', 'initialized', layout)
     if (error)
       return fail(
         `mysqld: Can't create/write to file '${directory}/ibdata1' (OS errno ${error.errno} - ${error.message})`,
       )
     note('Database files initialized')
-    if (random) note(`GENERATED ROOT PASSWORD: ${random}`)
+    if (random)
+      note(
+        `${onlyInitializes ? 'A temporary password is generated for root@localhost' : 'GENERATED ROOT PASSWORD'}: ${random}`,
+      )
   }
   const reportLock = () => fail('[MY-012574] [InnoDB] Unable to lock ./ibdata1 error: 11')
   if (!(await lockFile(host, `${directory}/ibdata1`, 100_000, reportLock))) return reportLock()
@@ -149,7 +167,7 @@ export const mysqld: Behavior = (argv, context) => async (host) => {
     MYSQL_DATABASE: setting(host, 'MYSQL_DATABASE'),
   }
   const code = await runInitScripts(host, {
-    isNew,
+    isNew: isNew && !onlyInitializes,
     endpoint,
     store,
     handleRequest,
@@ -161,6 +179,7 @@ export const mysqld: Behavior = (argv, context) => async (host) => {
   if (code === 0 && endpoint.initFile && !hasRunInitFile)
     await runInitFile(endpoint.initFile, sessionOf('root', ''), note)
   hasRunInitFile = true
+  if (onlyInitializes) return 0
   if (!endpoint.isRelocated) reportUnmountedData(host, context, directory)
   const ready = `${stamp()} 0 [System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: ${endpoint.port}  MySQL Community Server - GPL.\n`
   return code || serve(host, endpoint, ready, handleRequest)
@@ -191,12 +210,15 @@ function configure(
   host: Host,
   argv: readonly string[],
   version: string,
+  known: string | undefined,
   fail: (message: string) => never,
   warn: (message: string) => void,
 ): Configuration {
-  const options = readOptions(host, argv.slice(1), version, fail)
+  const options = readOptions(host, argv.slice(1), version, known, fail)
   const isApplied = (name: string) =>
-    /^(port|bind-address|skip-networking|skip-grant-tables|init-file|ignore-db-dir|user)$/.test(name) ||
+    /^(port|bind-address|skip-networking|skip-grant-tables|init-file|initialize(-insecure)?|ignore-db-dir|user)$/.test(
+      name,
+    ) ||
     (name === 'datadir' && options.get(name) === directoryOf(argv))
   reportUnapplied(
     host,
@@ -215,24 +237,26 @@ function configure(
   }
 }
 
-function initializationProblem(
-  host: Host,
-  argv: readonly string[],
-  version: string,
-  { ignoresDirectories }: Configuration,
-): string | undefined {
+function variableProblem(host: Host): string | undefined {
   if (!passwordVariables.some((name) => setting(host, name))) {
     host.trace.reportCause({ type: 'no-database-password', variable: 'MYSQL_ROOT_PASSWORD' })
     return `[Entrypoint]: Database is uninitialized and password option is not specified\n    You need to specify one of the following as an environment variable:${passwordVariables.map((name) => `\n    - ${name}`).join('')}`
   }
   if (setting(host, 'MYSQL_USER') === 'root')
     return '[Entrypoint]: MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user'
-  // 5.6 initializes any directory, 5.7 needs --ignore-db-dir for lost+found, and later releases skip that by themselves.
+  return undefined
+}
+
+/** 5.7 needs --ignore-db-dir for lost+found, and later releases skip that by themselves. */
+function directoryProblem(
+  host: Host,
+  argv: readonly string[],
+  version: string,
+  { ignoresDirectories }: Configuration,
+): string | undefined {
   const isIgnored = (name: string) =>
     name.startsWith('.') || (name === 'lost+found' && (!version.startsWith('5.') || ignoresDirectories))
-  if (!/^5\.[56]/.test(version) && !host.fs.tryReaddir(directoryOf(argv)).every(isIgnored))
-    return '--initialize specified but the data directory has files in it. Aborting.'
-  return undefined
+  return host.fs.tryReaddir(directoryOf(argv)).every(isIgnored) ? undefined : hasFiles
 }
 
 function catalogOf(host: Host, randomPassword: string): Catalog {
@@ -244,6 +268,6 @@ function catalogOf(host: Host, randomPassword: string): Catalog {
       ['root', randomPassword || setting(host, 'MYSQL_ROOT_PASSWORD')],
       ...(user && password ? [[user, password] as const] : []),
     ],
-    databases: ['information_schema', 'mysql', 'performance_schema', 'sys', database].filter(Boolean),
+    databases: [...systemDatabases, database].filter(Boolean),
   }
 }

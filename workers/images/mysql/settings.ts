@@ -1,9 +1,10 @@
 // The options of mysqld, from its option files and its command line.
 import type { Host } from '../../simulation/host.ts'
 import { isPort } from '../server-flags.ts'
-import { isBefore } from '../version.ts'
+import { isBefore, isKnownFrom } from '../version.ts'
 import { type Option, readOptionFiles } from './option-files.ts'
 import { optionNames } from './option-names.ts'
+import { isRemovedOption } from './removed-options.ts'
 
 type Fail = (message: string) => never
 
@@ -32,20 +33,25 @@ export function readOptions(
   host: Host,
   args: readonly string[],
   version: string,
+  known: string | undefined,
   fail: Fail,
 ): Map<string, string | undefined> {
   const groups = ['mysqld', 'server', `mysqld-${version.split('.', 2).join('.')}`]
   const given = [...readOptionFiles(host, args, groups, version, fail), ...parseArguments(args, fail)]
   // A plugin brings its own options. Releases before 5.7 accept abbreviations, and not all of their names are listed.
-  const knowsAllNames = !isBefore(version, 5, 7) && !given.some(([name]) => /plugin[-_]load/.test(name))
+  const knowsAllNames =
+    (known === undefined ? !isBefore(version, 5, 7) : isKnownFrom(known, '5.7')) &&
+    !given.some(([name]) => /plugin[-_]load/.test(name))
   const options = new Map<string, string | undefined>()
   for (const [typed, value] of given) {
     const name = typed.replaceAll('_', '-').replace(/^loose-/, '')
-    const isKnown = [name, name.replace(/^(skip|disable|enable|maximum)-/, '')].some(
+    const forms = [name, name.replace(/^(skip|disable|enable|maximum)-/, '')]
+    const isRemoved = forms.some((one) => isRemovedOption(one, known))
+    const isKnown = forms.some(
       (one) => optionNames.has(one) || pluginOption.test(one) || fileOption.test(one) || one === '-h',
     )
     // A name with a dot belongs to a component or a key cache.
-    if (knowsAllNames && !isKnown && !/^loose[-_]|\./.test(typed))
+    if ((isRemoved || (knowsAllNames && !isKnown)) && !/^loose[-_]|\./.test(typed))
       fail(value === undefined ? `unknown option '--${typed}'.` : `unknown variable '${typed}=${value}'.`)
     if (name === 'port' && !isPort(value ?? '')) fail(`Error while setting value '${value ?? ''}' to 'port'.`)
     if (!fileOption.test(name)) options.set(name, value)

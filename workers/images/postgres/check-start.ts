@@ -1,8 +1,12 @@
 // The mistakes in a pod that stop PostgreSQL before it reads or initializes its data.
+
+import { absolutePath } from '../../os/fs/path.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { ContainerContext } from '../behavior.ts'
 import { checksStartUp, hasRunInitializer, skipsEntrypoint } from '../database/entrypoint.ts'
+import { readCatalog } from '../database/server.ts'
 import { exitWith } from '../server-flags.ts'
+import { knownVersion } from '../version.ts'
 
 const runsAsRoot = `"root" execution of the PostgreSQL server is not permitted.
 The server must be started under an unprivileged user ID to prevent
@@ -26,8 +30,13 @@ export function checkStart(host: Host, context: ContainerContext, data: string, 
     )
   }
   if (data === (env['PGDATA'] ?? data) || !checksStartUp(host, context)) return
+  const known = knownVersion(context)
+  const running = `${Number.parseInt(known ?? '18', 10)}`
+  if (known === '' || readCatalog(host, data)?.isVersionGuessed) return
+  // Release 0.7.0 wrote this database. Its workload may have been deleted, so no name identifies it.
+  if (known === undefined && written === running && host.applies('old-database-restart')) return
   trace.reportCause(
-    written && written !== '18' ? { type: 'data-version', written, running: '18' } : { type: 'old-data-path' },
+    written && written !== running ? { type: 'data-version', written, running } : { type: 'old-data-path', running },
   )
   // The real message goes on to explain upgrades.
   exitWith(
@@ -42,4 +51,15 @@ export function checkStart(host: Host, context: ContainerContext, data: string, 
        The suggested container configuration for 18+ is to place a single mount
        at /var/lib/postgresql`,
   )
+}
+
+/** initdb changes the mode of its directory, which only the owner may do. `fsGroup` changes a volume's group, and not its owner. */
+export function checkOwner(host: Host, context: ContainerContext, data: string): void {
+  const { fs } = host
+  const isPodVolume =
+    context.sandbox.metadata.namespace !== '' &&
+    context.config.mounts.some(({ containerPath }) => absolutePath('/', containerPath) === absolutePath('/', data))
+  if (knownVersion(context) === undefined || !isPodVolume || context.uid === 0 || fs.tryStat(data)?.uid !== 0) return
+  host.trace.reportCause({ type: 'data-directory-owner', directory: absolutePath('/', data), user: context.uid })
+  exitWith(host, `initdb: error: could not change permissions of directory "${data}": Operation not permitted`)
 }

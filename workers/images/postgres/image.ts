@@ -1,6 +1,7 @@
 import type { ImageBehavior } from '../behavior.ts'
 import { databaseEntrypoint, unmodeledInitializer } from '../database/entrypoint.ts'
 import { lazyProgram, serverAccount, serverDataDirectory, unsupportedPrograms } from '../entrypoint.ts'
+import { isKnownFrom } from '../version.ts'
 import { directoryOf, versionedDirectory } from './directory.ts'
 
 const client = (name: 'psql' | 'pgIsReady' | 'createdb' | 'createuser') =>
@@ -20,11 +21,12 @@ export const postgresImage: ImageBehavior = {
     pg_basebackup: unmodeledInitializer,
     pg_ctl: unmodeledInitializer,
     ...unsupportedPrograms('dropdb dropuser pg_dump pg_dumpall pg_restore pgbench vacuumdb'),
-    'docker-entrypoint.sh': databaseEntrypoint('postgres', 'postgres', directoryOf, [
-      'POSTGRES_PASSWORD',
-      'POSTGRES_USER',
-      'POSTGRES_DB',
-    ]),
+    'docker-entrypoint.sh': databaseEntrypoint(
+      'postgres',
+      'postgres',
+      (host, _argv, context) => directoryOf(host, context),
+      ['POSTGRES_PASSWORD', 'POSTGRES_USER', 'POSTGRES_DB'],
+    ),
   },
   files: {
     ...serverAccount('postgres', '/var/lib/postgresql'),
@@ -32,6 +34,18 @@ export const postgresImage: ImageBehavior = {
     '/usr/share/postgresql/postgresql.conf.sample': "listen_addresses = '*'\n",
     '/docker-entrypoint-initdb.d': {},
   },
-  versionedFiles: (version) => (version.startsWith('18') ? { [versionedDirectory]: serverDataDirectory } : {}),
+  versionedFiles: (version) => (version.startsWith('18') ? { [versionedDirectory(18)]: serverDataDirectory } : {}),
+  forVersion: (known, isAlpine) => {
+    const id = isAlpine ? 70 : 999
+    const directory = { ...serverDataDirectory, uid: id, gid: id }
+    return {
+      files: {
+        ...serverAccount('postgres', '/var/lib/postgresql', id),
+        '/var/lib/postgresql': directory,
+        '/var/lib/postgresql/data': directory,
+        ...(isKnownFrom(known, '18') && { [versionedDirectory(Number.parseInt(known, 10))]: directory }),
+      },
+    }
+  },
   memoryBytes: 12 << 20,
 }

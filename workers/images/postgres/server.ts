@@ -1,8 +1,9 @@
 // postgres, with what the image's entrypoint does on an empty data directory.
 import { attempt } from '../../os/fs/errno.ts'
 import type { Host } from '../../simulation/host.ts'
-import type { Behavior } from '../behavior.ts'
+import type { Behavior, ContainerContext } from '../behavior.ts'
 import { reportOldPassword, reportUnmountedData } from '../database/causes.ts'
+import { skipsEntrypoint } from '../database/entrypoint.ts'
 import { runInitScripts } from '../database/init-scripts.ts'
 import { postgresLayout } from '../database/layouts.ts'
 import {
@@ -20,8 +21,8 @@ import {
 import { runSql, type SqlDialect } from '../database/sql.ts'
 import { readOnce, startUp } from '../resume.ts'
 import { exitWith, rejectHelp, reportUnapplied } from '../server-flags.ts'
-import { imageVersion, isBefore } from '../version.ts'
-import { checkStart } from './check-start.ts'
+import { imageVersion, isBefore, knownVersion, oldestVersion } from '../version.ts'
+import { checkOwner, checkStart } from './check-start.ts'
 import { directoryOf } from './directory.ts'
 import { defaultRules, mayWaivePassword } from './host-rules.ts'
 import { listDatabases } from './list-databases.ts'
@@ -50,7 +51,11 @@ export const postgres: Behavior = (argv, context) => async (host) => {
   const version = imageVersion(context, defaultVersion)
   if (argv[1] === '--version' || argv[1] === '-V') return stdout(`postgres (PostgreSQL) ${version}\n`)
   const major = /^9\.\d+|^\d+/.exec(version)?.[0] ?? ''
-  const data = directoryOf(host)
+  const data = directoryOf(host, context)
+  const initialCatalog = catalogOf(host, context, version)
+  const { isVersionGuessed, isOpen: needsNoPassword } = initialCatalog
+  if (isVersionGuessed || (needsNoPassword && !host.env['POSTGRES_HOST_AUTH_METHOD'] && !trustsByDefault(version)))
+    host.trace.reportCause({ type: 'guessed-version', version })
   const stamp = () => `${host.clock.microTimestamp().slice(0, 23).replace('T', ' ')} UTC [1]`
   const fail = (text: string): number => {
     printError(text)
@@ -58,17 +63,13 @@ export const postgres: Behavior = (argv, context) => async (host) => {
   }
   const fatal = (message: string): never => exitWith(host, `${stamp()} FATAL:  ${message}`)
   const flags = parseArguments(argv.slice(1), fatal)
-  checkStart(
-    host,
-    context,
-    data,
-    flags.some(([name, value]) => /^(-D|data_directory|config_file)$/.test(name) && value !== data),
-  )
+  const isRelocated = flags.some(([name, value]) => /^(-D|data_directory|config_file)$/.test(name) && value !== data)
+  checkStart(host, context, data, isRelocated)
   const initialRules = defaultRules(hostMethod(host, version))
   let rulesFile = `${data}/pg_hba.conf`
   const isNew = !host.fs.access(`${data}/PG_VERSION`)
   if (isNew) {
-    if (!setting(host, 'POSTGRES_PASSWORD') && !catalogOf(host, version).isOpen) {
+    if (!setting(host, 'POSTGRES_PASSWORD') && !needsNoPassword) {
       host.trace.reportCause({ type: 'no-database-password', variable: 'POSTGRES_PASSWORD' })
       return fail(passwordMissing)
     }
@@ -77,9 +78,10 @@ export const postgres: Behavior = (argv, context) => async (host) => {
     )
     const found = host.fs.tryReaddir(data)
     if (found.length > 0) return fail(notEmpty(data, found))
+    if (!skipsEntrypoint(host, context)) checkOwner(host, context, data)
     stdout(`fixing permissions on existing directory ${data} ... ok\ncreating subdirectories ... ok\n`)
     await host.clock.sleep(2_500)
-    const error = initialize(host, data, catalogOf(host, version), 'PG_VERSION', `${major}\n`, postgresLayout(version))
+    const error = initialize(host, data, initialCatalog, 'PG_VERSION', `${major}\n`, postgresLayout(version))
     if (error) return fail(`initdb: error: could not create directory "${data}/pg_wal": ${error.message}\n`)
     attempt(() => {
       host.fs.writeFile(`${data}/postgresql.conf`, defaultConfig)
@@ -88,7 +90,7 @@ export const postgres: Behavior = (argv, context) => async (host) => {
   } else stdout('\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n')
   const stored = readCatalog(host, data)
   const written = host.fs.tryRead(`${data}/PG_VERSION`)?.trim()
-  if (stored && written !== major) {
+  if (stored && written !== major && !isVersionGuessed && !stored.isVersionGuessed) {
     if (written) host.trace.reportCause({ type: 'data-version', written, running: major })
     return fail(
       `${stamp()} FATAL:  database files are incompatible with server\n${stamp()} DETAIL:  The data directory was initialized by PostgreSQL version ${written}, which is not compatible with this version ${version}.\n`,
@@ -96,7 +98,7 @@ export const postgres: Behavior = (argv, context) => async (host) => {
   }
   context.chargeMemory(38 << 20)
   await (isNew ? host.clock.sleep(400) : startUp(host, 400))
-  const store = new CatalogStore(host, data, stored ?? catalogOf(host, version))
+  const store = new CatalogStore(host, data, stored ?? initialCatalog)
   const handleRequest: RequestHandler = (request, client) => {
     const { user, password, database, query } = request
     const { catalog } = store
@@ -144,11 +146,13 @@ export const postgres: Behavior = (argv, context) => async (host) => {
   if (code !== 0) return code
   if (isNew) stdout('\nPostgreSQL init process complete; ready for start up.\n\n')
   const warn = (message: string) => printError(`${stamp()} WARNING:  ${message}\n`)
-  if (data !== (host.env['PGDATA'] ?? data))
+  if (data !== (host.env['PGDATA'] ?? data) && knownVersion(context) === undefined)
     warn(
       `The data is in ${data}, but the real image of PostgreSQL 18 exits if it finds a volume or data there. Mount /var/lib/postgresql, set PGDATA, or use postgres:17.`,
     )
-  const endpoint = readOnce(host, 'endpoint', () => configure(host, flags, defaultPort, initialRules, fatal, warn))
+  const endpoint = readOnce(host, 'endpoint', () =>
+    configure(host, data, flags, defaultPort, initialRules, fatal, warn),
+  )
   rulesFile = endpoint.rulesFile ?? rulesFile
   if ((host.fs.tryRead(rulesFile) ?? initialRules) !== initialRules) host.trace.reportCause({ type: 'unchecked-login' })
   if (!endpoint.isRelocated) reportUnmountedData(host, context, data)
@@ -167,6 +171,7 @@ export const postgres: Behavior = (argv, context) => async (host) => {
 /** Reads the configuration, which the init scripts may have changed. The command line overrides it. */
 function configure(
   host: Host,
+  directory: string,
   flags: readonly Parameter[],
   defaultPort: number,
   initialRules: string,
@@ -175,14 +180,14 @@ function configure(
 ): DatabaseEndpoint & { readonly rulesFile?: string } {
   const { fs } = host
   const given = new Map(flags).get('-D')
-  const data = given && fs.access(`${given}/postgresql.conf`) ? given : directoryOf(host)
+  const data = given && fs.access(`${given}/postgresql.conf`) ? given : directory
   const file = new Map(flags).get('config_file')
   // Release 0.3.0 wrote no configuration files.
   const configured: Parameter[] =
     file || fs.access(`${data}/postgresql.conf`)
       ? readConfig(fs, file ?? `${data}/postgresql.conf`, fatal)
       : [['listen_addresses', '*']]
-  const autoFile = `${directoryOf(host)}/postgresql.auto.conf`
+  const autoFile = `${directory}/postgresql.auto.conf`
   const parameters = new Map([...configured, ...(fs.access(autoFile) ? readConfig(fs, autoFile, fatal) : []), ...flags])
   const names = [...parameters.keys()].filter((name) => !/^(port|listen_addresses|config_file)$/.test(name))
   const isHbaEdited = (fs.tryRead(`${data}/pg_hba.conf`) ?? initialRules) !== initialRules
@@ -207,14 +212,16 @@ function hostMethod({ env }: Host, version: string): string {
   return isBefore(version, 14) ? 'md5' : 'scram-sha-256'
 }
 
-function catalogOf(host: Host, version: string): Catalog {
+function catalogOf(host: Host, context: ContainerContext, version: string): Catalog {
   const user = setting(host, 'POSTGRES_USER') || 'postgres'
   return {
     passwords: [[user, setting(host, 'POSTGRES_PASSWORD')]],
     databases: [...new Set(['postgres', 'template1', setting(host, 'POSTGRES_DB') || user])],
     isOpen:
       host.env['POSTGRES_HOST_AUTH_METHOD'] === 'trust' ||
-      (!setting(host, 'POSTGRES_PASSWORD') && trustsByDefault(version)),
+      (!setting(host, 'POSTGRES_PASSWORD') && trustsByDefault(oldestVersion(context, version))),
+    // Before 10, a major version has two numbers.
+    ...(['', '9'].some((known) => known === knownVersion(context)) && { isVersionGuessed: true }),
   }
 }
 

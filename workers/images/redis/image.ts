@@ -1,5 +1,24 @@
-import type { ImageBehavior } from '../behavior.ts'
+import type { Behavior, ImageBehavior } from '../behavior.ts'
+import { cannotSwitchUser, failToSwitchUser } from '../database/entrypoint.ts'
 import { lazyProgram, serverAccount, serverEntrypoint } from '../entrypoint.ts'
+import { isKnownBefore, isKnownFrom, knownVersion } from '../version.ts'
+
+/** In these half-open ranges, docker-entrypoint.sh runs gosu unconditionally. That of Redis 8 stays root if it lacks the capabilities. */
+const gosuRanges = [
+  ['3.2', '6.2.17'],
+  ['7.0', '7.2.7'],
+  ['7.4', '7.4.2'],
+] as const
+
+const entrypoint: Behavior = (argv, context) => async (host) => {
+  const known = knownVersion(context)
+  if (/^-|^redis-server$|\.conf$/.test(argv[1] ?? '') && cannotSwitchUser(host) && !isKnownFrom(known, '8')) {
+    if (gosuRanges.some(([first, end]) => isKnownFrom(known, first) && isKnownBefore(known, end)))
+      failToSwitchUser(host, context, 'redis')
+    host.trace.reportCause({ type: 'unchecked-user-switch' })
+  }
+  return serverEntrypoint('redis-server', () => '/data')(argv, context)(host)
+}
 
 export const redisImage: ImageBehavior = {
   repositories: ['docker.io/library/redis'],
@@ -7,7 +26,7 @@ export const redisImage: ImageBehavior = {
   commands: {
     'redis-server': lazyProgram(async () => (await import('./server.ts')).redisServer),
     'redis-cli': lazyProgram(async () => (await import('./cli.ts')).redisCli),
-    'docker-entrypoint.sh': serverEntrypoint('redis-server', () => '/data'),
+    'docker-entrypoint.sh': entrypoint,
   },
   files: { ...serverAccount('redis', '/data'), '/data': { uid: 999, gid: 999 } },
   memoryBytes: 9 << 20,

@@ -12,7 +12,7 @@ import type { Behavior, ContainerContext } from '../behavior.ts'
 import { bind, isLocalConnection } from '../bind.ts'
 import { isResumed } from '../resume.ts'
 import { exitWith, isPort, rejectHelp, reportUnapplied } from '../server-flags.ts'
-import { imageVersion, isBefore } from '../version.ts'
+import { imageVersion, isBefore, oldestVersion } from '../version.ts'
 import { executeWords, writes } from './commands.ts'
 import { info } from './info.ts'
 import { type Entry, unpack, type Values, valuesIn } from './keys.ts'
@@ -140,9 +140,12 @@ export async function runRedis(
   const addresses = port === 0 ? [] : (settings.get('bind')?.match(/[^\s-]\S*/g) ?? [])
   const version = imageVersion(context, defaultVersion)
   // Since 6.2, only an address with a dash before it may be unavailable.
-  const optional = addresses.filter((one) => isBefore(version, 6, 2) || settings.get('bind')?.includes(`-${one}`))
+  const optional = addresses.filter(
+    (one) => isBefore(oldestVersion(context, version), 6, 2) || settings.get('bind')?.includes(`-${one}`),
+  )
   // Before 7.0, a `bind` directive turns protected mode off.
-  const canProtect = !isBefore(version, 7) || settings.get('bind') === defaultSettings(host.fs).get('bind')
+  const canProtect =
+    !isBefore(oldestVersion(context, version), 7) || settings.get('bind') === defaultSettings(host.fs).get('bind')
   const listeners = await bind(host, { port, addresses, optional }, serverOf(settings, canProtect, execute))
   if (typeof listeners === 'string') {
     log(`# Warning: Could not create server TCP listening socket ${addresses[0]}:${port}: bind: ${listeners}`)

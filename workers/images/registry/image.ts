@@ -2,6 +2,7 @@ import { binaries } from '../../os/fs/executable.ts'
 import type { ImageBehavior } from '../behavior.ts'
 import { lazyProgram } from '../entrypoint.ts'
 import { alpine } from '../operating-systems/image.ts'
+import { isKnownBefore } from '../version.ts'
 
 const registry = lazyProgram(async () => (await import('./server.ts')).registry)
 
@@ -33,5 +34,6 @@ export const registryImage: ImageBehavior = {
     '/var/lib/registry': {},
   },
   versionedFiles: (version) => (/^2\.([0-6]\.|7\.0)/.test(version) ? binaries('/usr/bin', ['htpasswd']) : {}),
+  forVersion: (known) => (isKnownBefore(known, '3') ? {} : { files: { '/etc/distribution/config.yml': config } }),
   memoryBytes: 8 << 20,
 }

@@ -1,15 +1,16 @@
 import type { KnownImage } from '../known-image.ts'
+import { isKnownFrom } from '../version.ts'
 
 export const metadata: readonly KnownImage[] = [
+  // Source: github.com/distribution/distribution-library-image
   {
     repository: 'docker.io/library/registry',
     volumes: ['/var/lib/registry'],
-    releases: '3.0.0 2.8.3 2.7.1 2.6.2'.split(' '),
     megabytes: 10.1,
     layers: 5,
     entrypoint: ['/entrypoint.sh'],
     cmd: ['/etc/docker/registry/config.yml'],
     ports: ['5000/tcp'],
-    versions: ['2', '3.0'],
+    forVersion: (known) => (isKnownFrom(known, '3') ? { cmd: ['/etc/distribution/config.yml'] } : {}),
   },
 ]

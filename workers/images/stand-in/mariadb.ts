@@ -4,23 +4,28 @@ import { attempt } from '../../os/fs/errno.ts'
 import type { Host } from '../../simulation/host.ts'
 import { canonicalRepository } from '../../well-known/image-aliases.ts'
 import type { ContainerContext } from '../behavior.ts'
+import { checksStartUp } from '../database/entrypoint.ts'
 
 const passwordVariable =
   /^(MARIADB|MYSQL)_(ROOT_PASSWORD(_HASH)?(_FILE)?|RANDOM_ROOT_PASSWORD|ALLOW_EMPTY_(ROOT_)?PASSWORD)$/
 const systemTables = '/var/lib/mysql/mysql'
 
 /** Logs the entrypoint's error if the container would exit with it. Otherwise its data directory counts as initialized from now on. */
-export function lacksMariaDbPassword(
-  host: Host,
-  { image, config: { command, args, mounts } }: ContainerContext,
-): boolean {
+export function lacksMariaDbPassword(host: Host, context: ContainerContext): boolean {
+  const {
+    image,
+    config: { command, args, mounts },
+  } = context
   if (canonicalRepository(parseImageReference(image)?.repository ?? '') !== 'docker.io/library/mariadb') return false
   // Flags and configuration files can move the data directory, or keep the server from starting.
   const isServer = command.length === 0 && /^(-.*|mariadbd|mysqld|)$/.test(args[0] ?? '')
   const isUndecided =
     args.some((word) => /^(--(datadir|defaults|help|version|print)|-[hV?])/.test(word)) ||
     mounts.some(({ containerPath }) => containerPath.startsWith('/etc/mysql'))
-  if (!isServer || isUndecided || !host.applies('image-start-up', host.hostname)) return false
+  if (!isServer || isUndecided) return false
+  // Release 1.0.0 exempted only the pod, whose name does not outlast it.
+  const isExempt = !checksStartUp(host, context) && host.applies('old-database-restart')
+  if (isExempt || !host.applies('image-start-up', host.hostname)) return false
   if (Object.entries(host.env).some(([name, value]) => value && passwordVariable.test(name))) {
     attempt(() => host.fs.mkdir(systemTables, { recursive: true }))
     return false

@@ -12,7 +12,12 @@ export type ModelSample = {
   readonly ports: readonly number[]
 }
 
-const tags: Readonly<Record<string, string>> = { shop: '2', pause: '3.10', busyboxplus: 'curl' }
+const tags: Readonly<Record<string, string>> = {
+  shop: '2',
+  pause: '3.10',
+  busyboxplus: 'curl',
+  'kubernetes-zookeeper': '1.0-3.4.10',
+}
 
 function sampleOf({ repositories: [repository = ''] }: ImageBehavior, index: number): ModelSample[] {
   const known = knownImages.find((one) => one.repository === repository)
@@ -21,7 +26,7 @@ function sampleOf({ repositories: [repository = ''] }: ImageBehavior, index: num
   // Network plugins and Argo CD have no metadata here. They run as parts of their add-ons, which have their own tests.
   if (!known && name !== 'pause') return []
   const isFirst = !known || knownImages.find((one) => last(one.repository) === name) === known
-  const tag = tags[name] ?? (name === 'kubernetes-zookeeper' ? known?.tags?.[0] : 'latest')
+  const tag = tags[name] ?? 'latest'
   return [
     {
       name: isFirst ? name : `${name}-${index}`,

@@ -2,6 +2,7 @@
 
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { binary } from '../../os/fs/executable.ts'
+import { systemGroups, systemUsers } from '../../os/fs/skeleton.ts'
 import type { ImageBehavior } from '../behavior.ts'
 import { alpine } from '../operating-systems/image.ts'
 import { exitWith } from '../server-flags.ts'
@@ -34,6 +35,13 @@ export const toolboxImages: readonly ImageBehavior[] = [
     files: {
       '/entrypoint.sh': script('case $1 in -*) ;; *) command -v "$1" >/dev/null && exec "$@" ;; esac\nexec curl "$@"'),
     },
+    forVersion: () => ({
+      files: {
+        '/etc/passwd': `${systemUsers}curl_user:x:100:101::/home/curl_user:/sbin/nologin\n`,
+        '/etc/group': `${systemGroups}curl_group:x:101:curl_user\n`,
+        '/home/curl_user': { uid: 100, gid: 101 },
+      },
+    }),
     memoryBytes: 1 << 20,
   },
 ]

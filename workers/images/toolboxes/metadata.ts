@@ -1,12 +1,21 @@
 import type { KnownImage } from '../known-image.ts'
 
+const curl = { megabytes: 10.5, layers: 3, entrypoint: ['/entrypoint.sh'], cmd: ['curl'] }
+
 export const metadata: readonly KnownImage[] = [
-  { repository: 'docker.io/nicolaka/netshoot', megabytes: 207, layers: 9, cmd: ['zsh'] },
-  ...['docker.io/curlimages/curl', 'quay.io/curl/curl', 'docker.io/alpine/curl'].map((repository) => ({
+  // Source: github.com/nicolaka/netshoot
+  {
+    repository: 'docker.io/nicolaka/netshoot',
+    megabytes: 207,
+    layers: 9,
+    cmd: ['zsh'],
+    forVersion: () => ({ workingDir: '/root' }),
+  },
+  // Source: github.com/curl/curl-container, create_base_image.sh and create_appliance_image.sh
+  ...['docker.io/curlimages/curl', 'quay.io/curl/curl'].map((repository) => ({
     repository,
-    megabytes: 10.5,
-    layers: 3,
-    entrypoint: ['/entrypoint.sh'],
-    cmd: ['curl'],
+    ...curl,
+    forVersion: () => ({ user: 'curl_user', workingDir: '/home/curl_user' }),
   })),
+  { repository: 'docker.io/alpine/curl', ...curl },
 ]

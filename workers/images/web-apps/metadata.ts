@@ -1,7 +1,9 @@
 import type { KnownImage } from '../known-image.ts'
 
 export const metadata: readonly KnownImage[] = [
+  // Source: github.com/traefik/whoami
   { repository: 'docker.io/traefik/whoami', megabytes: 2.9, layers: 3, entrypoint: ['/whoami'], ports: ['80/tcp'] },
+  // Source: github.com/hashicorp/http-echo
   {
     repository: 'docker.io/hashicorp/http-echo',
     megabytes: 4.9,
@@ -23,7 +25,6 @@ export const metadata: readonly KnownImage[] = [
     layers: 6,
     cmd: ['/usr/local/bin/run.sh'],
     ports: ['8080/tcp'],
-    versions: ['1.3', '1.10'],
   },
   {
     repository: 'registry.k8s.io/hpa-example',
@@ -52,7 +53,6 @@ export const metadata: readonly KnownImage[] = [
     layers: 3,
     cmd: ['/usr/local/bin/hello'],
     ports: ['80/tcp'],
-    versions: ['1.0', '1.0'],
   },
   {
     repository: 'gcr.io/google-samples/hello-frontend',
@@ -60,22 +60,21 @@ export const metadata: readonly KnownImage[] = [
     layers: 5,
     cmd: ['nginx', '-g', 'daemon off;'],
     ports: ['80/tcp'],
-    versions: ['1.0', '1.0'],
   },
+  // Source: github.com/GoogleCloudPlatform/kubernetes-engine-samples, quickstarts/hello-app. Its newer builds run as nonroot.
   {
     repository: 'gcr.io/google-samples/hello-app',
     megabytes: 4.5,
     layers: 3,
     cmd: ['./hello-app'],
     ports: ['8080/tcp'],
-    versions: ['1.0', '2.0'],
   },
+  // Source: github.com/GoogleCloudPlatform/kubernetes-engine-samples, quickstarts/hello-app. Its newer builds run as nonroot.
   {
     repository: 'us-docker.pkg.dev/google-samples/containers/gke/hello-app',
     megabytes: 4.5,
     layers: 3,
     cmd: ['./hello-app'],
     ports: ['8080/tcp'],
-    versions: ['1.0', '2.0'],
   },
 ]

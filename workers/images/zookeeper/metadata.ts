@@ -6,6 +6,5 @@ export const metadata: readonly KnownImage[] = [
     megabytes: 131.2,
     layers: 5,
     cmd: ['bash'],
-    tags: ['1.0-3.4.10'],
   },
 ]

@@ -1,7 +1,11 @@
+import { parseImageReference } from '../../apimachinery/image-reference.ts'
 import { isTypo } from './similar-names.ts'
 
-/** Docker Official Images that set no `USER`. Those that drop privileges do so in their entry point. */
+/** Stand-ins whose Dockerfiles set no `USER`, except in the variants `cli` and `ubi`. real-images/image-facts.ts names the sources. */
 const rootImages =
+  'drupal eclipse-temurin ghost golang mariadb nextcloud openjdk php rabbitmq ruby tomcat wordpress'.split(' ')
+
+const popularImages =
   `alpine busybox cassandra debian drupal eclipse-temurin ghost golang httpd mariadb mongo mysql nextcloud nginx node
 openjdk php postgres python rabbitmq redis ruby tomcat ubuntu wordpress zookeeper`.split(/\s/)
 
@@ -10,10 +14,12 @@ function officialName(image: string): string {
 }
 
 export function runsAsRoot(image: string): boolean {
-  return rootImages.includes(officialName(image))
+  // A digest alone may be that of any variant.
+  const tag = parseImageReference(image)?.tag
+  return rootImages.includes(officialName(image)) && Boolean(tag) && !/wordpress:cli|mariadb:[^@]*ubi/.test(image)
 }
 
 export function isMisspelledImage(image: string): boolean {
   const name = officialName(image)
-  return rootImages.some((known) => isTypo(name, known) || name === `${known}ql` || name === `${known}db`)
+  return popularImages.some((known) => isTypo(name, known) || name === `${known}ql` || name === `${known}db`)
 }

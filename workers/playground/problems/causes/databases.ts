@@ -27,12 +27,12 @@ export const databaseCauses = {
       ko: `${code(written)} 태그로 되돌리거나 빈 볼륨을 쓰세요. 실제 업그레이드에는 \`pg_upgrade\` 또는 덤프와 복원이 필요합니다.`,
     }),
   }),
-  'old-data-path': defineCause<{ workload: string }>({
+  'old-data-path': defineCause<{ workload: string; running: string }>({
     summary: 'PostgreSQL 18 has a volume at the data path of earlier versions.',
     basis: 'manifest',
-    title: ({ workload }) => ({
-      en: `${code(workload)} runs PostgreSQL 18, which refuses a volume at \`/var/lib/postgresql/data\`.`,
-      ko: `${code(workload)} 데이터베이스의 PostgreSQL 18 버전은 \`/var/lib/postgresql/data\` 경로의 볼륨을 거부합니다.`,
+    title: ({ workload, running }) => ({
+      en: `${code(workload)} runs PostgreSQL ${running}, which refuses a volume at \`/var/lib/postgresql/data\`.`,
+      ko: `${code(workload)} 데이터베이스의 PostgreSQL ${running} 버전은 \`/var/lib/postgresql/data\` 경로의 볼륨을 거부합니다.`,
     }),
     advice: () => ({
       en: 'Mount it at `/var/lib/postgresql`, or use `postgres:17`.',
@@ -52,16 +52,55 @@ export const databaseCauses = {
       ko: `\`command\` 필드를 지우고 \`args\` 필드에 서버의 플래그만 적거나 ${code(server)} 앞에 \`docker-entrypoint.sh\` 명령을 넣으세요.`,
     }),
   }),
-  'cannot-switch-user': defineCause<{ workload: string }>({
+  'cannot-switch-user': defineCause<{ workload: string; user: number }>({
     summary: 'A database starts as root without the capabilities to switch to its own user.',
     basis: 'manifest',
     title: ({ workload }) => ({
       en: `${code(workload)} starts as root, and cannot switch to the database's user without the capabilities \`SETUID\` and \`SETGID\`.`,
       ko: `${code(workload)} 컨테이너는 root로 시작하지만 \`SETUID\`, \`SETGID\` 기능이 없어 데이터베이스 사용자로 전환하지 못합니다.`,
     }),
+    advice: ({ user }) => ({
+      en: `Start it as that user, with \`runAsUser: ${user}\`.`,
+      ko: `\`runAsUser: ${user}\` 설정으로 처음부터 그 사용자로 실행하세요.`,
+    }),
+  }),
+  'data-directory-owner': defineCause<{ workload: string; directory: string; user: number }>({
+    summary: 'PostgreSQL starts without root, and its data directory is a volume that root owns.',
+    basis: 'manifest',
+    title: ({ workload, directory, user }) => ({
+      en: `${code(workload)} runs as user ${user} and must own ${code(directory)}, but that volume belongs to root. \`fsGroup\` changes only its group.`,
+      ko: `사용자 ID ${user}번으로 실행되는 ${code(workload)} 데이터베이스는 ${code(directory)} 디렉터리를 소유해야 하지만 그 볼륨의 소유자는 root입니다. \`fsGroup\` 설정은 그룹만 바꿉니다.`,
+    }),
+    advice: ({ directory }) => ({
+      en: `Let it create a subdirectory, with ${code(`PGDATA=${directory}/pgdata`)}.`,
+      ko: `${code(`PGDATA=${directory}/pgdata`)} 설정으로 하위 디렉터리를 직접 만들게 하세요.`,
+    }),
+  }),
+  'guessed-version': defineCause<{ workload: string; version: string }>({
+    summary:
+      'The name of a PostgreSQL image does not tell its version, so the rules that depend on it are not checked.',
+    basis: 'simulation',
+    isNote: true,
+    title: ({ workload, version }) => ({
+      en: `The version of ${code(workload)} is unknown. It reports ${version}, but its data path and its need for a password are not checked.`,
+      ko: `${code(workload)} 데이터베이스의 버전을 알 수 없습니다. ${version} 버전으로 표시하지만 데이터 경로와 비밀번호 필요 여부는 검사하지 않습니다.`,
+    }),
     advice: () => ({
-      en: 'Start it as that user, with `runAsUser: 999`.',
-      ko: '`runAsUser: 999` 설정으로 처음부터 그 사용자로 실행하세요.',
+      en: 'Put the full version in the tag. It can stand before a digest, as in `postgres:17.6@sha256:…`.',
+      ko: '태그에 전체 버전을 적으세요. `postgres:17.6@sha256:…` 형식으로 다이제스트 앞에 적을 수 있습니다.',
+    }),
+  }),
+  'unchecked-user-switch': defineCause<{ workload: string }>({
+    summary: 'Redis runs as root without the capabilities that older images need to switch to their own user.',
+    basis: 'simulation',
+    isNote: true,
+    title: ({ workload }) => ({
+      en: `${code(workload)} starts as root without \`SETUID\` and \`SETGID\`. It runs here, but a real Redis image before version 8 may exit.`,
+      ko: `${code(workload)} 컨테이너는 \`SETUID\`, \`SETGID\` 기능 없이 root로 시작합니다. 여기서는 실행되지만 8 버전 이전의 실제 Redis 이미지는 종료될 수 있습니다.`,
+    }),
+    advice: () => ({
+      en: 'Start it as its own user, with `runAsUser: 999`.',
+      ko: '`runAsUser: 999` 설정으로 처음부터 Redis 사용자로 실행하세요.',
     }),
   }),
 }

@@ -139,8 +139,7 @@ export const realImageCauses = {
   }),
   'low-memory-limit': defineCause<{ container: ContainerName; limit: string; source: string; neededMi: number }>({
     ...note,
-    summary:
-      'A container runs within a memory limit that is too low for a real runtime, its image or its initial Java heap.',
+    summary: 'A container runs within a memory limit that is too low for a real runtime or for its initial Java heap.',
     title: ({ container, limit, source, neededMi }) => ({
       en: `The memory limit of ${code(limit)} is probably too low for ${containerName(container).en} on a real node, where ${code(source)} takes ${neededMi}Mi or more.`,
       ko: `실제 노드에서는 ${code(source)}에 ${neededMi}Mi 이상이 필요하므로 ${containerName(container).ko}의 메모리 제한 ${code(limit)} 값은 너무 낮을 가능성이 큽니다.`,

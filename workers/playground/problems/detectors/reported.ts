@@ -34,12 +34,23 @@ function explain(cause: ReportedCause, reporter: Reporter): Explanation | undefi
     case 'data-version':
       return { ...because(cause.type, { ...cause, workload }), field: `${app.specField}.${field}.image` }
     case 'old-data-path':
-      return { ...because(cause.type, { workload }), field: `${app.specField}.${field}.volumeMounts` }
+      return {
+        ...because(cause.type, { running: '18', ...cause, workload }),
+        field: `${app.specField}.${field}.volumeMounts`,
+      }
+    case 'data-directory-owner':
+      return { ...because(cause.type, { ...cause, workload }), field: `${app.specField}.${field}.volumeMounts` }
+    case 'guessed-version':
+      return { ...because(cause.type, { ...cause, workload }), field: `${app.specField}.${field}.image` }
     case 'cannot-switch-user':
-      return { ...because(cause.type, { workload }), field: `${app.specField}.${field}.securityContext` }
+      return {
+        ...because(cause.type, { user: 999, ...cause, workload }),
+        field: `${app.specField}.${field}.securityContext`,
+      }
     case 'skipped-entrypoint':
       return { ...because(cause.type, { ...cause, workload }), field: `${app.specField}.${field}.command` }
     case 'unchecked-login':
+    case 'unchecked-user-switch':
       return because(cause.type, { workload })
     case 'unchecked-privileges':
       return because(cause.type, { ...cause, workload })

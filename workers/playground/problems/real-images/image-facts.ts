@@ -1,4 +1,5 @@
-// What the documentation of popular images says, for those that run as stand-ins. The facts change no run: they only feed notes.
+// Facts about popular images that run as stand-ins. They change no run, and only feed notes. The comment above a row names the
+// GitHub repository with the Dockerfile or entrypoint that says so. Add no row without one.
 import { parseImageReference } from '#workers/apimachinery/image-reference.ts'
 import { canonicalRepository } from '#workers/well-known/image-aliases.ts'
 
@@ -9,8 +10,6 @@ export type ImageFacts = {
   readonly requires?: readonly { readonly name: string; readonly orAny?: RegExp }[]
   /** The directory that it writes to, as a user other than root. */
   readonly data?: readonly [path: string, user: number]
-  /** It does not start with less. */
-  readonly minMemoryMi?: number
   /** Its default command is a shell or a tool, which ends at once. */
   readonly ends?: true
   /** It takes the variable that Kubernetes sets for a Service of this name as a setting, and fails. */
@@ -19,105 +18,111 @@ export type ImageFacts = {
   readonly defaults?: Readonly<Record<string, string>>
 }
 
-const bitnami = (name: string, port: number, password: string): readonly [RegExp, ImageFacts] => [
-  new RegExp(`^bitnami(legacy)?/${name}$`),
-  {
-    ports: [port],
-    data: [`/bitnami/${name}`, 1001],
-    requires: [{ name: password, orAny: /PASSWORD|_REPLICATION_MODE$/ }],
-  },
-]
-const elastic = (name: string): RegExp => new RegExp(`^(docker\\.elastic\\.co/${name}/|elastic/)?${name}(-oss)?$`)
+const wordpressDefaults = {
+  WORDPRESS_DB_HOST: 'mysql',
+  WORDPRESS_DB_USER: 'example username',
+  WORDPRESS_DB_PASSWORD: 'example password',
+  WORDPRESS_DB_NAME: 'wordpress',
+}
 
+/** The patterns match `repository:tag`. Every matching row adds its facts. */
 const table: readonly (readonly [RegExp, ImageFacts])[] = [
-  [/^mariadb$/, { ports: [3306] }],
+  // MariaDB/mariadb-docker
+  [/^mariadb:/, { ports: [3306] }],
+  // percona/percona-docker
   [
-    /^(percona|percona\/percona-server)$/,
-    { ports: [3306], requires: [{ name: 'MYSQL_ROOT_PASSWORD', orAny: /^MYSQL_.*(ROOT|EMPTY)_PASSWORD/ }] },
+    /^(percona:(?!psmdb)|percona\/percona-server:)/,
+    { ports: [3306, 33060], requires: [{ name: 'MYSQL_ROOT_PASSWORD', orAny: /^MYSQL_.*(ROOT|EMPTY)_PASSWORD/ }] },
   ],
+  // postgis/docker-postgis, which builds on docker-library/postgres
   [
-    /^(postgis\/postgis|pgvector\/pgvector|timescale\/timescaledb)$/,
+    /^postgis\/postgis:/,
     { ports: [5432], requires: [{ name: 'POSTGRES_PASSWORD', orAny: /^POSTGRES_HOST_AUTH_METHOD$/ }] },
   ],
+  // microsoft/mssql-docker
   [
-    /^(mcr\.microsoft\.com\/mssql\/server|microsoft\/mssql-server-linux)$/,
+    /^mcr\.microsoft\.com\/mssql\/server:/,
+    { ports: [1433], requires: [{ name: 'ACCEPT_EULA' }, { name: 'MSSQL_SA_PASSWORD', orAny: /^SA_PASSWORD$/ }] },
+  ],
+  // bitnami/containers
+  [/^bitnami(legacy)?\/postgresql:/, { ports: [5432], data: ['/bitnami/postgresql', 1001] }],
+  [/^bitnami(legacy)?\/redis:/, { ports: [6379] }],
+  [/^bitnami(legacy)?\/nginx:/, { ports: [8080, 8443] }],
+  // bitnami/bitnami-docker-mysql
+  [
+    /^bitnami(legacy)?\/mysql:/,
     {
-      ports: [1433],
-      requires: [{ name: 'ACCEPT_EULA' }, { name: 'MSSQL_SA_PASSWORD', orAny: /^SA_PASSWORD$/ }],
-      data: ['/var/opt/mssql', 10001],
-      minMemoryMi: 1024,
+      ports: [3306],
+      data: ['/bitnami/mysql', 1001],
+      requires: [{ name: 'MYSQL_ROOT_PASSWORD', orAny: /PASSWORD|_REPLICATION_MODE$/ }],
     },
   ],
-  bitnami('postgresql', 5432, 'POSTGRESQL_PASSWORD'),
-  bitnami('mysql', 3306, 'MYSQL_ROOT_PASSWORD'),
-  bitnami('mariadb', 3306, 'MARIADB_ROOT_PASSWORD'),
-  bitnami('redis', 6379, 'REDIS_PASSWORD'),
-  [/^bitnami(legacy)?\/mongodb$/, { ports: [27017], data: ['/bitnami/mongodb', 1001] }],
-  [/^bitnami(legacy)?\/(nginx|apache|wordpress)$/, { ports: [8080, 8443] }],
-  [/^couchdb$/, { ports: [5984], requires: [{ name: 'COUCHDB_PASSWORD' }] }],
+  // apache/couchdb-docker. It needs an administrator from 3.0 on.
+  [/^couchdb:(?!.*nouveau)/, { ports: [5984, 4369, 9100] }],
+  [/^couchdb:(latest|[3-9][\d.]*)$/, { requires: [{ name: 'COUCHDB_PASSWORD' }] }],
+  // pgadmin-org/pgadmin4, pkg/docker
   [
-    /^dpage\/pgadmin4$/,
-    {
-      ports: [80, 443],
-      requires: [{ name: 'PGADMIN_DEFAULT_EMAIL' }, { name: 'PGADMIN_DEFAULT_PASSWORD' }],
-      data: ['/var/lib/pgadmin', 5050],
-    },
+    /^dpage\/pgadmin4:/,
+    { ports: [80, 443], requires: [{ name: 'PGADMIN_DEFAULT_EMAIL' }, { name: 'PGADMIN_DEFAULT_PASSWORD' }] },
   ],
+  // confluentinc/kafka-images
   [
-    /^confluentinc\/cp-zookeeper$/,
+    /^confluentinc\/cp-zookeeper:/,
     { requires: [{ name: 'ZOOKEEPER_CLIENT_PORT', orAny: /^ZOOKEEPER_SECURE_CLIENT_PORT$/ }] },
   ],
-  [/^wurstmeister\/kafka$/, { failsBeside: 'kafka', requires: [{ name: 'KAFKA_ZOOKEEPER_CONNECT' }] }],
-  [/^confluentinc\/cp-schema-registry$/, { failsBeside: 'schema-registry' }],
   [
-    /^confluentinc\/cp-kafka$/,
+    /^confluentinc\/cp-kafka:/,
     { failsBeside: 'kafka', requires: [{ name: 'KAFKA_ADVERTISED_LISTENERS', orAny: /^KAFKA_PROCESS_ROLES$/ }] },
   ],
+  // confluentinc/schema-registry-images
+  [/^confluentinc\/cp-schema-registry:/, { failsBeside: 'schema-registry' }],
+  // wurstmeister/kafka-docker
+  [/^wurstmeister\/kafka:/, { failsBeside: 'kafka', requires: [{ name: 'KAFKA_ZOOKEEPER_CONNECT' }] }],
+  // docker-library/wordpress, wp-config-docker.php. Until 5.6, the entrypoint logged in as root and created the database.
+  [/^wordpress:(?!$|cli|[34]\b|5\.[0-6]\b)/, { defaults: wordpressDefaults }],
+  // docker-library/wordpress, docker-library/drupal, nextcloud/docker and phpmyadmin/docker, which build on docker-library/php
+  [/^(wordpress|drupal|nextcloud|(phpmyadmin\/)?phpmyadmin):(?!$|cli|.*fpm)/, { ports: [80] }],
+  [/^(wordpress|drupal|nextcloud|(phpmyadmin\/)?phpmyadmin):.*fpm/, { ports: [9000] }],
+  // TimWolla/docker-adminer
+  [/^adminer:(?!$|.*fastcgi)/, { ports: [8080] }],
+  [/^adminer:.*fastcgi/, { ports: [9000] }],
+  // mongo-express/mongo-express-docker, and docker-library/docs for the default
+  [/^mongo-express:/, { ports: [8081], defaults: { ME_CONFIG_MONGODB_SERVER: 'mongo' } }],
+  // docker-library/tomcat
+  [/^tomcat:/, { ports: [8080] }],
+  // docker-library/ghost
+  [/^ghost:/, { ports: [2368] }],
+  // odoo/docker
+  [/^odoo:/, { ports: [8069, 8071, 8072] }],
+  // docker-library/rabbitmq
+  [/^rabbitmq:/, { ports: [5672, 15672, 5671, 15671, 15691, 15692, 25672, 4369] }],
+  // influxdata/influxdata-docker
+  [/^influxdb:[12]\b(?!.*meta)/, { ports: [8086] }],
+  [/^influxdb:3\b/, { ports: [8181] }],
+  // neo4j/docker-neo4j
+  [/^neo4j:/, { ports: [7474, 7687, 7473] }],
+  // jenkinsci/docker
+  [/^(jenkins\/)?jenkins:/, { ports: [8080, 50000], data: ['/var/jenkins_home', 1000] }],
+  // SonarSource/docker-sonarqube
+  [/^sonarqube:(?!.*search)/, { ports: [9000], data: ['/opt/sonarqube/data', 1000] }],
+  // sonatype/docker-nexus3
+  [/^sonatype\/nexus3:/, { data: ['/nexus-data', 200] }],
+  // grafana/grafana
+  [/^grafana\/grafana(-oss|-enterprise)?:/, { ports: [3000], data: ['/var/lib/grafana', 472] }],
+  // prometheus/prometheus
+  [/^(prom|quay\.io\/prometheus)\/prometheus:/, { ports: [9090], data: ['/prometheus', 65534] }],
+  // elastic/dockerfiles
   [
-    /^wordpress$/,
-    {
-      ports: [80, 9000],
-      defaults: {
-        WORDPRESS_DB_HOST: 'mysql',
-        WORDPRESS_DB_USER: 'example username',
-        WORDPRESS_DB_PASSWORD: 'example password',
-        WORDPRESS_DB_NAME: 'wordpress',
-      },
-    },
+    /^(docker\.elastic\.co\/elasticsearch\/|elastic\/)?elasticsearch(-oss)?:/,
+    { ports: [9200, 9300], data: ['/usr/share/elasticsearch/data', 1000] },
   ],
-  [/^mongo-express$/, { ports: [8081], defaults: { ME_CONFIG_MONGODB_SERVER: 'mongo' } }],
-  [/^(phpmyadmin\/)?phpmyadmin$/, { ports: [80, 9000] }],
-  [/^(drupal|joomla|nextcloud|mediawiki|matomo)$/, { ports: [80, 9000] }],
-  [/^(tomcat|tomee|jetty|adminer)$/, { ports: [8080, 8443, 8009] }],
-  [/^ghost$/, { ports: [2368] }],
-  [/^odoo$/, { ports: [8069, 8071, 8072], data: ['/var/lib/odoo', 101] }],
-  [/^rabbitmq$/, { ports: [5672, 15672, 5671, 15671, 15692, 25672, 4369] }],
-  [/^influxdb$/, { ports: [8086, 8088, 8181] }],
-  [/^neo4j$/, { ports: [7474, 7687, 7473] }],
-  [/^(jenkins\/)?jenkins$/, { ports: [8080, 50000], data: ['/var/jenkins_home', 1000], minMemoryMi: 200 }],
-  [/^sonarqube$/, { ports: [9000], data: ['/opt/sonarqube/data', 1000], minMemoryMi: 1024 }],
-  [/^sonatype\/nexus3$/, { data: ['/nexus-data', 200], minMemoryMi: 1024 }],
-  [/^grafana\/grafana(-oss|-enterprise)?$/, { ports: [3000], data: ['/var/lib/grafana', 472] }],
-  [/^(prom|quay\.io\/prometheus)\/prometheus$/, { ports: [9090], data: ['/prometheus', 65534] }],
-  [elastic('elasticsearch'), { ports: [9200, 9300], data: ['/usr/share/elasticsearch/data', 1000], minMemoryMi: 256 }],
-  [elastic('kibana'), { ports: [5601], minMemoryMi: 256 }],
-  [/^(quay\.io\/keycloak|keycloak)\/keycloak$/, { ports: [8080, 8443, 9000], ends: true, minMemoryMi: 256 }],
-  [/^(quay\.io\/)?minio\/minio$/, { ends: true }],
-  [
-    /^(almalinux|amazonlinux|archlinux|fedora|oraclelinux|rockylinux|photon|bash|buildpack-deps|kalilinux\/kali-\w+)$/,
-    { ends: true },
-  ],
-  [
-    /^(amazoncorretto|eclipse-temurin|openjdk|java|golang|gcc|rust|ruby|maven|gradle|composer|r-base|pypy|elixir|erlang)$/,
-    { ends: true },
-  ],
-  [/^(registry\.(access\.)?redhat\.(com|io)|redhat)\/(ubi\d+\/)?ubi\d*(-minimal|-micro)?$/, { ends: true }],
-  [/^mcr\.microsoft\.com\/(azure-cli|powershell|dotnet\/(core\/)?(sdk|runtime|aspnet))$/, { ends: true }],
-  [
-    /^(amazon\/aws-cli|google\/cloud-sdk|hashicorp\/terraform|alpine\/(git|helm|k8s)|tutum\/(curl|dnsutils))$/,
-    { ends: true },
-  ],
-  [/[/-]kubectl$/, { ends: true }],
+  [/^(docker\.elastic\.co\/kibana\/|elastic\/)?kibana(-oss)?:/, { ports: [5601] }],
+  // keycloak/keycloak, quarkus/container, at version 22. The older images on WildFly start their server.
+  [/^(quay\.io\/)?keycloak\/keycloak:(latest|2[2-9]|[3-9]\d)/, { ends: true }],
+  // minio/minio
+  [/^(quay\.io\/)?minio\/minio:/, { ends: true }],
+  // docker-library/golang, docker-library/ruby, docker-library/openjdk, adoptium/containers and carlossg/docker-maven
+  [/^(golang|ruby|openjdk|eclipse-temurin|maven):/, { ends: true }],
 ]
 
 /** `nginx` for `docker.io/library/nginx:1.27`. */
@@ -126,9 +131,6 @@ export function shortRepository(image: string): string {
 }
 
 export function factsOf(image: string): ImageFacts {
-  const name = shortRepository(image)
-  const facts = table.find(([pattern]) => pattern.test(name))?.[1] ?? {}
-  // Until 5.6, the entrypoint logged in as root and created the database. Until 3.0, CouchDB needed no administrator.
-  if (/wordpress:(4\b|5\.[0-6]\b)|couchdb:[12]\b/.test(image)) return facts.ports ? { ports: facts.ports } : {}
-  return facts
+  const name = `${shortRepository(image)}:${parseImageReference(image)?.tag ?? ''}`
+  return Object.assign({}, ...table.flatMap(([pattern, facts]) => (pattern.test(name) ? facts : []))) as ImageFacts
 }

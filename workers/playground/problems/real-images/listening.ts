@@ -1,4 +1,4 @@
-// Where the real program would listen, as far as its command line, its variables or its image's documentation say.
+// Where the real program would listen, as far as its command line, its variables or its image's Dockerfile say.
 import { resolveTargetPort } from '#workers/cluster/explain/service-trouble.ts'
 import { because } from '../causes/table.ts'
 import { type Defined, type Remark, variablesOf, wordsOf } from '../settings/containers-of-apps.ts'

@@ -4,7 +4,6 @@ import { because } from '../causes/table.ts'
 import { subjectName } from '../container-subject.ts'
 import { type Defined, type Remark, variablesOf, wordsOf } from '../settings/containers-of-apps.ts'
 import { hasStarted } from './guessed-containers.ts'
-import { factsOf } from './image-facts.ts'
 
 const mebibyte = 2 ** 20
 /** Docker's minimum, which it chose because runc needs about that much. */
@@ -27,16 +26,14 @@ export function* runtimeMemoryNotes(defined: Defined): Iterable<Remark> {
 
 export function* memoryNotes(defined: Defined): Iterable<Remark> {
   const { limit, limitMi } = limitOf(defined)
-  const image = defined.container.image ?? ''
   const settings = [...wordsOf(defined), ...(variablesOf(defined)?.values() ?? [])].join(' ')
   const container = subjectName(defined)
-  const { minMemoryMi = 0 } = defined.container.command ? {} : factsOf(image)
   const [initial, maximum] = [heapOf(settings, '-Xms'), heapOf(settings, '-Xmx')]
-  const need =
-    initial.sizeMi >= limitMi
-      ? { source: initial.flag, neededMi: initial.sizeMi }
-      : minMemoryMi > limitMi && { source: image, neededMi: minMemoryMi }
-  if (need) yield { ...because('low-memory-limit', { container, limit, ...need }), field }
+  if (initial.sizeMi >= limitMi)
+    yield {
+      ...because('low-memory-limit', { container, limit, source: initial.flag, neededMi: initial.sizeMi }),
+      field,
+    }
   else if (maximum.sizeMi > limitMi)
     yield { ...because('heap-above-limit', { container, limit, flag: maximum.flag }), field }
 }

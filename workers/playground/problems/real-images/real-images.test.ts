@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
+import { runsAsRoot } from '../official-images.ts'
 import { accountsOf, loginFault, loginsIn } from './database-logins.ts'
 import { strictDataDirectory } from './disk-root.ts'
+import { factsOf } from './image-facts.ts'
 import { loopbackSetting } from './listening.ts'
 
 const variables = (text: string) => new Map(text.split(' ').map((one) => one.split('=') as [string, string]))
@@ -49,3 +51,20 @@ it.each([
 ])('knows the directory that %s with "%s" and PGDATA=%s needs empty', (image, words, pgData, directory) =>
   expect(strictDataDirectory(image, words, pgData)).toBe(directory),
 )
+
+it.each([
+  ['adminer:5', { ports: [8080] }],
+  ['mirror.gcr.io/library/adminer:fastcgi', { ports: [9000] }],
+  [`adminer@sha256:${'a'.repeat(64)}`, {}],
+  ['wordpress:4.8-apache', { ports: [80] }],
+  ['wordpress:cli', {}],
+  ['quay.io/keycloak/keycloak:7.0.0', {}],
+  ['quay.io/keycloak/keycloak:26.0', { ends: true }],
+])('has the facts of the variant and version of %s', (image, facts) => expect(factsOf(image)).toEqual(facts))
+
+it.each([
+  ['mariadb:11', true],
+  ['mariadb:11-ubi9', false],
+  ['wordpress:cli', false],
+  [`wordpress@sha256:${'a'.repeat(64)}`, false],
+])('is certain that %s runs as root: %s', (image, isRoot) => expect(runsAsRoot(image)).toBe(isRoot))

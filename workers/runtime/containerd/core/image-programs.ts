@@ -22,7 +22,13 @@ import { buildImage } from '#workers/os/fs/image.ts'
 import { debian } from '#workers/os/packages/system-image.ts'
 import { toolNames } from '#workers/os/tools/catalog.ts'
 import type { StoredImage } from '#workers/protocols/containerd.ts'
-import { hasStandInLayer, registeredLabel, standInProgram, versionLabel } from '#workers/protocols/registry.ts'
+import {
+  hasStandInLayer,
+  knownVersionLabel,
+  registeredLabel,
+  standInProgram,
+  versionLabel,
+} from '#workers/protocols/registry.ts'
 import { applyLayers } from '../layers/layer-files.ts'
 
 export { withMachineParts } from '../runc/confinement.ts'
@@ -122,17 +128,20 @@ function modelContents(image: StoredImage): ImageContents {
   const taggedVersion = /:(\d[\d.]*)[^/:]*$/.exec(image.repoTags[0] ?? '')?.[1]
   const version = (behavior.versionedFiles && (image.config.Labels?.[versionLabel] ?? taggedVersion)) ?? ''
   const extraTools = /:[^/]*(alpine|slim)[^/]*$/.test(image.repoTags[0] ?? '') ? [] : (behavior.fullVariantTools ?? [])
+  const known = behavior.forVersion && image.config.Labels?.[knownVersionLabel]
   const key = [
     behavior === unknownImage ? '' : image.repository,
     behavior.userland,
     isAlpine,
     version,
+    known ?? 'earlier',
     ...extraTools,
   ].join(' ')
   return cachedContents(key, () => {
     const { userland, commands, tools = isStandIn ? likelyTools : [] } = behavior
     const distribution = behavior.distribution ?? (isAlpine ? alpine : userland === 'busybox' ? busybox : debian)
-    const programs = Object.keys(commands)
+    const published = known === undefined ? undefined : behavior.forVersion?.(known, isAlpine)
+    const programs = Object.keys(commands).filter((name) => name !== published?.lacks)
     const root = buildImage(
       {
         ...binaries('/usr/bin', isAlpine && userland !== 'none' ? [...tools, ...toolNames.busybox] : tools),
@@ -141,6 +150,7 @@ function modelContents(image: StoredImage): ImageContents {
         ...entrypointFile(image, programs),
         ...behavior.files,
         ...(version && behavior.versionedFiles?.(version)),
+        ...published?.files,
       },
       userland === 'none' ? undefined : userlands[userland](distribution),
     )

@@ -6,6 +6,7 @@ import { parseJson } from '#workers/apimachinery/json-value.ts'
 import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import type { ImageConfig, ImageLayer, RegistryOptions, StoredImage } from '#workers/protocols/containerd.ts'
 import type { HttpResponse } from '#workers/protocols/http.ts'
+import { tagHeader } from '#workers/protocols/registry.ts'
 import type { Host } from '#workers/simulation/host.ts'
 import { NetworkError } from '#workers/simulation/network-error.ts'
 import { isPrivateRegistry } from '#workers/well-known/private-registry.ts'
@@ -23,7 +24,12 @@ export class PullError extends Error {
 type Layer = { readonly digest: string; readonly size: number }
 type Manifest = { readonly config: Layer; readonly layers: readonly Layer[] }
 /** `path` is that of the repository, with a final slash. */
-type Source = { readonly registry: Registry; readonly path: string; readonly name: string }
+type Source = {
+  readonly registry: Registry
+  readonly path: string
+  readonly name: string
+  readonly headers: Readonly<Record<string, string>>
+}
 
 const concurrentDownloads = 3
 const unpackBytesPerMs = 120_000
@@ -55,7 +61,8 @@ export async function pullImage(
         options,
       )
     : publicRegistry(host, domain)
-  const source = { registry, path, name: formatImageReference(reference) }
+  const headers = reference.digest && tag ? { [tagHeader]: tag } : {}
+  const source = { registry, path, name: formatImageReference(reference), headers }
   const resolved = await resolve(source, wanted)
   const digest = reference.digest || resolved
   const names = { repoTags: tag === '' ? [] : [`${repository}:${tag}`], repoDigests: [`${repository}@${digest}`] }
@@ -146,7 +153,7 @@ async function fetchLayers(host: Host, source: Source, descriptors: readonly Lay
 async function request(source: Source, method: 'GET' | 'HEAD', part: string): Promise<HttpResponse> {
   const { registry, path, name } = source
   try {
-    return await registry.request(method, path + part)
+    return await registry.request(method, path + part, source.headers)
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error
     const what =

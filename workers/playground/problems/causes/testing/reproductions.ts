@@ -380,6 +380,11 @@ kubectl delete pod -n kube-system -l k8s-app=kube-dns`,
     ],
   },
   'old-data-path': { documents: [pod('db', `${postgres(18)}, ${dataMount}`, emptyVolume)] },
+  'data-directory-owner': {
+    documents: [pod('db', `${postgres(17)}, securityContext: {runAsUser: 999}, ${dataMount}`, emptyVolume)],
+  },
+  'guessed-version': { documents: [pod('db', `image: postgres@sha256:${'a'.repeat(64)}, ${dataMount}`, emptyVolume)] },
+  'unchecked-user-switch': { documents: [pod('db', 'image: redis:7, securityContext: {capabilities: {drop: [ALL]}}')] },
   'skipped-entrypoint': { documents: [pod('db', `${postgres(17)}, command: [postgres]`)] },
   'cannot-switch-user': { documents: [pod('db', `${postgres(17)}, securityContext: {capabilities: {drop: [ALL]}}`)] },
   'empty-host-path': {
