@@ -89,6 +89,15 @@ it('serves an Ingress with Traefik, and with a certificate from a CA of cert-man
   ).toBe('green\n')
   expect(await sh(secure)).toContain('SSL certificate problem')
 
+  const written = await sh(
+    `kubectl get certificaterequest/cafe-1 secret/cafe certificate/cafe -o jsonpath='{.items[*].metadata.resourceVersion}'`,
+  )
+  const [request = 0, secret = 0, certificate = 0] = written.split(' ').map(Number)
+  expect([request < secret, secret < certificate]).toEqual([true, true])
+  expect(await sh(`kubectl get certificaterequest cafe-1 -o jsonpath='{.status.conditions[*].type}'`)).toBe(
+    'Approved Ready',
+  )
+
   const requests = 'sleep 5; kubectl get certificaterequests -o name | grep -o "cafe.*"'
   expect(await sh(`kubectl delete secret cafe >/dev/null; ${requests}`)).toBe('cafe-2\n')
   await sh('kubectl annotate ingress menu cert-manager.io/duration=1h cert-manager.io/renew-before=59m')

@@ -56,6 +56,28 @@ export const behaviorChanges = {
   'published-images': '1.1.0',
   /** A MariaDB or PostgreSQL 18 that started before 1.0.0 also starts in a new pod. */
   'old-database-restart': '1.1.0',
+  /** A forwarded port connects to 127.0.0.1 in the pod's network namespace. */
+  'forward-to-loopback': '1.1.0',
+  /** The API server accepts image volumes. */
+  'image-volumes': '1.1.0',
+  /** The cgroup mount is listed, a container has `cpu.weight`, and its CPU quota is at least 1 ms. */
+  'cgroup-files': '1.1.0',
+  /** A container's status has no memory request of 0 that its spec lacks. */
+  'no-zero-memory-request': '1.1.0',
+  /** An image with a placeholder changes with the stage that it was copied from, and runs under the tag that its container names. */
+  'placeholder-inputs': '1.1.0',
+  /** Configuration files can have YAML merge keys. */
+  'config-merge-keys': '1.1.0',
+  /** The pod of `kubectl run -i` logs notices for its client without `-t` too. */
+  'notices-without-tty': '1.1.0',
+  /** A `file` input keeps the directories in its name. */
+  'nested-file-input': '1.1.0',
+  /** minikube's Docker accepts plain HTTP from registries at cluster IPs. */
+  'minikube-insecure-range': '1.1.0',
+  /** cert-manager creates, approves and signs a CertificateRequest before it writes the Secret. */
+  'certificate-request-first': '1.1.0',
+  /** The Gateway controller creates a proxy's Service and then its Deployment, before it writes any status. */
+  'gateway-proxy-first': '1.1.0',
   /** PostgreSQL 18 has a data directory of its own. */
   'postgres-18': '0.7.0',
   /** A Redis client notices a lost server without sending a command. */

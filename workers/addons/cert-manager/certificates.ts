@@ -1,5 +1,6 @@
-// Keeps each Certificate's Secret valid. Unlike cert-manager: a certificate is signed at once, and its CertificateRequest
-// only records that. A hash on the Secret tells whether the spec has changed since.
+// Keeps each Certificate's Secret valid, in the order of pkg/controller/certificates in cert-manager: the request, its approval, its
+// signature, the Secret and the status. Unlike cert-manager: one pass does all of it once the issuer is ready, without a temporary
+// Secret for the key or an Issuing condition. A hash on the Secret tells whether the spec has changed since.
 
 import { encodeBase64 } from '../../apimachinery/base64.ts'
 import { canonicalJson } from '../../apimachinery/canonical-json.ts'
@@ -12,7 +13,7 @@ import { shortHash } from '../../lib/hash.ts'
 import { readCertificate } from '../../lib/x509/certificate.ts'
 import { keyPairError } from '../../lib/x509/verify.ts'
 import { type Context, caSecretOf, ownerReferenceTo, setStatus } from './context.ts'
-import { issuerReadiness, renewBeforeOf, secretText, sign, specProblem } from './signing.ts'
+import { issuerReadiness, renewBeforeOf, type Signed, secretText, sign, specProblem } from './signing.ts'
 import {
   apiVersion,
   type Certificate,
@@ -65,7 +66,11 @@ export async function syncCertificate(context: Context, certificate: Certificate
       `${trigger[1]}. Referenced ${kind} "${issuerName}" ${issuer ? 'is not ready' : 'not found'}`,
     )
   context.recorder.event(certificate, 'Normal', 'Issuing', trigger[1])
-  return issue(context, certificate, ca, secret)
+  // A certificate that is only due for renewal stays ready.
+  if (trigger[0] === 'Renewing' || !host.applies('certificate-request-first'))
+    return issue(context, certificate, ca, secret)
+  await setStatus(context, certificates, certificate, { isReady: false, reason: trigger[0], message: trigger[1] })
+  return issue(context, { ...certificate, status: { ...certificate.status, conditions: [] } }, ca, secret)
 }
 
 /** Of the fields that end up in the certificate or its Secret. */
@@ -145,9 +150,32 @@ async function issue(
     labels: { ...spec.secretTemplate?.labels, 'controller.cert-manager.io/fao': 'true' },
   }
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata, type: old?.type ?? 'kubernetes.io/tls', data }
-  await client.apply(secrets, secret, 'cert-manager-certificates-issuing')
   const revision = (status?.revision ?? 0) + 1
+  // If the Secret was refused before, rewriting the request first would start one pass after another.
+  const isRequestFirst =
+    host.applies('certificate-request-first') && !context.cache.requests.get(`${namespace}/${name}-${revision}`)
+  if (isRequestFirst) await requestCertificate(context, certificate, revision, signed)
+  await client.apply(secrets, secret, 'cert-manager-certificates-issuing')
   await setReady(context, certificate, signed.certificate, revision)
+  if (!isRequestFirst) await requestCertificate(context, certificate, revision, signed)
+  recorder.event(certificate, 'Normal', 'Issuing', 'The certificate has been successfully issued')
+  // Like the default revisionHistoryLimit of 1.
+  const previous = `${name}-${revision - 1}`
+  if (context.cache.requests.get(`${namespace}/${previous}`))
+    await client.delete(certificateRequests, namespace, previous)
+}
+
+async function requestCertificate(
+  context: Context,
+  certificate: Certificate,
+  revision: number,
+  signed: Signed,
+): Promise<void> {
+  const { client, host, recorder } = context
+  const {
+    spec,
+    metadata: { name, namespace = '' },
+  } = certificate
   const request = {
     apiVersion,
     kind: 'CertificateRequest',
@@ -159,18 +187,33 @@ async function issue(
     },
     spec: { issuerRef: spec.issuerRef, request: encodeBase64(signed.request) },
   }
-  const created = await client.apply<Managed>(certificateRequests, request, 'cert-manager-certificates-request-manager')
+  let created = await client.apply<Managed>(certificateRequests, request, 'cert-manager-certificates-request-manager')
+  const announce = (): void =>
+    recorder.event(
+      certificate,
+      'Normal',
+      'Requested',
+      `Created new CertificateRequest resource "${request.metadata.name}"`,
+    )
+  const needsApproval = host.applies('certificate-request-first')
+  if (needsApproval) {
+    announce()
+    const message = 'Certificate request has been approved by cert-manager.io'
+    const approved = {
+      type: 'Approved',
+      status: 'True',
+      reason: 'cert-manager.io',
+      message,
+      lastTransitionTime: host.clock.timestamp(),
+    }
+    const status = { conditions: [approved] }
+    await client.patch(certificateRequests, namespace, request.metadata.name, 'merge', { status }, 'status')
+    created = { ...created, status }
+  }
   const issued = { isReady: true, reason: 'Issued', message: 'Certificate fetched from issuer successfully' }
-  await setStatus(context, certificateRequests, created, issued, { ca: data['ca.crt'], certificate: data['tls.crt'] })
-  recorder.event(
-    certificate,
-    'Normal',
-    'Requested',
-    `Created new CertificateRequest resource "${request.metadata.name}"`,
-  )
-  recorder.event(certificate, 'Normal', 'Issuing', 'The certificate has been successfully issued')
-  // Like the default revisionHistoryLimit of 1.
-  const previous = `${name}-${revision - 1}`
-  if (context.cache.requests.get(`${namespace}/${previous}`))
-    await client.delete(certificateRequests, namespace, previous)
+  await setStatus(context, certificateRequests, created, issued, {
+    ca: encodeBase64(signed.ca),
+    certificate: encodeBase64(signed.certificate),
+  })
+  if (!needsApproval) announce()
 }

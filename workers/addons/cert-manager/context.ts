@@ -44,7 +44,10 @@ export async function setStatus(
   const lastTransitionTime = before?.lastTransitionTime ?? host.clock.timestamp()
   const next = {
     ...fields,
-    conditions: [{ type: 'Ready', status, reason, message, observedGeneration: generation, lastTransitionTime }],
+    conditions: [
+      ...(object.status?.conditions?.filter(({ type }) => type === 'Approved') ?? []),
+      { type: 'Ready', status, reason, message, observedGeneration: generation, lastTransitionTime },
+    ],
   }
   if (deepEqual({ ...object.status, ...next }, object.status)) return false
   await client.patch(resource, namespace, name, 'merge', { status: next }, 'status')

@@ -161,6 +161,11 @@ class Controller {
     const resolved = own.map((gateway) => [gateway, resolveGateway(state, gateway)] as const)
     this.#configs = new Map(resolved.map(([gateway, { config }]) => [keyOf(gateway), JSON.stringify(config)]))
     for (const poll of this.#polls) poll()
+    // Like internal/controller/handler.go in NGINX Gateway Fabric: the proxies, and then the statuses of classes, routes and Gateways.
+    const failures = new Map<Gateway, string | undefined>()
+    if (this.#host.applies('gateway-proxy-first'))
+      for (const [gateway, { accepted, config }] of resolved)
+        if (accepted.status === 'True') failures.set(gateway, await this.#applyProxy(gateway, config))
     for (const one of classes) {
       const other = {
         reason: 'GatewayClassConflict',
@@ -175,22 +180,19 @@ class Controller {
     }
     const parents = new Map(resolved.flatMap(([, resolution]) => [...resolution.parents]))
     for (const route of state.routes) await this.#syncRoute(route, parents)
-    for (const [gateway, resolution] of resolved) await this.#syncGateway(gateway, resolution)
+    for (const [gateway, resolution] of resolved) await this.#syncGateway(gateway, resolution, failures)
     await this.#deleteUnusedProxies()
   }
 
-  async #syncGateway(gateway: Gateway, { accepted, listenerStatuses, config }: Resolution): Promise<void> {
+  async #syncGateway(
+    gateway: Gateway,
+    { accepted, listenerStatuses, config }: Resolution,
+    failures: ReadonlyMap<Gateway, string | undefined>,
+  ): Promise<void> {
     const key = `${gateway.metadata.namespace}/${proxyName(gateway)}`
     let problem = accepted.status === 'True' ? undefined : { reason: 'Invalid', message: accepted.message }
     if (!problem) {
-      const { deployment, service } = proxyObjects(
-        gateway,
-        [...new Set(config.map(({ port }) => port))],
-        this.#proxyOptions,
-      )
-      const failure =
-        (await this.#apply(deployments, deployment, this.#deployments.get(key))) ??
-        (await this.#apply(services, service, this.#services.get(key)))
+      const failure = failures.has(gateway) ? failures.get(gateway) : await this.#applyProxy(gateway, config)
       if (failure) problem = { reason: 'NoResources', message: failure }
       else if (!this.#deployments.get(key)?.status?.readyReplicas)
         problem = { reason: 'Pending', message: `Waiting for a ready pod of Deployment ${key}` }
@@ -205,6 +207,21 @@ class Controller {
       conditions: [accepted, condition('Programmed', problem, 'The Gateway is programmed')],
       listeners: listenerStatuses,
     })
+  }
+
+  /** Returns why it failed. */
+  async #applyProxy(gateway: Gateway, config: Resolution['config']): Promise<string | undefined> {
+    const key = `${gateway.metadata.namespace}/${proxyName(gateway)}`
+    const { deployment, service } = proxyObjects(
+      gateway,
+      [...new Set(config.map(({ port }) => port))],
+      this.#proxyOptions,
+    )
+    const applyService = () => this.#apply(services, service, this.#services.get(key))
+    const applyDeployment = () => this.#apply(deployments, deployment, this.#deployments.get(key))
+    return this.#host.applies('gateway-proxy-first')
+      ? ((await applyService()) ?? applyDeployment())
+      : ((await applyDeployment()) ?? applyService())
   }
 
   /** Returns why it failed. Manual changes, such as scaling, stay until the Gateway itself changes. */
