@@ -14,12 +14,12 @@ export function checkReport(
     standIns.length > 0 &&
       `Stand-ins were added for what is missing here. Make sure that your own cluster provides it:\n${indent(standIns.map(({ title }) => title))}`,
     ...[...groupBy(warnings, warningHeading)].map(([heading, same]) => `${heading}\n${indent(warningLines(same))}`),
-    ...notes.map(noteText),
     notChecked.length > 0 && `Not checked:\n${indent(notChecked.flatMap((one) => notCheckedText(one).split('\n')))}`,
     accepted.length > 0 &&
       `Accepted:\n${indent(accepted.flatMap((one) => [headingOf(one), `  ${one.title}`, `  Reason: ${one.reason}`]))}`,
     ...errors,
     ...problems.map(problemText),
+    ...notes.map(noteText),
     verdict,
     !addsStandIns &&
       problems.some(({ basis }) => basis === 'cluster') &&
@@ -50,6 +50,9 @@ function coverageText({ files, skipped, workloads, images }: Report['coverage'],
     ...named('Ran no pod', idle),
     `Images: ${images.modeled.length} modeled, ${images.described.length} described, ${images.guessed.length} guessed`,
     ...named('Guessed', images.guessed),
+    ...(images.guessed.length > 0
+      ? ['  Their programs did not run. Check their ports, probes and settings on a real cluster.']
+      : []),
     ...named('Not run', images.notRun),
     ...(notChecked > 0 ? [`Findings not checked: ${notChecked}`] : []),
   ])}`

@@ -14,15 +14,15 @@ kubectl expose pod tide --type=NodePort; kubectl wait --for=condition=Ready pod/
   await expect(facts).toContainText(/default\/tide.*worker-\d.*acme\/tide:2.*GREETING/)
   await expect(facts).not.toContainText('private')
 
-  await expect(page.getByRole('button', { name: '2 notes' })).toBeVisible()
+  await expect(page.getByRole('button', { name: '1 note' })).toBeVisible()
 
   await exec(page, 'minikube dashboard')
   const checks = page.getByRole('button', { name: 'Checks' })
-  const notes = page.getByText('Notes (2)')
+  const notes = page.getByText('Notes (1)')
   await expect(checks.or(notes).first()).toBeVisible()
   if (!(await notes.isVisible())) await checks.click()
   await expect(notes).toBeVisible()
   await expect(page.getByText('the findings below may matter on a real cluster')).toBeVisible()
   await expect(page.getByText('No problem was found.')).toBeHidden()
-  await expect(page.getByText(/works on a real cluster only if.*listens on 0\.0\.0\.0:80/)).toBeVisible()
+  await expect(page.getByText('Stand-ins ran for 1 image.')).toBeVisible()
 })

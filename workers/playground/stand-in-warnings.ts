@@ -6,7 +6,7 @@ import { keyFor } from './problems/finding.ts'
 import { sourceOf } from './problems/manifest-lines.ts'
 import type { ViewContext } from './views/view-context.ts'
 
-/** Nothing contradicts such a port, and the note `stand-in-assumptions` lists it. */
+/** Nothing contradicts such a port, and the coverage lists the image as guessed. */
 const usualPort = /^Port (80|3000|5000|8000|8080) is not declared: the container declares none\./
 
 /** From the Warning Events of the pods, once for each image. */

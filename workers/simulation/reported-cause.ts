@@ -7,6 +7,7 @@ export type CommandCause = {
     | 'removed-helm-flag'
     | 'retired-software'
     | 'unchecked-schema'
+    | 'partial-name-lookup'
     | 'unfollowed-redirect'
     | 'no-shell-in-image'
     | 'unverified-server'

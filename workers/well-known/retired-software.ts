@@ -10,6 +10,8 @@ export type Retired = {
   readonly archive?: string
   /** Otherwise, what to use instead. */
   readonly successor?: string
+  /** Set if its images cannot be pulled at all. */
+  readonly isWithdrawn?: true
 }
 
 export const retiredSoftware: readonly Retired[] = [
@@ -20,6 +22,14 @@ export const retiredSoftware: readonly Retired[] = [
     pattern:
       /^(([\w-]+\.)?docker\.io\/)?bitnami\/(?!sealed-secrets|minideb)[\w.-]+:(?!latest)|\/(charts\.bitnami\.com|bitnamicharts)\//,
     archive: 'docker.io/bitnamilegacy',
+  },
+  // github.com/kubernetes/website/issues/44230 and 45329, github.com/kubernetes/examples/issues/550
+  {
+    name: 'gb-frontend',
+    since: '2023-12',
+    pattern: /^gcr\.io\/google[-_]samples\/gb-frontend:v[34]\b/,
+    isWithdrawn: true,
+    successor: '`us-docker.pkg.dev/google-samples/containers/gke/gb-frontend:v5`',
   },
   // kubernetes.io/blog/2025/11/11/ingress-nginx-retirement
   { name: 'ingress-nginx', since: '2026-03', pattern: /\/ingress-nginx\/controller\b/, successor: 'Traefik' },

@@ -11,17 +11,13 @@ import { predictsFailure } from './predicts-failure.ts'
 import { ProblemList, SourceLink } from './problem-list.tsx'
 import './problem-list.css'
 
-type Props = { readonly report: Omit<Report, 'problems'>; readonly canAct: boolean; readonly hasProblems: boolean }
+type Props = { readonly report: Omit<Report, 'problems'>; readonly canAct: boolean }
 
-/** More lists of what stand-ins assume would bury the rest. */
-const maxOpenAssumptions = 2
-
-export function ReportDetails({ report, canAct, hasProblems }: Props): ReactNode {
+export function ReportDetails({ report, canAct }: Props): ReactNode {
   const { notChecked, accepted, warnings, notes, coverage, description } = report
   const text = useText(problemText)
   const hasEditor = useEditor(({ hasWorkspace }) => hasWorkspace)
   const { ready, notReady, idle } = coverage.workloads
-  const assumptions = notes.filter(({ cause }) => cause === 'stand-in-assumptions')
   const leadsWithNotes = notes.some(predictsFailure)
   const warningList = warnings.length > 0 && (
     <details className="report-section" open>
@@ -52,27 +48,11 @@ export function ReportDetails({ report, canAct, hasProblems }: Props): ReactNode
       {notes.length > 0 && (
         <details className="report-section" open>
           <summary>{text.notes(notes.length)}</summary>
-          {notes
-            .filter((note) => !assumptions.includes(note))
-            .map(({ id, title, advice, source }) => (
-              <p key={id}>
-                <MarkedSentence sentence={title} /> {advice && <MarkedSentence sentence={advice} />}{' '}
-                {source && <SourceLink source={source} />}
-              </p>
-            ))}
-          {assumptions.map(({ id, title, advice, source }) => (
-            <details
-              key={id}
-              className="report-assumptions"
-              open={!hasProblems && warnings.length === 0 && assumptions.length <= maxOpenAssumptions}
-            >
-              <summary>
-                <MarkedSentence sentence={title} />
-              </summary>
-              <p>
-                {advice && <MarkedSentence sentence={advice} />} {source && <SourceLink source={source} />}
-              </p>
-            </details>
+          {notes.map(({ id, title, advice, source }) => (
+            <p key={id}>
+              <MarkedSentence sentence={title} /> {advice && <MarkedSentence sentence={advice} />}{' '}
+              {source && <SourceLink source={source} />}
+            </p>
           ))}
         </details>
       )}
@@ -86,6 +66,11 @@ export function ReportDetails({ report, canAct, hasProblems }: Props): ReactNode
           </Button>
         )}
       </details>
+      {coverage.images.guessed.length > 0 && (
+        <div className="report-section">
+          <p>{text.standIns(coverage.images.guessed.length)}</p>
+        </div>
+      )}
     </>
   )
 }

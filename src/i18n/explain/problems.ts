@@ -27,6 +27,8 @@ const en = {
   basis: { manifest: 'Basis: the manifest', cluster: 'Basis: this cluster', simulation: 'Basis: the simulation' },
   coverage: (ready: number, all: number, idle: number) =>
     `Coverage: ${ready} of ${count(all, 'workload')} ready${idle > 0 ? `, ${idle} idle` : ''}`,
+  standIns: (number: number) =>
+    `Stand-ins ran for ${count(number, 'image')}. Check the real ports, probes and settings on a cluster.`,
   files: 'Applied files',
   notReady: 'Workloads that are not ready',
   idle: 'Workloads that ran no pod',
@@ -80,6 +82,8 @@ const ko: Translated<typeof en> = {
   notChecked: (number) => `검사하지 못함 (${number})`,
   accepted: (number) => `허용됨 (${number})`,
   basis: { manifest: '판단 기준: 매니페스트', cluster: '판단 기준: 이 클러스터', simulation: '판단 기준: 시뮬레이션' },
+  standIns: (number) =>
+    `이미지 ${number}개는 대체 컨테이너로 실행되었습니다. 포트, 프로브, 설정은 실제 클러스터에서 확인하세요.`,
   coverage: (ready, all, idle) =>
     `검사 범위: 워크로드 ${all}개 중 ${ready}개 Ready${idle > 0 ? `, ${idle}개 유휴` : ''}`,
   files: '적용한 파일',

@@ -18,7 +18,6 @@ import { Survey } from '../problems/survey.ts'
 import { standInLabel } from '../stand-in-label.ts'
 import { standInWarnings } from '../stand-in-warnings.ts'
 import type { ViewContext } from '../views/view-context.ts'
-import { assumptionNotes } from './assumptions.ts'
 import { descriptionPaths, imageCoverage, workloadCoverage } from './coverage.ts'
 import { appliedDescriptions, type DescribedCluster, describedCluster } from './described-cluster.ts'
 import { gapFindings } from './gap-findings.ts'
@@ -53,7 +52,7 @@ export function buildReport(
     ({ object }) => scope.namespace === '' || object.namespace === scope.namespace,
   )
   // A note on an add-on or on the cluster concerns every namespace.
-  const notes = [...findNotes(context), ...assumptionNotes(context, apps, findings)].filter(
+  const notes = findNotes(context).filter(
     ({ object: { namespace } }) =>
       scope.namespace === '' || ['', scope.namespace].includes(namespace) || isInfrastructureNamespace(namespace),
   )
@@ -148,7 +147,9 @@ function unusedAcceptances(
   findings: readonly Acceptable[],
 ): ReportWarning[] {
   return (value.accept ?? []).flatMap((acceptance, index) => {
-    if (findings.some((finding) => accepts(acceptance, finding))) return []
+    // Descriptions written for 1.0.0 may accept its note on each stand-in.
+    if (acceptance.cause === 'stand-in-assumptions' || findings.some((finding) => accepts(acceptance, finding)))
+      return []
     const entry = code(`${acceptance.cause} ${acceptance.object ?? ''}`.trim())
     const text = {
       en: `${entry} is accepted, but there is no such finding.`,

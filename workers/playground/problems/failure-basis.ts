@@ -19,6 +19,10 @@ export function failureBasis(survey: Survey, pod: Pod, container: Container, evi
     return { basis: 'simulation' }
   if (readsStandIn(survey, pod, evidence) || readsGuessedFiles(survey, pod, container, evidence))
     return { basis: 'simulation' }
+  const mountsImage = pod.spec.volumes?.some(
+    ({ name, image }) => image && container.volumeMounts?.some((one) => one.name === name),
+  )
+  if (mountsImage && survey.lastEvent(pod, /^StandInMissingFile$/)) return { basis: 'simulation' }
   const isScript = wordsOf(container).some((word) => /(^|[/.])(ba|a)?sh$/.test(word))
   const basis = isScript && survey.isStandIn(pod, container) ? 'simulation' : 'manifest'
   return basisOfCalls(survey, pod, container, evidence) ?? { basis }

@@ -38,6 +38,7 @@ import { serviceProblems } from './detectors/services.ts'
 import { staticPodProblems } from './detectors/static-pods.ts'
 import { suspicions } from './detectors/suspicions.ts'
 import { templateProblems } from './detectors/templates.ts'
+import { unexplainedWarnings } from './detectors/unexplained.ts'
 import { appsOf, effectsOf } from './effects.ts'
 import { explainError } from './explain-error.ts'
 import { type Finding, keyText, shorten } from './finding.ts'
@@ -47,7 +48,7 @@ import { realImageNotes } from './real-images/real-image-notes.ts'
 import { settingWarnings } from './settings/setting-warnings.ts'
 import { Survey } from './survey.ts'
 
-type Pass = { readonly survey: Survey; readonly findings: readonly Finding[] }
+type Pass = { readonly survey: Survey; readonly findings: readonly Finding[]; readonly notes: readonly Finding[] }
 type Detector = (survey: Survey) => Iterable<Finding>
 
 const detectors: readonly Detector[] = [
@@ -121,17 +122,16 @@ export function findWarnings(context: ViewContext): readonly Problem[] {
   const all = [...findings, ...warningDetectors.flatMap((detect) => [...detect(survey)])]
   return merge(
     survey,
-    all.filter((finding) => finding.isWarning && !problemIds.has(idOf(finding))),
+    [...all, ...unexplainedWarnings(survey, all)].filter(
+      (finding) => finding.isWarning && !problemIds.has(idOf(finding)),
+    ),
   )
 }
 
 /** What works here, but would not on a real cluster. Notes fail nothing. */
 export function findNotes(context: ViewContext): readonly Problem[] {
-  const { survey } = passes.get(context) ?? runDetectors(context)
-  return merge(
-    survey,
-    noteDetectors.flatMap((detect) => [...detect(survey)]),
-  )
+  const { survey, notes } = passes.get(context) ?? runDetectors(context)
+  return merge(survey, [...notes, ...noteDetectors.flatMap((detect) => [...detect(survey)])])
 }
 
 /** The problem that accounts for this very pod, or that keeps a workload from having its pods. */
@@ -148,14 +148,19 @@ export function problemOfWait(context: ViewContext, object: KubeObject): Problem
 function runDetectors(context: ViewContext): Pass {
   const survey = new Survey(context)
   const findings: Finding[] = []
+  const notes: Finding[] = []
   for (const detect of detectors)
     for (const finding of detect(survey)) {
+      if (finding.isNote) {
+        notes.push(finding)
+        continue
+      }
       findings.push(withReportedCause(survey, withGapBasis(survey, explainError(survey, finding))))
       for (const pod of finding.pods ?? []) survey.explained.add(pod)
       for (const app of appsOf(survey, finding)) survey.troubled.add(app)
     }
-  passes.set(context, { survey, findings })
-  return { survey, findings }
+  passes.set(context, { survey, findings, notes })
+  return { survey, findings, notes }
 }
 
 function idOf({ cause, subject, missing, object }: Finding): string {

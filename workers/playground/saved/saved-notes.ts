@@ -12,6 +12,7 @@ const fields: Readonly<Record<CommandCause['type'], 'subject'> & Partial<Record<
   'ignored-init-error': 'error',
   'missing-apt-key': 'subject',
   'no-shell-in-image': 'subject',
+  'partial-name-lookup': 'subject',
   'removed-helm-flag': 'subject',
   'retired-software': 'subject',
   'skipped-init-statement': 'statement',

@@ -28,7 +28,7 @@ export function SideColumn({ model, problems, report }: ViewProps<'app'>): React
   return (
     <div ref={column}>
       <ProblemList problems={problems} canAct={canAct} report={report} />
-      {report && <ReportDetails report={report} canAct={canAct} hasProblems={problems.length > 0} />}
+      {report && <ReportDetails report={report} canAct={canAct} />}
       {canRehearse && model.cards.some(({ type }) => type === 'workload') && (
         <LazyBoundary>
           <RehearsalPanel namespace={namespace} hasProblems={problems.length > 0 && hasUnready} />

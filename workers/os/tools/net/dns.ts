@@ -5,6 +5,7 @@ import { binary } from '../../fs/executable.ts'
 import { askServer, candidates, dnsOf, isAddress, lookUp } from '../../net/name-lookup.ts'
 import { type Context, tool } from '../context.ts'
 import { oldNslookupVersion } from './old-nslookup-version.ts'
+import { showToolNotice } from './request-notices.ts'
 
 type RecordType = DnsRequest['type']
 
@@ -86,6 +87,15 @@ const nslookup = tool({ usage: 'NAME [SERVER]', flags: 'type|query|querytype|q='
     return 1
   }
   const { rcode, answers } = response
+  // See networking/nslookup.c in BusyBox. The package that has dig replaces that nslookup.
+  const needsSearch = answers.length > 0 && type !== 'PTR' && name.includes('.') && response.name.length > name.length
+  if (needsSearch && io.isBusybox && !isOld && !io.fs.access('/usr/bin/dig')) {
+    host.trace.reportCause({ type: 'partial-name-lookup', subject: name })
+    showToolNotice(
+      io,
+      `after BusyBox 1.28, the real nslookup adds no search domain to a name with a dot, and reports NXDOMAIN. Use ${response.name}.`,
+    )
+  }
   io.print(`Server:\t\t${given ?? server}\nAddress:\t${server}:53\n`)
   if (answers.length > 0) io.print(answers.map(describe).join(''))
   else

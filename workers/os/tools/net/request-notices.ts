@@ -1,4 +1,4 @@
-// Notices of curl and wget about the simulation.
+// Notices of curl, wget and nslookup about the simulation.
 
 import type { Host } from '#workers/simulation/host.ts'
 import { noticeOption } from '#workers/simulation/notices.ts'
@@ -12,9 +12,12 @@ const repeatMs = 5000
 const lastNotices = new WeakMap<object, { readonly text: string; readonly atMs: number }>()
 
 export function showRequestNotice(io: Context, url: Url, outcome: Outcome | undefined): void {
+  const text = outcome && noticeFor(io.host, url, outcome)
+  if (text) showToolNotice(io, text)
+}
+
+export function showToolNotice(io: Context, text: string): void {
   const { host } = io
-  const text = outcome && noticeFor(host, url, outcome)
-  if (!text) return
   if (!noticeOption(host, 'showsNotices')) return noticeOption(host, 'onNotice')?.(text)
   const [last, atMs] = [lastNotices.get(host.kernel.machine), host.clock.nowMs()]
   lastNotices.set(host.kernel.machine, { text, atMs })

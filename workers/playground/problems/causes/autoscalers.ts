@@ -7,6 +7,18 @@ export const autoscalerCauses = {
     basis: 'cluster',
     title: () => ({ en: 'This cluster has no metrics-server.', ko: '이 클러스터에는 metrics-server가 없습니다.' }),
   }),
+  'foreign-pod-metrics': defineCause<{ workload: string; other: string; resource: string }>({
+    summary: "The selector of an autoscaler's target also matches another workload's pods, which have no request.",
+    basis: 'manifest',
+    title: ({ workload, other, resource }) => ({
+      en: `The selector of ${code(workload)} also matches ${code(other)}, which has no ${code(resource)} request, so utilization cannot be computed.`,
+      ko: `${code(workload)}의 셀렉터가 ${code(resource)} 요청량이 없는 ${code(other)} 파드도 선택하므로 사용률을 계산할 수 없습니다.`,
+    }),
+    advice: () => ({
+      en: 'An autoscaler counts every pod that the selector matches. Give the two workloads different labels.',
+      ko: '오토스케일러는 셀렉터와 일치하는 모든 파드를 계산에 넣습니다. 두 워크로드에 서로 다른 레이블을 붙이세요.',
+    }),
+  }),
   'no-request': defineCause<{ workload: string; container: string; resource: string }>({
     summary: 'An autoscaler targets the utilization of a resource that a container does not request.',
     basis: 'manifest',

@@ -1,6 +1,6 @@
-// Why a database image does not start.
+// Why a database image does not start, or not as its manifest intends.
 import { defineCause } from './cause.ts'
-import { code } from './wording.ts'
+import { code, didYouMean } from './wording.ts'
 
 export const databaseCauses = {
   'no-database-password': defineCause<{ workload: string; variable: string }>({
@@ -75,6 +75,16 @@ export const databaseCauses = {
       en: `Let it create a subdirectory, with ${code(`PGDATA=${directory}/pgdata`)}.`,
       ko: `${code(`PGDATA=${directory}/pgdata`)} 설정으로 하위 디렉터리를 직접 만들게 하세요.`,
     }),
+  }),
+  'misspelled-variable': defineCause<{ image: string; variable: string; meant: string }>({
+    summary: 'A database has a variable that is nearly one which its entrypoint reads.',
+    basis: 'manifest',
+    isWarning: true,
+    title: ({ image, variable }) => ({
+      en: `${code(image)} does not read ${code(variable)}.`,
+      ko: `${code(image)} 이미지는 ${code(variable)} 변수를 읽지 않습니다.`,
+    }),
+    advice: ({ meant }) => didYouMean(meant),
   }),
   'guessed-version': defineCause<{ workload: string; version: string }>({
     summary:

@@ -9,8 +9,13 @@ export const noteCauses = {
     basis: 'simulation',
     isNote: true,
     title: ({ subject }) => {
-      const { name, since, archive } = retirementOf(subject) ?? {}
+      const { name, since, archive, isWithdrawn } = retirementOf(subject) ?? {}
       const shown = code(subject.replace(/^https?:.*\//, ''))
+      if (isWithdrawn)
+        return {
+          en: `${shown} works here, but it was withdrawn in ${since}. A real cluster cannot pull it.`,
+          ko: `${shown}: 여기서는 동작하지만 ${since}에 삭제된 이미지입니다. 실제 클러스터는 가져올 수 없습니다.`,
+        }
       return archive
         ? {
             en: `${shown} works here, but ${name} withdrew its versioned images in ${since}. A real cluster can pull only \`latest\`.`,
@@ -33,6 +38,32 @@ export const noteCauses = {
             ko: `새 클러스터에는 ${successor} 등 유지 보수되는 대안을 고르세요.`,
           }
     },
+  }),
+  'partial-name-lookup': defineCause<{ subject: string }>({
+    summary: "BusyBox's `nslookup` has found a name with a dot through a search domain.",
+    basis: 'simulation',
+    isNote: true,
+    title: ({ subject }) => ({
+      en: `${code(`nslookup ${subject}`)} works here, but after BusyBox 1.28 it adds no search domain to a name with a dot, and fails.`,
+      ko: `${code(`nslookup ${subject}`)} 명령은 여기서는 동작하지만 BusyBox 1.29부터는 점이 있는 이름에 검색 도메인을 붙이지 않아 실패합니다.`,
+    }),
+    advice: () => ({
+      en: 'Give the full name, or use `busybox:1.28`.',
+      ko: '전체 이름을 적거나 `busybox:1.28` 이미지를 쓰세요.',
+    }),
+  }),
+  'optional-host': defineCause<{ workload: string; variable: string; host: string }>({
+    summary: "One Service is absent among four or more that a stand-in's variables name.",
+    basis: 'simulation',
+    isNote: true,
+    title: ({ workload, variable, host }) => ({
+      en: `${code(variable)} of ${code(workload)} names ${code(host)}, and there is no such Service.`,
+      ko: `${code(workload)}의 ${code(variable)} 변수가 가리키는 ${code(host)} 서비스가 없습니다.`,
+    }),
+    advice: () => ({
+      en: 'Its other Services exist. Check whether the real program works without this one.',
+      ko: '다른 서비스는 모두 있습니다. 실제 프로그램이 이 서비스 없이 동작하는지 확인하세요.',
+    }),
   }),
   'ingress-ready-label': defineCause<{ version: string; node: string }>({
     summary: 'An older ingress-nginx for kind runs although no node has the label that its real manifest requires.',

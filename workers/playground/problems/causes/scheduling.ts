@@ -81,12 +81,18 @@ export const schedulingCauses = {
       ko: `${code(scheduler)} 스케줄러가 ${code(workload)}의 파드를 처리하지 않습니다.`,
     }),
   }),
-  unschedulable: defineCause<{ workload: string }>({
+  unschedulable: defineCause<{ workload: string; absent?: { volume: string; label: string } | undefined }>({
     summary: 'A pod fits on no node, and no single change would let it.',
     basis: 'cluster',
-    title: ({ workload }) => ({
-      en: `No node can take the pods of ${code(workload)}.`,
-      ko: `${code(workload)}의 파드를 받을 수 있는 노드가 없습니다.`,
-    }),
+    title: ({ workload, absent }) =>
+      absent
+        ? {
+            en: `${code(workload)} needs the volume ${code(absent.volume)}, which requires a node with ${code(absent.label)}. There is no such node.`,
+            ko: `${code(workload)}에 필요한 ${code(absent.volume)} 볼륨은 ${code(absent.label)} 레이블이 있는 노드를 요구하지만 그런 노드가 없습니다.`,
+          }
+        : {
+            en: `No node can take the pods of ${code(workload)}.`,
+            ko: `${code(workload)}의 파드를 받을 수 있는 노드가 없습니다.`,
+          },
   }),
 }

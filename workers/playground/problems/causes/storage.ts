@@ -19,6 +19,7 @@ const mismatches: Readonly<Record<VolumeMismatch, Sentence>> = {
 export const storageCauses = {
   'no-volume': defineCause<{
     claim: string
+    lacksDefaultClass?: boolean
     named?: string
     unused?: string | undefined
     closest: { name: string; mismatch: VolumeMismatch } | undefined
@@ -26,15 +27,15 @@ export const storageCauses = {
     summary: 'No PersistentVolume suits a claim, or the one that it names is not available.',
     basis: ({ named, closest, unused }) =>
       unused || (closest && (named || closest.mismatch !== 'taken')) ? 'manifest' : 'cluster',
-    title: ({ claim, named }) =>
+    title: ({ claim, named, lacksDefaultClass }) =>
       named
         ? {
             en: `The claim ${code(claim)} cannot be bound to the volume ${code(named)}.`,
             ko: `${code(claim)} 클레임을 ${code(named)} 볼륨에 바인딩할 수 없습니다.`,
           }
         : {
-            en: `No PersistentVolume suits the claim ${code(claim)}.`,
-            ko: `${code(claim)} 클레임에 맞는 퍼시스턴트볼륨이 없습니다.`,
+            en: `No PersistentVolume suits the claim ${code(claim)}${lacksDefaultClass ? ', and there is no default StorageClass to create one' : ''}.`,
+            ko: `${code(claim)} 클레임에 맞는 퍼시스턴트볼륨이 ${lacksDefaultClass ? '없고, 볼륨을 만들 기본 스토리지클래스도 ' : ''}없습니다.`,
           },
     advice: ({ closest, unused }) =>
       closest

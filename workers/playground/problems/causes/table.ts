@@ -17,6 +17,7 @@ import { schedulingCauses } from './scheduling.ts'
 import { serviceCauses } from './services.ts'
 import { settingCauses } from './settings.ts'
 import { storageCauses } from './storage.ts'
+import { unexplainedCauses } from './unexplained.ts'
 
 const rows = {
   ...documentCauses,
@@ -32,6 +33,7 @@ const rows = {
   ...autoscalerCauses,
   ...clusterCauses,
   ...settingCauses,
+  ...unexplainedCauses,
   ...noteCauses,
   ...realImageCauses,
 }

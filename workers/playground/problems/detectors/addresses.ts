@@ -185,8 +185,15 @@ function causeOf(survey: Survey, app: App, address: Address): Omit<Finding, 'evi
     (isStandIn && namespace === app.namespace ? meantService(survey, app, address) : undefined)
   if (meant || (isStandIn && services.some((one) => one.name === name)))
     return { ...missingObject(survey, missing, { meant }), ...place }
-  return isStandIn && !/^(true|false|none|yes|no)$/.test(host) && !seemsOptional(survey, app, address)
-    ? { ...own, ...because('unmatched-host', { workload: app.name, variable, host }) }
+  return isStandIn && !/^(true|false|none|yes|no)$/.test(host)
+    ? {
+        ...own,
+        ...because(seemsOptional(survey, app, address) ? 'optional-host' : 'unmatched-host', {
+          workload: app.name,
+          variable,
+          host,
+        }),
+      }
     : undefined
 }
 

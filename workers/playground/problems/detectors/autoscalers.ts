@@ -38,12 +38,21 @@ export function* autoscalerProblems(survey: Survey): Iterable<Finding> {
       const container = containers.find(
         ({ resources }) => !resources?.requests?.[resource] && !resources?.limits?.[resource],
       )
+      const pod = survey.get('Pod', object.namespace, /of Pod (\S+)/.exec(evidence)?.[1] ?? '')
+      const other = pod && survey.appOf(pod)
       if (container)
         yield {
           ...base,
           ...because('no-request', { workload: name, container: container.name, resource }),
           object: keyFor(target),
           field: `${app.specField}.containers[${containers.indexOf(container)}].resources`,
+        }
+      else if (other && other !== app && other.isWanted)
+        yield {
+          ...base,
+          ...because('foreign-pod-metrics', { workload: name, other: other.name, resource }),
+          object: keyFor(target),
+          field: 'spec.selector',
         }
     }
   }

@@ -100,8 +100,14 @@ function causeOf(survey: Survey, claim: PersistentVolumeClaim, model: StorageMod
   const className = storageClass?.name ?? ''
   const [closest] = candidates
   const isLocal = survey.apps.some((app) => app.name === 'local-path-provisioner')
+  const lacksDefaultClass =
+    !className &&
+    claim.spec.storageClassName === undefined &&
+    !survey.context
+      .list('StorageClass')
+      .some(({ metadata }) => metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true')
   const noVolume = (): Cause => ({
-    ...because('no-volume', { claim: name, closest }),
+    ...because('no-volume', { claim: name, closest, lacksDefaultClass }),
     claimField: closest ? mismatchFields[closest.mismatch] : 'spec',
   })
   switch (state) {

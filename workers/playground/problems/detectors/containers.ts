@@ -67,8 +67,17 @@ function isOutdated(owner: Subject['app']['object'], pod: Pod): boolean {
 function notStarting(subject: Subject): ContainerCause | undefined {
   const { survey, pod, container, status } = subject
   const { reason = '', message = '' } = status.state?.waiting ?? {}
-  const image = container.image ?? ''
-  const ofImage = { field: 'image', evidence: message, subject: image }
+  // The image of a volume fails with the same reasons. Only the kubelet's messages quote it as the pod does.
+  const quoting =
+    reason === 'ErrImagePull' ? survey.lastEvent(pod, /^Failed$/, /^Failed to pull image/)?.message : message
+  const volume = pod.spec.volumes?.findIndex(({ image }) => image && quoting?.includes(`"${image.reference}"`)) ?? -1
+  const image = pod.spec.volumes?.[volume]?.image?.reference ?? container.image ?? ''
+  const ofImage = {
+    field: 'image',
+    ...(volume >= 0 && { podField: `volumes[${volume}].image` }),
+    evidence: message,
+    subject: image,
+  }
   switch (reason) {
     case 'InvalidImageName':
       return {

@@ -1,9 +1,12 @@
 // Pods that fit on no node. The cause is the one change that the scheduler's own filters show would let the pod fit.
-import type { Node, Pod } from '#workers/apis/core/types.ts'
+
+import { claimsOf } from '#workers/apis/core/pod/volume-claims.ts'
+import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
 import { requestsOf } from '#workers/cluster/explain/node-fit.ts'
 import { schedulingFixes } from '#workers/cluster/scheduling-fixes.ts'
 import type { Sentence } from '#workers/contract/problems.ts'
 import type { SchedulingFix } from '#workers/contract/scheduling.ts'
+import { mismatchesOf } from '../../views/storage/candidates.ts'
 import type { App } from '../apps.ts'
 import { effectText } from '../causes/effect-text.ts'
 import { because, type Diagnosis } from '../causes/table.ts'
@@ -62,6 +65,8 @@ function causeOf(survey: Survey, app: App, pod: Pod, message: string): Cause | u
   }
   // The claim was bound or created since the last attempt.
   if (/unbound immediate|persistentvolumeclaim "[^"]+" not found/.test(message)) return undefined
+  const absent = /volume/i.test(message) && absentVolumeNode(survey, pod)
+  if (absent) return because('unschedulable', { workload: app.name, absent })
   const objects = [...survey.context.viewState.objects.values()].map(({ object }) => object)
   const fixes = fixesOfPods.get(pod) ?? schedulingFixes(pod, objects) ?? []
   fixesOfPods.set(pod, fixes)
@@ -76,6 +81,34 @@ function causeOf(survey: Survey, app: App, pod: Pod, message: string): Cause | u
     ...because('unschedulable', { workload: app.name }),
     advice,
   }
+}
+
+/** A label that no node has, if every volume that one of the pod's claims has or could get requires such a label. */
+function absentVolumeNode(survey: Survey, pod: Pod): { volume: string; label: string } | undefined {
+  const { context } = survey
+  const nodes = context.list<Node>('Node')
+  const absentLabel = ({ spec }: PersistentVolume): string | undefined => {
+    const unmet = (spec.nodeAffinity?.required?.nodeSelectorTerms ?? []).map(({ matchExpressions }) =>
+      matchExpressions?.find(
+        ({ key, operator, values }) =>
+          operator === 'In' && !nodes.some(({ metadata }) => values?.some((one) => one === metadata.labels?.[key])),
+      ),
+    )
+    return unmet[0] && unmet.every(Boolean) ? `${unmet[0].key}=${unmet[0].values?.join('|')}` : undefined
+  }
+  for (const name of claimsOf(pod)) {
+    const claim = survey.get<PersistentVolumeClaim>('PersistentVolumeClaim', pod.metadata.namespace ?? '', name)
+    const volumes = context
+      .list<PersistentVolume>('PersistentVolume')
+      .filter(
+        (one) =>
+          claim &&
+          (claim.spec.volumeName ? one.metadata.name === claim.spec.volumeName : mismatchesOf(claim, one).length === 0),
+      )
+    const [first] = volumes
+    if (first && volumes.every(absentLabel)) return { volume: first.metadata.name, label: absentLabel(first) ?? '' }
+  }
+  return undefined
 }
 
 export function isPinned(schedulerMessage: string): boolean {

@@ -3,6 +3,7 @@ import type { Finding } from '../finding.ts'
 import type { Survey } from '../survey.ts'
 import { commandLineRemarks } from './command-lines.ts'
 import { definedContainers, remarksOn } from './containers-of-apps.ts'
+import { databaseVariableRemarks } from './database-variables.ts'
 import { mountRemarks } from './mounts.ts'
 import { roleWarnings } from './roles.ts'
 import { routingWarnings } from './routing.ts'
@@ -10,7 +11,13 @@ import { literalRemarks, sourceRemarks } from './variables.ts'
 import { workloadWarnings } from './workloads.ts'
 
 export function* settingWarnings(survey: Survey): Iterable<Finding> {
-  yield* remarksOn(definedContainers(survey), [sourceRemarks, literalRemarks, commandLineRemarks, mountRemarks])
+  yield* remarksOn(definedContainers(survey), [
+    sourceRemarks,
+    literalRemarks,
+    databaseVariableRemarks,
+    commandLineRemarks,
+    mountRemarks,
+  ])
   yield* roleWarnings(survey)
   yield* routingWarnings(survey)
   yield* workloadWarnings(survey)

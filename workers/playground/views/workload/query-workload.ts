@@ -1,6 +1,5 @@
 // The model of `workload:NAME`: how do I get the pods that I asked for?
 
-import { milliValue } from '#workers/apimachinery/quantity.ts'
 import type { Deployment } from '#workers/apis/apps/types.ts'
 import { formatMetrics } from '#workers/apis/autoscaling/horizontal-pod-autoscaler/metrics-cell.ts'
 import type { HorizontalPodAutoscaler } from '#workers/apis/autoscaling/v2-types.ts'
@@ -12,6 +11,7 @@ import type { WorkloadModel } from '#workers/contract/view-models/workload.ts'
 import { servicesSelecting, trafficTargetsOf } from '../traffic-targets.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 import { controllerActions } from './controller-actions.ts'
+import { decidingLoad } from './deciding-load.ts'
 import { disruptionOf } from './disruption.ts'
 import { findDeletedWorkload, orphanGroups } from './orphans.ts'
 import { isActive, podGroups } from './pod-groups.ts'
@@ -81,18 +81,13 @@ export function queryWorkload(
 function autoscalerOf(autoscaler: HorizontalPodAutoscaler): NonNullable<WorkloadModel['autoscaler']> {
   const { minReplicas = 1, maxReplicas, metrics = [] } = autoscaler.spec
   const current = autoscaler.status?.currentMetrics ?? []
-  const [target, value] = [metrics[0]?.resource?.target, current[0]?.resource?.current]
-  const load = target?.averageUtilization
-    ? (value?.averageUtilization ?? Number.NaN) / target.averageUtilization
-    : target?.averageValue && value?.averageValue
-      ? milliValue(value.averageValue) / milliValue(target.averageValue)
-      : Number.NaN
+  const load = decidingLoad(autoscaler)
   return {
     ...nameOf(autoscaler),
     min: minReplicas,
     max: maxReplicas,
     metrics: formatMetrics(metrics, current),
-    ...(Number.isFinite(load) && { load }),
+    ...(load !== undefined && { load }),
   }
 }
 

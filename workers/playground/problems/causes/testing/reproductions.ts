@@ -330,6 +330,37 @@ sleep 5; kubectl delete daemonset network-policy-agent -n kube-system`,
   'policy-blocks-dns': { documents: [calls('web'), policy('podSelector: {}, policyTypes: [Egress]')] },
 
   'no-metrics': { aloneSeconds: 30, documents: autoscaled },
+  'foreign-pod-metrics': {
+    documents: [deployment('web', `${nginx}, resources: {requests: {cpu: 10m}}`), pod('web', nginx)],
+    script: 'kubectl autoscale deployment web --max=2',
+  },
+  'failing-condition': {
+    documents: [
+      deployment('web', nginx),
+      manifest(
+        'autoscaling/v2',
+        'HorizontalPodAutoscaler',
+        'web',
+        'spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, maxReplicas: 2, metrics: [{type: ContainerResource, containerResource: {name: cpu, container: absent, target: {type: AverageValue, averageValue: 10m}}}]}',
+      ),
+    ],
+  },
+  'repeated-warning': {
+    documents: [pod('web', `${nginx}, livenessProbe: {exec: {command: [sh, -c, 'rm /ok || ! touch /ok']}}`)],
+  },
+  'misspelled-variable': {
+    documents: [pod('db', 'image: mongo:7, env: [{name: MONGO_INIT_ROOT_PASSWORD, value: a}]')],
+  },
+  'partial-name-lookup': { documents: [pod('web', shell('nslookup kubernetes.default; sleep 9999'))] },
+  'optional-host': {
+    documents: [
+      ...['cart', 'mail', 'stock'].flatMap((name) => [pod(name, nginx), service(name)]),
+      pod(
+        'web',
+        `${standIn}, env: [${['cart', 'mail', 'stock', 'assistant'].map((name) => `{name: ${name.toUpperCase()}_HOST, value: ${name}}`).join()}]`,
+      ),
+    ],
+  },
   'no-request': { documents: autoscaled },
 
   'component-down': { aloneSeconds: 25, script: 'ssh control-plane rm /etc/kubernetes/manifests/kube-scheduler.yaml' },
