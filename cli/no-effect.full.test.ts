@@ -34,13 +34,13 @@ it('reports nothing for a default cluster, even after restarts', async () => {
 
 it('reports the fields, flags and gates of a kubelet once, and logs them at each start', async () => {
   const output = await sh(`ssh worker-1 'echo "podPidsLimit: 4096" >> /var/lib/kubelet/config.yaml
-    echo KUBELET_EXTRA_ARGS=--exit-on-lock-contention --feature-gates=ImageVolume=true > /etc/default/kubelet
+    echo KUBELET_EXTRA_ARGS=--exit-on-lock-contention --feature-gates=ImageMaximumGCAge=true > /etc/default/kubelet
     for i in 1 2; do systemctl restart kubelet; sleep 8; done
     systemctl is-active kubelet; journalctl -u kubelet | grep -c "podPidsLimit has no effect"'`)
   expect(output).toBe('active\n2\n')
   expect(reports).toEqual([
     'worker-1/kubelet: Flag --exit-on-lock-contention',
-    'worker-1/kubelet: Feature gate ImageVolume=true',
+    'worker-1/kubelet: Feature gate ImageMaximumGCAge=true',
     'worker-1/kubelet: Field podPidsLimit',
   ])
 })

@@ -84,7 +84,10 @@ describe('a cluster', () => {
     await expect(cluster.chaos({ type: 'unit', machine: 'worker-1', unit: 'x', running: false })).rejects.toThrow(
       'a unit of',
     )
-    await expect(cluster.writeFile('a/b', '')).rejects.toThrow('without a directory')
+    await expect(cluster.writeFile('a/../../b', '')).rejects.toThrow('below the home directory')
+    await cluster.writeFile('a/b/c', 'nested')
+    await expect(cluster.writeFile('a/b/c/d', '')).rejects.toThrow('is a file')
+    expect((await cluster.exec('cat ~/a/b/c')).stdout).toBe('nested')
     await expect(cluster.listen({ address: '0.0.0.0' })).rejects.toThrow('allowRemote')
     expect(await cluster.save()).toBe(before)
   })

@@ -42,6 +42,8 @@ function normalised(value: unknown, fixed: Fixed, parent = ''): unknown {
     // The node of an Event's pod. Other hosts, such as an Ingress rule's, are compared.
     if (key === 'host' && /^(source|deprecatedSource)$/.test(parent)) return [[key, 'ANY']]
     if (anyValue.has(key) && one !== '' && one !== '0' && one !== null) return [[key, 'ANY']]
+    // The kubelet adds this to a container's status only if the runtime reports no resources, as the recorded fake one did.
+    if (key === 'memory' && one === '0' && parent === 'requests') return []
     // The images on a node depend on what ran before this recording.
     if (key === 'images' && 'nodeInfo' in fields) return []
     if ('kty' in fields && (key === 'kid' || key === 'n')) return [[key, 'KEY']]

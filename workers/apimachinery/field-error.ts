@@ -86,7 +86,7 @@ const maxTotalLength = 10_000_000
 /** What one validation has found so far. */
 type Found = { readonly errors: FieldError[]; letters: number; readonly gate: RuleGate | undefined }
 
-type RuleGate = (value: unknown) => boolean
+type RuleGate = (value: unknown, change?: 'image-volumes') => boolean
 
 /** Thrown to stop a validation that has reached its limit. */
 class Enough extends Error {
@@ -123,6 +123,10 @@ export function firstErrors(validate: () => readonly FieldError[], gate?: RuleGa
  */
 export function appliesNewRule(value?: unknown): boolean {
   return found?.gate?.(value) ?? true
+}
+
+export function acceptsImageVolumes(): boolean {
+  return found?.gate?.(undefined, 'image-volumes') ?? true
 }
 
 function noted(error: FieldError): FieldError {

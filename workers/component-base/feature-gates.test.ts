@@ -22,7 +22,7 @@ it.each([
   ['MutablePodResourcesForSuspendedJobs', true, 0],
   ['StrictIPCIDRValidation', false, 1],
   ['HPAScaleToZero', false, 0],
-  ['ImageVolume', true, 1],
+  ['ImageMaximumGCAge', true, 1],
   ['InTreePluginPortworxUnregister', true, 1],
 ])('accepts %s=%s with %i reports', (name, value, count) => {
   expect(featureGateError([[name, value]])).toBeUndefined()

@@ -8,7 +8,7 @@ export const gateSupport = {
     CustomResourceFieldSelectors DRAAdminAccess DRAConsumableCapacity DRADeviceBindingConditions
     DRADeviceTaints DRAPartitionableDevices DRAPrioritizedList DRAResourceClaimDeviceStatus
     DeploymentReplicaSetTerminatingReplicas DisableNodeKubeProxyVersion DynamicResourceAllocation EnvFiles
-    ExecProbeTimeout HPAConfigurableTolerance HostnameOverride InPlacePodVerticalScaling
+    ExecProbeTimeout HPAConfigurableTolerance HostnameOverride ImageVolume InPlacePodVerticalScaling
     JobBackoffLimitPerIndex JobManagedBy JobPodReplacementPolicy JobSuccessPolicy
     KubeletEnsureSecretPulledImages KubeletFineGrainedAuthz LogarithmicScaleDown MatchLabelKeysInPodAffinity
     MatchLabelKeysInPodTopologySpread MatchLabelKeysInPodTopologySpreadSelectorMerge
@@ -30,7 +30,7 @@ export const gateSupport = {
     CSIServiceAccountTokenSecrets ClientsAllowCARotation ConstrainedImpersonation ContainerCheckpoint
     CustomCPUCFSQuotaPeriod DRAExtendedResource DRAResourceClaimGranularStatusAuthorization
     DRASchedulerFilterTimeout DisableCPUQuotaWithExclusiveCPUs ExternalServiceAccountTokenSigner
-    GracefulNodeShutdown GracefulNodeShutdownBasedOnPodPriority ImageMaximumGCAge ImageVolume
+    GracefulNodeShutdown GracefulNodeShutdownBasedOnPodPriority ImageMaximumGCAge
     InPlacePodLevelResourcesVerticalScaling InPlacePodVerticalScalingInitContainers
     KubeletCrashLoopBackOffMax KubeletPSI KubeletPodResourcesDynamicResources KubeletPodResourcesGet
     KubeletPodResourcesListUseActivePods KubeletServiceAccountTokenForCredentialProviders KubeletTracing

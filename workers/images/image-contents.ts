@@ -8,6 +8,7 @@ import { absolutePath, basename } from '../os/fs/path.ts'
 import { type Distribution, debian, systemImage } from '../os/packages/system-image.ts'
 import { toolNames } from '../os/tools/catalog.ts'
 import type { StoredImage } from '../protocols/containerd.ts'
+import type { Mount } from '../protocols/cri.ts'
 import { canonicalRepository } from '../well-known/image-aliases.ts'
 import type { ContainerContext, ImageBehavior } from './behavior.ts'
 
@@ -19,6 +20,8 @@ export type ImageContents = Pick<ImageBehavior, 'commands' | 'memoryBytes' | 'id
   assumeProgram(command: string): string | undefined
   /** Files to assume for one container. Its volumes are on `node`, and `exists` looks in `root`. */
   assumeFiles?(context: ContainerContext, node: FileSystem, exists: (path: string) => boolean): ImageFiles
+  /** For one container with image volumes: the source of such a mount. */
+  imageDirectory?(mount: Mount, context: ContainerContext): Inode | undefined
   /** Wraps the output of the container's first process. */
   watchOutput?(context: ContainerContext, output: Output): Output
 }

@@ -18,13 +18,22 @@ export function putFile(
   const laptop = simulation.machine('laptop')
   const text = decodeBase64(base64)
   if (!laptop || text === undefined) throw new Error('there is no laptop, or no file')
-  // Drop any directories from the name, so that the file is always written to the home directory.
+  // A name that could lead out of the home directory loses its directories.
+  const isBelowHome = !/(^|\/)\.*(\/|$)|[\p{Cc}\p{Surrogate}]/u.test(name)
   const plain =
-    name
-      .replace(/\/$/, '')
-      .split('/')
-      .at(-1)
-      ?.replace(/[\p{Cc}\p{Surrogate}]/gu, '') || 'file'
+    isBelowHome && simulation.releaseGate.applies('nested-file-input')
+      ? name
+      : name
+          .replace(/\/$/, '')
+          .split('/')
+          .at(-1)
+          ?.replace(/[\p{Cc}\p{Surrogate}]/gu, '') || 'file'
+  const { fs } = laptop.disk
+  if (
+    plain.includes('/') &&
+    (fs.walk(`/home/user/${plain}`) === 'ENOTDIR' || fs.tryStat(`/home/user/${plain}`)?.type === 'directory')
+  )
+    throw new Error(`cannot write ${plain}: it is a directory, or one of its directories is a file`)
   simulation.input('file', { file: plain }, () => {
     const keepsAttributes = simulation.releaseGate.applies('upload-attributes')
     const path =

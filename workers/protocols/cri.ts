@@ -42,6 +42,8 @@ export type Mount = {
   readonly isFile?: boolean
   /** The volume is a tmpfs of this size. */
   readonly tmpfsBytes?: number
+  /** The source is a directory of this image, instead of `hostPath`. */
+  readonly image?: { readonly name: string; readonly subPath: string }
 }
 
 export type ContainerConfig = {
@@ -73,6 +75,7 @@ export type ContainerConfig = {
   /** 0: no limit. */
   readonly memoryLimitBytes: number
   readonly cpuLimitMillis: number
+  readonly cpuRequestMillis?: number
   readonly stdin: boolean
   /** Standard input closes when the first attach session ends. */
   readonly stdinOnce?: boolean
@@ -186,6 +189,7 @@ export type CriRequest =
       readonly containerId: string
       readonly memoryLimitBytes: number
       readonly cpuLimitMillis: number
+      readonly cpuRequestMillis: number
     }
   | { readonly type: 'ListContainers'; readonly sandboxId?: string }
   | { readonly type: 'ContainerStatus'; readonly containerId: string }

@@ -140,7 +140,7 @@ export type Cluster = {
   updateMachine(name: string, settings: MachineSettings): Promise<MachineInfo>
   /** Destroys a worker or a bare machine, and deletes its Node object. It is not drained first. */
   removeMachine(name: string): Promise<void>
-  /** Creates or replaces a file in the laptop's home directory. */
+  /** Creates or replaces a file in the laptop's home directory. The directories in a `name` such as `app/pod.yaml` are created. */
   writeFile(name: string, content: string | Uint8Array): Promise<void>
   /**
    * Publishes an image whose containers behave as defined. A name without a tag defines all tags. A node that already has the

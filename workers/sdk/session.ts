@@ -288,8 +288,8 @@ export class Session implements Cluster {
 
   writeFile(name: string, content: string | Uint8Array): Promise<void> {
     return this.#enqueue(async () => {
-      if (typeof name !== 'string' || /^\.*$|[/\p{Cc}]/u.test(name))
-        invalid('name', 'a file name without a directory', name)
+      if (typeof name !== 'string' || /(^|\/)\.*(\/|$)|\p{Cc}/u.test(name))
+        invalid('name', 'the path of a file below the home directory, such as "app/pod.yaml"', name)
       if (typeof content !== 'string' && !ArrayBuffer.isView(content)) invalid('content', 'text or bytes', content)
       await this.#playground.putFile(name, encodeBase64(typeof content === 'string' ? content : escapeBytes(content)))
     })

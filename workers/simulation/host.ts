@@ -167,6 +167,8 @@ export type CallOptions = {
   readonly timeoutMs?: number
   /** One of the machine's addresses to send from, as after bind(2). Default: that of the route. */
   readonly source?: string | undefined
+  /** The address of a pod on this machine, from whose network namespace to connect, as after setns(2). */
+  readonly namespace?: string
   /** An earlier exchange whose connection to use, if that is still established. */
   readonly reuse?: object | undefined
 }

@@ -222,6 +222,7 @@ class Exchange {
   /** The server's IP address after translation. */
   #destination: string | undefined
   #boundTo: string | undefined
+  #namespace: string | undefined
   #redialMs = firstRedialMs
 
   constructor(
@@ -242,7 +243,8 @@ class Exchange {
     this.#handlers = handlers
   }
 
-  start({ timeoutMs, source, reuse }: CallOptions): void {
+  start({ timeoutMs, source, namespace, reuse }: CallOptions): void {
+    this.#namespace = namespace
     this.#boundTo = source
     const { agenda } = this.#network
     if (timeoutMs !== undefined)
@@ -276,7 +278,7 @@ class Exchange {
     this.#serverMachine = machine
     this.#target = this.#asked
     if (ip === 'unix') return this.#send('request', this.#request, 'server')
-    const packet = new Packet(transportOf(this.#protocol), address, ip, port, this.#network.random)
+    const packet = new Packet(transportOf(this.#protocol), this.#namespace ?? address, ip, port, this.#network.random)
     packet.repeat(this.#flow?.packet)
     if (traced.has(this.#protocol)) packet.hops = []
     this.#machinesPassed = 0

@@ -11,6 +11,7 @@ import { dnsOf, lookUp } from '../../os/net/name-lookup.ts'
 import type { Tcp } from '../../protocols/http.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import type { Behavior, ImageBehavior } from '../behavior.ts'
+import { alpine } from '../operating-systems/image.ts'
 import { sleepUntil } from '../resume.ts'
 import { stopOnTerminate } from '../serve.ts'
 import { guestbook } from './guestbook.ts'
@@ -193,5 +194,6 @@ export const updateDemoImages: readonly ImageBehavior[] = ['nautilus', 'kitten']
   userland: 'busybox',
   commands: { agnhost },
   files: { '/data.json': `{\n  "image": "${name}.jpg"\n}\n` },
+  forVersion: () => ({ files: alpine.files }),
   memoryBytes: 8 << 20,
 }))

@@ -25,6 +25,7 @@ export const metadata: readonly KnownImage[] = [
     layers: 3,
     entrypoint: ['/agnhost'],
     cmd: ['test-webserver'],
+    forVersion: () => ({ ports: ['80/tcp'] }),
   },
   // Source: github.com/kubernetes/kubernetes, test/images/kitten
   {
@@ -33,5 +34,6 @@ export const metadata: readonly KnownImage[] = [
     layers: 3,
     entrypoint: ['/agnhost'],
     cmd: ['test-webserver'],
+    forVersion: () => ({ ports: ['80/tcp'] }),
   },
 ]

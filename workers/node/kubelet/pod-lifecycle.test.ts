@@ -694,10 +694,7 @@ describe('a status', () => {
     await runFor(10)
     const allocatedResources = { cpu: '100m' }
     expect(status('asks')).toMatchObject({ allocatedResources, resources })
-    expect(status('asks')?.containerStatuses?.[0]?.resources).toEqual({
-      ...resources,
-      requests: { cpu: '100m', memory: '0' },
-    })
+    expect(status('asks')?.containerStatuses?.[0]?.resources).toEqual(resources)
     await runFor(15)
     expect(status('asks')).toMatchObject({ phase: 'Succeeded', allocatedResources })
     expect(status('asks')?.resources).toEqual({})

@@ -1,4 +1,4 @@
-// Port forwarding: sends the client's stream to a pod's port, as an HTTP request if it is one and otherwise as TCP lines, and
+// Port forwarding: sends the client's stream to a pod's localhost, as an HTTP request if it is one and otherwise as TCP lines, and
 // returns the response the same way. Like cri-o's and containerd's PortForward behind pkg/kubelet/server.
 
 import { byteLength, byteWidth } from '../../apimachinery/bytes-in-text.ts'
@@ -25,6 +25,9 @@ export function forwardPort(host: Host, exchange: Exchange, target: ForwardTarge
     exchange.push({ channel: 'error', text: failureText(host, target, error) })
     exchange.end()
   }
+  const isLoopback = host.applies('forward-to-loopback')
+  const address = `${isLoopback ? '127.0.0.1' : target.ip}:${target.port}`
+  const options = isLoopback ? { namespace: target.ip } : {}
   let waiting = ''
   exchange.onUpload(({ text }) => {
     // The client has nothing more to send.
@@ -35,20 +38,21 @@ export function forwardPort(host: Host, exchange: Exchange, target: ForwardTarge
       const line = waiting
       waiting = ''
       const onResponse = (response: Tcp['response']) => exchange.push({ channel: 'stdout', text: response.line })
-      return host.network.ask<Tcp>('tcp', `${target.ip}:${target.port}`, { line }, onResponse, fail)
+      return host.network.ask<Tcp>('tcp', address, { line }, onResponse, fail, options)
     }
     for (let request = takeRequest(waiting); request; request = takeRequest(waiting)) {
       waiting = request.rest
       const { close, message } = request
       host.network.ask<Http>(
         'http',
-        `${target.ip}:${target.port}`,
+        address,
         message,
         (response) => {
           exchange.push({ channel: 'stdout', text: written(response) })
           if (close) exchange.end()
         },
         fail,
+        options,
       )
     }
   })

@@ -128,7 +128,7 @@ it.each([
   ['tlsCipherSuites: [TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305, TLS_RSA_WITH_AES_256_GCM_SHA384]', 'Field tlsCipherSuites'],
   ['tlsMinVersion: VersionTLS13', 'Field tlsMinVersion'],
   ['topologyManagerPolicy: best-effort', 'Field topologyManagerPolicy'],
-  ['featureGates: {ImageVolume: true}', 'Feature gate ImageVolume=true'],
+  ['featureGates: {ImageMaximumGCAge: true}', 'Feature gate ImageMaximumGCAge=true'],
   ['featureGates: {NodeSwap: true}', 'Feature gate NodeSwap=true'],
 ])('runs with the field %s, and reports it', async (line, feature) => {
   expect(await start(flags, { [configFile]: config + line })).toEqual({

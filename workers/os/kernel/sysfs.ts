@@ -15,8 +15,24 @@ type ContainerView = { readonly address: string; cgroup(): Readonly<Record<strin
 export function mountSys(fs: FileSystem, machine: MachineView, container?: ContainerView): void {
   // The directory keeps its stored children: loaded AppArmor profiles, which a checkpoint must include.
   const root = fs.locate('/sys').inode
-  root.driver = { children: () => tree(entriesOf(machine, container)) }
-  mount(fs, '/sys', { root, source: 'sysfs', type: 'sysfs', readOnly: container !== undefined, capacityBytes: 0 })
+  // Unlike the generated entries, a mount point must be the same inode each time.
+  const cgroup = directory(() =>
+    filesOf({ 'cgroup.controllers': 'cpuset cpu io memory hugetlb pids', ...container?.cgroup() }),
+  )()
+  root.driver = { children: () => tree({ ...entriesOf(machine, container), 'fs/cgroup': () => cgroup }) }
+  const options = { readOnly: container !== undefined, capacityBytes: 0 }
+  mount(fs, '/sys', { root, source: 'sysfs', type: 'sysfs', ...options })
+  // `mount` would generate all of /sys to find the mount point.
+  fs.locate('/sys').mount.submounts = new Map([
+    [
+      cgroup,
+      { root: cgroup, path: '/sys/fs/cgroup', source: container ? 'cgroup' : 'cgroup2', type: 'cgroup2', ...options },
+    ],
+  ])
+}
+
+function filesOf(values: Readonly<Record<string, string | number>>): Entries {
+  return Object.fromEntries(Object.entries(values).map(([path, value]) => [path, file(() => `${value}\n`)]))
 }
 
 function entriesOf({ facts, kernel, stack }: MachineView, container: ContainerView | undefined): Entries {
@@ -26,14 +42,12 @@ function entriesOf({ facts, kernel, stack }: MachineView, container: ContainerVi
       container?.address ?? facts.address,
     ),
     'class/net/lo/address': '00:00:00:00:00:00',
-    'fs/cgroup/cgroup.controllers': 'cpuset cpu io memory hugetlb pids',
     ...(kernel.selinux === 'disabled'
       ? { 'module/apparmor/parameters/enabled': 'Y' }
       : { 'fs/selinux/enforce': Number(kernel.selinux === 'enforcing') }),
   }
-  for (const [name, value] of Object.entries(container?.cgroup() ?? {})) values[`fs/cgroup/${name}`] = value
   return Object.fromEntries([
-    ...Object.entries(values).map(([path, value]) => [path, file(() => `${value}\n`)]),
+    ...Object.entries(filesOf(values)),
     ['fs/bpf', directory(() => ({}))],
     // A mount point for the node's securityfs, which there holds the stored profiles.
     ...(container ? [['kernel/security', directory(() => ({}))]] : []),

@@ -1,6 +1,7 @@
 // dockerd: the Docker daemon. It keeps its containers in containerd's namespace `moby`.
 // Unlike Docker: containerd also stores its images, and applies its restart policies and networks.
 
+import { localClusters } from '#common/recording/local-clusters.ts'
 import { dockerIsDown, relay } from '../../component-base/dockershim.ts'
 import { logLine } from '../../component-base/logrus.ts'
 import { serveSocket } from '../../component-base/unix-socket.ts'
@@ -37,7 +38,13 @@ export const dockerd: Program = async (host) => {
   const address = criAddress(
     containerdPath || (host.fs.access(systemContainerd) ? systemContainerd : startContainerd(host)),
   )
-  const registries = { insecure: [...insecureRegistries, '127.0.0.0/8'], directories: ['/etc/docker/certs.d'] }
+  // minikube starts the daemon of its nodes with --insecure-registry for the Service range.
+  const isMinikubeNode = host.machine.name !== 'laptop' && host.address.startsWith(`${localClusters.minikube.subnet}.`)
+  const serviceRange = isMinikubeNode && host.applies('minikube-insecure-range') ? ['10.96.0.0/12'] : []
+  const registries = {
+    insecure: [...insecureRegistries, ...serviceRange, '127.0.0.0/8'],
+    directories: ['/etc/docker/certs.d'],
+  }
   const route = { namespace: 'moby', cgroupDriver, registries }
   const call = (request: ContainerdCall): Promise<boolean> =>
     host.network.call<Containerd>('cri', address, { ...request, ...route }).then(

@@ -172,15 +172,12 @@ describe('an invalid pod is rejected with upstream messages', () => {
 })
 
 describe('fields that are not simulated are rejected with an explanation', () => {
-  test.each([
-    [{ os: { name: 'windows' } }, 'spec.os.name: Forbidden: Windows is not supported in this simulation'],
-    [
-      { volumes: [{ name: 'v', image: { reference: 'busybox' } }] },
-      'spec.volumes[0].image: Forbidden: an image volume is not supported in this simulation',
-    ],
-  ])('%o', (spec, error) => {
-    expect(errorsOf(withSpec(spec))).toEqual([error])
-  })
+  test.each([[{ os: { name: 'windows' } }, 'spec.os.name: Forbidden: Windows is not supported in this simulation']])(
+    '%o',
+    (spec, error) => {
+      expect(errorsOf(withSpec(spec))).toEqual([error])
+    },
+  )
 
   test('accepts valid fields next to rejected ones', () => {
     expect(
@@ -299,4 +296,15 @@ test('container resources may not exceed pod-level resources', () => {
     'spec.resources.requests[cpu]: Invalid value: "1": must be greater than or equal to aggregate container requests of 2',
     'spec.resources.containers[0][cpu].limits: Invalid value: "2": must be less than or equal to pod limits of 1',
   ])
+})
+
+test.each([
+  [{ reference: 'busybox' }, []],
+  [{}, ['spec.volumes[0].image.reference: Required value']],
+  [
+    { reference: 'busybox', pullPolicy: 'always' },
+    [expect.stringContaining('image.pullPolicy: Unsupported value: "always"')],
+  ],
+])('validates the image volume %o', (image, errors) => {
+  expect(errorsOf(withSpec({ volumes: [{ name: 'v', image }] }))).toEqual(errors)
 })

@@ -1,7 +1,7 @@
 // Validates pod creation and status updates. Other updates are in update-validation.ts. Like ValidatePodCreate and
 // ValidatePodStatusUpdate in pkg/apis/core/validation.
 
-import { type FieldError, forbidden, invalid } from '#workers/apimachinery/field-error.ts'
+import { type FieldError, forbidden, invalid, required } from '#workers/apimachinery/field-error.ts'
 import { nameIsDnsSubdomain, qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
 import {
   validateAnnotations,
@@ -93,7 +93,7 @@ function profileErrors(
   return oldAnnotationRules()?.validateProfileAnnotations(annotations, spec, path) ?? []
 }
 
-/** Whitespace around an image is allowed in templates, but not in pods. */
+/** Whitespace around an image, and an image volume without a reference, are allowed in templates, but not in pods. */
 export function validateImageNames(spec: PodSpec): FieldError[] {
   const check = (images: readonly (string | undefined)[], path: string) =>
     images.flatMap((image, i) =>
@@ -109,6 +109,9 @@ export function validateImageNames(spec: PodSpec): FieldError[] {
     ...check(
       (spec.initContainers ?? []).map((one) => one.image),
       'spec.initContainers',
+    ),
+    ...(spec.volumes ?? []).flatMap(({ image }, i) =>
+      image && !image.reference ? required(`spec.volumes[${i}].image.reference`) : [],
     ),
   ]
 }

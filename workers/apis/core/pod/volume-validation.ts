@@ -106,7 +106,10 @@ function hasValue(value: unknown): boolean {
 }
 
 function validateSourceType(volume: Volume, path: string): FieldError[] {
-  const { emptyDir, hostPath, secret, configMap, downwardAPI, projected, nfs, csi } = volume
+  const { emptyDir, hostPath, secret, configMap, downwardAPI, projected, nfs, csi, image } = volume
+  const pullPolicies = ['Always', 'IfNotPresent', 'Never']
+  if (image?.pullPolicy && !pullPolicies.includes(image.pullPolicy))
+    return [notSupported(`${path}.image.pullPolicy`, image.pullPolicy, pullPolicies)]
   if (emptyDir?.sizeLimit?.startsWith('-'))
     return [forbidden(`${path}.emptyDir.sizeLimit`, 'SizeLimit field must be a valid resource quantity')]
   if (csi)

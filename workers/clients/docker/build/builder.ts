@@ -46,7 +46,11 @@ type Step = {
   makeLayer?(): Promise<StepResult>
 }
 
-type PlannedCopy = CopyOperation & Pick<StepResult, 'standIn'>
+type PlannedCopy = CopyOperation &
+  Pick<StepResult, 'standIn'> & {
+    /** The ID of the image from which the real files of a placeholder would have come. */
+    readonly origin?: string
+  }
 
 const platformArgs = ['BUILD', 'TARGET'].flatMap((side) =>
   Object.entries({ PLATFORM: 'linux/amd64', OS: 'linux', ARCH: 'amd64' }).map(
@@ -145,9 +149,9 @@ export class Builder {
     const { network, progress } = this.#options
     const { name } = instruction
     const config = applyToConfig(image.config, instruction, variables) ?? image.config
-    const copy = async ({ standIn, ...operation }: PlannedCopy): Promise<Step> => {
+    const copy = async ({ standIn, origin = '', ...operation }: PlannedCopy): Promise<Step> => {
       const { layer } = await call(this.#client, { type: 'Build.Copy', image, ...operation })
-      return { config, inputs: layer.digest + (standIn ?? ''), makeLayer: async () => ({ layer, standIn }) }
+      return { config, inputs: layer.digest + (standIn ?? '') + origin, makeLayer: async () => ({ layer, standIn }) }
     }
     switch (name) {
       case 'RUN': {
@@ -241,6 +245,7 @@ export class Builder {
     }
     return {
       standIn,
+      ...(standIn && image && this.#client.host.applies('placeholder-inputs') && { origin: image.id }),
       sources,
       destination,
       owner,

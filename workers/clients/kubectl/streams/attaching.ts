@@ -37,6 +37,7 @@ export async function attachTo(context: Context, request: AttachRequest): Promis
     tty: isRaw,
     detachKeys,
     out: outputOf(context),
+    err: outputOf(context, context.host.stdio.stderr),
   })
   if (isRaw && !quiet) context.out(`${reattachMessage(pod, container)}\n`)
 }
@@ -62,7 +63,7 @@ export async function showLogs(context: Context, request: AttachRequest): Promis
 }
 
 /** Takes the notices out of the container's output, so that they reach no pipe or variable. */
-function outputOf({ host, out }: Context): (text: string) => void {
+function outputOf({ host, out: stdout }: Context, out: (text: string) => void = stdout): (text: string) => void {
   const pattern = new RegExp(`${loggedNoticePrefix}(.*)\n`, 'g')
   let shown: string | undefined
   return (text) =>

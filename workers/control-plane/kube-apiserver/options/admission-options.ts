@@ -87,6 +87,11 @@ const alwaysPullImages: AdmissionPlugin = {
         ...spec,
         containers: pulled(spec.containers),
         ...(spec.initContainers && { initContainers: pulled(spec.initContainers) }),
+        ...(spec.volumes && {
+          volumes: spec.volumes.map((one) =>
+            one.image ? { ...one, image: { ...one.image, pullPolicy: 'Always' } } : one,
+          ),
+        }),
       },
     }
   },

@@ -281,7 +281,8 @@ export class Registry {
 
   /** As upstream, an update may keep a value that a newer rule rejects. */
   #errorsOf(existing: KubeObject | undefined, validate: () => readonly FieldError[]): readonly FieldError[] {
-    return firstErrors(validate, (value) => {
+    return firstErrors(validate, (value, change) => {
+      if (change) return this.#host.applies('image-volumes')
       const text: string | undefined = JSON.stringify(value)
       if (text && JSON.stringify(existing?.['spec'])?.includes(text)) return false
       return this.#host.applies('kubernetes-1-36', text?.slice(0, 100))

@@ -32,6 +32,7 @@ export function containerConfig(
     return texts.map((text) => expand(text, values))
   }
   const { name, namespace = '', uid = '' } = pod.metadata
+  const cpuRequest = container.resources?.requests?.['cpu']
   return {
     metadata: interned({ name: container.name, attempt }),
     image,
@@ -56,6 +57,7 @@ export function containerConfig(
     ports: (container.ports ?? []).map(({ containerPort, protocol = 'TCP' }) => ({ containerPort, protocol })),
     memoryLimitBytes: integerValue(limitOf(pod.spec, container, 'memory')),
     cpuLimitMillis: milliValue(limitOf(pod.spec, container, 'cpu')),
+    ...(cpuRequest !== undefined && { cpuRequestMillis: milliValue(cpuRequest) }),
     stdin: container.stdin ?? false,
     ...(container.stdinOnce ? { stdinOnce: true } : {}),
     tty: container.tty ?? false,

@@ -86,6 +86,12 @@ export class ContainerStarter {
     const { pod, container, sandbox, lastEnded, isCancelled } = request
     const waiting = this.#backingOff(pod, container, lastEnded)
     if (waiting) return waiting
+    for (const { name, image } of pod.spec.volumes ?? []) {
+      if (!image || !container.volumeMounts?.some((mount) => mount.name === name)) continue
+      const source = { name: container.name, image: image.reference, imagePullPolicy: image.pullPolicy }
+      const pulled = await this.#images.ensureImage(pod, source, sandbox.config, this.#sources.objects)
+      if ('failure' in pulled) return this.#fail(pod, container, pulled.failure, pulled.failure.reason)
+    }
     const outcome = await this.#images.ensureImage(pod, container, sandbox.config, this.#sources.objects)
     if ('failure' in outcome) return this.#fail(pod, container, outcome.failure, outcome.failure.reason)
     if (isCancelled()) return undefined

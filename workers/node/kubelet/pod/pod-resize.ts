@@ -119,8 +119,9 @@ export async function giveResources(
 async function update(cri: CriClient, containerId: string, { spec }: Pod, container: Container): Promise<void> {
   const memoryLimitBytes = integerValue(limitOf(spec, container, 'memory'))
   const cpuLimitMillis = milliValue(limitOf(spec, container, 'cpu'))
+  const cpuRequestMillis = milliValue(container.resources?.requests?.['cpu'])
   try {
-    await cri.act({ type: 'UpdateContainerResources', containerId, memoryLimitBytes, cpuLimitMillis })
+    await cri.act({ type: 'UpdateContainerResources', containerId, memoryLimitBytes, cpuLimitMillis, cpuRequestMillis })
   } catch (error) {
     if (!(error instanceof CriError)) throw error
   }

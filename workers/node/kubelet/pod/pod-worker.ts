@@ -465,6 +465,7 @@ export class PodWorker {
       reasons: this.#reasons,
       probes: prober,
       resize: this.#resize,
+      addsZeroMemory: () => !host.applies('no-zero-memory-request'),
       lastWords: (container, run) => terminationMessage(host, this.#pod, container, run),
       old,
       hostIp: config.nodeIp,

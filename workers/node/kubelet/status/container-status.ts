@@ -38,6 +38,7 @@ export type ContainerStatusInput = {
   readonly reasons: ReadonlyMap<string, WaitingReason>
   readonly probes: ProbeResults
   readonly resize?: Resize | undefined
+  addsZeroMemory?(): boolean
   /** The termination message of an exited container; '' if there is none. */
   lastWords(container: Container, run: RuntimeContainer): string
 }
@@ -144,17 +145,24 @@ function runStatus(
     containerID: containerIdOf(run),
     started: false,
     ...(requests && Object.keys(requests).length > 0 ? { allocatedResources: requests } : {}),
-    resources: actualResources(input.resize?.actual?.get(container.name) ?? container.resources, run),
+    resources: reportedResources(input, container, run),
     ...volumeMounts(container),
     ...(run.user && { user: interned({ linux: run.user }) }),
   }
 }
 
-/** A running container's memory request is read from its actual configuration, so it always has a value. */
-function actualResources(resources: ResourceRequirements = {}, run: RuntimeContainer): ResourceRequirements {
+/** Up to 1.0.0, a running container with other requests also had `memory: 0`, which only a runtime without resource reports causes. */
+function reportedResources(
+  input: ContainerStatusInput,
+  container: Container,
+  run: RuntimeContainer,
+): ResourceRequirements {
+  const resources = input.resize?.actual?.get(container.name) ?? container.resources ?? {}
   const { requests } = resources
   if (run.state !== 'CONTAINER_RUNNING' || !requests || requests['memory'] !== undefined) return resources
-  return Object.keys(requests).length === 0 ? resources : { ...resources, requests: { ...requests, memory: '0' } }
+  return Object.keys(requests).length > 0 && input.addsZeroMemory?.()
+    ? { ...resources, requests: { ...requests, memory: '0' } }
+    : resources
 }
 
 /** A container that will be restarted is reported as waiting, with the reason. */

@@ -167,6 +167,8 @@ export class VolumeManager {
   }
 
   async #setUp(pod: Pod, volume: Volume): Promise<void> {
+    // The runtime mounts it.
+    if (volume.image) return
     if (volume.emptyDir) return this.#createDirectory(pod, volume)
     if (volume.hostPath) return this.#checkHostPath(volume.hostPath.path, volume.hostPath.type ?? '')
     if (volume.persistentVolumeClaim || volume.ephemeral || volume.nfs) return this.#setUpClaim(pod, volume)

@@ -16,6 +16,14 @@ export function volumeMounts(host: Host, pod: Pod, container: Container, expand:
     const subPath = mount.subPathExpr ? expand(mount.subPathExpr) : (mount.subPath ?? '')
     const pin = `${podFolder(pod.metadata.uid ?? '')}/volume-subpaths/${volume.name}/${container.name}/${index}`
     const directory = volumeFolder(pod, volume)
+    const containerPath = mount.mountPath.length > 1 ? mount.mountPath.replace(/\/$/, '') : mount.mountPath
+    if (volume.image)
+      return {
+        containerPath,
+        hostPath: directory,
+        readonly: true,
+        image: { name: volume.image.reference ?? '', subPath },
+      }
     const hostPath =
       subPath === ''
         ? directory
@@ -25,7 +33,7 @@ export function volumeMounts(host: Host, pod: Pod, container: Container, expand:
         `failed to prepare subPath for volumeMount "${mount.name}" of container "${container.name}"`,
       )
     return {
-      containerPath: mount.mountPath.length > 1 ? mount.mountPath.replace(/\/$/, '') : mount.mountPath,
+      containerPath,
       hostPath,
       readonly:
         mount.readOnly === true ||

@@ -64,7 +64,7 @@ const stat = tool({ usage: 'FILE...', flags: 'c|format= printf= L|dereference f|
     io.try(`cannot ${io.isBusybox ? 'stat' : 'statx'} '${path}'`, () => {
       if (!options.has('f'))
         return io.out(formatStat(io, format, path, options.has('L') ? fs.stat(path) : fs.lstat(path)))
-      const type = /^\/sys\/fs\/cgroup(\/|$)/.test(fs.realpath(path)) ? 'cgroup2' : fs.locate(path).mount.type
+      const { type } = fs.locate(path).mount
       io.out(format.replace(/%[Tn]/g, (directive) => (directive === '%n' ? path : (fileSystemTypes[type] ?? type))))
     })
 })

@@ -147,8 +147,8 @@ export class RunningContainer {
       const options = {
         parent: placement.shim,
         isTerminal: config.tty,
-        ...(config.tty &&
-          config.stdinOnce &&
+        ...(config.stdinOnce &&
+          (config.tty || (shim.names.pod && this.#host.applies('notices-without-tty'))) &&
           this.#host.applies('notices-in-log') && {
             onNotice: (text: string) => output('stderr', `${loggedNoticePrefix}${text}\n`),
           }),
@@ -305,8 +305,8 @@ export class RunningContainer {
   }
 
   /** Changes the limits of its cgroup. */
-  limit(memoryLimitBytes: number, cpuLimitMillis: number): void {
-    const config = { ...this.#value.config, memoryLimitBytes, cpuLimitMillis }
+  limit(memoryLimitBytes: number, cpuLimitMillis: number, cpuRequestMillis: number): void {
+    const config = { ...this.#value.config, memoryLimitBytes, cpuLimitMillis, cpuRequestMillis }
     this.#value = { ...this.#value, config }
     this.save()
     if (!this.shim) return

@@ -1,7 +1,7 @@
 // The contents of images that are not cluster components. Loaded when the first such container starts.
 
 import { memoize } from '#workers/apimachinery/memoize.ts'
-import type { Behavior, ImageBehavior } from '#workers/images/behavior.ts'
+import type { Behavior, ContainerContext, ImageBehavior } from '#workers/images/behavior.ts'
 import { distrolessModel } from '#workers/images/distroless/image.ts'
 import {
   busybox,
@@ -18,10 +18,14 @@ import { realPrograms, unmodeledName, unmodeledProgram } from '#workers/images/r
 import { assumedFiles, watchForMissingFiles } from '#workers/images/stand-in/assumed-files.ts'
 import { standIn } from '#workers/images/stand-in/server.ts'
 import { binaries } from '#workers/os/fs/executable.ts'
+import type { FileSystem } from '#workers/os/fs/file-system.ts'
 import { buildImage } from '#workers/os/fs/image.ts'
+import type { Inode } from '#workers/os/fs/inode.ts'
+import { newMountNamespace } from '#workers/os/fs/mounts.ts'
 import { debian } from '#workers/os/packages/system-image.ts'
 import { toolNames } from '#workers/os/tools/catalog.ts'
 import type { StoredImage } from '#workers/protocols/containerd.ts'
+import type { Mount } from '#workers/protocols/cri.ts'
 import {
   hasStandInLayer,
   knownVersionLabel,
@@ -119,6 +123,23 @@ const builtContents = memoize((image: StoredImage): ImageContents => {
 
 export function contentsOf(image: StoredImage): ImageContents {
   return image.base ? builtContents(image) : modelContents(image)
+}
+
+/** The source of an image volume. The files of a stand-in are unknown, so it gives an empty directory and a warning. */
+export function imageDirectory(
+  fs: FileSystem,
+  image: StoredImage,
+  mount: Mount,
+  context: ContainerContext,
+): Inode | undefined {
+  const { root, assumeProgram } = componentContents(image) ?? contentsOf(image)
+  const found = newMountNamespace(fs, root.overlay(), assumeProgram).tryLocate(`/${mount.image?.subPath}`)?.inode
+  if (image.standIn !== 'image' && !hasStandInLayer(image.config.Labels)) return found
+  context.warn(
+    'StandInMissingFile',
+    `The image volume at ${mount.containerPath} lacks the real files of ${mount.image?.name}, which is not simulated.`,
+  )
+  return (image.base && found) || buildImage({})
 }
 
 function modelContents(image: StoredImage): ImageContents {

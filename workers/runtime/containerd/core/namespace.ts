@@ -58,9 +58,19 @@ export class Namespace {
     throw new PullError('Unknown', `failed to pull and unpack image "${name}": ${reason}`)
   }
 
-  withContents(image: StoredImage, use: (contents: ImageContents) => void): void {
+  withContents({ image, value }: RunningContainer, use: (contents: ImageContents) => void): void {
     const contents = componentContents(image)
-    if (contents) use(contents)
+    if (value.config.mounts.some((mount) => mount.image))
+      this.imagePrograms.use(({ contentsOf, imageDirectory }) =>
+        use({
+          ...(contents ?? contentsOf(image)),
+          imageDirectory: (mount, context) => {
+            const source = this.images.find(mount.image?.name ?? '')
+            return source && imageDirectory(this.#host.fs, source, mount, context)
+          },
+        }),
+      )
+    else if (contents) use(contents)
     else this.imagePrograms.use(({ contentsOf }) => use(contentsOf(image)))
   }
 

@@ -153,7 +153,7 @@ export class CriService {
     for (const container of containers) {
       const { metadata, image } = container.value.config
       trace.runtime(container.sandbox.config.metadata, metadata.name, 'created', createdDetail(image, container.image))
-      this.#namespace.withContents(container.image, (contents) => this.#launch(container, contents))
+      this.#namespace.withContents(container, (contents) => this.#launch(container, contents))
     }
   }
 
@@ -192,7 +192,7 @@ export class CriService {
         return this.#removeContainer(exchange, request.containerId)
       case 'UpdateContainerResources':
         return this.#withContainer(exchange, request.containerId, (one) => {
-          one.limit(request.memoryLimitBytes, request.cpuLimitMillis)
+          one.limit(request.memoryLimitBytes, request.cpuLimitMillis, request.cpuRequestMillis)
           this.#saveSoon()
           exchange.respond({ type: 'OK' })
         })
@@ -443,7 +443,7 @@ export class CriService {
   #startContainer(exchange: Exchange, id: string): void {
     this.#withContainer(exchange, id, (container) => {
       this.#host.clock.after(this.#host.random.between(40, 90), () => {
-        this.#namespace.withContents(container.image, (contents) => this.#start(exchange, container, contents))
+        this.#namespace.withContents(container, (contents) => this.#start(exchange, container, contents))
       })
     })
   }

@@ -17,6 +17,8 @@ export type RootSpec = {
   readonly path: string
   readonly image: Inode
   readonly mounts: readonly Mount[]
+  /** The source of a mount from another image. */
+  imageDirectory(mount: Mount): Inode | undefined
   /** The image's `VOLUME` directories. */
   readonly imageVolumes: readonly string[]
   /** Whether one of them covers a mount of its parent, which may have files at that place. */
@@ -59,9 +61,13 @@ export function buildRootFs(node: HostDisk, spec: RootSpec): FileSystem {
       return { hostPath: spec.path + fs.realpath(path), containerPath: path, readonly: false }
     })
   })
-  const outermostFirst = [...volumes, ...spec.mounts].sort((a, b) => a.containerPath.length - b.containerPath.length)
+  const outermostFirst: Mount[] = [...volumes, ...spec.mounts].sort(
+    (a, b) => a.containerPath.length - b.containerPath.length,
+  )
   const readOnly = outermostFirst.flatMap((one) => {
-    step(`error mounting "${one.hostPath}" to rootfs at "${one.containerPath}"`, () => bindVolume(node, fs, one))
+    step(`error mounting "${one.hostPath}" to rootfs at "${one.containerPath}"`, () =>
+      one.image ? mountImage(fs, one, spec.imageDirectory(one)) : bindVolume(node, fs, one),
+    )
     return one.readonly ? [fs.locate(one.containerPath).mount] : []
   })
   const started = step(`mkdir ${spec.workingDir}`, () => {
@@ -72,6 +78,13 @@ export function buildRootFs(node: HostDisk, spec: RootSpec): FileSystem {
   for (const one of readOnly) one.readOnly = true
   fs.root.mount.readOnly = spec.readOnly
   return started
+}
+
+function mountImage(fs: FileSystem, { containerPath, image }: Mount, directory: Inode | undefined): void {
+  if (directory?.type !== 'directory')
+    throw new InitError(`failed to mount image volume: "${image?.name}" has no directory "/${image?.subPath}"`)
+  fs.mkdir(containerPath, { recursive: true })
+  mount(fs, containerPath, { root: directory.overlay(), source: 'overlay', type: 'overlay', readOnly: false })
 }
 
 function bindVolume(node: HostDisk, fs: FileSystem, { hostPath, containerPath, isFile, tmpfsBytes }: Mount): void {

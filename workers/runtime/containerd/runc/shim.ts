@@ -1,6 +1,7 @@
 // The running side of a container: its namespaces, root file system, cgroup and processes. Like containerd-shim with runc,
 // it outlives containerd.
 
+import { formatImageReference, parseImageReference } from '#workers/apimachinery/image-reference.ts'
 import type { ContainerContext } from '#workers/images/behavior.ts'
 import type { ImageContents } from '#workers/images/image-contents.ts'
 import type { Credentials } from '#workers/os/fs/credentials.ts'
@@ -54,6 +55,7 @@ type Bundle = {
 /** Mounts that every pod has. They hide nothing of an image. */
 const standardMount = /^\/(dev\/termination-log|var\/run\/secrets\/kubernetes\.io\/serviceaccount)$/
 const usualRequestCpuMs = 0.3
+const minQuotaMicros = 1000
 const maxWarnings = 20
 
 export function writableLayerPath(id: string): string {
@@ -135,7 +137,10 @@ export class Shim implements ContainerScope, ContainerContext {
   }
 
   get image(): string {
-    return this.#bundle.image.repoTags[0] ?? this.#bundle.image.repository
+    const { repoTags, repository, base } = this.#bundle.image
+    const reference = base && this.#host.applies('placeholder-inputs') && parseImageReference(this.config.image)
+    const named = reference && formatImageReference(reference)
+    return repoTags.find((tag) => tag === named) ?? repoTags[0] ?? repository
   }
 
   get imageLabels(): Readonly<Record<string, string>> {
@@ -433,6 +438,7 @@ export class Shim implements ContainerScope, ContainerContext {
       path: writableLayerPath(key),
       image: buildImage({ ...assumed, ...runtimeFiles(disk.fs, sandbox) }, contents.root),
       mounts: this.config.mounts,
+      imageDirectory: (mount) => contents.imageDirectory?.(mount, this),
       imageVolumes: Object.keys(image.config.Volumes ?? {}),
       // In a run that an earlier release began, files are never covered, whichever container wrote them.
       coversMounts: (hasFiles) =>
@@ -458,8 +464,13 @@ export class Shim implements ContainerScope, ContainerContext {
   }
 
   #cgroupFiles(): Record<string, string | number> {
+    const { cpuLimitMillis, cpuRequestMillis = 0 } = this.config
+    const isCurrent = this.#host.applies('cgroup-files')
+    // The kubelet makes 100m into 102 shares, and runc maps the shares 2 to 262,144 onto the weights 1 to 10,000, which gives 4.
+    const shares = Math.min(Math.max(2, Math.floor((cpuRequestMillis * 1024) / 1000)), 262_144)
     return {
-      'cpu.max': `${this.config.cpuLimitMillis * 100 || 'max'} 100000`,
+      'cpu.max': `${cpuLimitMillis ? Math.max(cpuLimitMillis * 100, isCurrent ? minQuotaMicros : 0) : 'max'} 100000`,
+      ...(isCurrent && { 'cpu.weight': this.names.pod ? 1 + Math.floor(((shares - 2) * 9999) / 262_142) : 100 }),
       'cpu.stat': `usage_usec ${Math.round(this.cpu.usedMs(this.#host.clock.nowMs()) * 1000)}`,
       'memory.current': this.memoryBytes,
       'memory.max': this.config.memoryLimitBytes || 'max',
