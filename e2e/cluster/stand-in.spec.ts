@@ -24,5 +24,6 @@ kubectl expose pod tide --type=NodePort; kubectl wait --for=condition=Ready pod/
   await expect(notes).toBeVisible()
   await expect(page.getByText('the findings below may matter on a real cluster')).toBeVisible()
   await expect(page.getByText('No problem was found.')).toBeHidden()
+  await page.getByText(/^Coverage: /).click()
   await expect(page.getByText('Stand-ins ran for 1 image.')).toBeVisible()
 })

@@ -71,6 +71,7 @@ const files = {
       'volumes: [{ name: a, emptyDir: {} }]',
     ),
     pod('listed', 'image: example.com/api:1, envFrom: [{ secretRef: { name: keys } }]'),
+    pod('noted', 'image: bitnami/nginx:1.25'),
     pod('unlisted', 'image: nginx:1.27, envFrom: [{ configMapRef: { name: settings } }]'),
     pod('accepted', 'image: nginx:1.27', 'nodeSelector: { disk: ssd }'),
     pod('gap', 'image: node:22-alpine, command: [node, -e, require("inspector").open()]'),

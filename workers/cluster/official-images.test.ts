@@ -44,7 +44,7 @@ it("keeps MySQL's initial password", async () => {
   await sh('kubectl delete pod db')
   await start('second')
   expect(await mysql('second', 'select 1')).toContain("ERROR 1045 (28000): Access denied for user 'root'@'localhost'")
-  expect(await mysql('first', 'SELECT 1, VERSION()')).toContain('1\tVERSION()\n1\t8.0.44\n')
+  expect(await mysql('first', 'SELECT 1, VERSION()')).toContain('1\tVERSION()\n1\t8.0.46\n')
   expect(await sh("printf 'first\\nselect 7;\\n' | kubectl exec -i db -- mysql -Np")).toContain('7\n')
   expect(await mysql('first', 'select * from users')).toContain('ERROR 1046 (3D000) at line 1: No database selected')
   expect(await sh('kubectl exec db -- mysqladmin ping 2>/dev/null; echo $?')).toBe('0\n')

@@ -60,17 +60,13 @@ export function ReportDetails({ report, canAct }: Props): ReactNode {
       <details className="report-section">
         <summary>{text.coverage(ready.length, ready.length + notReady.length + idle.length, idle.length)}</summary>
         <CoverageList coverage={coverage} />
+        {coverage.images.guessed.length > 0 && <p>{text.standIns(coverage.images.guessed.length)}</p>}
         {canAct && hasEditor && (
           <Button size="small" onClick={() => void describeCluster(text.draftComment)}>
             {text.describeCluster}
           </Button>
         )}
       </details>
-      {coverage.images.guessed.length > 0 && (
-        <div className="report-section">
-          <p>{text.standIns(coverage.images.guessed.length)}</p>
-        </div>
-      )}
     </>
   )
 }

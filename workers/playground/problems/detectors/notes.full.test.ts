@@ -69,7 +69,7 @@ it('notes a login for another registry and a certificate for another name, until
   expect(await notesOf(run)).toEqual([])
 })
 
-it('lists what a stand-in assumes, stops MariaDB without a password, and accepts a policy that a test pod meets', async () => {
+it('lists a stand-in only in the coverage, stops MariaDB without a password, and accepts a policy that a test pod meets', async () => {
   const limited = `${standIn}, livenessProbe: {httpGet: {port: 81, path: /up}}, resources: {limits: {memory: 64Mi}}`
   const policy =
     'spec: {podSelector: {matchLabels: {app: web}}, ingress: [{from: [{podSelector: {matchLabels: {access: "true"}}}]}]}'
@@ -87,11 +87,8 @@ it('lists what a stand-in assumes, stops MariaDB without a password, and accepts
   expect(problems?.filter(({ object }) => object.namespace === 'assumed').map(({ cause }) => cause)).toEqual([
     'no-database-password',
   ])
-  expect(report?.notes.map(({ advice }) => advice?.en)).toEqual([
-    expect.stringMatching(
-      /needs no login.*`0.0.0.0:81`, although the container declares only `80`.*`\/up`.*30 seconds.*`64Mi`/,
-    ),
-  ])
+  expect(report?.notes).toEqual([])
+  expect(report?.coverage.images.guessed).toContain('ghcr.io/acme/app:1')
 })
 
 it('keeps the notes of commands and init scripts across two checkpoints', async () => {
