@@ -2,8 +2,11 @@
 
 import type { Action } from '../state/action.ts'
 import { isAvailable } from '../state/action.ts'
+import { latinKey, shortcutKey } from '../state/input/shortcut-key.ts'
 import { enqueueRequest, takeRequests, useRequests } from '../state/requests.ts'
 import { closeOverlay, useWorkspace } from '../state/workspace.ts'
+
+type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>
 
 export function listenToShortcuts(actions: readonly Action[]): () => void {
   const byKeys = new Map(actions.flatMap((action) => (action.keys ? [[action.keys, action] as const] : [])))
@@ -49,14 +52,19 @@ export function isTerminalPending(): boolean {
 }
 
 /** `Mod K`, `Space`, `.`; `Mod` is Ctrl, or ⌘ on Apple devices. */
-export function keysOf(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey'>): string {
-  const key =
-    event.key === ' ' ? 'Space' : event.key.length === 1 && isModified(event) ? event.key.toUpperCase() : event.key
-  return [isModified(event) && 'Mod', event.altKey && 'Alt', key].filter(Boolean).join(' ')
+export function keysOf(event: KeyPress): string {
+  const key = isModified(event) ? latinKey(event) : shortcutKey(event)
+  const name = key === ' ' ? 'Space' : key.length === 1 && isModified(event) ? key.toUpperCase() : key
+  return [isModified(event) && 'Mod', event.altKey && !isTypedWithAlt(event) && 'Alt', name].filter(Boolean).join(' ')
 }
 
-function isModified(event: Pick<KeyboardEvent, 'ctrlKey' | 'metaKey'>): boolean {
-  return event.ctrlKey || event.metaKey
+function isModified(event: KeyPress): boolean {
+  return (event.ctrlKey && !isTypedWithAlt(event)) || event.metaKey
+}
+
+/** Many layouts have these signs behind Option or AltGr, which Windows reports as Ctrl and Alt. */
+function isTypedWithAlt({ key, altKey }: KeyPress): boolean {
+  return altKey && /^[[\]\\]$/.test(key)
 }
 
 function isTyping(target: EventTarget | null): boolean {

@@ -10,7 +10,7 @@ addEventListener('storage', applyTheme)
 addEventListener('hashchange', redirectOldLink)
 addEventListener('DOMContentLoaded', () => {
   redirectOldLink()
-  enableSearch()
+  enableSearch(playgroundPreferences().hasSingleKeys !== false)
   for (const block of document.querySelectorAll('.code:not(.figure) pre')) addCopyButton(block)
 })
 
@@ -24,7 +24,11 @@ function applyTheme(): void {
   })
 }
 
-function playgroundPreferences(): { readonly theme?: unknown; readonly contrast?: unknown } {
+function playgroundPreferences(): {
+  readonly theme?: unknown
+  readonly contrast?: unknown
+  readonly hasSingleKeys?: unknown
+} {
   try {
     return JSON.parse(localStorage.getItem('wheelhouse.preferences') ?? '{}') ?? {}
   } catch {

@@ -4,7 +4,7 @@ import type { Match, Search } from '../search/search-index.ts'
 const maxResults = 20
 const excerptLength = 170
 
-export function enableSearch(): void {
+export function enableSearch(hasSingleKeys: boolean): void {
   const dialog = document.querySelector('dialog')
   const [input, status, list] = [
     dialog?.querySelector('input'),
@@ -36,7 +36,7 @@ export function enableSearch(): void {
   }
   document.querySelector('.search')?.addEventListener('click', open)
   addEventListener('keydown', (event) => {
-    const isShortcut = event.key === '/' || (event.key === 'k' && (event.ctrlKey || event.metaKey))
+    const isShortcut = (hasSingleKeys && event.key === '/') || (event.key === 'k' && (event.ctrlKey || event.metaKey))
     if (dialog.open || !isShortcut) return
     event.preventDefault()
     open()

@@ -20,7 +20,7 @@ it('saved preferences are restored', async () => {
     depth: 'source',
     editorSize: 18,
     terminalSize: 11,
-    isTerminalRead: true,
+    hasSingleKeys: false,
     hasEditorHints: false,
     explainsAll: true,
   }
@@ -29,13 +29,13 @@ it('saved preferences are restored', async () => {
 
 it('invalid values fall back to their defaults individually', async () => {
   const stored =
-    '{"theme":"pink","language":"ko","editorSize":4000,"terminalSize":"14","isTerminalRead":"yes","contrast":"max","scale":9}'
+    '{"theme":"pink","language":"ko","editorSize":4000,"terminalSize":"14","hasSingleKeys":"yes","contrast":"max","scale":9}'
   expect(await preferencesFrom(stored)).toMatchObject({
     theme: 'system',
     language: 'ko',
     editorSize: 13,
     terminalSize: 13,
-    isTerminalRead: false,
+    hasSingleKeys: true,
     contrast: 'system',
     scale: 1,
   })

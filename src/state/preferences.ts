@@ -21,8 +21,8 @@ export type Preferences = {
   /** Text sizes in px. */
   readonly editorSize: number
   readonly terminalSize: number
-  /** Keeps the terminal's lines as text that a screen reader can read. */
-  readonly isTerminalRead: boolean
+  /** Whether a character without Ctrl or ⌘ can be a shortcut. */
+  readonly hasSingleKeys: boolean
   /** The editor shows what the cluster says about the text. */
   readonly hasEditorHints: boolean
   /** Auto speed plays every step of every story, and not only what is new. */
@@ -90,7 +90,7 @@ function read(): Preferences {
     depth: 'beginner',
     editorSize: 13,
     terminalSize: 13,
-    isTerminalRead: false,
+    hasSingleKeys: true,
     hasEditorHints: true,
     explainsAll: false,
   }
@@ -109,7 +109,7 @@ function sane(read: Preferences, defaults: Preferences): Preferences {
     depth: ['beginner', 'practitioner', 'source'].includes(read.depth) ? read.depth : defaults.depth,
     editorSize: isTextSize(read.editorSize) ? read.editorSize : defaults.editorSize,
     terminalSize: isTextSize(read.terminalSize) ? read.terminalSize : defaults.terminalSize,
-    isTerminalRead: read.isTerminalRead === true,
+    hasSingleKeys: read.hasSingleKeys !== false,
     hasEditorHints: read.hasEditorHints !== false,
     explainsAll: read.explainsAll === true,
   }

@@ -36,7 +36,7 @@ export type ClusterOffer = { readonly kind: TopologyKind; readonly command: stri
 type Requests = {
   command: CommandRequest
   terminalFocus: true
-  terminalTool: 'find' | 'clear'
+  terminalTool: 'find' | 'clear' | 'transcript'
   editor: EditorRequest
   clusterOffer: ClusterOffer
   source: { readonly file: string; readonly line: number }

@@ -109,9 +109,9 @@ export function PreferencesDialog({ onClose }: { readonly onClose: () => void })
             {text.editorHints}
           </Toggle>
         </Row>
-        <Row label={text.reading} hint={text.screenReaderHint}>
-          <Toggle checked={preferences.isTerminalRead} onChange={(isTerminalRead) => setPreference({ isTerminalRead })}>
-            {text.screenReader}
+        <Row label={text.keyboard} hint={text.singleKeysHint}>
+          <Toggle checked={preferences.hasSingleKeys} onChange={(hasSingleKeys) => setPreference({ hasSingleKeys })}>
+            {text.singleKeys}
           </Toggle>
         </Row>
         <p className="preferences-note">{text.kept}</p>

@@ -3,6 +3,7 @@ import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useState }
 import { TalkSteps } from '../../explain/talk-steps.tsx'
 import { type PresenterText, presenterText } from '../../i18n/lessons/presenter.ts'
 import { useText } from '../../i18n/text.ts'
+import { shortcutKey } from '../../state/input/shortcut-key.ts'
 import { listenToTalkKeys } from '../../state/lessons/talk.ts'
 import { usePreferences, useTheme } from '../../state/preferences.ts'
 import { takeRequests, useRequests } from '../../state/requests.ts'
@@ -85,7 +86,7 @@ function Desk({ text, state, channel, markdown }: Props & { readonly text: Prese
         Escape: () => send({ type: 'spotlight', key: '' }),
         ...(!isOnButton && { ' ': () => send({ type: playing ? 'pause' : 'play' }) }),
       }
-      const deed = deeds[event.key]
+      const deed = deeds[shortcutKey(event)]
       if (!deed) return
       event.preventDefault()
       deed()

@@ -26,9 +26,9 @@ const en = {
   larger: (what: string) => `${what}: larger`,
   smaller: (what: string) => `${what}: smaller`,
   pixels: (size: string) => `${size} px`,
-  reading: 'Screen reader',
-  screenReader: 'Screen reader mode for the terminal',
-  screenReaderHint: 'Exposes terminal output as text that a screen reader can navigate.',
+  keyboard: 'Keyboard',
+  singleKeys: 'Single-key shortcuts',
+  singleKeysHint: 'Such as U for Undo. Shortcuts with Ctrl or ⌘ always work.',
   kept: 'Preferences are stored only in this browser.',
 }
 
@@ -58,9 +58,9 @@ const ko: Translated<typeof en> = {
   larger: (what) => `${what} 크게`,
   smaller: (what) => `${what} 작게`,
   pixels: (size) => `${size}px`,
-  reading: '스크린 리더',
-  screenReader: '터미널 스크린 리더 모드',
-  screenReaderHint: '터미널 출력을 스크린 리더가 읽을 수 있는 텍스트로 제공합니다.',
+  keyboard: '키보드',
+  singleKeys: '단일 키 단축키',
+  singleKeysHint: 'U(실행 취소) 같은 단축키입니다. Ctrl 또는 ⌘ 단축키는 항상 동작합니다.',
   kept: '설정은 이 브라우저에만 저장됩니다.',
 }
 

@@ -1,6 +1,7 @@
 // What a talk shares with the presenter window: its keys, and the presenter's view of the current slide.
 import { create } from 'zustand'
 import type { TalkCommand } from '#common/lesson/talk/protocol.ts'
+import { shortcutKey } from '../input/shortcut-key.ts'
 
 /** An entry in the list of steps. `index` is its first slide. */
 export type TalkSection = { readonly title: string; readonly index: number; readonly isCurrent: boolean }
@@ -53,9 +54,10 @@ const commandsByKey: Readonly<Record<string, TalkCommand>> = {
 
 type Key = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>
 
-/** With a Korean layout, a letter is known only by the key's position. */
-export function letterOf({ key, code }: Key): string {
-  return /^[ -~]$/.test(key) ? key.toLowerCase() : code.startsWith('Key') ? code.slice(3).toLowerCase() : key
+/** A talk's letters work in either case. */
+export function letterOf(event: Key): string {
+  const key = shortcutKey(event)
+  return key.length === 1 ? key.toLowerCase() : key
 }
 
 /** While someone is typing, only the keys that no text needs are commands. */
