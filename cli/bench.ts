@@ -36,6 +36,7 @@ import { measureSearch } from './bench/search-bench.ts'
 import { measureSizes } from './bench/size-bench.ts'
 import { measureStepLinks } from './bench/step-link-bench.ts'
 import { measureStories } from './bench/story-bench.ts'
+import { measureTerminal } from './bench/terminal-bench.ts'
 import { measureViews } from './bench/views-bench.ts'
 import { measureVisit } from './bench/visit-bench.ts'
 import { measureWidgetPicture } from './bench/widget-picture-bench.ts'
@@ -73,6 +74,7 @@ const sources: readonly Source[] = [
   measureViews,
   measureLayout,
   measureEditor,
+  measureTerminal,
   measureFiles,
   measureReturn,
   measurePress,
@@ -98,7 +100,7 @@ Flags:
   --baseline DIR   Compare with the built checkout of another version in DIR
   --peer           Also run @ngrok/webernetes, which is installed on first use
   --peer-dir DIR   The same, with the copy of the package in DIR
-  --rounds N       Runs of each version in cold, replay, cli-run, render, editor, figure-editor, files, first-command, next-lesson and next-task,
+  --rounds N       Runs of each version in cold, replay, cli-run, render, editor, terminal, figure-editor, files, first-command, next-lesson and next-task,
                    or the number of lessons in step-link
   --json           Print one JSON line per measurement: name, value, unit, goal`,
   flags: { only: '', baseline: '', peer: false, 'peer-dir': '', rounds: '', json: false },

@@ -99,18 +99,24 @@ export async function goToEndOf(page: Page, text: string | RegExp): Promise<void
 export async function keystrokeMs(page: Page): Promise<number> {
   const typed = '-a-longer-label-value'
   const keys = [...typed.split(''), ...Array<string>(typed.length).fill('Backspace')]
+  await goToEndOf(page, selectorLine)
+  const ms = await mainThreadMs(page, async () => {
+    for (const key of keys) await page.keyboard.press(key, { delay: 100 })
+    await sleep(1000)
+  })
+  await page.keyboard.press('Escape')
+  return ms / keys.length
+}
+
+export async function mainThreadMs(page: Page, work: () => Promise<void>): Promise<number> {
   const session = await page.context().newCDPSession(page)
   await session.send('Performance.enable', { timeDomain: 'threadTicks' })
   const busySeconds = async (): Promise<number> =>
     (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')?.value ??
     Number.NaN
-  await goToEndOf(page, selectorLine)
   const before = await busySeconds()
-  for (const key of keys) await page.keyboard.press(key, { delay: 100 })
-  await sleep(1000)
-  const seconds = (await busySeconds()) - before
-  await page.keyboard.press('Escape')
-  return (1000 * seconds) / keys.length
+  await work()
+  return 1000 * ((await busySeconds()) - before)
 }
 
 async function* measureHints(page: Page, rounds: number): AsyncGenerator<Measure> {

@@ -138,7 +138,7 @@ test('common features work offline after the first visit, and the others explain
 
   await openExample(page, 'Hello, web')
   await page.locator('.editor-code').hover()
-  const text = page.getByRole('textbox', { name: 'Manifest hello-web.yaml' })
+  const text = page.locator('.plain-editor').getByRole('textbox', { name: 'Manifest hello-web.yaml' })
   await text.fill((await text.inputValue()).replace('replicas: 3', 'replicas: 2'))
   const notice = page.getByRole('alert').filter({ hasText: notCached })
   await notice.getByRole('button', { name: 'Close' }).click()

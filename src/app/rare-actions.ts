@@ -136,6 +136,13 @@ export const rareActions: readonly Action[] = [
     perform: () => requestTool('find'),
   },
   {
+    name: 'terminal-transcript',
+    needs: 'pressShortcuts',
+    label: () => textOf(paletteText).actionTranscript,
+    group: 'panels',
+    perform: () => requestTool('transcript'),
+  },
+  {
     name: 'terminal-clear',
     needs: 'pressShortcuts',
     label: () => textOf(paletteText).actionClear,
@@ -202,7 +209,7 @@ export const rareActions: readonly Action[] = [
   },
 ]
 
-function requestTool(tool: 'find' | 'clear'): void {
+function requestTool(tool: 'find' | 'clear' | 'transcript'): void {
   showPanel('bottom', 'terminal')
   enqueueRequest('terminalTool', tool)
 }

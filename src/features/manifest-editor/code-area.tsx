@@ -131,7 +131,7 @@ export function CodeArea({ editor, written }: Props) {
     <TextPreview
       text={editableText(file?.text ?? '')}
       size={size}
-      label={text.loading}
+      label={file ? text.text(file.name) : text.loading}
       onNear={request}
       field={field}
       onChange={(changed) => {
@@ -144,7 +144,7 @@ export function CodeArea({ editor, written }: Props) {
   )
   return (
     <>
-      <div className="editor-code" data-typing lang={language}>
+      <div className="editor-code" translate="no" data-typing lang={language}>
         <div className="editor-host" ref={host} inert={isOpening} />
         {phase === 'failed' ? (
           <LazyBoundary fallback={preview}>

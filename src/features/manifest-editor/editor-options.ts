@@ -6,6 +6,8 @@ export function editorOptions(): monaco.editor.IStandaloneEditorConstructionOpti
   return {
     model: null,
     theme: 'wheelhouse',
+    // Chromium's EditContext exposes no text outside Monaco's screen reader mode, which a page cannot detect. A textarea does.
+    editContext: false,
     automaticLayout: true,
     fontFamily: getComputedStyle(document.documentElement).getPropertyValue('--font-code'),
     codeLensFontFamily: wordsFont,

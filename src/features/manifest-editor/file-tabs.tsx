@@ -70,7 +70,7 @@ export function FileTabs({ hasTree, onNotice }: Props) {
   )
   return (
     <div className="editor-tabs">
-      <ul className="editor-tab-list" aria-label={text.files} ref={list}>
+      <ul translate="no" className="editor-tab-list" aria-label={text.files} ref={list}>
         {files.map((each) => (
           <li
             key={each.id}

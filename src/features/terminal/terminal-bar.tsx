@@ -50,6 +50,7 @@ export function TerminalBar({ active, isMaximized, move, onToggleSize }: Props):
         {tabs.map((tab, i) => (
           <Tabs.Trigger
             key={tab.id}
+            translate="no"
             value={String(tab.id)}
             data-tooltip={tab.running.slice(0, 120) || undefined}
             onClick={() => focusTab(tab.id)}

@@ -33,6 +33,7 @@ import {
   followPicture,
   hostOf,
   openSearch,
+  openTranscript,
   selectTab,
   type TerminalTab,
   useTerminal,
@@ -42,6 +43,10 @@ import { useMaximized } from './use-maximized.ts'
 import './terminal-panel.css'
 
 const TerminalEditor = lazy(async () => ({ default: (await import('./editor/terminal-editor.tsx')).TerminalEditor }))
+
+const TerminalTranscript = lazy(async () => ({
+  default: (await import('./terminal-transcript.tsx')).TerminalTranscript,
+}))
 
 type Footer = { readonly footer?: ReactNode }
 
@@ -89,6 +94,7 @@ function Panel({ tab, screen, footer }: Props & Footer): ReactNode {
   useRequestHandler('terminalTool', (tool) => {
     if (tab.file) return
     if (tool === 'find') return openSearch()
+    if (tool === 'transcript') return openTranscript()
     screen.session.type('\x0c')
     focusTab(tab.id)
   })
@@ -144,9 +150,6 @@ function Panel({ tab, screen, footer }: Props & Footer): ReactNode {
       )}
       {!tab.file && footer}
       {!tab.file && <KeyRow screen={screen} />}
-      <p className="sr-only" role="status">
-        {tab.running === '' ? '' : text.running(tab.running.slice(0, 200))}
-      </p>
     </Tabs.Root>
   )
 }
@@ -154,16 +157,14 @@ function Panel({ tab, screen, footer }: Props & Footer): ReactNode {
 function Body({ tab: { id, file, running }, screen }: Props): ReactNode {
   const text = useText(terminalText)
   const host = useRef<HTMLDivElement>(null)
-  const { isSearching, bells, focusRequests } = useTerminal()
-  const isTerminalRead = usePreferences((preferences) => preferences.isTerminalRead)
+  const { isSearching, hasTranscript, bells, focusRequests } = useTerminal()
   // In a talk, 24 px on a 1080p screen.
   const minFontSize = usePageLayout('workspace') === 'slides' ? innerHeight / 45 : 0
   const fontSize = usePreferences(({ terminalSize, scale }) => Math.round(Math.max(minFontSize, terminalSize * scale)))
   const handledRequests = useRef(focusRequests)
   useLayoutEffect(() => screen.setFontSize(fontSize), [screen, fontSize])
   useLayoutEffect(() => (host.current ? screen.attach(host.current) : undefined), [screen])
-  useEffect(() => screen.setLabel(text.input, text.tooMuchOutput), [screen, text])
-  useEffect(() => screen.setScreenReader(isTerminalRead), [screen, isTerminalRead])
+  useEffect(() => screen.setLabel(text.input), [screen, text])
   useLayoutEffect(() => {
     if (handledRequests.current !== focusRequests && !file) screen.focus()
     handledRequests.current = focusRequests
@@ -178,6 +179,11 @@ function Body({ tab: { id, file, running }, screen }: Props): ReactNode {
         </LazyBoundary>
       )}
       {isSearching && <TerminalSearch screen={screen} closeLabel={text.searchClose} />}
+      {hasTranscript && (
+        <LazyBoundary>
+          <TerminalTranscript screen={screen} onClose={() => focusTab(id)} />
+        </LazyBoundary>
+      )}
     </Tabs.Content>
   )
 }

@@ -13,24 +13,40 @@ import '@xterm/xterm/css/xterm.css'
 import type { TerminalId } from '#workers/contract/terminal.ts'
 import { complete, exec, input, interrupt, moveStory } from '../../bridge/commands.ts'
 import { setTypedAhead } from '../../bridge/typed-ahead.ts'
+import { terminalText } from '../../i18n/panels/terminal.ts'
+import { textOf } from '../../i18n/text.ts'
 import { useConnection } from '../../state/cluster/connection.ts'
+import { latinKey } from '../../state/input/shortcut-key.ts'
 import { can } from '../../state/mode/use-can.ts'
 import { isMotionReduced } from '../../state/preferences.ts'
 import { isPhone } from '../../state/use-is-phone.ts'
+import { announce, prepareAnnouncements } from '../../ui/announce.ts'
 import { followTheme } from '../../ui/token-colours.ts'
+import { handleInputMethod } from './input-method.ts'
+import { OutputSpeech } from './output-speech.ts'
+import { readTranscript } from './read-transcript.ts'
 import { completeRemotely } from './remote-completion.ts'
 import { appendHistory, loadHistory } from './saved-history.ts'
+import { scrollByTouch } from './scroll-by-touch.ts'
 import { sourceLinks } from './source-links.ts'
 import { TerminalSession } from './terminal-session.ts'
-import { focusTab, followPicture, openSearch, ringBell, updateTab } from './terminal-store.ts'
+import {
+  activeTab,
+  focusTab,
+  followPicture,
+  openSearch,
+  openTranscript,
+  ringBell,
+  updateTab,
+} from './terminal-store.ts'
 
 export type TerminalScreen = {
   readonly session: TerminalSession
   /** Mounts the terminal in an element; the returned function detaches it. */
   attach(host: HTMLElement): () => void
-  setLabel(label: string, tooMuchOutput: string): void
+  setLabel(label: string): void
   setFontSize(px: number): void
-  setScreenReader(isOn: boolean): void
+  transcript(): string
   focus(): void
   /** Searches for text; returns false if it is not found. */
   find(text: string, direction: 'next' | 'previous'): boolean
@@ -41,6 +57,8 @@ export type TerminalScreen = {
 /** A narrow pane gets enough columns for a table, and scrolls sideways. A phone would show too few of them, so it wraps. */
 const narrowColumns = 80
 const tableColumns = 110
+/** On a Mac, Option types characters. Those of Option+B, F, D and period in the US layout edit the line, as with Alt. */
+const metaKeys: Readonly<Record<string, string>> = { '∫': 'b', ƒ: 'f', '∂': 'd', '≥': '.' }
 
 export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScreen {
   const terminal = new Terminal({
@@ -52,7 +70,6 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
     cursorWidth: 2,
     drawBoldTextInBrightColors: false,
     minimumContrastRatio: 4.5,
-    macOptionIsMeta: true,
     allowProposedApi: true,
   })
   const fit = new FitAddon()
@@ -60,6 +77,11 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
   for (const addon of [fit, search, new Unicode11Addon(), new WebLinksAddon(openLink)]) terminal.loadAddon(addon)
   terminal.registerLinkProvider(sourceLinks(terminal))
   terminal.unicode.activeVersion = '11'
+  prepareAnnouncements()
+  const speech = new OutputSpeech(
+    (spoken) => activeTab()?.id === id && announce(spoken),
+    () => textOf(terminalText).speech,
+  )
   const session = new TerminalSession(
     {
       write: (bytes) => terminal.write(bytes),
@@ -77,6 +99,7 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
     },
     loadHistory(),
     {
+      speech,
       onRunning: (running) => updateTab(id, running === undefined ? { running: '' } : { running, hasShell: true }),
       onEdit: (file) => {
         updateTab(id, { file })
@@ -93,6 +116,7 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
   )
   const holder = document.createElement('div')
   holder.className = 'terminal-holder'
+  holder.translate = false
   let stopFollowingTheme: (() => void) | undefined
 
   const keyboard = bufferDuringReplay((data) => {
@@ -122,6 +146,8 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
       host.append(holder)
       if (!stopFollowingTheme) {
         terminal.open(holder)
+        handleInputMethod(terminal)
+        scrollByTouch(terminal)
         stopFollowingTheme = followTheme((_, colour) => {
           terminal.options.theme = themeOf(colour)
         })
@@ -138,23 +164,21 @@ export function createScreen(id: TerminalId, onExit: () => boolean): TerminalScr
         holder.remove()
       }
     },
-    setLabel(label, tooMuchOutput) {
+    setLabel(label) {
       terminal.textarea?.setAttribute('aria-label', label)
       Terminal.strings.promptLabel = label
-      Terminal.strings.tooMuchOutput = tooMuchOutput
     },
     setFontSize(px) {
       if (terminal.options.fontSize === px) return
       terminal.options.fontSize = px
       fitIn()
     },
-    setScreenReader(isOn) {
-      terminal.options.screenReaderMode = isOn
-    },
+    transcript: () => readTranscript(terminal.buffer.active),
     focus: () => terminal.focus(),
     find: (text, direction) => (direction === 'next' ? search.findNext(text) : search.findPrevious(text)),
     dispose() {
       keyboard.dispose()
+      speech.stop()
       setTypedAhead(id, false)
       stopFollowingTheme?.()
       holder.remove()
@@ -172,16 +196,20 @@ function handlesKey(event: KeyboardEvent, terminal: Terminal, session: TerminalS
   const isModified = event.ctrlKey || event.metaKey
   if (event.key === 'Tab') return !(event.shiftKey || (session.isEmpty && !isModified && !event.altKey))
   if (event.metaKey) return false
-  if (!event.ctrlKey) return true
-  const key = event.key.toLowerCase()
-  if (key === 'v') return false
-  if (key === 'c' && (event.shiftKey || terminal.hasSelection())) return false
-  if (key === 'f' && event.shiftKey) {
-    if (event.type === 'keydown') openSearch()
+  const take = (perform: () => void): false => {
+    if (event.type === 'keydown') perform()
     event.preventDefault()
     return false
   }
-  return true
+  if (event.key === 'F2') return take(openTranscript)
+  const meta = event.altKey && metaKeys[event.key]
+  if (meta) return take(() => terminal.input(`\x1b${meta}`))
+  // Windows reports AltGr as Ctrl and Alt.
+  if (!event.ctrlKey || event.altKey) return true
+  const key = latinKey(event).toLowerCase()
+  if (key === 'v') return false
+  if (key === 'c' && (event.shiftKey || terminal.hasSelection())) return false
+  return key === 'f' && event.shiftKey ? take(openSearch) : true
 }
 
 /** Scrolls a terminal that is wider than its panel to keep the cursor visible. */

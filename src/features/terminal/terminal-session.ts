@@ -8,8 +8,10 @@ import { EditedFile } from './edited-file.ts'
 import { type Key, readKeys } from './keys.ts'
 import { LineDisplay, type Prompt, plainPrompt, type Screen } from './line-display.ts'
 import { editLine, emptyLine, type LineState } from './line-editor.ts'
+import type { OutputSpeech } from './output-speech.ts'
 import { goesOn, joinLines, opensEditor, takeCommands } from './shell-input.ts'
 import { type EditRequest, parseShellOutput } from './shell-messages.ts'
+import { spokenEdit } from './spoken-edit.ts'
 
 export type Shell = {
   exec(line: string): Promise<unknown>
@@ -22,6 +24,7 @@ export type Shell = {
 }
 
 export type SessionEvents = {
+  readonly speech?: OutputSpeech
   /** A command has started (its line) or ended (undefined). */
   onRunning?(line: string | undefined): void
   /** An editor has opened or closed (undefined). */
@@ -180,6 +183,7 @@ export class TerminalSession {
     }
     this.#heldKeys = undefined
     this.passwords.cancel()
+    this.#events.speech?.stop()
     this.#commands = []
     this.#waiting = []
     this.#echoed = []
@@ -205,6 +209,7 @@ export class TerminalSession {
     const skipped = redundant.startsWith(text) ? text.length : text.startsWith(redundant) ? redundant.length : 0
     this.#redundantOutput = skipped > 0 ? redundant.slice(skipped) : ''
     this.#display.printOutput(text.slice(skipped))
+    this.#events.speech?.printed(text.slice(skipped))
     if (!this.#isAtPrompt) return
     this.#isLoggingOut = false
     this.#dropEditor()
@@ -221,6 +226,7 @@ export class TerminalSession {
       show,
       () => this.#takeHeldKey(),
     )
+    this.#events.speech?.flush()
     this.#heldKeys ??= []
     this.#file?.onEnd?.()
     this.#file = file
@@ -249,6 +255,7 @@ export class TerminalSession {
     if (key.type === 'paste') this.#paste(key.text)
     else {
       const { state, effect } = editLine(this.#line, key, this.#history)
+      if (!this.#isAtPasswordPrompt) this.#events.speech?.say(spokenEdit(key, this.#line, state))
       this.#line = state
       if (effect === 'submit') {
         this.#line = emptyLine(this.#history)
@@ -332,6 +339,7 @@ export class TerminalSession {
       this.#isLoggingOut = exitCommand.test(text)
       this.#redundantOutput = '> '.repeat(text.split('\n').length - 1)
     }
+    this.#events.speech?.submitted()
     const inFlight = this.#echoed.map((sent) => sent.text).join('')
     this.#sendOrReport(this.passwords.conceal(`${text}\n`, inFlight), tail)
   }
@@ -346,11 +354,13 @@ export class TerminalSession {
     if (exitCommand.test(whole) && this.#events.onExit?.()) return
     const command: Command = { line: joinLines(whole), isConfirmed: false }
     this.#commands.push(command)
+    this.#events.speech?.submitted()
     this.#events.onRunning?.(command.line)
     this.#shell.exec(command.line).catch((error: Error) => {
       // The old worker's calls are rejected, but a command such as ssh continues in the new one.
       if (!this.#commands.includes(command) || this.#shell.isRestarting()) return
       this.#display.print(`${error.message}\n`)
+      this.#events.speech?.printed(error.message)
       this.#finish(command, 1)
     })
   }
@@ -388,6 +398,7 @@ export class TerminalSession {
   #finish(command: Command, exitCode: number): void {
     this.#commands = this.#commands.filter((other) => other !== command)
     this.#exitCode = exitCode
+    this.#events.speech?.exited(exitCode)
     this.#typedInput = ''
     this.#isLoggingOut = false
     this.#redundantOutput = ''
@@ -433,6 +444,7 @@ export class TerminalSession {
       }
     else if (isSecondTab && words.length > 1) this.#display.list(words)
     else this.#screen.bell()
+    this.#events.speech?.say(this.#line.text === text ? words.join(', ') : common)
     this.draw()
   }
 

@@ -16,6 +16,7 @@ type TerminalState = {
   readonly tabs: readonly TerminalTab[]
   readonly selectedId: TerminalId
   readonly isSearching: boolean
+  readonly hasTranscript: boolean
   /** Counts bells, which flash the frame and make no sound. */
   readonly bells: number
   /** Counts requests to focus the active tab. */
@@ -28,6 +29,7 @@ export const useTerminal = create<TerminalState>(() => ({
   tabs: [],
   selectedId: 0,
   isSearching: false,
+  hasTranscript: false,
   bells: 0,
   focusRequests: 0,
   followsPicture: false,
@@ -42,7 +44,12 @@ export function updateTab(id: TerminalId, change: Partial<TerminalTab>): void {
 }
 
 export function focusTab(selectedId: TerminalId): void {
-  useTerminal.setState(({ focusRequests }) => ({ selectedId, isSearching: false, focusRequests: focusRequests + 1 }))
+  useTerminal.setState(({ focusRequests }) => ({
+    selectedId,
+    isSearching: false,
+    hasTranscript: false,
+    focusRequests: focusRequests + 1,
+  }))
 }
 
 /** The machine or pod that a tab's command is connected to. */
@@ -55,6 +62,10 @@ export function hostOf({ running }: Pick<TerminalTab, 'running'>): string {
 
 export function openSearch(): void {
   useTerminal.setState({ isSearching: true })
+}
+
+export function openTranscript(): void {
+  useTerminal.setState({ hasTranscript: true })
 }
 
 export function closeSearch(): void {

@@ -38,6 +38,7 @@ const en = {
   actionShow: (panel: string) => `Show ${panel}`,
   showMap: 'Show the application map',
   actionClear: 'Clear the terminal',
+  actionTranscript: 'Read the terminal’s transcript',
   saveSvg: 'Save the diagram as SVG',
   savePng: 'Save the diagram as PNG',
 }
@@ -82,6 +83,7 @@ export const paletteText: TextPart<typeof en> = {
     actionShow: (panel) => `${panel} 열기`,
     showMap: '애플리케이션 맵 보기',
     actionClear: '터미널 지우기',
+    actionTranscript: '터미널 출력 기록 읽기',
     saveSvg: '다이어그램을 SVG로 저장',
     savePng: '다이어그램을 PNG로 저장',
   },

@@ -2,8 +2,17 @@
 import type { TextPart } from '../part.ts'
 
 const en = {
-  input: 'Terminal. Tab completes. On an empty line, Tab moves the focus forward; Shift+Tab always moves it back.',
-  tooMuchOutput: 'Too much output to announce. Navigate to the rows to read them.',
+  input:
+    'Terminal. F2 opens the transcript. Tab completes. On an empty line, Tab moves the focus forward; Shift+Tab always moves it back.',
+  transcript: 'Terminal transcript',
+  speech: {
+    running: 'Running.',
+    done: 'Done.',
+    failed: (code: number) => `Exit code ${code}.`,
+    space: 'space',
+    summary: (lines: number, start: string, end: string) =>
+      `${lines === 1 ? 'One long line' : `${lines} lines`}, starting with:\n${start}\nEnding with:\n${end}\nF2 opens the transcript.`,
+  },
   welcome: 'Try:',
   tryIt: (command: string) => `Run ${command}`,
   tabs: 'Shells',
@@ -17,7 +26,6 @@ const en = {
   searchClose: 'Close search',
   noMatch: 'No results',
   interrupt: 'Interrupt (Ctrl+C)',
-  running: (command: string) => `Running: ${command}`,
   loading: 'Loading the terminal…',
   moving: { undo: 'Rewinding: the last change is being undone…', redo: 'Redoing the change…' },
   paused: 'The simulation is paused. Play or step to continue.',
@@ -55,8 +63,15 @@ export const terminalText: TextPart<typeof en> = {
   en,
   ko: {
     input:
-      '터미널. Tab 키로 자동 완성합니다. 빈 줄에서 Tab 키를 누르면 다음 요소로, Shift+Tab을 누르면 이전 요소로 이동합니다.',
-    tooMuchOutput: '출력이 너무 많아 자동으로 읽지 않습니다. 각 줄로 이동해 확인하세요.',
+      '터미널. F2 키로 출력 기록을 엽니다. Tab 키로 자동 완성합니다. 빈 줄에서 Tab 키를 누르면 다음 요소로, Shift+Tab을 누르면 이전 요소로 이동합니다.',
+    transcript: '터미널 출력 기록',
+    speech: {
+      running: '실행 중.',
+      done: '완료.',
+      failed: (code) => `종료 코드 ${code}.`,
+      space: '공백',
+      summary: (lines, start, end) => `출력 ${lines}줄. 처음:\n${start}\n끝:\n${end}\nF2 키로 출력 기록을 엽니다.`,
+    },
     welcome: '실행해 보기:',
     tryIt: (command) => `${command} 실행`,
     tabs: '셸 목록',
@@ -70,7 +85,6 @@ export const terminalText: TextPart<typeof en> = {
     searchClose: '찾기 닫기',
     noMatch: '결과 없음',
     interrupt: '중단(Ctrl+C)',
-    running: (command) => `실행 중: ${command}`,
     loading: '터미널을 불러오는 중…',
     moving: { undo: '되감는 중: 마지막 변경을 실행 취소하고 있습니다…', redo: '변경을 다시 실행하는 중…' },
     paused: '시뮬레이션이 일시 정지되었습니다. 계속하려면 재생하거나 다음 단계로 이동하세요.',

@@ -71,8 +71,7 @@ export function FileTree({ onNotice }: { readonly onNotice: (notice: string) => 
     const submit = async (typed: string): Promise<void> => {
       reveal(await perform(typed))
       endRequest()
-      if (type === 'file')
-        requestAnimationFrame(() => focusInPanel('.editor-code :is(.native-edit-context, .editor-preview, textarea)'))
+      if (type === 'file') requestAnimationFrame(() => focusInPanel('.editor-code :is(.editor-preview, textarea)'))
     }
     onNotice('')
     setRequest({ type, initial, submit })

@@ -30,7 +30,7 @@ export function CommandOutputPane({ buffer, output: { line, text, code } }: Prop
   return (
     <div className="terminal-editor-output">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also with the keyboard. */}
-      <pre ref={log} role="log" aria-label={line} tabIndex={0} onKeyDown={onKeyDown}>
+      <pre translate="no" ref={log} role="log" aria-label={line} tabIndex={0} onKeyDown={onKeyDown}>
         {`:!${line}\n${text}${code ? `\nshell returned ${code}` : ''}`}
       </pre>
       <Button size="small" variant="quiet" onClick={leave}>

@@ -94,6 +94,7 @@ export function TerminalEditor({ file, host }: { readonly file: EditedFile; read
       </header>
       <div
         className="terminal-editor-body"
+        translate="no"
         ref={body}
         style={{ fontSize }}
         inert={question !== undefined || hasOutput}

@@ -1,0 +1,55 @@
+// Typing in the terminal, and printing 10,000 lines.
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { chromium, type Page } from 'playwright'
+import type { Comparisons } from './cold/cold-bench.ts'
+import { mainThreadMs, openCluster } from './editor-bench.ts'
+import { launchOptions, serveBuild } from './in-browser.ts'
+import { type Measure, median } from './measure.ts'
+
+const firstPort = 4242
+const line = 'seq 10000 # a comment makes this line longer'
+
+export async function* measureTerminal(
+  only: string | undefined,
+  { baseline, rounds = 5 }: Comparisons,
+): AsyncGenerator<Measure> {
+  if (only !== undefined && only !== 'terminal') return
+  const checkouts = ['.', baseline].filter(Boolean)
+  const sites = await Promise.all(checkouts.map((checkout, at) => serveBuild(join(checkout, 'dist'), firstPort + at)))
+  const browser = await chromium.launch(launchOptions())
+  try {
+    const sides: { page: Page; samples: number[][] }[] = []
+    for (const { address } of sites) {
+      const page = await openCluster(browser, address)
+      await page.getByRole('tab', { name: 'Terminal' }).click()
+      await page.locator('.xterm').click()
+      await typeAndPrint(page)
+      sides.push({ page, samples: [] })
+    }
+    for (let round = 0; round < rounds; round++)
+      for (const { page, samples } of sides) samples.push(await typeAndPrint(page))
+    for (const [at, name] of ['a keystroke', '10,000 lines'].entries()) {
+      const [own = Number.NaN, base] = sides.map(({ samples }) => median(samples.map((ms) => ms[at] ?? Number.NaN)))
+      yield { name: `terminal: main thread for ${name}`, value: own, unit: 'ms', goal: null }
+      if (base) yield { name: `terminal: ${name} / baseline`, value: own / base, unit: '×', goal: 1.1 }
+    }
+  } finally {
+    await browser.close()
+    for (const site of sites) site.stop()
+  }
+}
+
+async function typeAndPrint(page: Page): Promise<number[]> {
+  const lastLine = page.locator('.xterm-rows', { hasText: '999910000' })
+  await page.keyboard.press('Control+l')
+  await lastLine.waitFor({ state: 'detached' })
+  const typingMs = await mainThreadMs(page, () => page.keyboard.type(line, { delay: 50 }))
+  const printingMs = await mainThreadMs(page, async () => {
+    await page.keyboard.press('Enter')
+    await page.evaluate('wheelhouse.seek(wheelhouse.now() + 1000).then(() => wheelhouse.pause())')
+    await lastLine.waitFor()
+    await sleep(500)
+  })
+  return [typingMs / line.length, printingMs]
+}
