@@ -19,6 +19,7 @@ import { markBooting, usePlayback } from '../src/state/time/playback.ts'
 import { listParts, setFrame, suggestAspect } from '../src/state/views/drawn-parts.ts'
 import { enlargeLabels } from '../src/state/views/label-size.ts'
 import { homeView, openView } from '../src/state/views/shown-view.ts'
+import { followTranslation } from '../src/ui/follow-translation.ts'
 import type { Speed } from '../workers/contract/playback.ts'
 import type { Recording } from '../workers/contract/recording.ts'
 import { address, isInline } from './address.ts'
@@ -188,6 +189,7 @@ async function openWithScene(root: HTMLElement, options: Options, scene: Scene):
 }
 
 function show(root: HTMLElement, options: Options): void {
+  if (!shown) followTranslation()
   shown ??= createRoot(root)
   shown.render(<Widget options={options} />)
 }

@@ -23,6 +23,7 @@ import { isLoadFailure, reportMissingChunk } from './state/storage/page-problems
 import { useSession } from './state/storage/session.ts'
 import { useWelcome } from './state/welcome.ts'
 import { speak } from './state/wording.ts'
+import { followTranslation } from './ui/follow-translation.ts'
 import { LazyBoundary } from './ui/lazy-boundary.tsx'
 import './ui/fonts.css'
 import './ui/tokens.css'
@@ -30,6 +31,7 @@ import './ui/base.css'
 
 const root = document.getElementById('root')
 if (!root) throw new Error('no #root')
+followTranslation()
 addEventListener('vite:preloadError', ({ payload }) => {
   if (isLoadFailure(String(payload))) reportMissingChunk()
 })

@@ -1,10 +1,13 @@
 // A seeded random user works in the playground, and the rules are checked after each step.
+import { staleTranslations, translatePage } from '../accessibility/translate-page.ts'
 import { expect, test } from '../visit.ts'
 import { checkSettledScreen } from './check-screen.ts'
 import { stepsOf } from './steps.ts'
 import { User, windowSizes } from './user.ts'
 
 const soakSeeds = process.env['SITTING_SEEDS']?.split(',').map(Number) ?? [3, 4, 5, 6, 7, 8]
+/** This soak sitting runs under a browser's page translation. */
+const translatedSeed = 3
 
 for (const [device, fixedSeed] of [
   ['laptop', 1],
@@ -30,12 +33,14 @@ for (const [device, fixedSeed] of [
         const user = new User(page, device)
         const failures: string[] = []
         try {
+          if (seed === translatedSeed) await translatePage(page)
           await user.start(seed)
           let reading = await checkSettledScreen(page)
           expect(reading.violations).toEqual([])
           for (const step of stepsOf(seed, rounds)) {
             reading = await checkSettledScreen(page, reading.screen, await user.perform(step))
             const found = [...reading.violations, ...user.violations.splice(0), ...troubles.splice(0)]
+            if (seed === translatedSeed) found.push(...(await staleTranslations(page)))
             if (found.length === 0) continue
             failures.push(...found)
             user.log.push(...found.map((one) => `  FAILED ${one}`))

@@ -6,6 +6,7 @@ import { figureEditorText } from '../../src/i18n/panels/figure-editor.ts'
 import { loadLanguage, useLanguage, useText } from '../../src/i18n/text.ts'
 import { setPreference, useIsContrastHigh, useTheme } from '../../src/state/preferences.ts'
 import { Button } from '../../src/ui/button.tsx'
+import { followTranslation } from '../../src/ui/follow-translation.ts'
 import { IconButton } from '../../src/ui/icon-button.tsx'
 import { TooltipLayer } from '../../src/ui/tooltip-layer.tsx'
 import { Gallery } from './gallery.tsx'
@@ -19,6 +20,7 @@ const restMs = 8000
 
 export function showEditorPage(root: HTMLElement): void {
   followAddress()
+  followTranslation()
   createRoot(root).render(<EditorPage />)
   const { connection } = navigator as { connection?: { saveData?: boolean } }
   if (import.meta.env.PROD && 'serviceWorker' in navigator && !connection?.saveData) setTimeout(keepForOffline, restMs)

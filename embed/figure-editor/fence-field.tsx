@@ -44,7 +44,7 @@ export function FenceField({ source, problems }: Props): ReactNode {
   }
   return (
     <>
-      <div className="fence-field">
+      <div className="fence-field" translate="no">
         <div ref={host} />
         {!editor && (
           <textarea

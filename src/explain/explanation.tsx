@@ -84,7 +84,7 @@ export function Explanation({ target, isReadOnly = false }: Props): ReactNode {
       <div className="explanation-peers">
         {peers.length === 0 && text.noPeers}
         {peers.map(({ label, targets }) => (
-          <Button key={label} size="small" onClick={() => select(targets[0])}>
+          <Button key={label} size="small" translate="no" onClick={() => select(targets[0])}>
             {label === 'visitors' ? glossary.components.visitors.name : label}
             {targets.length > 1 && ` ×${targets.length}`}
           </Button>

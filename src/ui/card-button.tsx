@@ -18,7 +18,13 @@ export function CardButton({ hasText = true, children, ...button }: Props): Reac
   const id = button.id ?? `${textId}button`
   const isJoined = hasText && button['aria-label'] !== undefined
   return (
-    <button type="button" {...button} id={id} aria-labelledby={isJoined ? `${id} ${pauseId} ${textId}` : undefined}>
+    <button
+      type="button"
+      translate="no"
+      {...button}
+      id={id}
+      aria-labelledby={isJoined ? `${id} ${pauseId} ${textId}` : undefined}
+    >
       {isJoined ? (
         <span id={textId} style={textStyle}>
           {children}

@@ -5,7 +5,7 @@ export function DiffText({ diff }: { readonly diff: string }) {
   const lines = diff.replace(/\n$/, '').split('\n')
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard.
-    <pre className="ui-diff" tabIndex={0}>
+    <pre translate="no" className="ui-diff" tabIndex={0}>
       {lines.map((line, index) => (
         <span key={`${index}`} className={classOf(line)}>
           {`${line}\n`}

@@ -115,7 +115,9 @@ type SubjectProps = {
 function Subject({ kind, name, state, tone }: SubjectProps): ReactNode {
   return (
     <>
-      <strong title={name}>{name}</strong>{' '}
+      <strong translate="no" title={name}>
+        {name}
+      </strong>{' '}
       <span title={state} hidden={!kind && !state}>
         {kind}{' '}
         <span className="bar-state" data-tone={tone}>

@@ -54,7 +54,7 @@ export function ReceiptLine({ receipt }: { readonly receipt: Receipt }): ReactNo
             {line && <code>$ {line}</code>}
             {note && <p>{note}</p>}
             {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls. */}
-            <pre ref={isLog ? scrollToEnd : undefined} tabIndex={0}>
+            <pre translate="no" ref={isLog ? scrollToEnd : undefined} tabIndex={0}>
               {output || text.noOutput}
             </pre>
           </div>

@@ -36,7 +36,11 @@ export function SelectionProblem({ target }: { readonly target: Target }): React
     <>
       <strong>{message}</strong>
       {rest.length > 0 && <p>{rest.join(' ')}</p>}
-      {evidence && <samp lang="en">{evidence}</samp>}
+      {evidence && (
+        <samp translate="no" lang="en">
+          {evidence}
+        </samp>
+      )}
     </>
   )
   return (

@@ -131,7 +131,7 @@ function Details(props: Pick<Props, 'canAct'> & { readonly problem: Problem; rea
       {evidence !== '' && (
         <p className="problem-evidence">
           <span className="sr-only">{text.evidence}: </span>
-          <samp>{evidence}</samp>
+          <samp translate="no">{evidence}</samp>
         </p>
       )}
       <p className="problem-command">

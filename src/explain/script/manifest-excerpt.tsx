@@ -6,7 +6,7 @@ const afterDot = /(?<=\.)/
 
 export function ManifestExcerpt({ excerpt: { title, fields } }: { readonly excerpt: Excerpt }): ReactNode {
   return (
-    <p className="script-excerpt">
+    <p className="script-excerpt" translate="no">
       <strong>{title}</strong>
       {fields.map(({ name, value, before }, index) => (
         <Fragment key={index}>

@@ -32,7 +32,7 @@ export function ScriptConsole({ label, shown, all, transcripts }: Props): ReactN
     log.current.scrollTo(0, excerpts[excerpts.length - keptCount]?.offsetTop ?? log.current.scrollHeight)
   }, [content, width, keptCount])
   return (
-    <div className="script-console">
+    <div className="script-console" translate="no">
       <div ref={ruler} className="script-ruler" />
       <div className="script-sizes">
         <Sizes scenes={all} width={width} />

@@ -111,6 +111,10 @@ function Content({ page: { result, html, text: body } }: { readonly page: Page }
   if (result.facts) return <StandInPage facts={result.facts} body={body ?? ''} />
   if (html) return <PageFrame html={html} url={result.url} title={text.page} />
   if (!body) return <p className="browser-message">{body === '' ? text.noBody : text.binary}</p>
-  // biome-ignore lint/a11y/noNoninteractiveTabindex: a long text scrolls, also with the keyboard.
-  return <pre tabIndex={0}>{body}</pre>
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a long text scrolls, also with the keyboard.
+    <pre translate="no" tabIndex={0}>
+      {body}
+    </pre>
+  )
 }

@@ -15,7 +15,7 @@ export function StandInPage({ facts, body }: { readonly facts: StandInFacts; rea
         {(['pod', 'node', 'image', 'variables', 'mounts', 'body'] as const).map((key) => (
           <div key={key}>
             <dt>{text[key]}</dt>
-            <dd>{values[key] ? <samp>{values[key]}</samp> : text.none}</dd>
+            <dd>{values[key] ? <samp translate="no">{values[key]}</samp> : text.none}</dd>
           </div>
         ))}
       </dl>

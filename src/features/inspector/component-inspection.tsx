@@ -45,6 +45,7 @@ export function ComponentInspection({ inspection }: { readonly inspection: OfCom
                         type="button"
                         key="machine"
                         className="reference"
+                        translate="no"
                         onClick={() => inspectTarget({ type: 'machine', name: view.machine })}
                       >
                         {view.machine}

@@ -54,6 +54,7 @@ export function MachineInspection({ inspection }: { readonly inspection: OfMachi
                         <button
                           type="button"
                           className="reference"
+                          translate="no"
                           onClick={() => inspectTarget({ type: 'component', id })}
                         >
                           {id.slice(id.indexOf('/') + 1)}

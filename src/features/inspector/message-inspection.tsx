@@ -80,14 +80,24 @@ function End({ id }: { readonly id: string }) {
   const { components, objects } = currentCluster()
   if (components.has(id))
     return (
-      <button type="button" className="reference" onClick={() => inspectTarget({ type: 'component', id })}>
+      <button
+        type="button"
+        className="reference"
+        translate="no"
+        onClick={() => inspectTarget({ type: 'component', id })}
+      >
         {id}
       </button>
     )
   const pod = id.startsWith('pod:') ? objects.get(id.slice(4)) : undefined
   if (!pod) return id
   return (
-    <button type="button" className="reference" onClick={() => inspectTarget({ type: 'object', uid: pod.uid })}>
+    <button
+      type="button"
+      className="reference"
+      translate="no"
+      onClick={() => inspectTarget({ type: 'object', uid: pod.uid })}
+    >
       {pod.name}
     </button>
   )

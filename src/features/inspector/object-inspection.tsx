@@ -148,7 +148,7 @@ function ObjectFacts({ object }: { readonly object: ObjectView }) {
         [
           text.labels,
           labelList.length > 0 && (
-            <ul key="labels" className="labels">
+            <ul key="labels" className="labels" translate="no">
               {labelList.map(([key, value]) => (
                 <li key={key}>
                   {key}
@@ -193,7 +193,7 @@ function NodeReference({ name }: { readonly name: string }) {
 
 export function Reference({ uid, label }: { readonly uid: string; readonly label: string }) {
   return (
-    <button type="button" className="reference" onClick={() => inspectTarget({ type: 'object', uid })}>
+    <button type="button" className="reference" translate="no" onClick={() => inspectTarget({ type: 'object', uid })}>
       {label}
     </button>
   )

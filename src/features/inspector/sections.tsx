@@ -29,7 +29,7 @@ export function Head(props: {
   return (
     <header className="inspector-head">
       <div>
-        <h2>{props.name}</h2>
+        <h2 translate="no">{props.name}</h2>
         <p>{props.kind}</p>
       </div>
       {props.badge}
@@ -132,7 +132,9 @@ export function Code({ code }: { readonly code: string }) {
         }}
       />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard. */}
-      <pre tabIndex={0}>{highlightYaml(code)}</pre>
+      <pre translate="no" tabIndex={0}>
+        {highlightYaml(code)}
+      </pre>
     </div>
   )
 }

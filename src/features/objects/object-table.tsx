@@ -52,7 +52,7 @@ export function ObjectTable(props: {
             ))}
           </tr>
         </thead>
-        <tbody>
+        <tbody translate="no">
           {first > 0 && <Spacer rows={first} width={width} />}
           {lines
             .slice(first, last)

@@ -202,7 +202,7 @@ function ViewLabel({ label }: { readonly label: string }) {
   return (
     <span className="view-label">
       <span>{label.slice(0, nameStart)}</span>
-      <span>{label.slice(nameStart)}</span>
+      <span translate="no">{label.slice(nameStart)}</span>
     </span>
   )
 }

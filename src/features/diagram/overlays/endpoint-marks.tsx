@@ -58,7 +58,7 @@ export function EndpointMarks({ layout, services }: { readonly layout: Layout; r
           <RouteLabels maxWidth={strip.width} />
           {shown.map(({ uid, name, service, style }) => (
             <p key={uid} style={style}>
-              <strong>{name}</strong>
+              <strong translate="no">{name}</strong>
               <code>{service.targets.join(', ')}</code>
               {service.unready.length > 0 && <span>{text.unready(service.unready.length)}</span>}
               {service.addresses + service.unready.length === 0 && <span>{text.noEndpoints}</span>}

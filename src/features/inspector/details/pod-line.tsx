@@ -5,7 +5,12 @@ import { inspectTarget } from '#src/state/views/selection.ts'
 export function PodLine(props: { readonly uid: string; readonly name: string; readonly children: ReactNode }) {
   return (
     <>
-      <button type="button" className="reference" onClick={() => inspectTarget({ type: 'object', uid: props.uid })}>
+      <button
+        type="button"
+        className="reference"
+        translate="no"
+        onClick={() => inspectTarget({ type: 'object', uid: props.uid })}
+      >
         {props.name}
       </button>
       <span>{props.children}</span>

@@ -17,7 +17,12 @@ export function ServicePage({ service: { isExternalName, isHeadless, slices, rul
         <ul className="pod-lines">
           {slices.map(({ uid, name, ready, notReady }) => (
             <li key={uid}>
-              <button type="button" className="reference" onClick={() => inspectTarget({ type: 'object', uid })}>
+              <button
+                type="button"
+                className="reference"
+                translate="no"
+                onClick={() => inspectTarget({ type: 'object', uid })}
+              >
                 {name}
               </button>
               <span>{text.slices(ready, notReady)}</span>

@@ -81,7 +81,7 @@ function Commands({ title, commands, diagnoses, usedShowMe }: CommandsProps): Re
         {title} {usedShowMe && <Badge tone="warning">{text.history.showMe}</Badge>}
       </h3>
       {commands ? (
-        <pre>{commands}</pre>
+        <pre translate="no">{commands}</pre>
       ) : (
         <p className="catalog-note">{commands === undefined ? text.noReplay : text.history.noCommands}</p>
       )}

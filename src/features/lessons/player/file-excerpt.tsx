@@ -22,7 +22,7 @@ export function FileExcerpt(): ReactNode {
     <div className="lesson-excerpt">
       {lines.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: long lines scroll, also with the keyboard.
-        <pre tabIndex={0}>
+        <pre translate="no" tabIndex={0}>
           <code>{excerptOf(content, lines)}</code>
         </pre>
       )}

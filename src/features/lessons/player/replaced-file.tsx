@@ -25,7 +25,7 @@ export function ReplacedFile(): ReactNode {
       </Button>
       <div className="lesson-excerpt">
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long lines scroll, also with the keyboard. */}
-        <pre tabIndex={0}>
+        <pre translate="no" tabIndex={0}>
           <code>{replaced.text}</code>
         </pre>
       </div>

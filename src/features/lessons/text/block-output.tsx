@@ -32,9 +32,17 @@ export function BlockOutput({ id }: { readonly id: string }): ReactNode {
   const status = isRunning ? (isPlaying ? text.running : text.paused) : printed === '' && text.none
   return (
     <span className="code-output">
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long output scrolls, also by keyboard. */}
-      <span ref={log} role="log" aria-label={text.label} tabIndex={0} className={isTable ? 'is-table' : undefined}>
-        {printed !== '' && printed.split('\n').map((line, index) => <samp key={index}>{`${line}\n`}</samp>)}
+      <span
+        ref={log}
+        role="log"
+        aria-live="off"
+        aria-label={text.label}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: long output scrolls, also by keyboard.
+        tabIndex={0}
+        className={isTable ? 'is-table' : undefined}
+      >
+        {printed !== '' &&
+          printed.split('\n').map((line, index) => <samp translate="no" key={index}>{`${line}\n`}</samp>)}
       </span>
       {status && (
         <span className="code-output-status">

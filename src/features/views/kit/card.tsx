@@ -49,7 +49,7 @@ export function Card({ anchor, kind, name, target, aside, colorOf, className, ch
 
 function TargetTitle({ target, children }: { readonly target: Target; readonly children: ReactNode }) {
   return (
-    <button type="button" className="view-card-title" {...useTarget(target)}>
+    <button type="button" className="view-card-title" translate="no" {...useTarget(target)}>
       {children}
     </button>
   )

@@ -96,6 +96,7 @@ function PodTileContent({ pod, size, atMs, isOld, detail, problem, isAnchored = 
             <>
               <span className="sr-only">{`${state}, ${text.latestResponse}: `}</span>
               <samp
+                translate="no"
                 className={response.length <= maxShortResponse ? 'is-short' : undefined}
                 title={`${text.latestResponse}: ${response}`}
               >

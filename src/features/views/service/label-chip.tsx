@@ -13,7 +13,7 @@ type LabelChipProps = {
 export function LabelChip({ label: { key, value }, more = 0, isMiss = false }: LabelChipProps): ReactNode {
   return (
     <span className={classNames('service-label', isMiss && 'is-miss')}>
-      <span className="service-label-text">
+      <span className="service-label-text" translate="no">
         <span>{key.replace(/.*\//, '…/')}</span>
         <span>={value}</span>
       </span>
