@@ -7,7 +7,7 @@ import { mainThreadMs, openCluster } from './editor-bench.ts'
 import { launchOptions, serveBuild } from './in-browser.ts'
 import { type Measure, median } from './measure.ts'
 
-const firstPort = 4242
+const firstPort = 4157
 const line = 'seq 10000 # a comment makes this line longer'
 
 export async function* measureTerminal(

@@ -6,8 +6,6 @@ import { stepsOf } from './steps.ts'
 import { User, windowSizes } from './user.ts'
 
 const soakSeeds = process.env['SITTING_SEEDS']?.split(',').map(Number) ?? [3, 4, 5, 6, 7, 8]
-/** This soak sitting runs under a browser's page translation. */
-const translatedSeed = 3
 
 for (const [device, fixedSeed] of [
   ['laptop', 1],
@@ -22,25 +20,29 @@ for (const [device, fixedSeed] of [
       contextOptions: { reducedMotion: 'reduce' },
       actionTimeout: 60_000,
     })
-    const sittings = [
+    const sittings: { seed: number; rounds: number; tag: string[]; isTranslated?: boolean }[] = [
       { seed: fixedSeed, rounds: 2, tag: [] },
+      { seed: 3, rounds: 1, tag: ['@soak'], isTranslated: true },
       ...soakSeeds.map((seed) => ({ seed, rounds: 4, tag: ['@soak'] })),
     ]
 
-    for (const { seed, rounds, tag } of sittings)
-      test(`seed ${seed}, ${rounds} rounds`, { tag }, async ({ page, troubles }) => {
+    for (const { seed, rounds, tag, isTranslated } of sittings)
+      test(`seed ${seed}, ${rounds} rounds${isTranslated ? ', translated' : ''}`, { tag }, async ({
+        page,
+        troubles,
+      }) => {
         test.setTimeout(rounds * 420_000)
         const user = new User(page, device)
         const failures: string[] = []
         try {
-          if (seed === translatedSeed) await translatePage(page)
+          if (isTranslated) await translatePage(page)
           await user.start(seed)
           let reading = await checkSettledScreen(page)
           expect(reading.violations).toEqual([])
           for (const step of stepsOf(seed, rounds)) {
             reading = await checkSettledScreen(page, reading.screen, await user.perform(step))
             const found = [...reading.violations, ...user.violations.splice(0), ...troubles.splice(0)]
-            if (seed === translatedSeed) found.push(...(await staleTranslations(page)))
+            if (isTranslated) found.push(...(await staleTranslations(page)))
             if (found.length === 0) continue
             failures.push(...found)
             user.log.push(...found.map((one) => `  FAILED ${one}`))
