@@ -101,7 +101,7 @@ export function drawnSelectors() {
       label: '.service-label-text',
       wrongLabel: '.service-label.is-miss',
     },
-    storage: { claim: '[data-anchor="claim"]' },
+    storage: { claim: '[data-anchor="claim"]', pod: '[data-thing="pod"]' },
     workload: { owner: '.workload-owner', progress: '.workload-now', revision: '.workload-group' },
   }
 }

@@ -110,3 +110,13 @@ it('draws the post that 1.0.0 drew', async () => {
   expect(pictures[0]).toMatch(/tug.*StartContainer/s)
   expect(pictures[1]).toMatch(/quay.*200.*shoal.*refused/is)
 })
+
+it('draws a claim without a browser in both themes, and names one that does not exist', async () => {
+  const spec = 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}'
+  const claim = ['apiVersion: v1', 'kind: PersistentVolumeClaim', 'metadata: {name: data}', spec]
+  const figures = ['data', 'typo'].map((name) => fence(`# view: storage:${name}`, '# workers: 1', ...claim))
+  const { stderr, pictures } = await render(figures.join('\n'), ['--theme', 'system'])
+  expect(stderr).toContain('storage:typo')
+  expect(pictures).toEqual([expect.stringContaining('PersistentVolumeClaim data waits for PersistentVolume.')])
+  expect(textsOf(pictures[0] ?? '')).toEqual(expect.arrayContaining(['data', 'Pending', 'No volume yet']))
+})

@@ -11,7 +11,7 @@ export const renderCommand: Command = {
 
 Usage: wheelhouse render FILE... --out DIR [flags]
 
-The second block of post.md becomes DIR/post-2.svg. The views sequence and path need no browser. Others need Playwright.
+The second block of post.md becomes DIR/post-2.svg. The views sequence, path and storage need no browser. Others need Playwright.
 
 Flags:
   --out DIR      Where to write the pictures. Files of the same name are replaced.

@@ -60,7 +60,7 @@ export async function renderFigure(
       ? undefined
       : await openBrowser().catch((error: Error) => {
           throw new Error(
-            `The view "${name}" needs a browser, unlike ${Object.keys(drawnViews).join(' and ')}. ${error.message}`,
+            `The view "${name}" needs a browser, unlike ${Object.keys(drawnViews).join(', ')}. ${error.message}`,
           )
         })
     // Also before a browser runs it, so that each mistake has its line in the file.
@@ -74,7 +74,8 @@ export async function renderFigure(
     const drawings = themes.map(
       (each) => result?.content && draw?.(result.content.model, { ...options, theme: each }, result.atMs, parts),
     )
-    if (!drawings[0]?.marks.length)
+    if (view?.type === 'storage' && !drawings[0]) return failed([`The claim of the view "${name}" does not exist.`])
+    if (view?.type !== 'storage' && !drawings[0]?.marks.length)
       return failed([`The view "${name}" has nothing to draw. Put the commands to show below "# play:".`])
     return joined(drawings.map((drawing) => `${drawing?.svg}\n`))
   } catch (error) {

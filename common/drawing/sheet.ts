@@ -1,7 +1,7 @@
 import { type Color, paint, type Theme } from './colors.ts'
 import type { Box, Drawing, DrawingOptions, Mark, Point, TextBox } from './drawing.ts'
 import { type Attributes, element, type Markup, printable } from './svg.ts'
-import { type Font, lineHeight, textWidth } from './text-width.ts'
+import { codeFonts, type Font, lineHeight, textWidth, wordFonts } from './text-width.ts'
 
 export type TextStyle = Font & {
   readonly color?: Color
@@ -17,10 +17,6 @@ export type ShapeStyle = {
   readonly strokeWidth?: number
   readonly isDashed?: boolean
 }
-
-const hangul = '"Apple SD Gothic Neo","Malgun Gothic","Noto Sans KR","Noto Sans CJK KR","Noto Sans KR Variable"'
-const wordFonts = `"Atkinson Hyperlegible Next",Arial,${hangul},sans-serif`
-const codeFonts = `"Atkinson Hyperlegible Mono",Menlo,Consolas,"DejaVu Sans Mono",${hangul},monospace`
 
 /**
  * Collects the elements of one drawing, from back to front. All text goes through `text`, so `Drawing.texts` is complete.
@@ -81,6 +77,12 @@ export class Sheet {
   lines(lines: readonly string[], { x, y }: Point, style: TextStyle): number {
     for (const [index, line] of lines.entries()) this.text(line, { x, y: y + index * lineHeight(style) }, style)
     return lines.length * lineHeight(style)
+  }
+
+  /** Adds what the kit has drawn, with the boxes of its texts. */
+  include(markup: Markup, texts: readonly TextBox[]): void {
+    this.elements.push(markup)
+    this.texts.push(...texts)
   }
 
   /** What `draw` adds appears when playback reaches `atMs`. */

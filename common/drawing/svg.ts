@@ -20,6 +20,11 @@ export function rounded(value: number): number {
   return Math.round(value * 10) / 10
 }
 
+/** Rounds the numbers in an attribute to two decimals, which a scale and an opacity need. */
+export function roundNumbers(text: string): string {
+  return text.replace(/\d+\.\d{3,}(e-\d+)?/g, (number) => String(Math.round(Number(number) * 100) / 100))
+}
+
 /** A string child is text. Undefined attributes are left out. */
 export function element(name: string, attributes: Attributes, ...children: readonly (Markup | string)[]): Markup {
   const written = Object.entries(attributes).map(([key, value]) =>

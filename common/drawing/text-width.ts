@@ -2,6 +2,10 @@
 
 export type Font = { readonly size: number; readonly isBold?: boolean; readonly isCode?: boolean }
 
+const hangul = '"Apple SD Gothic Neo","Malgun Gothic","Noto Sans KR","Noto Sans CJK KR","Noto Sans KR Variable"'
+export const wordFonts = `"Atkinson Hyperlegible Next",Arial,${hangul},sans-serif`
+export const codeFonts = `"Atkinson Hyperlegible Mono",Menlo,Consolas,"DejaVu Sans Mono",${hangul},monospace`
+
 // The advances of U+0020 to U+007E in Atkinson Hyperlegible Next at weights 400 and 700, in hundredths of an em.
 const regular = [
   28, 29, 31, 66, 60, 92, 74, 16, 30, 30, 49, 61, 21, 37, 21, 39, 65, 41, 55, 58, 62, 59, 60, 51, 62, 60, 21, 21, 56,

@@ -21,11 +21,11 @@ for (const theme of ['light', 'dark'] as const)
       await browser.send('Emulation.setEmulatedVisionDeficiency', { type })
       const seen = await swatchesAsSeen(page)
       sights.add(String(seen))
-      // Hues from green to violet: amber, red and pink mean trouble.
+      // Hues from cyan to violet: green, amber and red are states.
       if (type === 'none')
         for (const [, a = 0, b = 0] of seen.slice(0, 11)) {
           const hue = 180 + (Math.atan2(-b, -a) * 180) / Math.PI
-          expect.soft(hue).toBeGreaterThan(130)
+          expect.soft(hue).toBeGreaterThan(200)
           expect.soft(hue).toBeLessThan(300)
         }
       const alike = seen.flatMap((one, i) =>

@@ -38,7 +38,7 @@ test('a claim binds when a pod uses it, outlives the pod, and is deleted with it
     /the data is lost/,
   ])
 
-  await view.locator(`${drawn.view.pod} [data-target]`).click()
+  await view.locator(`${drawn.storage.pod} [data-target]`).click()
   await actionBar(page).getByRole('button', { name: 'Delete', exact: true }).click()
   await expect(view).toContainText(/The data stays on the disk of worker-\d.*No pod uses it/)
   await view.locator(`${drawn.storage.claim} [data-target]`).click()

@@ -2,7 +2,7 @@ import type { Box, Drawing } from '../drawing.ts'
 
 const tolerance = 0.5
 
-function overlap(a: Box, b: Box): boolean {
+export function overlap(a: Box, b: Box): boolean {
   const across = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)
   const down = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y)
   return across > tolerance && down > tolerance

@@ -8,7 +8,6 @@ import type { ImageModel } from '#workers/contract/view-models/image.ts'
 import type { NodeModel } from '#workers/contract/view-models/node.ts'
 import type { ContainerModel, VolumeModel } from '#workers/contract/view-models/pod.ts'
 import type { ServiceModel } from '#workers/contract/view-models/service.ts'
-import type { StorageModel } from '#workers/contract/view-models/storage.ts'
 import type { WorkloadModel } from '#workers/contract/view-models/workload.ts'
 import { ringPaths } from './etcd/ring-paths.ts'
 import { imageWires } from './image/image-wires.ts'
@@ -18,7 +17,6 @@ import { filesAnchor, nodePaths } from './node/paths.ts'
 import { mountAnchor, mountWires } from './pod/mount-wires.ts'
 import { layOutService } from './service/layout.ts'
 import { pathsOf } from './service/paths.ts'
-import { storageWires } from './storage/storage-wires.ts'
 import { layOutWorkload } from './workload/layout.ts'
 import { workloadPaths } from './workload/paths.ts'
 
@@ -168,14 +166,6 @@ it('pod: a container is wired only to the volumes that it mounts', () => {
       `${mountAnchor(log, '/mnt')} > volume b`,
       'step fill > volume a',
     ]),
-  )
-})
-
-it('storage: a pod reaches the disk only through the claim and the volume', () => {
-  const model = { state: 'in-use', claim: named('data'), pods: [], volume: {} } as unknown as StorageModel
-  const wires = (['chain', 'steps', 'list'] as const).flatMap((arrangement) => storageWires(model, arrangement))
-  expect(connections(wires)).toEqual(
-    new Set(['pods > claim', 'claim > volume', 'volume > disk', 'claim > class', 'class > volume']),
   )
 })
 

@@ -1,7 +1,7 @@
 // The storage view: a claim, its pods and its volume, and where the data is.
 
 import type { ObjectName } from './object-name.ts'
-import type { PodSummary } from './pod-summary.ts'
+import type { ContainerSummary, PodSummary } from './pod-summary.ts'
 
 export type StorageState =
   | 'in-use'
@@ -28,6 +28,8 @@ export type StorageState =
 /** The first reason why an existing volume cannot be bound to a Pending claim. */
 export type VolumeMismatch = 'taken' | 'released' | 'class' | 'size' | 'access-mode' | 'volume-mode' | 'labels'
 
+export type StorageNode = ObjectName & { readonly isReady: boolean }
+
 /**
  * Where the files are. `host-path` is a directory without node affinity, so each node has its own. `place` is the node, the
  * NFS server, the CSI driver or the name of the volume source.
@@ -38,7 +40,7 @@ export type Disk = {
   /** A directory, or a CSI volume handle. */
   readonly path: string
   /** The node that has the directory, or to which the CSI volume is attached. */
-  readonly node?: ObjectName & { readonly isReady: boolean }
+  readonly node?: StorageNode
 }
 
 export type StorageModel = {
@@ -55,6 +57,8 @@ export type StorageModel = {
   readonly holder?: string
   readonly pods: readonly {
     readonly pod: PodSummary
+    readonly containers: readonly ContainerSummary[]
+    readonly node?: StorageNode
     readonly mounts: readonly { readonly container: string; readonly path: string; readonly isReadOnly: boolean }[]
   }[]
   /** `uid` is '' if no StorageClass has that name. */

@@ -2,19 +2,21 @@
 
 import type { ReactNode } from 'react'
 import { usePlainSentence } from '#src/explain/problems/sentence-text.ts'
+import { kitText } from '#src/i18n/explain/views/kit.ts'
 import { storageText } from '#src/i18n/explain/views/storage.ts'
 import { useText } from '#src/i18n/text.ts'
 import { classNames } from '#src/ui/class-names.ts'
 import type { StorageModel, StorageState } from '#workers/contract/view-models/storage.ts'
 import { Headline } from '../kit/headline.tsx'
+import { SceneView } from '../kit/scene-view.tsx'
 import { useStage } from '../kit/stage.tsx'
 import { Status, type Tone } from '../kit/status.tsx'
+import { usePodNotes } from '../kit/use-pod-notes.ts'
 import type { ViewDefinition, ViewProps } from '../kit/view-definition.ts'
-import { Wires } from '../kit/wires.tsx'
 import { useHidesCause } from '../use-visible-problems.ts'
-import { ClaimCard, ClassCard, DiskCard, VolumeCard } from './cards.tsx'
-import { Consumers } from './consumers.tsx'
-import { type Arrangement, storageWires } from './storage-wires.ts'
+import { layOutStorage } from './lay-out-storage.ts'
+import { storageScene } from './storage-scene.ts'
+import { storageSentence } from './storage-sentence.ts'
 import './storage.css'
 
 export const storageView: ViewDefinition<'storage'> = { Body: StorageBody }
@@ -40,48 +42,27 @@ const tones: Readonly<Record<StorageState, Tone>> = {
   'no-claim': 'bad',
 }
 
-function StorageBody({ model, atMs, problems }: ViewProps<'storage'>): ReactNode {
+function StorageBody({ model, problems }: ViewProps<'storage'>): ReactNode {
   const plain = usePlainSentence()
-  const text = useText(storageText)
+  const text = { ...useText(kitText), ...useText(storageText) }
   const { width, height } = useStage()
-  const { state, message, claim, storageClass, volume, onDelete, holder } = model
-  const arrangement: Arrangement = width >= 660 ? 'chain' : height >= (width < 440 ? 300 : 380) ? 'list' : 'steps'
-  const isLow = height < { chain: 320, steps: 330, list: 440 }[arrangement]
-  const hasClass = storageClass !== undefined && (arrangement !== 'chain' || height >= 260)
-  const hasEffects = height >= { chain: 200, steps: 290, list: 420 }[arrangement]
+  const { state, claim, onDelete } = model
+  const isNarrow = width < 660
+  const lines = width < 440 && height >= 330 ? 3 : height < 190 ? 1 : 2
+  const effectsHeight = height >= (isNarrow ? 460 : 255) ? (isNarrow ? 84 : 42) : 0
   const hidesCause = useHidesCause()
-  const disk = volume?.disk
   // The other states name their cause themselves.
   const cause = tones[state] === 'waiting' ? plain(problems?.[0]?.title) : ''
-  const sentence = text.states[state]({
-    place: disk ? text.places[disk.type](disk.place) : '',
-    className: storageClass?.name ?? '',
-    provisioner: storageClass?.provisioner ?? '',
-    claim: claim.name,
-  })
-  const explanation = holder ? text.heldBy(holder) : `${sentence} ${cause || message}`.trim()
-  // A second pod fits into the row of the StorageClass.
-  const hasTallPods = holder !== undefined && hasClass && height < 330
+  const scene = storageScene(model, text, usePodNotes())
   return (
-    <div className={classNames('storage', `is-${arrangement}`, isLow && 'is-low', hasTallPods && 'has-tall-pods')}>
+    <div className={classNames('storage', isNarrow && 'is-narrow')}>
       <Headline
         tone={cause ? 'bad' : tones[state]}
-        lines={arrangement === 'list' && height >= 330 ? 3 : height < 190 ? 1 : 2}
-        sentence={hidesCause ? `${claim.name}: ${claim.phase}` : explanation}
+        lines={lines}
+        sentence={hidesCause ? `${claim.name}: ${claim.phase}` : storageSentence(model, text, cause)}
       />
-      <div className="storage-picture">
-        <Consumers
-          model={model}
-          atMs={atMs}
-          maxPods={(arrangement === 'chain' ? height >= 330 || hasTallPods : holder && height >= 330) ? 2 : 1}
-        />
-        <ClaimCard model={model} namesClass={!hasClass} />
-        {hasClass && <ClassCard storageClass={storageClass} />}
-        <VolumeCard model={model} />
-        {disk && <DiskCard disk={disk} />}
-      </div>
-      {hasEffects && onDelete && <DeletionEffects onDelete={onDelete} />}
-      <Wires wires={storageWires(model, arrangement)} />
+      <SceneView layout={layOutStorage(scene, { width, height: height - Math.max(26, lines * 19) - effectsHeight })} />
+      {effectsHeight > 0 && onDelete && <DeletionEffects onDelete={onDelete} />}
     </div>
   )
 }

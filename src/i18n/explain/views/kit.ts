@@ -14,6 +14,7 @@ const en = {
   freeCpu: (cores: number) => `${cores} CPU free`,
   deletePod: (name: string) => `Delete pod ${name}`,
   more: (count: number) => `+${count} more`,
+  nouns: { pod: 'Pod', node: 'Node', init: 'init', sidecar: 'sidecar' },
   pod: {
     pending: 'Pending',
     creating: 'Creating',
@@ -48,6 +49,7 @@ export const kitText: TextPart<typeof en> = {
     freeCpu: (cores) => `남은 CPU ${cores}`,
     deletePod: (name) => `${name} 파드 삭제`,
     more: (count) => `외 ${count}개`,
+    nouns: { pod: '파드', node: '노드', init: '초기화', sidecar: '사이드카' },
     pod: {
       pending: '대기 중',
       creating: '생성 중',

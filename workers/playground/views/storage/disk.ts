@@ -6,13 +6,15 @@ import type { VolumeAttachment } from '#workers/apis/storage/types.ts'
 import type { Disk } from '#workers/contract/view-models/storage.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 
+export function onNode(nodes: readonly Node[], name: string | undefined): Pick<Disk, 'node'> {
+  const node = nodes.find((one) => one.metadata.name === name)
+  const isReady = node?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false
+  return node ? { node: { ...nameOf(node), isReady } } : {}
+}
+
 export function diskOf(context: ViewContext, { metadata, spec }: PersistentVolume, pods: readonly Pod[]): Disk {
   const nodes = context.list<Node>('Node')
-  const on = (name: string | undefined): Pick<Disk, 'node'> => {
-    const node = nodes.find((one) => one.metadata.name === name)
-    const isReady = node?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false
-    return node ? { node: { ...nameOf(node), isReady } } : {}
-  }
+  const on = (name: string | undefined): Pick<Disk, 'node'> => onNode(nodes, name)
   if (spec.nfs) return { type: 'nfs', place: spec.nfs.server, path: spec.nfs.path }
   if (spec.csi) {
     const attachment = context

@@ -1,14 +1,16 @@
 // The model of `storage:CLAIM`: where does the data live?
+
 import { stringAt } from '#workers/apimachinery/json-value.ts'
 import { controllerOf, type KubeObject } from '#workers/apimachinery/object.ts'
 import { claimOf, claimsOf } from '#workers/apis/core/pod/volume-claims.ts'
-import type { PersistentVolume, PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
+import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
 import type { StorageClass } from '#workers/apis/storage/types.ts'
 import type { Disk, StorageModel } from '#workers/contract/view-models/storage.ts'
 import type { ViewContent } from '#workers/contract/view-models/view-result.ts'
+import { containerSummaries } from '../container-summaries.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 import { candidatesFor, classOf } from './candidates.ts'
-import { diskOf } from './disk.ts'
+import { diskOf, onNode } from './disk.ts'
 
 const provisionedBy = 'pv.kubernetes.io/provisioned-by'
 const protection = 'kubernetes.io/pvc-protection'
@@ -41,6 +43,7 @@ export function queryStorage(context: ViewContext, subject: string): ViewContent
   const disk = volume && diskOf(context, volume, pods)
   const { state, message = '' } = stateOf(context, { claim, volume, storageClass, disk, pods })
   const holder = state === 'pod-waiting' ? holderOf(claim, pods) : undefined
+  const nodes = context.list<Node>('Node')
   const model: StorageModel = {
     state,
     message,
@@ -54,7 +57,12 @@ export function queryStorage(context: ViewContext, subject: string): ViewContent
       accessModes: claim?.spec.accessModes ?? [],
     },
     ...(holder && { holder: holder.metadata.name }),
-    pods: pods.map((pod) => ({ pod: context.podSummary(pod), mounts: mountsOf(pod, name) })),
+    pods: pods.map((pod) => ({
+      pod: context.podSummary(pod),
+      containers: containerSummaries(pod),
+      ...onNode(nodes, pod.spec.nodeName),
+      mounts: mountsOf(pod, name),
+    })),
     ...(className !== '' && {
       storageClass: {
         uid: storageClass?.metadata.uid ?? '',

@@ -1,10 +1,10 @@
 // The rows of one group at each level of detail.
 
+import { kindIcons } from '#common/drawing/kit/icons.ts'
 import type { ObjectView } from '#workers/contract/views.ts'
 import { hasOldImages } from '../pods/groups.ts'
 import { distinctStem } from '../pods/tile-name.ts'
 import { textWidth } from '../text-width.ts'
-import { kindIcons } from './kind-icons.ts'
 import { isBroken, isWorkload } from './listed-objects.ts'
 import type { ObjectGroup } from './object-groups.ts'
 

@@ -1,0 +1,53 @@
+/** @jsxRuntime automatic */
+import type { ReactNode } from 'react'
+import { centerOf, type Placed, rightOf } from '../scene/layout.ts'
+import type { Component } from '../scene/scene.ts'
+import { textWidth } from '../text-width.ts'
+import { componentIcons, otherComponentIcon, toneIcons } from './icons.ts'
+import { absent, color, softColors, solid, toneColors } from './paints.ts'
+import { Caption, fonts, Icon } from './text.tsx'
+
+/** A capsule. One that acts is filled, and one with a state has that sign in the place of its icon. */
+export function ComponentShape({
+  thing: { name, facts = [], state, isActing, isAbsent },
+  box,
+}: Placed<Component>): ReactNode {
+  const { y } = centerOf(box)
+  const radius = Math.min(box.height / 2 - 3, 16)
+  const iconX = box.x + box.height / 2
+  const hasIcon = state !== undefined || textWidth(name, fonts.word) + box.height + 16 <= box.width
+  const left = iconX + radius + 6
+  const ink = state ? toneColors[state.tone] : 'highlight'
+  const place = hasIcon
+    ? { x: left, room: rightOf(box) - left - 10 }
+    : ({ x: centerOf(box).x, room: box.width - 12, anchor: 'middle' } as const)
+  return (
+    <>
+      <rect
+        {...box}
+        rx={box.height / 2}
+        {...(isAbsent ? absent(state?.tone) : solid(isActing ? 'highlight' : 'card', state ? ink : 'outline'))}
+      />
+      {hasIcon && (
+        <>
+          <circle cx={iconX} cy={y} r={radius} fill={color(state ? softColors[state.tone] : 'wall')} />
+          <Icon
+            x={iconX}
+            y={y}
+            size={radius * 1.2}
+            ink={ink}
+            path={state ? toneIcons[state.tone] : (componentIcons.get(name) ?? otherComponentIcon)}
+          />
+        </>
+      )}
+      <Caption
+        {...place}
+        y={y}
+        height={box.height - 6}
+        name={name}
+        notes={state ? [state.word] : facts}
+        {...(isActing && { ink: 'card' })}
+      />
+    </>
+  )
+}

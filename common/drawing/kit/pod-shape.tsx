@@ -1,0 +1,75 @@
+/** @jsxRuntime automatic */
+import type { ReactNode } from 'react'
+import type { Box } from '../drawing.ts'
+import { centerOf, inset, type Placed, rightOf } from '../scene/layout.ts'
+import type { Pod } from '../scene/scene.ts'
+import { textWidth } from '../text-width.ts'
+import { ContainerShape } from './container-shape.tsx'
+import { fitName } from './fit-name.ts'
+import { toneIcons } from './icons.ts'
+import { absent, hueColors, solid, toneColors } from './paints.ts'
+import { fonts, Icon, StateMark, stateWidth, Text } from './text.tsx'
+
+/** A frame around its containers: large, compact, one line or a cell. */
+export function PodShape({ thing, box }: Placed<Pod>): ReactNode {
+  const { noun, name, state, isAbsent } = thing
+  const size = box.width < 56 ? 'cell' : box.height < 38 ? 'line' : box.height < 58 ? 'compact' : 'large'
+  const edge = state?.tone === 'fails' ? 'danger' : hueColors(state?.tone === 'ended' ? undefined : thing.hue).fill
+  const frame = (
+    <rect
+      {...box}
+      rx={Math.min(7, box.height / 5)}
+      {...(isAbsent ? absent() : solid('card', edge, size === 'large' ? 2 : 1.5))}
+    />
+  )
+  if (size === 'cell')
+    return (
+      <>
+        {frame}
+        {state && state.tone !== 'works' ? (
+          <Icon {...centerOf(box)} path={toneIcons[state.tone]} size={box.height - 6} ink={toneColors[state.tone]} />
+        ) : (
+          <Cargo pod={thing} box={inset(box, 3)} />
+        )}
+      </>
+    )
+  const inner = inset(box, size === 'large' ? 6 : 4)
+  const headHeight = { line: inner.height, compact: 16, large: 21 }[size]
+  const hold =
+    size === 'line' ? { ...inner, width: 20 } : { ...inner, y: inner.y + headHeight, height: inner.height - headHeight }
+  const left = size === 'line' ? rightOf(hold) + 5 : inner.x + 2
+  const y = inner.y + headHeight / 2 - (size === 'line' ? 0 : 2)
+  const room = rightOf(inner) - left - 2
+  const font = size === 'large' && box.width >= 150 ? fonts.name : fonts.word
+  const nameWidth = textWidth(fitName(name, font.size * 8, font), font)
+  const stateRoom = room - nameWidth - 6
+  const nameRoom = room - stateWidth(state, stateRoom) - 5
+  const nounWidth = textWidth(`${noun} `, { size: font.size })
+  const indent = nounWidth + nameWidth <= nameRoom ? nounWidth : 0
+  return (
+    <>
+      {frame}
+      <Text x={left} y={y} room={indent} font={{ size: font.size }}>
+        {noun}
+      </Text>
+      <Text x={left + indent} y={y} room={nameRoom - indent} font={font} ink={isAbsent ? 'ink-2' : 'ink'} isName>
+        {name}
+      </Text>
+      <StateMark x={left + room} y={y} state={state} room={stateRoom} />
+      <Cargo pod={thing} box={hold} />
+    </>
+  )
+}
+
+function Cargo({ pod, box }: { readonly pod: Pod; readonly box: Box }): ReactNode {
+  const gap = Math.min(4, box.width / pod.containers.length / 6)
+  const step = (box.width + gap) / pod.containers.length
+  return pod.containers.map((container, at) => (
+    <ContainerShape
+      key={container.name}
+      container={container}
+      pod={pod}
+      box={{ ...box, x: box.x + at * step, width: step - gap }}
+    />
+  ))
+}

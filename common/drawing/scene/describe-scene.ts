@@ -1,0 +1,59 @@
+// A scene in sentences, for screen readers and as a file's description.
+import { josa } from '#common/wording/ko/josa.ts'
+import type { Language } from '../drawing.ts'
+import type { Line, Scene, Thing } from './scene.ts'
+
+const words = {
+  en: {
+    on: (place: string) => `on ${place}`,
+    container: (name: string, image: string) => `container ${name} from ${image}`,
+    reference: (from: string, verb: string, to: string) => `${from} ${verb} ${to}`,
+    call: (from: string, to: string) => `${from} calls ${to}`,
+    works: (from: string, to: string) => `Requests from ${from} reach ${to}`,
+    waits: (from: string, to: string) => `Requests from ${from} wait for ${to}`,
+    fails: (from: string, to: string) => `Requests from ${from} to ${to} fail`,
+    'not-taken': (from: string, to: string) => `Requests from ${from} could also go to ${to}`,
+  },
+  ko: {
+    on: (place: string) => `${place}에 있음`,
+    container: (name: string, image: string) => `${image} 이미지의 컨테이너 ${name}`,
+    reference: (from: string, verb: string, to: string) => josa`${from}가 ${to}를 ${verb}`,
+    call: (from: string, to: string) => josa`${from}가 ${to}를 호출`,
+    works: (from: string, to: string) => `${from}의 요청이 ${to}에 도달`,
+    waits: (from: string, to: string) => josa`${from}의 요청이 ${to}를 대기`,
+    fails: (from: string, to: string) => `${from}에서 ${to}에 보낸 요청이 실패`,
+    'not-taken': (from: string, to: string) => `${from}의 요청이 ${to}에도 갈 수 있음`,
+  },
+}
+
+export function describeScene({ things, lines }: Scene, language: Language): string[] {
+  return [
+    ...things.map((thing) => `${[nameOf(thing), detailsOf(thing, language)].filter(Boolean).join(': ')}.`),
+    ...lines.map((line) => describeLine(line, language)),
+  ]
+}
+
+export function nameOf({ noun, name }: Thing): string {
+  return `${noun} ${name}`.trim()
+}
+
+/** All that its shape can show besides the name, whatever its size. */
+export function detailsOf(thing: Thing, language: Language): string {
+  const text = words[language]
+  const containers = (thing.type === 'pod' ? thing.containers : []).map(({ name, image, role, state }) =>
+    withNote(text.container(name, image), [role, state?.word].filter(Boolean).join(', ')),
+  )
+  const place = 'parent' in thing && thing.parent && text.on(nameOf(thing.parent))
+  const stamp = thing.type === 'paper' && thing.stamp
+  return [thing.state?.word, ...(thing.facts ?? []), stamp, place, ...containers].filter(Boolean).join(', ')
+}
+
+export function describeLine(line: Line, language: Language): string {
+  const [text, from, to] = [words[language], nameOf(line.from), nameOf(line.to)]
+  if (line.type === 'reference') return `${withNote(text.reference(from, line.label, to), line.detail)}.`
+  return `${withNote(text[line.type === 'call' ? 'call' : line.outcome](from, to), line.label)}.`
+}
+
+function withNote(text: string, note: string | undefined): string {
+  return note ? `${text} (${note})` : text
+}

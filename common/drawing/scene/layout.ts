@@ -1,0 +1,31 @@
+// Where a scene's things and lines are. Each view has a pure function that computes this for a pane.
+import type { Box, Point } from '../drawing.ts'
+import type { Line, Thing } from './scene.ts'
+
+export type Size = { readonly width: number; readonly height: number }
+
+/** A shape shows as much as its box has room for. */
+export type Placed<Type extends Thing = Thing> = { readonly thing: Type; readonly box: Box }
+
+export type PlacedLine = {
+  readonly line: Line
+  /** From the edge of one end to the edge of the other. */
+  readonly points: readonly Point[]
+  /** A point on the line, and the width that the label may take above it or to its right. */
+  readonly label?: Point & { readonly side: 'above' | 'right'; readonly width: number }
+}
+
+/** Things are in painting order, so a machine comes before what is on it. */
+export type Layout = Size & { readonly things: readonly Placed[]; readonly lines: readonly PlacedLine[] }
+
+export const rightOf = ({ x, width }: Box): number => x + width
+export const bottomOf = ({ y, height }: Box): number => y + height
+export const centerOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
+
+export function inset({ x, y, width, height }: Box, across: number, down: number = across): Box {
+  return { x: x + across, y: y + down, width: width - 2 * across, height: height - 2 * down }
+}
+
+export function clamp(value: number, min: number, max: number): number {
+  return Math.round(Math.max(min, Math.min(max, value)))
+}

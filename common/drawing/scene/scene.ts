@@ -1,0 +1,75 @@
+// What a picture says, as plain data. The types allow only the lines and the nesting of the notation in ../README.md.
+import type { Target } from '#workers/contract/target.ts'
+
+/** Green, amber, red and gray. */
+export type Tone = 'works' | 'waits' | 'fails' | 'ended'
+/** A color never stands alone. */
+export type State = { readonly tone: Tone; readonly word: string }
+
+type Common = {
+  /** Unique in its scene, and the same in the next one. */
+  readonly id: string
+  readonly name: string
+  /** What it is, in the reader's language. */
+  readonly noun: string
+  readonly state?: State | undefined
+  /** The most important comes first, because a small shape shows fewer. */
+  readonly facts?: readonly string[]
+  /** Missing, deleted, or not running yet. */
+  readonly isAbsent?: boolean
+  /** What selecting it selects. */
+  readonly target?: Target | undefined
+}
+
+/** The index of a workload's color. Without one, it is gray. */
+type Owned = { readonly hue?: number | undefined; readonly isEarlierRevision?: boolean }
+
+export type Machine = Common & { readonly type: 'machine'; readonly form: 'hull' | 'building' | 'laptop' }
+export type Component = Common & { readonly type: 'component'; readonly parent?: Machine; readonly isActing?: boolean }
+/** An API object. A pod is one until a kubelet takes it. */
+export type Paper = Common &
+  Owned & {
+    readonly type: 'paper'
+    readonly kind: string
+    readonly replicas?: { readonly ready: number; readonly wanted: number }
+    /** The node that the scheduler has chosen. */
+    readonly stamp?: string | undefined
+  }
+export type Container = {
+  readonly name: string
+  readonly image: string
+  /** A word for an init container or a sidecar. */
+  readonly role?: string | undefined
+  readonly phase: 'waiting' | 'running' | 'completed' | 'crashed'
+  /** Absent while it is ready. */
+  readonly state?: State | undefined
+}
+export type Pod = Common &
+  Owned & { readonly type: 'pod'; readonly parent?: Machine; readonly containers: readonly Container[] }
+export type Image = Common & Owned & { readonly type: 'image'; readonly parent?: Machine }
+export type Disk = Common & { readonly type: 'disk'; readonly parent?: Machine | Pod | undefined }
+export type People = Common & { readonly type: 'people' }
+/** Applied to traffic on its way. */
+export type Rule = Common & { readonly type: 'rule'; readonly parent?: Machine }
+/** Several things that one reference ends in. */
+export type Group = Common & { readonly type: 'group' }
+
+export type Thing = Machine | Component | Paper | Pod | Image | Disk | People | Rule | Group
+
+type Joining<From extends Thing, To extends Thing> = { readonly from: From; readonly to: To; readonly label: string }
+
+export type Call = Joining<Component | Pod, Component | Pod> & { readonly type: 'call'; readonly isActive?: boolean }
+export type Traffic = Joining<People | Machine | Pod | Rule, Machine | Pod | Rule> & {
+  readonly type: 'traffic'
+  readonly outcome: 'works' | 'waits' | 'fails' | 'not-taken'
+}
+/** Its label is a verb. `detail` is where or how, such as a mount's path. */
+export type Reference = Joining<Paper | Pod, Paper | Pod | Image | Disk | Rule | Group> & {
+  readonly type: 'reference'
+  readonly detail?: string | undefined
+}
+
+export type Line = Call | Traffic | Reference
+
+/** Things are in reading order. */
+export type Scene = { readonly things: readonly Thing[]; readonly lines: readonly Line[] }

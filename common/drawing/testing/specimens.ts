@@ -1,0 +1,151 @@
+// Every shape, size, state and line of the kit, with made-up values.
+import type { Language } from '../drawing.ts'
+import type { Layout, Placed, PlacedLine } from '../scene/layout.ts'
+import type { Component, Container, Line, Machine, Paper, Pod, State, Thing } from '../scene/scene.ts'
+
+const width = 1040
+const gap = 16
+
+export function specimens(language: Language): Layout {
+  const say = (en: string, ko: string): string => (language === 'en' ? en : ko)
+  const ready: State = { tone: 'works', word: 'Ready' }
+  const waits: State = { tone: 'waits', word: say('Not ready', '준비 안 됨') }
+  const fails: State = { tone: 'fails', word: say('Failed', '실패') }
+  const ended: State = { tone: 'ended', word: say('Deleted', '삭제됨') }
+  const plain = { id: '', noun: '' }
+  const node: Machine = { ...plain, type: 'machine', form: 'hull', noun: say('Node', '노드'), name: 'worker-1' }
+  const program: Component = {
+    ...plain,
+    type: 'component',
+    name: 'kube-scheduler',
+    facts: [say('Picks a pod’s node', '파드의 노드를 선택')],
+  }
+  const paper: Paper = {
+    ...plain,
+    type: 'paper',
+    kind: 'Deployment',
+    noun: say('Deployment', '디플로이먼트'),
+    name: 'shop',
+    hue: 0,
+  }
+  const app: Container = { name: 'app', image: 'shop:1', phase: 'running' }
+  const pod: Pod = {
+    ...plain,
+    type: 'pod',
+    noun: say('Pod', '파드'),
+    name: 'shop-554db98d79-m7nck',
+    hue: 0,
+    state: ready,
+    containers: [app],
+  }
+  const podPaper: Paper = { ...paper, kind: 'Pod', noun: pod.noun, name: pod.name }
+  const pods: Pod[] = [
+    pod,
+    {
+      ...pod,
+      state: waits,
+      containers: [{ ...app, phase: 'waiting', state: { ...waits, word: say('Pulling image', '이미지 받는 중') } }],
+    },
+    { ...pod, state: waits, containers: [{ ...app, state: waits }] },
+    { ...pod, state: fails, containers: [{ ...app, phase: 'crashed', state: { ...fails, word: 'OOMKilled' } }] },
+    {
+      ...pod,
+      hue: 1,
+      name: 'web',
+      containers: [
+        { ...app, image: 'nginx' },
+        { ...app, name: 'tls', image: 'envoy', role: say('sidecar', '사이드카') },
+      ],
+    },
+    { ...pod, isEarlierRevision: true },
+    { ...pod, name: 'backup', state: { ...ended, word: 'Completed' }, containers: [{ ...app, phase: 'completed' }] },
+    { ...pod, state: ended, isAbsent: true, containers: [] },
+  ]
+  const things: Placed[] = []
+  let y = gap
+  const row = (size: readonly [width: number, height: number], list: readonly Thing[]): void => {
+    const columns = Math.floor((width - gap) / (size[0] + gap))
+    for (const [at, thing] of list.entries()) {
+      const corner = { x: gap + (at % columns) * (size[0] + gap), y: y + Math.floor(at / columns) * (size[1] + gap) }
+      things.push({ thing, box: { ...corner, width: size[0], height: size[1] } })
+    }
+    y += Math.ceil(list.length / columns) * (size[1] + gap)
+  }
+  row(
+    [188, 62],
+    [
+      node,
+      { ...node, state: { ...fails, word: 'Off' } },
+      { ...node, isAbsent: true },
+      { ...node, form: 'building', name: 'control-plane' },
+      { ...node, form: 'laptop', noun: '', name: say('Your laptop', '내 노트북') },
+    ],
+  )
+  const programs = [
+    program,
+    { ...program, isActing: true },
+    { ...program, state: fails },
+    { ...program, isAbsent: true },
+  ]
+  row([188, 46], [...programs, { ...program, name: 'etcd', facts: [say('Stores the objects', '오브젝트 저장')] }])
+  row(
+    [154, 26],
+    ['kubelet', 'kube-proxy', 'containerd', 'kube-apiserver', 'kubectl'].map((name) => ({ ...program, name })),
+  )
+  const papers = [
+    { ...paper, replicas: { ready: 2, wanted: 3 }, facts: [say('2 of 3 ready', '3개 중 2개 준비')] },
+    {
+      ...paper,
+      kind: 'Service',
+      noun: say('Service', '서비스'),
+      state: fails,
+      facts: [say('selects no pod', '선택된 파드 없음')],
+    },
+    { ...podPaper, facts: [say('no node yet', '아직 노드 없음')] },
+    { ...podPaper, stamp: 'worker-2' },
+    { ...paper, kind: 'Secret', noun: say('Secret', '시크릿'), state: ended, isAbsent: true },
+  ]
+  row([188, 64], papers)
+  row([188, 26], papers)
+  row([240, 76], pods)
+  row([112, 44], pods)
+  row([154, 24], pods.slice(0, 6))
+  row([18, 18], pods)
+  row(
+    [77, 42],
+    Array.from({ length: 11 }, (_, hue) => ({ ...pod, name: 'web', hue })),
+  )
+  const disk = { ...plain, type: 'disk', name: '/mnt/data', facts: [say('3 files', '파일 3개')] } as const
+  row([150, 64], [disk, { ...disk, isAbsent: true, state: ended }, { ...plain, type: 'group', name: '' }])
+  const rule = { ...plain, type: 'rule', name: 'shop' } as const
+  row(
+    [154, 36],
+    [
+      { ...plain, type: 'people', name: say('Customers', '고객') },
+      { ...plain, type: 'image', name: 'shop:1', hue: 0 },
+      { ...plain, type: 'image', name: 'shop:9', isAbsent: true },
+      { ...rule, state: { ...ready, word: say('3 pods', '파드 3개') } },
+      { ...rule, state: { ...waits, word: say('Stale', '오래됨') } },
+      { ...rule, state: fails },
+    ],
+  )
+  const ends = { from: pod, to: pod }
+  const kinds: Line[] = [
+    ...[false, true].map(
+      (isActive): Line => ({ ...ends, type: 'call', label: say('Create Pod', '파드 생성'), isActive }),
+    ),
+    ...(['works', 'waits', 'fails', 'not-taken'] as const).map(
+      (outcome): Line => ({ ...ends, type: 'traffic', label: 'GET /', outcome }),
+    ),
+    { ...ends, type: 'reference', label: say('mounts', '마운트'), detail: '/data' },
+  ]
+  const lines = kinds.map((line, at): PlacedLine => {
+    const start = { x: gap + at * 146, y: y + 20 }
+    return {
+      line,
+      points: [start, { ...start, x: start.x + 126 }],
+      label: { ...start, x: start.x + 58, side: 'above', width: 100 },
+    }
+  })
+  return { width, height: y + 44, things, lines }
+}

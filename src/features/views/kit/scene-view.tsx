@@ -1,0 +1,80 @@
+// A scene in the page. The kit draws it, and this adds what only a page has: buttons, the focus, motion and words for screen readers.
+import type { CSSProperties, ReactNode } from 'react'
+import type { Box } from '#common/drawing/drawing.ts'
+import { LineShape } from '#common/drawing/kit/line-shape.tsx'
+import { Shape } from '#common/drawing/kit/shape.tsx'
+import { describeLine, detailsOf, nameOf } from '#common/drawing/scene/describe-scene.ts'
+import type { Layout, Placed } from '#common/drawing/scene/layout.ts'
+import { wordFonts } from '#common/drawing/text-width.ts'
+import { useLanguage } from '#src/i18n/text.ts'
+import type { Target } from '#workers/contract/target.ts'
+import { useTarget } from './use-target.ts'
+import './scene-view.css'
+
+export function SceneView({ layout: { width, height, things, lines } }: { readonly layout: Layout }): ReactNode {
+  const language = useLanguage()
+  return (
+    <div className="scene" style={{ width, height }}>
+      {things.map((placed) => (
+        <SceneThing key={placed.thing.id} {...placed} />
+      ))}
+      <Canvas box={{ x: 0, y: 0, width, height }}>
+        {lines.map((placed) => (
+          <LineShape key={`${placed.line.from.id} ${placed.line.to.id}`} {...placed} />
+        ))}
+      </Canvas>
+      <p className="sr-only">{lines.map(({ line }) => describeLine(line, language)).join(' ')}</p>
+    </div>
+  )
+}
+
+function SceneThing({ thing, box }: Placed): ReactNode {
+  const [name, details] = [nameOf(thing), detailsOf(thing, useLanguage())]
+  const whole = details ? `${name}: ${details}` : name
+  const style: CSSProperties = { left: box.x, top: box.y, width: box.width, height: box.height }
+  return (
+    <div className="scene-thing" style={style} data-anchor={thing.id} data-thing={thing.type} data-tooltip={whole}>
+      <Canvas box={box}>
+        <Shape thing={thing} box={box} />
+      </Canvas>
+      {thing.target ? (
+        <ThingButton target={thing.target} name={name} details={details} />
+      ) : (
+        <span className="sr-only">{whole}</span>
+      )}
+    </div>
+  )
+}
+
+function ThingButton({
+  target,
+  name,
+  details,
+}: {
+  readonly target: Target
+  readonly name: string
+  readonly details: string
+}): ReactNode {
+  return <button type="button" aria-label={name} aria-description={details || undefined} {...useTarget(target)} />
+}
+
+/** The font is an attribute, because a saved picture has no style sheet. */
+function Canvas({
+  box: { x, y, width, height },
+  children,
+}: {
+  readonly box: Box
+  readonly children: ReactNode
+}): ReactNode {
+  return (
+    <svg
+      width={width}
+      height={height}
+      viewBox={`${x} ${y} ${width} ${height}`}
+      fontFamily={wordFonts}
+      aria-hidden="true"
+    >
+      {children}
+    </svg>
+  )
+}

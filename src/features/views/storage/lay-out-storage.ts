@@ -1,0 +1,182 @@
+// The objects lie above, and what runs lies below. In a narrow pane, the objects go down like stairs.
+//
+//   class ← claim → volume
+//         ↗   ↑       ↓
+//     pod    pod  →  disk
+import type { Box, Point } from '#common/drawing/drawing.ts'
+import {
+  bottomOf,
+  centerOf,
+  clamp,
+  type Layout,
+  type Placed,
+  type PlacedLine,
+  rightOf,
+  type Size,
+} from '#common/drawing/scene/layout.ts'
+import type { Machine, Reference, Thing } from '#common/drawing/scene/scene.ts'
+import type { StorageScene } from './storage-scene.ts'
+
+/** `pods` go from left to right. */
+type Slots = Record<'claim' | 'volume' | 'disk', Box> & {
+  storageClass: Box | undefined
+  pods: Box[]
+  hullHeight: number
+}
+
+const margin = 8
+const maxWidth = 900
+/** How far a hull reaches beyond its cargo. */
+const [stern, bow] = [8, 24]
+const candidateHeight = 24
+
+/** A pane that is too low for the smallest picture gets a higher one. */
+export function layOutStorage(scene: StorageScene, pane: Size): Layout {
+  const width = Math.min(pane.width, scene.storageClass || scene.pods.length > 1 ? maxWidth : 640)
+  const slots = width < 560 && pane.height >= 250 ? stairs(scene, width, pane.height) : rows(scene, width, pane.height)
+  const mounts = (pod: Thing): boolean => scene.lines.some(({ from, to }) => from === pod && to === scene.disk)
+  const nearness = (pod: Thing): number =>
+    Number(mounts(pod)) + Number(machineOf(pod)?.id === (scene.disk?.parent?.id ?? ''))
+  const pods = scene.pods.slice(0, slots.pods.length).sort((a, b) => nearness(a) - nearness(b))
+  const place = (thing: Thing | undefined, box: Box | undefined): Placed[] => (thing && box ? [{ thing, box }] : [])
+  const cargo = [...pods.flatMap((pod, at) => place(pod, slots.pods[at])), ...place(scene.disk, slots.disk)]
+  const left = Math.max(slots.volume.x, ...slots.pods.map((box) => rightOf(box) + bow + 4))
+  const candidates = scene.candidates.flatMap((thing, at) =>
+    place(thing, {
+      x: left,
+      y: bottomOf(slots.volume) + 10 + at * (candidateHeight + 4),
+      width: rightOf(slots.volume) - left,
+      height: candidateHeight,
+    }),
+  )
+  const things = [
+    ...hullsUnder(cargo, slots.hullHeight),
+    ...cargo,
+    ...place(scene.claim, slots.claim),
+    ...place(scene.volume, slots.volume),
+    ...place(scene.storageClass, slots.storageClass),
+    ...candidates,
+  ]
+  const lines = scene.lines.flatMap((line) => {
+    const [from, to] = [line.from, line.to].map((end) => things.find(({ thing }) => thing === end)?.box)
+    return from && to ? route(line, from, to, slots) : []
+  })
+  // The room for a hull stays, so that nothing moves when a kubelet takes the pod.
+  const height = Math.max(bottomOf(slots.disk) + slots.hullHeight, ...things.map(({ box }) => bottomOf(box))) + margin
+  return { width, height, things, lines }
+}
+
+function rows({ storageClass, pods }: StorageScene, width: number, height: number): Slots {
+  const hasSecondPod = pods.length > 1 && height >= 190
+  const columns = width >= 680 && (storageClass || hasSecondPod) ? 3 : 2
+  const gap = width < 560 ? 56 : 76
+  const room = width - 2 * margin - gap - (columns === 3 ? 52 : 0)
+  const paperWidth = Math.floor(room * (columns === 3 ? 0.355 : 0.5))
+  const paperHeight = height >= 225 ? 80 : height >= 170 ? 62 : 44
+  const rest = height - paperHeight - 2 * margin
+  const hullHeight = clamp(rest * 0.23, 24, 44)
+  const drop = clamp(Math.min(rest * 0.28, rest - hullHeight - 44), hasSecondPod ? 38 : 20, 60)
+  const volume = { x: width - margin - paperWidth, y: margin, width: paperWidth, height: paperHeight }
+  const claim = { ...volume, x: volume.x - gap - paperWidth }
+  const first = { ...volume, x: margin, width: room - 2 * paperWidth }
+  const below = { y: bottomOf(claim) + drop, height: clamp(rest - hullHeight - drop, 44, 84) }
+  const podUnder = (paper: Box): Box => ({
+    ...below,
+    x: paper.x + stern,
+    width: Math.min(210, paper.width - stern - (paper === first ? 0 : 14)),
+  })
+  const diskWidth = Math.min(170, paperWidth - bow)
+  return {
+    claim,
+    volume,
+    storageClass: columns === 3 ? first : undefined,
+    pods: (columns === 3 && hasSecondPod ? [first, claim] : [claim]).map(podUnder),
+    disk: { ...below, x: rightOf(volume) - bow - diskWidth, width: diskWidth },
+    hullHeight,
+  }
+}
+
+function stairs({ storageClass }: StorageScene, width: number, height: number): Slots {
+  const hasClass = storageClass && height >= 320
+  const rest = height - 2 * margin - (hasClass ? 48 : 0)
+  const paper = { x: margin, width: Math.min(290, width - 110), height: rest >= 320 ? 80 : 62 }
+  const drop = clamp((rest - 2 * paper.height) * 0.17, 20, 40)
+  const claim = { ...paper, y: margin + (hasClass ? 48 : 0) }
+  const volume = { ...paper, x: width - margin - paper.width, y: bottomOf(claim) + drop }
+  const low = rest - 2 * (paper.height + drop)
+  const hullHeight = clamp(low * 0.3, 24, 38)
+  const below = { y: bottomOf(volume) + drop, height: clamp(low - hullHeight, 44, 72) }
+  const diskWidth = Math.round(width * 0.29)
+  return {
+    claim,
+    volume,
+    storageClass: hasClass ? { ...paper, y: margin, height: 26 } : undefined,
+    pods: [{ ...below, x: margin + stern, width: Math.round(width * 0.38) }],
+    disk: { ...below, x: width - margin - bow - diskWidth, width: diskWidth },
+    hullHeight,
+  }
+}
+
+function machineOf(thing: Thing): Machine | undefined {
+  return 'parent' in thing && thing.parent?.type === 'machine' ? thing.parent : undefined
+}
+
+function hullsUnder(cargo: readonly Placed[], height: number): Placed[] {
+  const hulls = new Map<string, Placed>()
+  for (const { thing, box } of cargo) {
+    const machine = machineOf(thing)
+    if (!machine) continue
+    const x = hulls.get(machine.id)?.box.x ?? box.x - stern
+    hulls.set(machine.id, {
+      thing: machine,
+      box: { x, y: bottomOf(box) + 1, width: rightOf(box) + bow - x, height: height - 1 },
+    })
+  }
+  return [...hulls.values()]
+}
+
+function route(line: Reference, from: Box, to: Box, { pods, volume }: Slots): PlacedLine {
+  if (pods.length > 1 && from === pods[0]) return routeFarPod(line, from, to)
+  if (from.y === to.y) {
+    const [start, end] = from.x < to.x ? [rightOf(from), to.x] : [from.x, rightOf(to)]
+    const y = from.y + Math.max(from.height / 2, line.detail ? 0 : 28)
+    return {
+      line,
+      points: [
+        { x: start, y },
+        { x: end, y },
+      ],
+      label: { x: (start + end) / 2, y, side: 'above', width: Math.abs(end - start) - 6 },
+    }
+  }
+  const [start, end] = from.y < to.y ? [bottomOf(from), to.y] : [from.y, bottomOf(to)]
+  const x = line.to.type === 'disk' ? centerOf(to).x : Math.max(from.x, to.x) + 44
+  const isFromPod = pods.includes(from)
+  // A pod's line may pass the volume, or a second pod's line to the disk.
+  const y = !isFromPod ? (start + end) / 2 : (bottomOf(volume) + start - (pods.length > 1 ? 12 : 0)) / 2
+  const width = (isFromPod ? rightOf(from) + bow : rightOf(volume)) - x - 8
+  return {
+    line,
+    points: [
+      { x, y: start },
+      { x, y: end },
+    ],
+    label: { x, y, side: 'right', width },
+  }
+}
+
+/** Its lines run above the nearer pod. */
+function routeFarPod(line: Reference, from: Box, to: Box): PlacedLine {
+  const isMount = line.to.type === 'disk'
+  const start: Point = { x: isMount ? rightOf(from) - 24 : from.x + 44, y: from.y }
+  const end: Point = isMount ? { x: to.x + 24, y: to.y + 3 } : { x: to.x + 18, y: bottomOf(to) }
+  const y = from.y - (isMount ? 11 : 18)
+  const points = [start, { x: start.x, y }, { x: end.x, y }, end]
+  const label = {
+    x: isMount ? to.x - 64 : start.x,
+    y: y - 9,
+    side: 'right',
+    width: isMount ? 136 : from.width - 16,
+  } as const
+  return { line, points, label }
+}

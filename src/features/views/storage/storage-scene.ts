@@ -1,0 +1,168 @@
+// Two objects and one disk. A pod uses a claim, which is bound to a volume, which describes the disk that the pod mounts.
+import { type PodNotes, type PodWords, podThing } from '#common/drawing/scene/pod-thing.ts'
+import type { Disk, Machine, Paper, Pod, Reference, State, Tone } from '#common/drawing/scene/scene.ts'
+import type { StorageText } from '#src/i18n/explain/views/storage.ts'
+import type { ObjectName } from '#workers/contract/view-models/object-name.ts'
+import type { PodSummary } from '#workers/contract/view-models/pod-summary.ts'
+import type { StorageModel, StorageNode } from '#workers/contract/view-models/storage.ts'
+
+export type StorageScene = {
+  /** The one that matters most comes first. */
+  readonly pods: readonly (Pod | Paper)[]
+  readonly claim: Paper
+  readonly storageClass: Paper | undefined
+  readonly volume: Paper
+  /** The volumes that do not suit the claim. */
+  readonly candidates: readonly Paper[]
+  readonly disk: Disk | undefined
+  readonly lines: readonly Reference[]
+}
+
+export type StorageWords = StorageText & PodWords
+
+const phaseTones: Readonly<Record<string, Tone>> = { Bound: 'works', Lost: 'fails', Failed: 'fails', Released: 'ended' }
+
+export function storageScene(
+  model: StorageModel,
+  text: StorageWords,
+  notesOf: (pod: PodSummary) => PodNotes,
+): StorageScene {
+  const rank = ({ pod }: StorageModel['pods'][number]): number =>
+    [
+      notesOf(pod).isSubject,
+      pod.name === model.holder,
+      pod.look === 'pending' || pod.look === 'creating',
+      true,
+    ].indexOf(true)
+  const users = model.pods
+    .toSorted((a, b) => rank(a) - rank(b))
+    .map((one) => ({
+      ...one,
+      thing: podThing(one.pod, one.containers, one.node && machineOf(one.node, text), text, notesOf(one.pod)),
+    }))
+  const { claim, storageClass, volume, candidates } = papersOf(model, text, users[0]?.thing.hue)
+  const disk = diskOf(model, text)
+  const refer = (
+    from: Reference['from'],
+    label: string,
+    to: Reference['to'] | undefined,
+    detail?: string,
+  ): Reference[] => (to ? [{ type: 'reference', from, label, to, detail }] : [])
+  const ofPods = users.flatMap(({ thing, mounts, containers }) => {
+    const paths = [...new Set(mounts.map(({ path, isReadOnly }) => (isReadOnly ? text.readOnly(path) : path)))].join(
+      ', ',
+    )
+    // A host path on another node is another directory.
+    const reaches = thing.type === 'pod' && disk && (!disk.parent || disk.parent.id === thing.parent?.id)
+    const runs = containers.some(
+      ({ name, phase }) => phase === 'running' && mounts.some((one) => one.container === name),
+    )
+    return reaches && runs
+      ? [...refer(thing, text.uses, claim), ...refer(thing, text.mounts, disk, paths)]
+      : refer(thing, text.uses, claim, paths || text.notMounted)
+  })
+  const binding =
+    model.state === 'released' || model.state === 'lost'
+      ? text.wasBoundTo
+      : ['Bound', 'Terminating'].includes(model.claim.phase) && model.volume
+        ? text.isBoundTo
+        : text.waitsFor
+  const noPod: Pod = { type: 'pod', id: 'no-pod', noun: '', name: text.noPod, containers: [], isAbsent: true }
+  return {
+    pods: users.length > 0 ? users.map(({ thing }) => thing) : [noPod],
+    claim,
+    storageClass,
+    volume,
+    candidates,
+    disk,
+    lines: [
+      ...ofPods,
+      ...refer(claim, text.names, storageClass),
+      ...(model.state === 'no-claim' ? [] : refer(claim, binding, volume)),
+      ...refer(volume, text.describes, disk),
+    ],
+  }
+}
+
+function papersOf(
+  { claim, storageClass, volume, candidates, state, pods }: StorageModel,
+  text: StorageWords,
+  hue: number | undefined,
+): Pick<StorageScene, 'claim' | 'storageClass' | 'volume' | 'candidates'> {
+  const paper = (id: string, noun: string, { uid, kind, name }: Omit<ObjectName, 'namespace'>): Paper => ({
+    type: 'paper',
+    id,
+    noun,
+    kind,
+    name,
+    ...(uid
+      ? { target: { type: 'object', uid } }
+      : { isAbsent: true, state: { tone: 'fails', word: text.doesNotExist } }),
+  })
+  const stateOf = (phase: string): State => ({ tone: phaseTones[phase] ?? 'waits', word: phase })
+  const modes = claim.accessModes.join(', ')
+  const meaning = text.accessModes[modes as keyof typeof text.accessModes] as string | undefined
+  const facts = [`${text.asksFor(claim.size)} · ${modes}`, pods.length > 1 ? text.usedBy(pods.length) : (meaning ?? '')]
+  const vacancy: State =
+    state === 'lost'
+      ? { tone: 'fails', word: text.volumeGone }
+      : candidates.length > 0
+        ? { tone: 'fails', word: text.noneSuits }
+        : { tone: 'waits', word: text.noVolume }
+  return {
+    claim: {
+      ...paper('claim', text.claim, claim),
+      ...(claim.uid && { hue, state: stateOf(claim.phase), facts }),
+      ...(state === 'released' && { state: { tone: 'ended', word: text.deleted } }),
+    },
+    // A volume can be bound by the name of a class that has no object.
+    storageClass:
+      storageClass && claim.uid && (storageClass.uid || !volume)
+        ? {
+            ...paper('class', text.storageClass, storageClass),
+            facts: [storageClass.provisioner, storageClass.bindingMode].filter(Boolean),
+          }
+        : undefined,
+    volume: volume
+      ? {
+          ...paper('volume', text.volume, volume),
+          hue,
+          state: stateOf(volume.phase),
+          facts: [
+            `${volume.size} · ${text.reclaimPolicy(volume.reclaimPolicy)}`,
+            volume.isProvisioned ? text.provisioned : text.createdManually,
+          ],
+        }
+      : { ...paper('volume', text.volume, { uid: '', kind: 'PersistentVolume', name: '' }), state: vacancy },
+    candidates: candidates.map((one) => ({
+      ...paper(one.uid, text.volume, one),
+      state: { tone: 'ended', word: text.mismatches[one.mismatch] },
+    })),
+  }
+}
+
+function diskOf({ volume }: StorageModel, text: StorageWords): Disk | undefined {
+  if (!volume) return undefined
+  const { type, place, path, node } = volume.disk
+  const disk = { type: 'disk', id: 'disk', noun: text.disk, name: path } as const
+  if (type === 'csi') return { ...disk, facts: [node ? text.attachedTo(node.name) : text.notAttached, place] }
+  if (type === 'nfs' || type === 'other') return { ...disk, facts: [text.disks[type], place] }
+  const gone: Machine = {
+    type: 'machine',
+    form: 'hull',
+    id: 'no-node',
+    noun: '',
+    name: text.unknownNode,
+    isAbsent: true,
+  }
+  return {
+    ...disk,
+    facts: [text.disks[type]],
+    parent: node ? machineOf(node, text) : type === 'node' ? gone : undefined,
+  }
+}
+
+function machineOf({ uid, name, isReady }: StorageNode, { nouns }: PodWords): Machine {
+  const state = isReady ? undefined : ({ tone: 'fails', word: 'NotReady' } as const)
+  return { type: 'machine', form: 'hull', id: uid, noun: nouns.node, name, state, target: { type: 'object', uid } }
+}
