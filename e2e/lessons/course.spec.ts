@@ -51,7 +51,7 @@ async function tryControl(page: Page, { type, initial }: StepControl): Promise<v
   const button = control.locator('button[data-tooltip]').last()
   await button.click()
   await expect(control.getByRole('button', { name: 'Back to your cluster' })).toBeVisible({ timeout: 120_000 })
-  await expect(control.locator('.lesson-verdict')).not.toContainText('now shows the run')
+  await expect(control.locator('.lesson-verdict')).not.toContainText('now shows the result')
   if (type === 'switch') await expect(button).toBeChecked({ checked: initial === 0 })
   else await expect(control.locator('output')).not.toHaveText(String(initial))
 }
