@@ -60,7 +60,7 @@ export function podThing(
     const waiting = { tone: tones[look], word: pod.isPulling ? words.pod.pulling : (reason ?? own) }
     const states = {
       waiting,
-      running: isReady || role === 'init' ? undefined : { tone: 'waits', word: words.pod.running },
+      running: isReady || role === 'init' ? undefined : { tone: tones.running, word: words.pod.running },
       completed: { tone: 'ended', word: words.pod.completed },
       crashed: { tone: 'fails', word: own },
     } as const
