@@ -52,6 +52,8 @@ it.each([
   ['simulate --faults gremlins', 'gremlins'],
   ['simulate --seeds 0', '--seeds must be an integer from 1'],
   ['export', 'exactly one directory'],
+  ['export site --widget --ask-to-resume', '--ask-to-resume is for the site'],
+  ['export a.zip --scorm link --ask-to-resume', '--ask-to-resume is for the site'],
 ])('rejects "%s"', async (line, message) => {
   const { code, stdout, stderr } = await invoke(line)
   expect([code, stdout]).toEqual([2, ''])

@@ -2,6 +2,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync 
 import { join, resolve } from 'node:path'
 import type { Command } from '../command.ts'
 import { UsageError } from '../flags.ts'
+import { reviseServiceWorker } from '../revise-service-worker.ts'
 import { builtSite } from '../site.ts'
 import { lessonSources, siteFiles, widgetFiles, widgetOnlyPage } from '../site-files.ts'
 
@@ -44,16 +45,20 @@ Flags:
       ? widgetFiles(site)
       : siteFiles(site).filter((path) => flags.has('lesson-sources') || !lessonSources.test(path))
     for (const path of paths) cpSync(join(site, path), join(directory, path))
-    const page = join(directory, 'embed/index.html')
-    if (flags.has('widget')) writeFileSync(page, widgetOnlyPage(readFileSync(page, 'utf8')))
-    const index = join(directory, 'index.html')
-    if (flags.has('ask-to-resume'))
-      writeFileSync(
-        index,
-        readFileSync(index, 'utf8').replace('</head>', '<meta name="wheelhouse-resume" content="ask">$&'),
-      )
+    if (flags.has('widget')) rewrite(join(directory, 'embed/index.html'), widgetOnlyPage)
     if (course) writeFiles(directory, course)
+    if (flags.has('ask-to-resume')) askToResume(directory)
     io.stdout(`Exported the ${flags.has('widget') ? 'widget' : 'site'} to ${resolve(directory)}\n`)
     return 0
   },
+}
+
+function askToResume(site: string): void {
+  const tag = '<meta name="wheelhouse-resume" content="ask">'
+  rewrite(join(site, 'index.html'), (html) => html.replace('</head>', `${tag}$&`))
+  rewrite(join(site, 'service-worker.js'), (script) => reviseServiceWorker(script, [tag]))
+}
+
+function rewrite(path: string, change: (text: string) => string): void {
+  writeFileSync(path, change(readFileSync(path, 'utf8')))
 }

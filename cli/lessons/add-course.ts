@@ -1,25 +1,16 @@
-import { createHash } from 'node:crypto'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { catalogPath } from '../../common/lesson/catalog.ts'
 import { unzipFiles } from '../../common/lesson/unzip.ts'
+import { reviseServiceWorker } from '../revise-service-worker.ts'
 import { bundleLessons } from './bundle.ts'
 
 /** The files that add the lessons in `course` to the built site, ahead of the built-in ones. */
 export function courseFiles(site: string, course: string): Map<string, Uint8Array> {
   const files = bundleLessons(course, JSON.parse(readFileSync(join(site, catalogPath), 'utf8')))
-  // The service worker lists the files that it caches, and browsers update only when its build ID changes.
-  const [header = '', ...code] = readFileSync(join(site, 'service-worker.js'), 'utf8').split('\n')
-  const list = JSON.parse(header.slice(header.indexOf('{'))) as { build: string; files: string[] }
-  const hash = createHash('sha256').update(list.build)
-  for (const content of files.values()) hash.update(content)
-  const core = [...new Set([...list.files, ...files.keys()])]
-  const updated = { ...list, build: hash.digest('hex').slice(0, 16), files: core }
-  return files.set(
-    'service-worker.js',
-    Buffer.from([`self.wheelhouse = ${JSON.stringify(updated)}`, ...code].join('\n')),
-  )
+  const script = readFileSync(join(site, 'service-worker.js'), 'utf8')
+  return files.set('service-worker.js', Buffer.from(reviseServiceWorker(script, files.values(), files.keys())))
 }
 
 export function writeFiles(directory: string, files: ReadonlyMap<string, Uint8Array>): void {

@@ -118,6 +118,17 @@ console.log((await cluster.exec('kubectl run js --image=node:24-alpine --restart
   expect(await node(['program.js'], { cwd })).toContain('\n42\n')
 })
 
+it('exports a site that asks before it resumes, also in browsers that have cached it', async () => {
+  const tag = '<meta name="wheelhouse-resume" content="ask">'
+  const buildId = (): string | undefined => /"build":"(\w+)"/.exec(read('lab/service-worker.js'))?.[1]
+  await node([bin, 'export', 'lab'], { cwd })
+  expect(read('lab/index.html')).not.toContain(tag)
+  const cachedId = buildId()
+  await node([bin, 'export', 'lab', '--force', '--ask-to-resume'], { cwd })
+  expect(read('lab/index.html')).toContain(`${tag}</head>`)
+  expect(buildId()).not.toBe(cachedId)
+})
+
 describe('the README', () => {
   /** By the first two words of a command. A new command in the README needs an entry. */
   const checks: Record<string, (args: string[]) => Promise<void>> = {
