@@ -75,6 +75,8 @@ describe('a cluster', () => {
   })
 
   it('rejects bad arguments and records none of them', async () => {
+    await cluster.writeFile('a/b/c', 'nested')
+    expect((await cluster.exec('cat ~/a/b/c')).stdout).toBe('nested')
     const before = await cluster.save()
     for (const duration of [-1, Number.NaN, '5', '5s later'])
       await expect(cluster.advance(duration)).rejects.toThrow('must be a duration')
@@ -85,9 +87,7 @@ describe('a cluster', () => {
       'a unit of',
     )
     await expect(cluster.writeFile('a/../../b', '')).rejects.toThrow('below the home directory')
-    await cluster.writeFile('a/b/c', 'nested')
     await expect(cluster.writeFile('a/b/c/d', '')).rejects.toThrow('is a file')
-    expect((await cluster.exec('cat ~/a/b/c')).stdout).toBe('nested')
     await expect(cluster.listen({ address: '0.0.0.0' })).rejects.toThrow('allowRemote')
     expect(await cluster.save()).toBe(before)
   })

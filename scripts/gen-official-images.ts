@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { isPublished, type PublishedTags, shapeOf, versionOfTag } from '../workers/addons/registry/published-tags.ts'
-import { compareVersions } from '../workers/images/version.ts'
+import { compareVersions } from '../workers/lib/compare-versions.ts'
 
 const modeled =
   'alpine busybox centos debian hello-world httpd memcached mongo mysql nginx node perl postgres python redis registry ubuntu'

@@ -1,5 +1,6 @@
 // An image has two versions. The one that it reports may be a guess, and is only for display. The known one is certain: `18.6`,
 // `8` for `mysql:8@sha256:…`, or '' for a digest alone. Only the known one may fail a container, move its data or raise a problem.
+import { compareVersions } from '../lib/compare-versions.ts'
 import { knownVersionLabel, versionLabel } from '../protocols/registry.ts'
 import type { ContainerContext } from './behavior.ts'
 
@@ -31,10 +32,4 @@ export function isKnownFrom(known: string | undefined, version: string): boolean
 
 export function isKnownBefore(known: string | undefined, version: string): boolean {
   return Boolean(known) && compareVersions(`${known}.Infinity`, version) < 0
-}
-
-/** A missing number counts as 0. */
-export function compareVersions(left: string, right: string): number {
-  const [a = [], b = []] = [left, right].map((version) => version.split('.').map(Number))
-  return [0, 1, 2].map((at) => (a[at] ?? 0) - (b[at] ?? 0)).find((difference) => difference !== 0) ?? 0
 }

@@ -1,6 +1,6 @@
 // The tags of an official image, from a summary of all that it has published. Every published tag exists, and so does any other
 // combination of their parts, because the image goes on publishing. A misspelled part does not.
-import { compareVersions } from '../../images/version.ts'
+import { compareVersions } from '../../lib/compare-versions.ts'
 
 /** An entry of official-tags.json, which scripts/gen-official-images.ts writes. */
 export type PublishedTags = {

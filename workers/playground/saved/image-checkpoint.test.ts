@@ -32,7 +32,7 @@ const states: Readonly<Record<string, State>> = {
   memcached: {
     act: 'kubectl exec client -- sh -c \'printf "set k 0 0 1\\r\\nv\\r\\n" | nc @ 11211\'',
     query: "kubectl exec client -- sh -c 'echo get k | nc @ 11211'",
-    shows: /^VALUE k 0 1.*\nv\b.*\nEND/,
+    shows: /^VALUE k 0 1\r\nv\r\nEND/,
   },
   redis: {
     act: 'kubectl exec redis -- redis-cli config set requirepass new',

@@ -137,7 +137,7 @@ export function imageDirectory(
   if (image.standIn !== 'image' && !hasStandInLayer(image.config.Labels)) return found
   context.warn(
     'StandInMissingFile',
-    `The image volume at ${mount.containerPath} lacks the real files of ${mount.image?.name}, which is not simulated.`,
+    `The image volume at ${mount.containerPath} lacks the real files of ${mount.image?.name}, which is a stand-in.`,
   )
   return (image.base && found) || buildImage({})
 }
