@@ -90,6 +90,7 @@ const workload = anyOf('workers', [
   'control-plane/kube-scheduler/failed-scheduling',
   'node/kubelet/volumes/csi-node',
   'playground/explain/causes/causes',
+  'playground/files/home-tree',
   'playground/projection/node-verdicts',
   'playground/traffic/traffic-generator',
   'playground/views/query-view',
