@@ -195,10 +195,13 @@ export function sharedClaim(
         namespace === app.namespace &&
         spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === name),
     )
-    const isColocated =
-      !isBlocking &&
-      users.some(({ spec }) => spec.affinity?.podAffinity ?? spec.nodeSelector?.['kubernetes.io/hostname'])
-    if (users.reduce((sum, { desired }) => sum + desired, 0) > 1 && !isColocated)
+    const isColocated = users.some(
+      ({ spec }) => spec.affinity?.podAffinity ?? spec.nodeSelector?.['kubernetes.io/hostname'],
+    )
+    const mayTakeTurns = users.some(isCronJob) && users.every((user) => isCronJob(user) || user.object.kind === 'Job')
+    if (!isBlocking && (isColocated || mayTakeTurns)) continue
+    // A CronJob desires no pod, but each of its runs has one.
+    if (users.reduce((sum, { desired }) => sum + Math.max(desired, 1), 0) > 1)
       return {
         ...because('shared-claim', { claim: name, workloads: users.map((user) => user.name), isBlocking }),
         subject: keyText(keyFor(claim)),
@@ -206,4 +209,8 @@ export function sharedClaim(
       }
   }
   return undefined
+}
+
+function isCronJob({ object }: App): boolean {
+  return object.kind === 'CronJob'
 }

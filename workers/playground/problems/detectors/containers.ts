@@ -130,7 +130,12 @@ function notStarting(subject: Subject): ContainerCause | undefined {
       if (limited && event.message.includes('memory limit too low'))
         return limited.name === container.name ? lowMemoryLimit(subject, limited.limit, event.message) : undefined
       const shared = event.message.includes('Multi-Attach') && sharedClaim(survey, subject.app, true)
-      if (shared) return { ...shared, evidence: event.message }
+      if (shared)
+        return {
+          ...shared,
+          evidence: event.message,
+          symptom: { cause: 'set-up-failed', object: keyFor(subject.app.object) },
+        }
       const volume = subject.app.spec.volumes?.findIndex(({ name }) => event.message.includes(`volume "${name}"`)) ?? -1
       return {
         ...because('set-up-failed', {
