@@ -78,6 +78,8 @@ export const behaviorChanges = {
   'certificate-request-first': '1.1.0',
   /** The Gateway controller creates a proxy's Service and then its Deployment, before it writes any status. */
   'gateway-proxy-first': '1.1.0',
+  /** MetalLB writes its webhook's Secret before the `caBundle`. */
+  'metallb-secret-first': '1.1.0',
   /** PostgreSQL 18 has a data directory of its own. */
   'postgres-18': '0.7.0',
   /** A Redis client notices a lost server without sending a command. */

@@ -79,10 +79,19 @@ export async function installWebhook(host: Host, client: RestClient, pools: () =
     const { certificate, key } = issueKeyPair({ ...template, signer: readCertificate(ca) }, `metallb ${notBeforeMs}`)
     const caBundle = encodeBase64(ca)
     const webhooks = found.webhooks?.map((hook) => ({ ...hook, clientConfig: { ...hook.clientConfig, caBundle } }))
-    await client.update(configurations, { ...found, webhooks } as KubeObject)
     const data = { 'ca.crt': caBundle, 'tls.crt': encodeBase64(certificate), 'tls.key': encodeBase64(key) }
-    await client.patch(secrets, namespace, 'metallb-webhook-cert', 'merge', { data })
+    const writeSecret = (): Promise<unknown> =>
+      client.patch(secrets, namespace, 'metallb-webhook-cert', 'merge', { data })
+    // Like pkg/rotator in open-policy-agent/cert-controller, which copies the CA from the Secret to the webhooks.
+    const isSecretFirst = host.applies('metallb-secret-first')
+    if (isSecretFirst) await writeSecret().catch(ignoreUnavailable)
+    await client.update(configurations, { ...found, webhooks } as KubeObject)
+    if (!isSecretFirst) await writeSecret()
   } catch (error) {
-    if (!isApiError(error, 'NotFound', 'Forbidden')) throw error
+    ignoreUnavailable(error)
   }
+}
+
+function ignoreUnavailable(error: unknown): void {
+  if (!isApiError(error, 'NotFound', 'Forbidden')) throw error
 }
