@@ -10,7 +10,9 @@ export const metadata: readonly KnownImage[] = [
     cmd: ['pause'],
   },
   { repository: 'registry.k8s.io/liveness', megabytes: 2.4, layers: 1, cmd: ['/server'] },
+  // Source: github.com/kubernetes/kubernetes, test/images/serve_hostname at 353b99c0, for the entrypoint
   { repository: 'registry.k8s.io/serve_hostname', megabytes: 2.5, layers: 2, entrypoint: ['/serve_hostname'] },
+  // Source: github.com/kubernetes/kubernetes, test/images/nonewprivs
   { repository: 'registry.k8s.io/e2e-test-images/nonewprivs', megabytes: 3.3, layers: 3, cmd: ['/usr/local/bin/nnp'] },
   {
     repository: 'registry.k8s.io/e2e-test-images/jessie-dnsutils',

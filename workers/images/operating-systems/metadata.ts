@@ -8,12 +8,14 @@ export const metadata: readonly KnownImage[] = [
     layers: 1,
     cmd: ['sh'],
   },
+  // Source: github.com/alpinelinux/docker-alpine
   {
     repository: 'docker.io/library/alpine',
     megabytes: 3.8,
     layers: 1,
     cmd: ['/bin/sh'],
   },
+  // Source: github.com/docker-library/repo-info, repos/ubuntu
   {
     repository: 'docker.io/library/ubuntu',
     megabytes: 29.7,
@@ -32,6 +34,7 @@ export const metadata: readonly KnownImage[] = [
     megabytes: 28.2,
     layers: 1,
   },
+  // Source: github.com/CentOS/sig-cloud-instance-images
   {
     repository: 'docker.io/library/centos',
     megabytes: 83.5,

@@ -96,8 +96,8 @@ export const databaseCauses = {
       ko: `${code(workload)} 데이터베이스의 버전을 알 수 없습니다. ${version} 버전으로 표시하지만 데이터 경로와 비밀번호 필요 여부는 검사하지 않습니다.`,
     }),
     advice: () => ({
-      en: 'Put the full version in the tag. It can stand before a digest, as in `postgres:17.6@sha256:…`.',
-      ko: '태그에 전체 버전을 적으세요. `postgres:17.6@sha256:…` 형식으로 다이제스트 앞에 적을 수 있습니다.',
+      en: 'Put the full version in the tag. It can stand before a digest, as in `postgres:17.6@sha256:…`. If this cluster has already pulled that digest, start a new cluster.',
+      ko: '태그에 전체 버전을 적으세요. `postgres:17.6@sha256:…` 형식으로 다이제스트 앞에 적을 수 있습니다. 이 클러스터가 그 다이제스트를 이미 가져왔다면 새 클러스터를 시작하세요.',
     }),
   }),
   'unchecked-user-switch': defineCause<{ workload: string }>({
