@@ -20,5 +20,5 @@ it('names the user’s work first, and nothing that Kubernetes made', () => {
     object('Pod', 'demo-web-1', { owner: 'uid' }),
   ]
   expect(clusterContents(objects, ['web/'], 5)).toBe('demo, web/, settings, shop')
-  expect(clusterContents(objects, ['a', 'b'], 5)).toBe('demo, a, b, settings, …')
+  expect(clusterContents(objects, ['b', 'a'], 5)).toBe('demo, a, b, settings, …')
 })

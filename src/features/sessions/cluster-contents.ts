@@ -19,6 +19,8 @@ export function clusterContents(objects: readonly Listed[], files: readonly stri
     roots
       .filter(({ kind, createdAtMs }) => workloads.test(kind) === isWorkload && createdAtMs >= firstInputMs === isUsers)
       .map(({ name, labels }) => labels['app.kubernetes.io/instance'] ?? name)
-  const names = [...new Set([...namesOf(true, true), ...files, ...namesOf(false, true), ...namesOf(true, false)])]
+  const names = [
+    ...new Set([...namesOf(true, true), ...files.toSorted(), ...namesOf(false, true), ...namesOf(true, false)]),
+  ]
   return [...names.slice(0, maxNames), ...(names.length > maxNames ? ['…'] : [])].join(', ')
 }
