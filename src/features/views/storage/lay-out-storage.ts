@@ -150,7 +150,7 @@ function route(line: Reference, from: Box, to: Box, { pods, volume }: Slots): Pl
     }
   }
   const [start, end] = from.y < to.y ? [bottomOf(from), to.y] : [from.y, bottomOf(to)]
-  const x = line.to.type === 'disk' ? centerOf(to).x : Math.max(from.x, to.x) + 44
+  const x = line.to.type === 'disk' ? centerOf(to).x : Math.min(Math.max(from.x, to.x) + 44, rightOf(from) - 16)
   const isFromPod = pods.includes(from)
   // A pod's line may pass the volume, or a second pod's line to the disk.
   const y = !isFromPod ? (start + end) / 2 : (bottomOf(volume) + start - (pods.length > 1 ? 12 : 0)) / 2
