@@ -22,6 +22,8 @@ export const tokens = {
   success: ['#21663a', '#86d7a0'],
   'success-soft': ['#dcebd6', '#17362a'],
   hull: ['#29506a', '#2d5576'],
+  'hull-low': ['#963b31', '#7d342f'],
+  foam: ['#ffffff', '#5f86a8'],
   'hull-ink': ['#ffffff', '#ffffff'],
   wall: ['#e3ebf0', '#1f3852'],
   outline: ['#29506a', '#8fb0cc'],

@@ -4,7 +4,17 @@ import type { NoEffect } from './no-effect.ts'
 import type { Speed } from './playback.ts'
 import type { Runaway } from './runaway.ts'
 import type { TerminalOutput } from './terminal.ts'
-import type { BerthView, ComponentView, MachineView, MessageView, ObjectView, SandboxView, TraceLine } from './views.ts'
+import type {
+  BerthView,
+  ComponentView,
+  DeletedPod,
+  EntryView,
+  MachineView,
+  MessageView,
+  ObjectView,
+  SandboxView,
+  TraceLine,
+} from './views.ts'
 
 /** The changes since the previous frame. The first frame has the full state. The `removed` lists hold IDs. */
 export type Frame = {
@@ -36,6 +46,9 @@ export type Frame = {
   readonly hasTraffic?: boolean
   /** The latest traffic comes from inside the cluster, because its Service has no address outside. */
   readonly isTrafficInside?: boolean
+  /** These two are sent when they change. `entry` is null without traffic. */
+  readonly entry?: EntryView | null
+  readonly deletedPods?: readonly DeletedPod[]
   /** Time passes in real time, and for a while no pod has changed and nothing has followed from the user's actions. */
   readonly isRoutine?: boolean
   readonly playing: boolean

@@ -2,6 +2,7 @@
 import type { GatewayView, RouteView } from './gateway.ts'
 import type { PodReason } from './pod-reason.ts'
 import type { TopologyMachine } from './topology.ts'
+import type { ContainerSummary } from './view-models/container-summary.ts'
 
 /** A simulated machine, as opposed to its Node object. */
 export type MachineView = TopologyMachine & {
@@ -130,6 +131,8 @@ export type PodView = {
   readonly look: PodLook
   readonly ready: number
   readonly containers: number
+  /** Empty until a kubelet has reported them. */
+  readonly containerStates: readonly ContainerSummary[]
   readonly restarts: number
   readonly cpuMillis: number
   readonly memoryBytes: number
@@ -178,6 +181,26 @@ export type ServiceView = {
  */
 export type BerthView = { readonly uid: string; readonly hold: string; readonly place: number }
 
+/** A pod that has left its machine since the user's last change. */
+export type DeletedPod = { readonly uid: string; readonly name: string; readonly machine: string }
+
+/** Where the clients' requests can go. */
+export type EntryView = {
+  /** The name of the Service that they reach first, or ''. */
+  readonly service: string
+  /** The node port that they connect to, or 0. */
+  readonly nodePort: number
+  /** The UIDs of the pods that get them. */
+  readonly pods: readonly string[]
+  /** All of the latest requests have failed. */
+  readonly isFailing: boolean
+  /** By machine, what its kube-proxy last wrote for that Service. Empty if the clients are inside the cluster. */
+  readonly rules: Readonly<Record<string, NodeRules>>
+}
+
+/** `isStale`: the Service's endpoints have changed, and kube-proxy cannot follow. */
+export type NodeRules = { readonly pods: readonly string[]; readonly isStale: boolean }
+
 /** The actual state of a pod on a machine, as reported by the container runtime. */
 export type SandboxView = {
   /** `machine/pod uid`. */
@@ -210,6 +233,8 @@ export type MessageView = {
   /** Component IDs such as `worker-1/kubelet`, or `pod:` followed by a UID. */
   readonly from: string
   readonly to: string
+  /** The node that took a request from outside, and whose rules sent it on. */
+  readonly via?: string
   readonly sentAtMs: number
   /** Infinity while a partition blocks the message. */
   readonly arrivesAtMs: number

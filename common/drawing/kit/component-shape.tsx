@@ -1,7 +1,8 @@
 /** @jsxRuntime automatic */
 import type { ReactNode } from 'react'
+import type { Box } from '../drawing.ts'
 import { centerOf, type Placed, rightOf } from '../scene/layout.ts'
-import type { Component } from '../scene/scene.ts'
+import type { Component, Tone } from '../scene/scene.ts'
 import { textWidth } from '../text-width.ts'
 import { componentIcons, otherComponentIcon, toneIcons } from './icons.ts'
 import { absent, color, softColors, solid, toneColors } from './paints.ts'
@@ -23,11 +24,7 @@ export function ComponentShape({
     : ({ x: centerOf(box).x, room: box.width - 12, anchor: 'middle' } as const)
   return (
     <>
-      <rect
-        {...box}
-        rx={box.height / 2}
-        {...(isAbsent ? absent(state?.tone) : solid(isActing ? 'highlight' : 'card', state ? ink : 'outline'))}
-      />
+      <Capsule box={box} tone={state?.tone} isActing={isActing} isAbsent={isAbsent} />
       {hasIcon && (
         <>
           <circle cx={iconX} cy={y} r={radius} fill={color(state ? softColors[state.tone] : 'wall')} />
@@ -50,4 +47,19 @@ export function ComponentShape({
       />
     </>
   )
+}
+
+type CapsuleProps = {
+  readonly box: Box
+  readonly tone?: Tone | undefined
+  readonly isActing?: boolean | undefined
+  readonly isAbsent?: boolean | undefined
+}
+
+export function Capsule({ box, tone, isActing, isAbsent }: CapsuleProps): ReactNode {
+  const fill = isActing ? 'highlight' : tone ? softColors[tone] : 'card'
+  const paint = isAbsent
+    ? { ...absent(tone), fill: color(softColors[tone ?? 'ended']) }
+    : solid(fill, tone ? toneColors[tone] : 'outline', 1.2)
+  return <rect {...box} rx={Math.min(box.width, box.height) / 2} {...paint} />
 }

@@ -7,12 +7,23 @@ import { textWidth } from '../text-width.ts'
 import { absent, color, hueColors, solid, toneColors } from './paints.ts'
 import { Caption, fonts } from './text.tsx'
 
-type Props = { readonly container: Container; readonly pod: Pod; readonly box: Box }
+export type ContainerProps = {
+  readonly container: Container
+  readonly pod: Pick<Pod, 'hue' | 'isEarlierRevision' | 'containers'>
+  readonly box: Box
+  /** Other words will stand on it, or its own would be too small. */
+  readonly isBlank?: boolean | undefined
+}
 
 const ribGap = 6
 
 /** A ribbed box. It is dashed until it runs, and cracked after a crash. */
-export function ContainerShape({ container: { name, image, role, phase, state }, pod, box }: Props): ReactNode {
+export function ContainerShape({
+  container: { name, image, role, phase, state },
+  pod,
+  box,
+  isBlank,
+}: ContainerProps): ReactNode {
   const center = centerOf(box)
   const own = hueColors(phase === 'completed' ? undefined : pod.hue)
   const isMuted = pod.isEarlierRevision || phase === 'completed'
@@ -25,13 +36,15 @@ export function ContainerShape({ container: { name, image, role, phase, state },
           ? 'ink'
           : own.ink
   const room = box.width - (phase === 'crashed' ? 28 : 8)
-  const hasNotes = box.height >= 36
+  const hasNotes = box.height >= 35
   // Without its registry and its digest.
   const shortImage = image.replace(/@.*/, '').replace(/.*\//, '')
-  const title = !hasNotes && phase !== 'running' && state?.word ? state.word : shortImage
+  const fitsTag = textWidth(shortImage, fonts.word) <= room || room > 60
+  const title =
+    !hasNotes && phase !== 'running' && state?.word ? state.word : fitsTag ? shortImage : shortImage.replace(/:.*/, '')
   const isNamed = role !== undefined || pod.containers.length > 1 || box.height >= 56
-  const notes = hasNotes ? [state?.word ?? '', isNamed ? [role, name].filter(Boolean).join(' · ') : ''] : []
-  const hasText = box.height >= 15 && room >= 28
+  const notes = hasNotes ? [state?.word ?? '', isNamed ? [role, name].filter(Boolean).join(' ') : ''] : []
+  const hasText = !isBlank && box.height >= 14 && room >= 28
   const textRoom = hasText
     ? Math.max(
         textWidth(title, box.height >= 22 ? fonts.name : fonts.word),
@@ -62,7 +75,7 @@ export function ContainerShape({ container: { name, image, role, phase, state },
           {ribs.length > 0 && <path d={ribs.join('')} {...solid(undefined, ink)} opacity={0.25} />}
         </>
       )}
-      {phase === 'running' && hasText && (
+      {phase === 'running' && box.height >= 20 && (
         <rect {...box} y={bottomOf(box) - 2.5} height={2.5} rx={1} fill={color('cargo-ink')} opacity={0.25} />
       )}
       {phase === 'crashed' && (
@@ -71,7 +84,7 @@ export function ContainerShape({ container: { name, image, role, phase, state },
       {hasText && (
         <Caption
           {...center}
-          y={center.y - 1}
+          y={center.y - (box.height >= 20 ? 1 : 0.3)}
           room={room}
           height={box.height}
           anchor="middle"

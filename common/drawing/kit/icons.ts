@@ -18,7 +18,7 @@ export const kindIcons: ReadonlyMap<string, string> = new Map(
     StorageClass: 'M2 5h12M2 11h12M6 3v4M10 9v4',
   }),
 )
-export const otherKindIcon = 'M8 3l5 5-5 5-5-5z'
+export const otherKindIcon = 'M3 4h10M3 8h10M3 12h6'
 
 /** kubectl's short names, for the kinds that a small paper has no room for. */
 export const shortKinds: ReadonlyMap<string, string> = new Map([
@@ -28,6 +28,8 @@ export const shortKinds: ReadonlyMap<string, string> = new Map([
   ['PodDisruptionBudget', 'PDB'],
 ])
 
+const cloudIcon = 'M11.7 13H6a4.7 4.7 0 1 1 4.5-6h1.2a3 3 0 1 1 0 6z'
+
 export const componentIcons: ReadonlyMap<string, string> = new Map([
   ['kube-apiserver', 'M1.5 14h13M4 14V2h8v12M9.5 8v.5'],
   ['etcd', 'M3 4a5 2 0 0 1 10 0v8a5 2 0 0 1-10 0zM3 4a5 2 0 0 0 10 0M3 8a5 2 0 0 0 10 0'],
@@ -35,6 +37,10 @@ export const componentIcons: ReadonlyMap<string, string> = new Map([
   ['kube-controller-manager', 'M2 8a6 6 0 0 1 11-3M14 2v3.5h-3.5M14 8a6 6 0 0 1-11 3M2 14v-3.5h3.5'],
   ['kubelet', 'M8 5a1.7 1.7 0 1 0-.1 0zv9M4 8H2a6 6 0 0 0 12 0h-2'],
   ['kube-proxy', 'M8 14V9L3 3M8 9l5-6M3 6V3h3M13 6V3h-3'],
+  ['haproxy', 'M1 8h5l5-5h4M6 8h9M6 8l5 5h4'],
+  ['cloud', cloudIcon],
+  ['registry', cloudIcon],
+  ['cloud-controller-manager', cloudIcon],
   ['containerd', 'M1.5 4h13v8h-13zM5 6.5v3M8 6.5v3M11 6.5v3'],
 ])
 export const otherComponentIcon = 'M3 4l4 4-4 4M9 12h4'

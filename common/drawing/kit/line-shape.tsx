@@ -3,55 +3,102 @@ import type { ReactNode } from 'react'
 import type { Color } from '../colors.ts'
 import type { Point } from '../drawing.ts'
 import type { PlacedLine } from '../scene/layout.ts'
+import type { Call, Reference, Tone, Traffic } from '../scene/scene.ts'
 import { wrap } from '../text-width.ts'
 import { toneIcons } from './icons.ts'
-import { color, dotted, solid, toneColors } from './paints.ts'
+import { absent, color, dotted, softColors, solid, toneColors } from './paints.ts'
 import { fonts, Icon, noteHeight, Text } from './text.tsx'
 
 const cornerRadius = 9
 
 /** A call is thin, traffic is thick, and a reference is dotted. Each shows its direction. */
 export function LineShape({ line, points, label }: PlacedLine): ReactNode {
+  const ink =
+    line.type === 'reference' ? 'ink-2' : line.type === 'call' ? callInk(line.isActive) : outcomeInk(line.outcome)
+  return (
+    <>
+      <Stroke line={line} points={points} />
+      <Label place={label} text={line.label} detail={line.type === 'reference' ? line.detail : undefined} ink={ink} />
+    </>
+  )
+}
+
+const callInk = (isActive = false): Color => (isActive ? 'highlight' : 'ink-3')
+const outcomeInk = (outcome: Traffic['outcome']): Color => toneColors[outcome === 'not-taken' ? 'ended' : outcome]
+
+type StrokeProps = {
+  readonly line: Pick<Reference, 'type'> | Pick<Call, 'type' | 'isActive'> | Pick<Traffic, 'type' | 'outcome'>
+  readonly points: readonly Point[]
+  /** It scales the stroke and its head. */
+  readonly unit?: number
+  /** Another stroke continues it, or both of its ends call. */
+  readonly isOpen?: boolean
+}
+
+/** A line without its words. */
+export function Stroke({ line, points, unit = 1, isOpen }: StrokeProps): ReactNode {
   const [before, end] = points.slice(-2)
   if (!before || !end) return null
-  const pathUntil = (gap: number): string => roundedPath([...points.slice(0, -1), toward(end, before, gap)])
-  const turned = `translate(${end.x} ${end.y}) rotate(${(Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI})`
+  const pathUntil = (gap: number): string =>
+    roundedPath([...points.slice(0, -1), toward(end, before, isOpen ? 0 : gap * unit)])
+  const turned = `translate(${end.x} ${end.y}) rotate(${(Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI}) scale(${unit})`
   if (line.type === 'reference')
     return (
       <>
         <path d={pathUntil(5)} {...dotted} />
-        <path d="M-7 -4L-2 0L-7 4" transform={turned} {...solid(undefined, 'reference')} strokeLinecap="round" />
-        <Label place={label} text={line.label} detail={line.detail} ink="ink-2" />
+        {!isOpen && (
+          <path d="M-7 -4L-2 0L-7 4" transform={turned} {...solid(undefined, 'reference')} strokeLinecap="round" />
+        )}
       </>
     )
-  if (line.type === 'call') {
-    const ink = line.isActive ? 'highlight' : 'ink-3'
+  if (line.type === 'call')
     return (
       <>
-        <path d={pathUntil(6)} {...solid(undefined, ink, line.isActive ? 2 : 1.2)} />
-        <path d="M-8 -4L0 0L-8 4Z" transform={turned} fill={color(ink)} />
-        <Label place={label} text={line.label} ink={ink} />
+        <path d={pathUntil(6)} {...solid(undefined, callInk(line.isActive), (line.isActive ? 2.4 : 1.2) * unit)} />
+        {!isOpen && (
+          <path
+            d={line.isActive ? 'M-10 -5L0 0L-10 5Z' : 'M-7 -3.5L0 0L-7 3.5Z'}
+            transform={turned}
+            fill={color(callInk(line.isActive))}
+          />
+        )}
       </>
     )
-  }
   const { outcome } = line
-  const ink = toneColors[outcome === 'not-taken' ? 'ended' : outcome]
-  const stroke = outcome === 'works' ? 'traffic' : ink
-  const stop = toward(end, before, 10)
+  const stroke = outcome === 'works' ? 'traffic' : outcomeInk(outcome)
+  const stop = toward(end, before, 10 * unit)
+  const head =
+    outcome === 'fails' || outcome === 'waits' ? (
+      <>
+        <circle cx={stop.x} cy={stop.y} r={10 * unit} fill={color(stroke)} />
+        <Icon {...stop} path={toneIcons[outcome]} size={12 * unit} ink="card" />
+      </>
+    ) : (
+      <path d="M-12 -7L0 0L-12 7Z" transform={turned} fill={color(stroke)} />
+    )
+  return (
+    <g opacity={outcome === 'not-taken' ? 0.35 : 1}>
+      <path d={pathUntil(10)} {...solid(undefined, stroke, 4 * unit)} strokeLinecap="round" />
+      {!isOpen && head}
+    </g>
+  )
+}
+
+type DiamondProps = Point & {
+  readonly radius: number
+  readonly tone?: Tone | undefined
+  readonly isAbsent?: boolean | undefined
+}
+
+/** A rule on the way of traffic. */
+export function Diamond({ x, y, radius, tone, isAbsent }: DiamondProps): ReactNode {
+  const paint = isAbsent
+    ? absent(tone)
+    : solid(softColors[tone ?? 'ended'], tone === 'works' ? 'traffic' : toneColors[tone ?? 'ended'], 2)
   return (
     <>
-      <g opacity={outcome === 'not-taken' ? 0.35 : 1}>
-        <path d={pathUntil(11)} {...solid(undefined, stroke, 4)} strokeLinecap="round" />
-        {outcome === 'fails' || outcome === 'waits' ? (
-          <>
-            <circle cx={stop.x} cy={stop.y} r={10} fill={color(stroke)} />
-            <Icon {...stop} path={toneIcons[outcome]} size={12} ink="card" />
-          </>
-        ) : (
-          <path d="M-14 -7L0 0L-14 7Z" transform={turned} fill={color(stroke)} />
-        )}
-      </g>
-      <Label place={label} text={line.label} ink={ink} />
+      <path d={`M${x - radius} ${y}L${x} ${y - radius}L${x + radius} ${y}L${x} ${y + radius}Z`} {...paint} />
+      {tone && <Icon x={x} y={y} path={toneIcons[tone]} size={radius * 0.85} ink={toneColors[tone]} />}
     </>
   )
 }

@@ -4,6 +4,7 @@ import type { Box } from '../drawing.ts'
 import { bottomOf, centerOf, inset, type Placed, rightOf } from '../scene/layout.ts'
 import type { Machine } from '../scene/scene.ts'
 import { textWidth } from '../text-width.ts'
+import { hullOutline, rakeOf } from './outlines.ts'
 import { absent, color, softColors, solid } from './paints.ts'
 import { fonts, StateMark, stateWidth, Text } from './text.tsx'
 
@@ -12,43 +13,122 @@ const plinthHeight = 28
 /** A hull's deck is the top of its box. A building and a laptop hold what runs in them, above their name. */
 export function MachineShape({ thing, box }: Placed<Machine>): ReactNode {
   const { x, y, width, height } = box
-  const [right, bottom] = [rightOf(box), bottomOf(box)]
-  const material = thing.isAbsent ? absent(thing.state?.tone) : solid('hull', 'hull')
-  const wall = thing.isAbsent ? material : solid('wall', 'hull')
-  const plinth = { x, y: bottom - plinthHeight, width, height: plinthHeight }
-  if (thing.form === 'hull') {
-    const rake = Math.min(height * 0.7, 34)
-    const deck = `M${x} ${y}H${right - 20}l7 -7H${right}`
-    const keel = `Q${right - rake * 0.25} ${y + height * 0.6} ${right - rake} ${bottom}H${x + rake * 0.5}Q${x + 1} ${y + height * 0.7} ${x} ${y}Z`
-    return (
-      <>
-        <path d={deck + keel} {...material} />
-        {!thing.isAbsent && (
-          <path d={`M${x + 2} ${y + 3.5}H${right - 19}l7 -7h9`} {...solid(undefined, 'hull-ink', 1)} opacity={0.3} />
-        )}
-        <Nameplate
-          thing={thing}
-          box={{
-            x: x + 14,
-            y: Math.max(y + 3, bottom - 40),
-            width: width - 16 - rake * 0.7,
-            height: Math.min(height - 3, 40),
-          }}
-        />
-      </>
-    )
-  }
-  const isBuilding = thing.form === 'building'
-  const base = isBuilding
-    ? `M${x + 6} ${plinth.y}H${right - 6}V${bottom}H${x + 6}Z`
-    : `M${x + 6} ${plinth.y}H${right - 6}L${right} ${bottom}H${x}Z`
+  const plate =
+    thing.form === 'hull'
+      ? {
+          x: x + 14,
+          y: Math.max(y + 3, bottomOf(box) - 40),
+          width: width - 16 - rakeOf(box),
+          height: Math.min(height - 3, 40),
+        }
+      : inset({ ...box, y: bottomOf(box) - plinthHeight, height: plinthHeight }, 16, 0)
   return (
     <>
-      <rect {...inset(box, isBuilding ? 6 : 8, 8)} rx={isBuilding ? 0 : 6} {...wall} />
-      {isBuilding && <path d={`M${x + 14} ${y}H${right - 14}L${right} ${y + 10}H${x}Z`} {...material} />}
-      <path d={base} {...material} />
-      <Nameplate thing={thing} box={inset(plinth, 16, 0)} />
+      {thing.form === 'hull' ? (
+        <Hull {...thing} box={box} />
+      ) : (
+        <House {...thing} box={inset(box, 5, 0)} plinth={plinthHeight} />
+      )}
+      <Nameplate thing={thing} box={plate} />
     </>
+  )
+}
+
+type Body = Pick<Machine, 'isAbsent' | 'state'> & { readonly box: Box }
+
+function materialOf({ isAbsent, state }: Body): ReturnType<typeof solid> {
+  if (isAbsent) return absent(state?.tone)
+  return state?.tone === 'fails' ? solid('hull-low', 'hull-low') : solid('hull', 'hull')
+}
+
+export function Hull(body: Body): ReactNode {
+  const { box } = body
+  const rake = rakeOf(box)
+  const rail = `M${box.x + 2} ${box.y + 2.5}H${rightOf(box) - rake * 0.85}l${rake * 0.25} ${-rake * 0.25}h${rake * 0.5}`
+  return (
+    <>
+      <path d={hullOutline(box)} {...materialOf(body)} />
+      {!body.isAbsent && <path d={rail} {...solid(undefined, 'hull-ink', 1)} opacity={0.3} />}
+    </>
+  )
+}
+
+/** Along the keel of the hull in `box`. */
+export function Waves({ box }: { readonly box: Box }): ReactNode {
+  const count = 2 * Math.max(1, Math.round(box.width / 26))
+  const step = (box.width - 4) / count
+  const path = `M${box.x} ${bottomOf(box) + 0.5}q${step / 2} -4 ${step} 0${`t${step} 0`.repeat(count - 1)}`
+  return <path d={path} {...solid(undefined, 'foam', 3)} strokeLinecap="round" />
+}
+
+/** It stands on a deck, and holds components below its windows. */
+export function Bridge({ box }: { readonly box: Box }): ReactNode {
+  const { x, y, width } = box
+  const step = (width - 16) / 5
+  return (
+    <>
+      <path
+        d={`M${x} ${bottomOf(box)}V${y + 16}l4 -16H${x + width - 3}l6 16h-3V${bottomOf(box)}Z`}
+        {...solid('wall', 'outline', 1.2)}
+      />
+      {[0, 1, 2, 3, 4].map((at) => (
+        <rect
+          key={at}
+          x={x + 10 + at * step}
+          y={y + 5}
+          width={step - 4}
+          height={8}
+          rx={2}
+          fill={color('outline')}
+          opacity={0.55}
+        />
+      ))}
+    </>
+  )
+}
+
+type HouseProps = Body &
+  Pick<Machine, 'form'> & {
+    readonly plinth: number
+    readonly roof?: number
+    /** The wall is painted beneath the lines that cross it. */
+    readonly isOpen?: boolean
+  }
+
+/** A building or a laptop. The eaves and the keyboard overhang the box by 5 px. */
+export function House({ form, plinth, roof = 9, isOpen, ...body }: HouseProps): ReactNode {
+  const { box } = body
+  const { x, y } = box
+  const [right, bottom, material] = [rightOf(box), bottomOf(box), materialOf(body)]
+  const wall = { ...material, fill: body.isAbsent || isOpen ? 'none' : color('wall') }
+  const [top, overhang] = form === 'building' ? [roof, 0] : [0, 5]
+  return (
+    <>
+      <rect {...box} y={y + top} height={box.height - top} rx={overhang} {...wall} />
+      {form === 'building' && <path d={`M${x + 6} ${y}H${right - 6}l11 ${roof}H${x - 5}Z`} {...material} />}
+      <path d={`M${x} ${bottom - plinth}H${right}l${overhang} ${plinth}H${x - overhang}Z`} {...material} />
+    </>
+  )
+}
+
+/** A node's answer to the scheduler. */
+export function Pennant({
+  box,
+  verdict,
+}: {
+  readonly box: Box
+  readonly verdict: 'fits' | 'chosen' | 'rejected'
+}): ReactNode {
+  const paint = {
+    fits: solid('card', 'outline', 1),
+    chosen: solid('highlight', 'highlight', 1),
+    rejected: solid('danger-soft', 'danger', 1),
+  }
+  return (
+    <path
+      d={`M${box.x} ${box.y}h${box.width}l-6 ${box.height / 2}l6 ${box.height / 2}H${box.x}Z`}
+      {...paint[verdict]}
+    />
   )
 }
 

@@ -1,10 +1,11 @@
 /** @jsxRuntime automatic */
 import type { ReactNode } from 'react'
-import type { Point } from '../drawing.ts'
-import { bottomOf, type Placed, rightOf } from '../scene/layout.ts'
-import type { Paper } from '../scene/scene.ts'
+import type { Box, Point } from '../drawing.ts'
+import { type Placed, rightOf } from '../scene/layout.ts'
+import type { Paper, Tone } from '../scene/scene.ts'
 import { textWidth } from '../text-width.ts'
 import { kindIcons, otherKindIcon, shortKinds } from './icons.ts'
+import { foldOf, paperOutline } from './outlines.ts'
 import { absent, color, hueColors, solid, toneColors } from './paints.ts'
 import { fonts, Icon, noteHeight, StateMark, stateWidth, Text } from './text.tsx'
 
@@ -16,9 +17,7 @@ const maxSlots = 8
 export function PaperShape({ thing, box }: Placed<Paper>): ReactNode {
   const { noun, name, kind, state, facts = [], replicas, stamp, isAbsent } = thing
   const isLine = box.height < headHeight
-  const [right, bottom, fold] = [rightOf(box), bottomOf(box), isLine ? 8 : 13]
-  const outline = `M${box.x} ${box.y}H${right - fold}l${fold} ${fold}V${bottom}H${box.x}Z`
-  const edge = state?.tone === 'fails' || state?.tone === 'waits' ? toneColors[state.tone] : 'sheet-edge'
+  const right = rightOf(box)
   const radius = isLine ? 9 : box.width < 170 ? 11 : 15
   const left = box.x + 2 * radius + 14
   const room = right - left - (isLine ? 12 : 8)
@@ -38,9 +37,7 @@ export function PaperShape({ thing, box }: Placed<Paper>): ReactNode {
   const slotsWidth = replicas && rows > 0 && replicas.wanted <= maxSlots ? replicas.wanted * 13 + 3 : 0
   return (
     <>
-      {!isAbsent && <path d={outline} transform="translate(1.5 2)" fill={color('sheet-edge')} opacity={0.35} />}
-      <path d={outline} {...(isAbsent ? absent(state?.tone) : solid('sheet', edge, 1.2))} />
-      {!isAbsent && <path d={`M${right - fold} ${box.y}v${fold}h${fold}Z`} {...solid('line', edge, 1.2)} />}
+      <Leaf box={box} tone={state?.tone} isAbsent={isAbsent} />
       <KindBadge x={box.x + radius + 7} y={top} radius={radius} paper={thing} />
       <Text x={left} y={isLine ? top : top - 9} room={nounRoom}>
         {shownNoun}
@@ -75,7 +72,28 @@ export function PaperShape({ thing, box }: Placed<Paper>): ReactNode {
   )
 }
 
-function KindBadge({ x, y, radius, paper }: Point & { readonly radius: number; readonly paper: Paper }): ReactNode {
+type LeafProps = { readonly box: Box; readonly tone?: Tone | undefined; readonly isAbsent?: boolean | undefined }
+
+/** The blank paper. */
+export function Leaf({ box, tone, isAbsent }: LeafProps): ReactNode {
+  const [outline, fold] = [paperOutline(box), foldOf(box)]
+  const edge = tone === 'fails' || tone === 'waits' ? toneColors[tone] : 'sheet-edge'
+  if (isAbsent) return <path d={outline} {...absent(tone)} />
+  return (
+    <>
+      <path d={outline} transform="translate(1 1.5)" fill={color('sheet-edge')} opacity={0.35} />
+      <path d={outline} {...solid('sheet', edge, 1)} />
+      <path d={`M${rightOf(box) - fold} ${box.y}v${fold}h${fold}Z`} {...solid('line', edge, 1)} />
+    </>
+  )
+}
+
+type BadgeProps = Point & {
+  readonly radius: number
+  readonly paper: Pick<Paper, 'kind' | 'hue' | 'isAbsent' | 'isEarlierRevision'>
+}
+
+export function KindBadge({ x, y, radius, paper }: BadgeProps): ReactNode {
   const { fill, ink } = hueColors(paper.hue)
   const corners = Array.from({ length: 7 }, (_, at) => (at * 2 * Math.PI) / 7)
   const outline = `M${corners.map((angle) => `${x + radius * Math.sin(angle)} ${y - radius * Math.cos(angle)}`).join('L')}Z`
@@ -84,12 +102,16 @@ function KindBadge({ x, y, radius, paper }: Point & { readonly radius: number; r
   return (
     <>
       <path d={outline} fill={color(paper.isAbsent ? 'ink-3' : fill)} fillOpacity={isFaint ? 0.25 : 1} />
-      <Icon x={x} y={y} path={icon} size={radius * 1.2} ink={isFaint ? 'ink-2' : ink} weight={1.3} />
+      <Icon x={x} y={y} path={icon} size={radius * 1.2} ink={isFaint ? 'ink-2' : ink} weight={radius < 10 ? 1 : 1.3} />
     </>
   )
 }
 
-function Slots({ x, y, paper: { replicas, hue } }: Point & { readonly paper: Paper }): ReactNode {
+export function Slots({
+  x,
+  y,
+  paper: { replicas, hue },
+}: Point & { readonly paper: Pick<Paper, 'replicas' | 'hue'> }): ReactNode {
   const { fill } = hueColors(hue)
   return Array.from({ length: replicas?.wanted ?? 0 }, (_, at) => (
     <rect
@@ -104,7 +126,7 @@ function Slots({ x, y, paper: { replicas, hue } }: Point & { readonly paper: Pap
   ))
 }
 
-function Stamp({ x, y, room, text }: Point & { readonly room: number; readonly text: string }): ReactNode {
+export function Stamp({ x, y, room, text }: Point & { readonly room: number; readonly text: string }): ReactNode {
   const width = Math.min(room, textWidth(text, fonts.word) + 14)
   return (
     <g transform={`rotate(-3 ${x} ${y})`}>

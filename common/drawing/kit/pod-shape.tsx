@@ -4,7 +4,7 @@ import type { Box } from '../drawing.ts'
 import { centerOf, inset, type Placed, rightOf } from '../scene/layout.ts'
 import type { Pod } from '../scene/scene.ts'
 import { textWidth } from '../text-width.ts'
-import { ContainerShape } from './container-shape.tsx'
+import { type ContainerProps, ContainerShape } from './container-shape.tsx'
 import { fitName } from './fit-name.ts'
 import { toneIcons } from './icons.ts'
 import { absent, hueColors, solid, toneColors } from './paints.ts'
@@ -14,14 +14,7 @@ import { fonts, Icon, StateMark, stateWidth, Text } from './text.tsx'
 export function PodShape({ thing, box }: Placed<Pod>): ReactNode {
   const { noun, name, state, isAbsent } = thing
   const size = box.width < 56 ? 'cell' : box.height < 38 ? 'line' : box.height < 58 ? 'compact' : 'large'
-  const edge = state?.tone === 'fails' ? 'danger' : hueColors(state?.tone === 'ended' ? undefined : thing.hue).fill
-  const frame = (
-    <rect
-      {...box}
-      rx={Math.min(7, box.height / 5)}
-      {...(isAbsent ? absent() : solid('card', edge, size === 'large' ? 2 : 1.5))}
-    />
-  )
+  const frame = <PodFrame pod={thing} box={box} />
   if (size === 'cell')
     return (
       <>
@@ -61,7 +54,25 @@ export function PodShape({ thing, box }: Placed<Pod>): ReactNode {
   )
 }
 
-function Cargo({ pod, box }: { readonly pod: Pod; readonly box: Box }): ReactNode {
+export function PodFrame({
+  pod: { state, hue, isAbsent },
+  box,
+}: {
+  readonly pod: Pick<Pod, 'state' | 'hue' | 'isAbsent'>
+  readonly box: Box
+}): ReactNode {
+  const edge = state?.tone === 'fails' ? 'danger' : hueColors(state?.tone === 'ended' ? undefined : hue).fill
+  return (
+    <rect
+      {...box}
+      rx={Math.min(7, box.height / 5)}
+      {...(isAbsent ? absent() : solid('card', edge, box.height < 58 ? 1.3 : 2))}
+    />
+  )
+}
+
+/** A pod's containers, side by side. */
+export function Cargo({ pod, box, isBlank }: Omit<ContainerProps, 'container'>): ReactNode {
   const gap = Math.min(4, box.width / pod.containers.length / 6)
   const step = (box.width + gap) / pod.containers.length
   return pod.containers.map((container, at) => (
@@ -69,6 +80,7 @@ function Cargo({ pod, box }: { readonly pod: Pod; readonly box: Box }): ReactNod
       key={container.name}
       container={container}
       pod={pod}
+      isBlank={isBlank}
       box={{ ...box, x: box.x + at * step, width: step - gap }}
     />
   ))

@@ -3,9 +3,10 @@ import type { ReactNode } from 'react'
 import { bottomOf, centerOf, type Placed } from '../scene/layout.ts'
 import type { Disk, Image, People, Rule } from '../scene/scene.ts'
 import { ComponentShape } from './component-shape.tsx'
-import { peopleIcon, toneIcons } from './icons.ts'
+import { peopleIcon } from './icons.ts'
+import { Diamond } from './line-shape.tsx'
 import { MachineShape } from './machine-shape.tsx'
-import { absent, color, dotted, hueColors, softColors, solid, toneColors } from './paints.ts'
+import { absent, color, dotted, hueColors, solid, toneColors } from './paints.ts'
 import { PaperShape } from './paper-shape.tsx'
 import { PodShape } from './pod-shape.tsx'
 import { Caption, Icon } from './text.tsx'
@@ -63,13 +64,7 @@ function Emblem({ thing, box }: Placed<People | Rule | Image>): ReactNode {
     <>
       {thing.type === 'people' && <Icon x={x} y={y} path={peopleIcon} size={box.height} ink="ink" weight={2} />}
       {thing.type === 'rule' && (
-        <path
-          d={diamond(y, half)}
-          {...(thing.isAbsent ? absent(tone) : solid(softColors[tone], toneColors[tone], 2))}
-        />
-      )}
-      {thing.type === 'rule' && thing.state && (
-        <Icon x={x} y={y} path={toneIcons[tone]} size={half * 0.8} ink={toneColors[tone]} />
+        <Diamond x={x} y={y} radius={half} tone={thing.state?.tone} isAbsent={thing.isAbsent} />
       )}
       {thing.type === 'image' &&
         [1, 0, -1].map((layer) => (

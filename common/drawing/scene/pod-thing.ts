@@ -1,4 +1,5 @@
-import type { ContainerSummary, PodSummary } from '#workers/contract/view-models/pod-summary.ts'
+import type { ContainerSummary } from '#workers/contract/view-models/container-summary.ts'
+import type { PodSummary } from '#workers/contract/view-models/pod-summary.ts'
 import type { PodLook } from '#workers/contract/views.ts'
 import type { Container, Machine, Paper, Pod, Tone } from './scene.ts'
 
@@ -18,7 +19,7 @@ export type PodNotes = {
   readonly isSubject?: boolean
 }
 
-const tones: Readonly<Record<PodLook, Tone>> = {
+export const podTones: Readonly<Record<PodLook, Tone>> = {
   pending: 'waits',
   creating: 'waits',
   running: 'waits',
@@ -39,13 +40,13 @@ export function podThing(
   { hue, reason }: PodNotes,
 ): Pod | Paper {
   const { uid, name, look, status, node, restarts } = pod
-  const isExact = tones[look] === 'fails' || status.startsWith('Init:')
+  const isExact = podTones[look] === 'fails' || status.startsWith('Init:')
   const common = {
     id: uid,
     name,
     noun: words.nouns.pod,
     hue,
-    state: { tone: tones[look], word: isExact ? status : words.pod[look] },
+    state: { tone: podTones[look], word: isExact ? status : words.pod[look] },
     target: { type: 'object', uid },
   } as const
   if (!parent || containers.length === 0)
@@ -57,10 +58,10 @@ export function podThing(
       facts: node ? [] : [reason ?? words.noNode],
     }
   const containerOf = ({ role, isReady, status: own, ...container }: ContainerSummary): Container => {
-    const waiting = { tone: tones[look], word: pod.isPulling ? words.pod.pulling : (reason ?? own) }
+    const waiting = { tone: podTones[look], word: pod.isPulling ? words.pod.pulling : (reason ?? own) }
     const states = {
       waiting,
-      running: isReady || role === 'init' ? undefined : { tone: tones.running, word: words.pod.running },
+      running: isReady || role === 'init' ? undefined : { tone: podTones.running, word: words.pod.running },
       completed: { tone: 'ended', word: words.pod.completed },
       crashed: { tone: 'fails', word: own },
     } as const

@@ -1,4 +1,4 @@
-import { MessageSign, PodSign } from '../../features/diagram/controls/legend.tsx'
+import { MessageSign, PodSign } from '../../features/diagram/controls/legend-signs.tsx'
 import { HelpDialog } from '../../features/help/help-dialog.tsx'
 import type { OverlayProps } from './overlay-props.ts'
 

@@ -219,6 +219,7 @@ function podOf(
   index: number,
 ): ObjectView {
   const pod: PodView = {
+    containerStates: [],
     node,
     ip: `10.244.1.${index + 2}`,
     phase: 'Running',

@@ -2,6 +2,7 @@
 import type { Frame } from '#workers/contract/frame.ts'
 import type { MachineView, ObjectView, SandboxView } from '#workers/contract/views.ts'
 import { longestGapMs } from '../time/virtual-clock.ts'
+import { joinLegs } from './join-legs.ts'
 import type { Flight, Mirror } from './mirror.ts'
 import { isSystemNamespace } from './namespaces.ts'
 import { routeOf } from './route.ts'
@@ -38,6 +39,8 @@ export function foldFrame(mirror: Mirror, frame: Frame): void {
   for (const { root, colour } of frame.colours) mirror.colours.set(root, colour)
   if (frame.berths.length > 0 || frame.removedBerths.length > 0) foldBerths(mirror, frame)
   countHolds(mirror, frame)
+  if (frame.entry !== undefined) mirror.entry = frame.entry
+  mirror.deletedPods = frame.deletedPods ?? mirror.deletedPods
   foldMessages(mirror, frame, previousMs)
   if (frame.trace.length > 0) mirror.trace = lastOf(mirror.trace.concat(frame.trace), maxTrace)
   mirror.traceFallenOut = frame.traceFallenOut
@@ -202,9 +205,9 @@ function foldBerths(mirror: Mirror, frame: Frame): void {
 }
 
 function foldMessages(mirror: Mirror, frame: Frame, previousMs: number): void {
-  for (const message of frame.messages) {
+  for (const message of joinLegs(frame.messages, (name) => mirror.machines.has(name))) {
     const travelMs = message.arrivesAtMs - message.sentAtMs
-    const shownForMs = Math.max(travelMs, seenForMs * frame.rate, 1e-6)
+    const shownForMs = Math.max(travelMs, (message.via ? 2 : 1) * seenForMs * frame.rate, 1e-6)
     mirror.messages.set(message.id, { shownForMs, route: routeOf(message), ...message })
   }
   // The diagram is one frame behind, and the frames of an idle cluster at 1× are far apart.

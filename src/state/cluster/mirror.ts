@@ -2,6 +2,8 @@
 // values are immutable, so a subscriber can detect a change by identity.
 import type {
   ComponentView,
+  DeletedPod,
+  EntryView,
   MachineView,
   MessageView,
   ObjectView,
@@ -50,6 +52,9 @@ export type Mirror = {
   readonly colours: Map<string, number>
   /** Color indexes by namespace. System namespaces have none. */
   readonly namespaceColours: Map<string, number>
+  entry: EntryView | null
+  /** The latest comes first. */
+  deletedPods: readonly DeletedPod[]
   /** The visible messages, by ID. */
   readonly messages: Map<number, ShownMessage>
   /** Pods that are being animated from the unscheduled area to their node. */
@@ -94,6 +99,8 @@ export function createMirror(): Mirror {
     holdOf: new Map(),
     colours: new Map(),
     namespaceColours: new Map(),
+    entry: null,
+    deletedPods: [],
     messages: new Map(),
     flights: [],
     trace: [],

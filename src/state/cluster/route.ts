@@ -14,12 +14,13 @@ const maxKnown = 5000
 const known = new Map<string, Route>()
 
 /** Routes are cached, so equal keys are usually the same string instance and compare quickly. */
-export function routeOf({ from, to, shape }: Pick<MessageView, 'from' | 'to' | 'shape'>): Route {
-  const stream = `${from}>${to}>${shape}`
+export function routeOf({ from, to, via, shape }: Pick<MessageView, 'from' | 'to' | 'via' | 'shape'>): Route {
+  const way = via ? `${from}>${via}>${to}` : `${from}>${to}`
+  const stream = `${way}>${shape}`
   const kept = known.get(stream)
   if (kept) return kept
   if (known.size > maxKnown) known.clear()
-  const route = { wire: from < to ? `${from}-${to}` : `${to}-${from}`, way: `${from}>${to}`, stream }
+  const route = { wire: from < to ? `${from}-${to}` : `${to}-${from}`, way, stream }
   known.set(stream, route)
   return route
 }

@@ -10,6 +10,8 @@ export type Load = {
   readonly pods: number
   /** The rows of the object list. */
   readonly rows: number
+  /** Everything that the user has written, of any kind. */
+  readonly papers?: number
 }
 
 /** What a figure, a slide or a puzzle draws. The diagram leaves out the rest, and enlarges this to fill its pane. */

@@ -5,7 +5,6 @@ export const podSigns: Readonly<Record<PodLook | 'orphan', string>> = {
   pending: 'M4 2.5h8M4 13.5h8M5 2.5c0 3 6 4 6 5.5s-6 2.5-6 5.5M11 2.5c0 3-6 4-6 5.5s6 2.5 6 5.5',
   creating: 'M8 2v8M4.5 7 8 10.5 11.5 7M3 13.5h10',
   running: 'M8 3v6M8 12.6v.2',
-  // Uses relative commands, so that one path can repeat the icon at many positions.
   ready: 'm2.8 8.6 3.6 3.4 6.8-7.6',
   backoff: 'M12.8 8a4.8 4.8 0 1 1-1.6-3.6M11.6 1.6v3.2H8.4',
   terminating: 'M8 8V4.2M8 8l2.6 1.6M8 1.8a6.2 6.2 0 1 0 .01 0z',

@@ -1,7 +1,8 @@
 // The storage view: a claim, its pods and its volume, and where the data is.
 
+import type { ContainerSummary } from './container-summary.ts'
 import type { ObjectName } from './object-name.ts'
-import type { ContainerSummary, PodSummary } from './pod-summary.ts'
+import type { PodSummary } from './pod-summary.ts'
 
 export type StorageState =
   | 'in-use'

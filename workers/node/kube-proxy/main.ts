@@ -20,6 +20,7 @@ import { component, failConfig, withErrorPrefix } from '../../component-base/run
 import { flagTable } from '../../lib/flags/flag-table.ts'
 import type { Flags } from '../../lib/flags/pflag.ts'
 import type { Http } from '../../protocols/http.ts'
+import { type RuleReport, rulesTopic } from '../../protocols/rule-report.ts'
 import type { Host, Program, Server } from '../../simulation/host.ts'
 import { Lazy } from '../../simulation/lazy.ts'
 import { iptablesBackend } from './iptables-backend.ts'
@@ -182,11 +183,14 @@ class Proxier {
     this.#scheduled = false
     this.lastSyncMs = this.#host.clock.nowMs()
     if (!this.#synced) this.#writer.install(this.#host)
-    for (const key of this.#changed) {
+    const changed = [...this.#changed].map((key) => {
       const service = this.#services.get(key)
-      this.#writer.replace(key, service ? serviceRules(service, this.#slices.byIndex('service', key), this.#node) : [])
+      const source = service && { service, slices: this.#slices.byIndex('service', key), node: this.#node }
+      this.#writer.replace(key, source ? serviceRules(source.service, source.slices, source.node) : [])
       this.#serveServiceHealth(key, service)
-    }
+      return [key, source] as const
+    })
+    this.#host.trace.state({ isFirst: !this.#synced, changed } satisfies RuleReport, rulesTopic)
     this.#changed.clear()
     this.#synced = true
     this.#host.trace.state(this.#writer.counts)

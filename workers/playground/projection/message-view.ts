@@ -11,6 +11,7 @@ import type { MessageRecord, TraceRecord } from '../../simulation/trace.ts'
 import type { EndNames } from './end-names.ts'
 
 export function messageView(record: TraceRecord & MessageRecord, root: number, names: EndNames): MessageView {
+  const via = record.hops?.find(({ type, machine }) => type === 'dnat' && machine !== record.from.machine)?.machine
   return {
     id: record.id,
     exchange: record.exchange,
@@ -22,6 +23,7 @@ export function messageView(record: TraceRecord & MessageRecord, root: number, n
     label: labelOf(record),
     about: aboutOf(record),
     root,
+    ...(via && record.part === 'request' && { via }),
     ...(Number.isFinite(record.arrivesAtMs) ? {} : { held: holdOf(record) }),
   }
 }

@@ -13,6 +13,7 @@ import type { describeRunaway } from '../describe-runaway.ts'
 import type { KnownObject } from '../known-object.ts'
 import { kindOf } from '../references/references-of.ts'
 import { templatePaths } from '../references/table.ts'
+import { containerSummaries } from './container-summaries.ts'
 import type { applyDeletionToEdits } from './deletion-edits.ts'
 import type { factOf } from './fact-of.ts'
 import type { viewGatewayObject } from './gateway-view.ts'
@@ -189,6 +190,7 @@ function viewPod(pod: Pod, row: ReadonlyMap<string, Cell>): PodView {
     look: lookOf(pod, status, ready ?? 0, containers ?? 0),
     ready: ready ?? 0,
     containers: containers ?? 0,
+    containerStates: containerSummaries(pod),
     restarts: Number.parseInt(String(row.get('Restarts') ?? 0), 10) || 0,
     cpuMillis: requests.milliCpu,
     memoryBytes: requests.memory,

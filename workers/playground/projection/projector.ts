@@ -3,6 +3,7 @@
 // The page sees either the live state or a past one. Switching between them sends their difference, so applying every
 // frame always leaves the page with the state that is shown.
 
+import { deepEqual } from '../../apimachinery/deep-equal.ts'
 import type { Fault } from '../../contract/fault.ts'
 import type { Frame } from '../../contract/frame.ts'
 import type { NoEffect } from '../../contract/no-effect.ts'
@@ -20,6 +21,7 @@ import { Landmarks } from '../playback/landmarks.ts'
 import type { Tale } from '../playback/pacer.ts'
 import { watchRunaways } from '../runaways.ts'
 import { Changes, isReported } from './changes.ts'
+import { noDeletedPods } from './deleted-pods.ts'
 import { EndNames, isComponent } from './end-names.ts'
 import { isBallot, messageView, screenMsOf } from './message-view.ts'
 import { ObjectLinks } from './object-links.ts'
@@ -28,6 +30,7 @@ import { originOf } from './origin-of.ts'
 import { withPlacement } from './placement-view.ts'
 import { type ShownKind, ShownKinds } from './shown-kinds.ts'
 import { traceLine } from './trace-line.ts'
+import { viewEntry } from './traffic-entry.ts'
 import { ViewState } from './view-state.ts'
 import { addDifference } from './view-state-difference.ts'
 
@@ -54,6 +57,8 @@ type FrameChanges = Pick<
   | 'traceFallenOut'
   | 'noEffect'
   | 'runaways'
+  | 'entry'
+  | 'deletedPods'
 >
 
 export class Projector {
@@ -75,6 +80,10 @@ export class Projector {
   /** The view state that the page sees: the live one, or a past one. */
   #shown: ViewState
   readonly #changes = new Changes()
+  #sent: Required<Pick<Frame, 'entry' | 'deletedPods'>> & { readonly report?: unknown } = {
+    entry: null,
+    deletedPods: noDeletedPods.pods,
+  }
   readonly #links = new ObjectLinks()
   /** The arrival times of recent messages. Pruned whenever the list has doubled. */
   #arrivals: number[] = []
@@ -227,6 +236,7 @@ export class Projector {
         const colour = shown.colours.get(root)
         return colour === undefined ? [] : [{ root, colour }]
       }),
+      ...this.#takeMarks(),
       messages: this.#takeMessages(),
       trace: lines.slice(-maxTraceLines).map((record) => this.line(record)),
       traceFallenOut: this.#trace.fallenOut,
@@ -237,6 +247,18 @@ export class Projector {
     this.#changes.clear()
     this.#unshown.clear()
     return changed
+  }
+
+  #takeMarks(): Pick<Frame, 'entry' | 'deletedPods'> {
+    const { machines, components, objects } = this.#changes
+    const [shown, sent] = [this.#shown, this.#sent]
+    const mayDiffer =
+      shown.entry !== sent.report ||
+      machines.size + objects.size > 0 ||
+      [...components].some((id) => id.endsWith('/kube-proxy'))
+    const [entry, deletedPods] = [mayDiffer ? viewEntry(shown) : sent.entry, shown.deleted.pods]
+    this.#sent = { report: shown.entry, entry, deletedPods }
+    return { ...(!deepEqual(entry, sent.entry) && { entry }), ...(deletedPods !== sent.deletedPods && { deletedPods }) }
   }
 
   #viewObject(known: KnownObject): ObjectView {

@@ -11,11 +11,14 @@ import type { ContainerProcess } from '../../contract/view-models/node.ts'
 import type { ComponentView, MachineSetup, MachineView, SandboxView } from '../../contract/views.ts'
 import { type ImageReport, imagesTopic } from '../../protocols/image-report.ts'
 import type { ManifestReport } from '../../protocols/manifest-report.ts'
+import { type RuleReport, type RuleSource, rulesTopic } from '../../protocols/rule-report.ts'
 import { type StaticPodReport, staticPodsTopic } from '../../protocols/static-pod-report.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import type { KnownObject } from '../known-object.ts'
+import { type EntryReport, entrySource } from '../traffic/entry-report.ts'
 import { Berths } from './berths.ts'
 import type { Changes } from './changes.ts'
+import { type DeletedPods, nextDeletedPods, noDeletedPods } from './deleted-pods.ts'
 import { isComponent, isOneShot } from './end-names.ts'
 import { formerOwnersOf } from './former-owners.ts'
 import { nextEdit } from './next-edit.ts'
@@ -66,8 +69,15 @@ export class ViewState {
   readonly berths: Berths
   /** The colors of root owners by UID, assigned in order of appearance. */
   readonly colours: Map<string, number>
+  /** By machine, and then by Service. They outlive the kube-proxy that wrote them, but not a reboot. */
+  readonly rules: Map<string, ReadonlyMap<string, RuleSource | undefined>>
+  entry: EntryReport | undefined
+  deleted: DeletedPods
 
   constructor(from?: ViewState) {
+    this.rules = new Map(from?.rules)
+    this.entry = from?.entry
+    this.deleted = from?.deleted ?? noDeletedPods
     this.machines = new Map(from?.machines)
     this.components = new Map(from?.components)
     this.objects = new Map(from?.objects)
@@ -124,6 +134,7 @@ export class ViewState {
           this.#seeVerdict(record.about.uid, record.detail as SchedulingView, changes)
         return
       case 'input':
+        this.deleted = nextDeletedPods(this.deleted, record)
         if (record.input === 'chaos') this.#seeFault(record.detail as Fault, changes)
         return
       case 'message':
@@ -138,6 +149,7 @@ export class ViewState {
     if (isLeaseRenewal(record)) return
     const object = record.object as KubeObject
     wording?.applyDeletionToEdits(record, this.objects, changes.objects)
+    this.deleted = nextDeletedPods(this.deleted, record, this.berths.of(uid)?.hold)
     const isGone = record.verb === 'deleted'
     if (isGone) {
       this.objects.delete(uid)
@@ -324,6 +336,14 @@ export class ViewState {
       this.components.set(record.source, { ...known, state: record.state })
       return void changes.components.add(record.source)
     }
+    if (record.source === entrySource) {
+      if (!deepEqual(this.entry, record.state['entry'])) this.entry = record.state['entry'] as EntryReport | undefined
+      return
+    }
+    if (record.source.endsWith(`/kube-proxy/${rulesTopic}`)) {
+      const [[machine = ''], { isFirst, changed }] = [record.source.split('/'), record.state as RuleReport]
+      return void this.rules.set(machine, new Map([...((!isFirst && this.rules.get(machine)) || []), ...changed]))
+    }
     if (record.source.startsWith('report:')) return this.#seeReport(record.source.slice(7), record.state, changes)
     if (record.source.endsWith('/cluster-description')) {
       this.clusterDescription = record.state as ManifestReport
@@ -389,6 +409,7 @@ export class ViewState {
   #seeMachine({ machine: name, change }: Extract<TraceRecord, { type: 'machine' }>, changes: Changes): void {
     this.#setMachine(name, { on: change === 'on', ...(change === 'disk-replaced' && { files: [] }) }, changes)
     if (change === 'on') return
+    this.rules.delete(name)
     // Nothing runs on a machine without power.
     for (const [id, { machine }] of this.sandboxes) if (machine === name) this.#removeSandbox(id, changes)
     for (const [id, component] of this.components)
@@ -423,6 +444,7 @@ export class ViewState {
       return
     }
     this.machines.delete(name)
+    this.rules.delete(name)
     for (const [id, { machine }] of this.imageStores) if (machine === name) this.imageStores.delete(id)
     for (const [id, { machine }] of this.components) {
       if (machine !== name) continue

@@ -1,5 +1,6 @@
 // Sends HTTP requests at a steady rate over the simulated network, and logs what becomes of each.
 // It stands outside the cluster: it reads API objects only to find an address, as a person would before running curl.
+
 import { memoize } from '../../apimachinery/memoize.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
@@ -14,6 +15,7 @@ import { Random } from '../../simulation/random.ts'
 import type { SavedFlow } from '../saved/saved-state.ts'
 import { type Destination, destinationOf, type ListObjects, redirectedTo, urlOf } from './destination.ts'
 import { diagnose, type Symptom } from './diagnose.ts'
+import { type EntryReport, entrySource } from './entry-report.ts'
 import { FlowLog, type LoggedRequest, noTotals } from './flow-log.ts'
 import { RequestTracker, type Sighting } from './request-tracker.ts'
 
@@ -35,6 +37,7 @@ export class TrafficGenerator {
   readonly #cluster: Cluster
   readonly #random: Random
   readonly #tracker: RequestTracker
+  readonly #destinations = new WeakMap<FlowLog, Destination | undefined>()
   readonly #timers = new Map<FlowLog, Timer>()
   readonly #clients = new Map<string, Host>()
   /** The errors of the latest requests, '' for a success. */
@@ -98,6 +101,7 @@ export class TrafficGenerator {
           destination = destinationOf(fault, this.#list)
           url = destination && urlOf(destination)
           if (destination) flow.sendFrom(agenda.nowMs, destination.from === 'inside')
+          this.#destinations.set(flow, destination)
           seenWrite = this.#lastWrite
         }
         staleAtMs = agenda.nowMs + destinationTtlMs
@@ -200,12 +204,23 @@ export class TrafficGenerator {
     return client
   }
 
+  #entryOf(flow: FlowLog): EntryReport {
+    const to = this.#destinations.get(flow)
+    return {
+      target: flow.fault.target,
+      address: (to && ('addresses' in to ? to.addresses[0] : `${to.name}:${to.port}`)) ?? '',
+      clientNode: (to?.from === 'inside' && this.#clients.get('inside')?.machine.name) || '',
+      isFailing: this.#latest.length > 0 && this.#latest.every(Boolean),
+    }
+  }
+
   /** Updates the Clients card of the diagram. */
   #report(): void {
     const { machines, simulation } = this.#cluster
     const machine = [...machines.values()].find(({ role }) => role === 'visitors')
     const flow = this.flows.findLast((one) => this.#timers.has(one))
     this.#reportedAtMs = this.#nowMs
+    simulation.trace.state(entrySource, { entry: flow && this.#entryOf(flow) })
     if (!machine) return
     if (!flow) return simulation.trace.state(`${machine.name}/visitors`, { perSecond: 0 })
     simulation.trace.state(`${machine.name}/visitors`, {

@@ -63,7 +63,6 @@ function Request({ resource, pod, box }: RequestProps): ReactNode {
       <span
         className={classNames(
           'pod-request',
-          isUpright && 'is-upright',
           box.width < 28 && 'is-sliver',
           box.height < 30 && 'is-low',
           (box.width < 66 || box.height < 44) && 'is-brief',

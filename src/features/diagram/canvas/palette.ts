@@ -1,15 +1,15 @@
 // The colors of the canvases, read from the tokens of the theme in force.
 import type { MessageShape } from '#workers/contract/views.ts'
-import { messageShapes } from './messages/shapes.ts'
+import { messageColor, messageShapes } from './messages/shapes.ts'
 
 export type Palette = {
   readonly land: string
   readonly landEdge: string
   readonly sea: string
   readonly seaDeep: string
-  readonly contour: string
-  readonly grid: string
-  readonly mark: string
+  readonly wall: string
+  readonly sheet: string
+  readonly sheetEdge: string
   readonly chartInk: string
   readonly wire: string
   readonly hull: string
@@ -33,9 +33,9 @@ export function readPalette(element: Element): Palette {
     landEdge: read('chart-land-edge'),
     sea: read('chart-sea'),
     seaDeep: read('chart-sea-deep'),
-    contour: read('chart-contour'),
-    grid: read('chart-grid'),
-    mark: read('chart-mark'),
+    wall: read('wall'),
+    sheet: read('sheet'),
+    sheetEdge: read('sheet-edge'),
     chartInk: read('chart-ink'),
     wire: read('wire'),
     hull: read('hull'),
@@ -45,7 +45,7 @@ export function readPalette(element: Element): Palette {
     panel: read('panel'),
     words: read('font-words'),
     code: read('font-code'),
-    shapes: Object.fromEntries(messageShapes.map((shape) => [shape, read(`message-${shape}`)])) as Palette['shapes'],
+    shapes: Object.fromEntries(messageShapes.map((shape) => [shape, read(messageColor(shape))])) as Palette['shapes'],
     owners,
   }
 }

@@ -15,5 +15,4 @@ function lazyCard<Props extends object>(
 
 export const OutageBadge = lazyCard((cards) => cards.OutageBadge)
 export const PodSections = lazyCard((cards) => cards.PodSections)
-export const ReadyTicks = lazyCard((cards) => cards.ReadyTicks)
 export const ZoneCard = lazyCard((cards) => cards.ZoneCard)

@@ -1,5 +1,4 @@
-// What only a failed node, a crowded deck or a grouping draws. They share one file, which loads when the first is due.
+// What only a failed node or a grouping draws. They share one file, which loads when the first is due.
 export { OutageBadge } from './machines/outage-badge.tsx'
 export { ZoneCard } from './machines/zone-card.tsx'
 export { PodSections } from './pods/pod-sections.tsx'
-export { ReadyTicks } from './pods/ready-ticks.tsx'

@@ -3,6 +3,7 @@ import type { CardBox, Layout, PlacedMachine } from '../layout/model.ts'
 import type { Card } from '../viewport/surface.ts'
 import { CardFrame } from './card-frame.tsx'
 import { ZoneCard } from './lazy-cards.tsx'
+import { ClientsCard } from './machines/clients-card.tsx'
 import { ControlPlaneCard } from './machines/control-plane-card.tsx'
 import { ExternalCard } from './machines/external-card.tsx'
 import { WorkerCard } from './machines/worker-card.tsx'
@@ -43,7 +44,7 @@ function cardsOf(layout: Layout, machines: readonly PlacedMachine[]): readonly C
     cards.push(
       NodeCard
         ? card(id, placed, <NodeCard placed={placed} />, name)
-        : card(id, placed, <ExternalCard placed={placed} />),
+        : card(id, placed, role === 'visitors' ? <ClientsCard placed={placed} /> : <ExternalCard placed={placed} />),
     )
   }
   if (objects) cards.push(card('objects', objects, <ObjectList card={objects} />))

@@ -1,13 +1,10 @@
 import { X } from 'lucide-react'
 import { diagramText } from '#src/i18n/core/diagram.ts'
 import { useText } from '#src/i18n/text.ts'
-import { podSigns } from '#src/state/views/pod-signs.ts'
-import { classNames } from '#src/ui/class-names.ts'
-import { Glyph } from '#src/ui/glyph.tsx'
 import { IconButton } from '#src/ui/icon-button.tsx'
-import type { MessageShape, PodLook } from '#workers/contract/views.ts'
-import { shapeSvg } from '../canvas/messages/shape-svg.ts'
+import type { PodLook } from '#workers/contract/views.ts'
 import { messageShapes } from '../canvas/messages/shapes.ts'
+import { MessageSign, notationSigns, PodSign, Sign } from './legend-signs.tsx'
 
 const looks: readonly PodLook[] = [
   'pending',
@@ -31,6 +28,17 @@ export function Legend({ onClose }: { readonly onClose: () => void }) {
         <IconButton label={text.hideLegend} size="small" icon={<X />} onClick={onClose} />
       </header>
       <div className="legend-columns">
+        <section>
+          <h3>{text.legendShapes}</h3>
+          <ul>
+            {(Object.keys(notationSigns) as (keyof typeof notationSigns)[]).map((name) => (
+              <li key={name}>
+                <Sign>{notationSigns[name]}</Sign>
+                {text.notation[name]}
+              </li>
+            ))}
+          </ul>
+        </section>
         <section>
           <h3>{text.legendMessages}</h3>
           <ul>
@@ -56,7 +64,7 @@ export function Legend({ onClose }: { readonly onClose: () => void }) {
               {text.oldRevision}
             </li>
             <li>
-              <span className="pod-tile legend-pod detail-muted" />
+              <PodSign look="system" />
               {text.systemPod}
             </li>
           </ul>
@@ -64,28 +72,4 @@ export function Legend({ onClose }: { readonly onClose: () => void }) {
       </div>
     </aside>
   )
-}
-
-export function MessageSign({ shape }: { readonly shape: MessageShape }) {
-  return (
-    <svg className="legend-message" viewBox="0 0 16 16" aria-hidden="true">
-      <path d={shapeSvg(shape)} fill={`var(--message-${shape})`} fillRule="evenodd" />
-    </svg>
-  )
-}
-
-export function PodSign({ look, isOld = false }: { readonly look: PodLook; readonly isOld?: boolean }) {
-  return (
-    <span
-      className={classNames('pod-tile legend-pod', `look-${look}`, isOld && 'is-old')}
-      style={{ ['--owner' as string]: 'var(--owner-0)', ['--fill' as string]: fillOf(look) }}
-    >
-      <Glyph className="pod-glyph" path={podSigns[look]} />
-    </span>
-  )
-}
-
-function fillOf(look: PodLook): string {
-  if (look === 'pending') return '0%'
-  return look === 'creating' ? '50%' : '100%'
 }

@@ -66,6 +66,8 @@ export type ObjectMode = Omit<PodMode, 'grouping'> & {
   readonly conceals?: 'faults' | 'facts' | undefined
   /** Earlier writes are a lesson's set-up, and not the user's. */
   readonly editsSinceMs?: number | undefined
+  /** The list is short, and its papers are large. */
+  readonly isAshore?: boolean
   /** The list starts with a title and a control. */
   readonly hasTitle?: boolean | undefined
   /** The UIDs that an author names. Their cards get room first. */
@@ -95,6 +97,16 @@ export type MachineParts = Size & {
   readonly cards: Readonly<Record<string, Rect>>
   readonly podArea: Rect
   readonly nameplate?: Rect
+  /** The top of a ship's hull, or of the plinth of a building or a laptop. */
+  readonly baseY?: number
+  readonly roof?: number
+  readonly bridge?: Rect
+  /** Where requests meet a node's rules. They rise to it from below, and go on up beside the pods. */
+  readonly rule?: Point
+  /** Where the workers' wire passes a control plane's plinth. */
+  readonly doorX?: number
+  /** A control plane node that is meant to run the user's pods. */
+  readonly hasDeck?: boolean
   /** The free height below a ship, for its tags. */
   readonly water?: number
   /** What stands for the closed components: a ship's hull, or the whole control plane. Absent if none is closed. */
@@ -113,7 +125,7 @@ export type PlacedMachine = Machine &
     readonly channelY?: number | undefined
     /** The horizontal channel that connects it to other machines. */
     readonly busY: number
-    /** Requests to pods run along `y`, apart from the API's bus, and change between rows of ships at `x`. */
+    /** Requests to pods run along `y`, below the node, and change between rows of ships at `x`. */
     readonly lane: Point
   }
 
@@ -123,10 +135,12 @@ export type Zone = CardBox & { readonly name: string; readonly count: number }
 /** What the ranking chooses. */
 export type Choice = {
   readonly zoom: number
-  /** From 1 (taglines and generous gaps) to 0 (names only), or `tightSpacing`. */
+  /** From 2 (generous gaps) and 1 (taglines) to 0 (names only), or `tightSpacing`. */
   readonly spacing: number
   /** The list's columns beside the machines; 0 puts it on a shelf below them. */
   readonly columns: number
+  /** Ships are compact (0) or have a bridge (1). At 2 they also take the room below the list, which stays ashore. */
+  readonly form: number
 }
 
 /** A choice, with what it was made for. `counts` are those of the cluster, and `setting` is everything else. */
@@ -136,6 +150,7 @@ export type Layout = PodMode & {
   readonly arrangement: Arrangement
   /** A puzzle's. */
   readonly isBoard: boolean
+  readonly hasClients: boolean
   readonly view: View
   readonly variant: 'wide' | 'narrow'
   readonly machines: ReadonlyMap<string, PlacedMachine>
@@ -144,6 +159,8 @@ export type Layout = PodMode & {
   readonly unscheduled: (CardBox & { readonly podArea: Rect }) | undefined
   readonly objects: ObjectsCard | undefined
   readonly workerBounds: Rect
+  /** No pod is drawn higher, so that those of different ships are alike. */
+  readonly podHeight: number
   readonly coastY: number
   readonly bounds: Rect
   /** The scale of every card that is not a worker. */
@@ -162,6 +179,8 @@ export type End = {
   readonly isClosed?: boolean
   /** Where a wire passes the pods that are stacked above this one. */
   readonly bypassX?: number
+  /** Another pod stands between this one and the way of requests. */
+  readonly isScreened?: boolean
 }
 
 /** The parts of the cluster store that determine where objects are drawn. */

@@ -2,7 +2,7 @@
 import { isDrawn } from '#common/lesson/parts.ts'
 import type { Load, PictureFrame } from '#src/state/views/drawn-parts.ts'
 import { bottom, move, type Rect, rect, right, type Size } from './geometry.ts'
-import { withEtcd, withPodDeck } from './machines/machine-parts.ts'
+import { externalParts, withEtcd, withPodDeck } from './machines/machine-parts.ts'
 import { busHeight, gutterWidth } from './machines/worker-grid.ts'
 import type {
   Arrangement,
@@ -20,6 +20,8 @@ import type { framedPolicy } from './plan/framed-policy.ts'
 import { freePolicy } from './plan/free-policy.ts'
 import { type Content, margin, type Plan, rowGap, zoneHeader } from './plan/plan.ts'
 import { bestPlan } from './plan/ranking.ts'
+import { isSectioned, marksHeight } from './pods/groups.ts'
+import { podGrid, tileHeight } from './pods/pod-grid.ts'
 
 export type LayoutOptions = Partial<PodMode & ObjectMode> & {
   /** A subject needs the objects' card, although `drawnParts` has no kind of object. */
@@ -42,9 +44,12 @@ export type LayoutOptions = Partial<PodMode & ObjectMode> & {
   readonly previous?: Arrangement | undefined
 }
 
-/** Requests to pods keep at least this far below the API's bus, and this far above the pods. */
-const minLaneOffset = 9
-const laneClearance = 25
+/** Requests from the shore keep this far below the API's bus. */
+const laneOffset = 9
+/** The clients reach this far into the margin. */
+const laneOverhang = 6
+/** With their counts below their name, or beside it. */
+const clientsWidths = { roomy: 156, tight: 190 }
 
 const naturalOrder = new Intl.Collator('en', { numeric: true })
 
@@ -68,7 +73,10 @@ export function placeCards(
     } else if (view === 'cluster' || (role !== 'registry' && role !== 'visitors')) others.push({ name, role, tool })
   }
   const listsKinds = ['Deployment', 'ReplicaSet', 'Service'].some((kind) => isDrawn(drawnParts, kind))
+  const clients = others.find(({ role }) => role === 'visitors')
   const content: Content = {
+    hasClients: clients !== undefined,
+    isDeckBusy: showsSystem || isSectioned(grouping),
     others,
     groups,
     view,
@@ -92,10 +100,11 @@ export function placeCards(
     aspect,
     hasObjects,
     hasZones,
+    content.isDeckBusy,
     others,
     style,
   ])
-  const counts = [machines.length, load.pods, load.rows, frame?.waiting ?? 0, +content.hasTags]
+  const counts = [machines.length, load.pods, load.rows, load.papers ?? 0, frame?.waiting ?? 0, +content.hasTags]
   const hasOnlyGrown =
     options.previous?.setting === setting &&
     options.previous.counts.every((count, index) => count <= (counts[index] ?? 0))
@@ -105,32 +114,50 @@ export function placeCards(
       ? framed(content, frame, pane, textScale, labelSize)
       : freePolicy(content, pane, textScale, labelSize)
   const chosen = bestPlan(content, pane, policy, labelSize, previous)
-  const { tier, queue, width, height, zoom, spacing, columns } = chosen
+  const { tier, queue, width, height, zoom, spacing, columns, form, lane } = chosen
   const { scale } = chosen.grid
   const partsOf = ({ name, role }: Machine, parts: MachineParts): MachineParts =>
     options.etcdHosts?.has(name) ? withEtcd(role, parts) : parts
-  // The lane stays above the pods even if they are stacked one by one.
-  const stack = showsSystem || aspect ? Infinity : load.pods * policy.tile + laneClearance
-  const laneOffset = Math.max(minLaneOffset, busHeight + chosen.ship.podArea.height - stack)
-  const { workers, zones, workerBounds } = placeWorkers(content, chosen, laneOffset, partsOf)
+  const { workers, zones, workerBounds, clientsY } = placeWorkers(content, chosen, partsOf)
   const busY = workerBounds.y + 3
   // A single node takes the room of the workers.
   const deck = workers.length === 0 && others.some(({ tool }) => tool) ? workerBounds.height : 0
   const placed = tier.slots.map(({ name, role, tool, x, y, gutterX, channelY, ...slot }) => {
     const parts = partsOf({ name, role }, tool && deck ? withPodDeck(slot.parts, deck) : slot.parts)
     return placeMachine({ name, role }, scaled(rect(x, y, parts.width, parts.height), scale), parts, {
-      gutterX: role === 'visitors' ? clearOf(workerBounds.x, gutterX * scale) : gutterX * scale,
+      gutterX: gutterX * scale,
       channelY: channelY && channelY * scale,
       busY,
-      lane: { x: right(workerBounds), y: busY + (workers.length > 0 ? laneOffset : minLaneOffset) },
+      lane: {
+        x: right(workerBounds),
+        y: workers.length > 0 || role !== 'control-plane' ? busY + laneOffset : clientsY,
+      },
     })
   })
+  if (clients) {
+    const [first] = workers
+    const x = first ? first.x / scale : margin
+    const high = clientsHeight(content, chosen)
+    const size = {
+      width: Math.min(
+        clientsWidths[high >= 30 ? 'roomy' : 'tight'],
+        first && scale === 1 ? first.width - 22 : Infinity,
+      ),
+      height: high,
+    }
+    const box = scaled({ ...size, x, y: clientsY / scale - size.height / 2 }, scale)
+    const channels = { gutterX: right(box), busY, lane: { x: right(workerBounds), y: clientsY } }
+    placed.push(placeMachine(clients, box, externalParts('visitors', size), channels))
+  }
+  const seaBottom = bottom(workerBounds) + lane * scale
+  const { podArea } = (workers[0] ?? placed.find(({ parts }) => parts.hasDeck))?.parts ?? chosen.ship
   const mode = { showsSystem, drawnParts, aspect }
-  const list = hasObjects ? scaled(listBox(chosen, bottom(workerBounds) / scale), scale) : undefined
+  const list = hasObjects ? scaled(listBox(chosen, seaBottom / scale), scale) : undefined
   return {
     ...mode,
     isBoard: frame?.boardScale !== undefined,
-    arrangement: { zoom, spacing, columns, setting, counts },
+    hasClients: content.hasClients,
+    arrangement: { zoom, spacing, columns, form, setting, counts },
     view,
     grouping,
     namedSystem: options.namedSystem ?? [],
@@ -141,25 +168,42 @@ export function placeCards(
     machines: new Map([...placed, ...workers].map((machine) => [machine.name, machine])),
     zones,
     unscheduled: queue && { ...queue, ...scaled({ ...queue, y: queue.y + deck }, scale) },
-    objects: list && { ...options, ...mode, ...list, isBelow: columns === 0 },
+    objects: list && { ...options, ...mode, ...list, isBelow: columns === 0, isAshore: form === 2 },
+    podHeight: Math.max(
+      tileHeight,
+      podGrid(
+        { ...podArea, height: podArea.height - (isDrawn(drawnParts, 'kube-system') ? marksHeight : 0) },
+        load.pods,
+        [],
+        Infinity,
+      ).height,
+    ),
     workerBounds,
     coastY: (frame && queue && !deck ? bottom(queue) + 6 : tier.bottom + deck + 7) * scale,
-    bounds: rect(0, 0, width * scale, Math.max(bottom(workerBounds), list ? bottom(list) : 0) + margin * scale),
+    bounds: rect(0, 0, width * scale, Math.max(seaBottom, list ? bottom(list) : 0) + margin * scale),
     scale,
     zoom: zoom / scale,
   }
 }
 
 function placeWorkers(
-  { groups, hasZones }: Content,
-  { grid, workerArea, ship }: Plan,
-  laneOffset: number,
+  content: Content,
+  plan: Plan,
   partsOf: (machine: Machine, parts: MachineParts) => MachineParts,
-): { readonly workers: readonly PlacedMachine[]; readonly zones: readonly Zone[]; readonly workerBounds: Rect } {
+): {
+  readonly workers: readonly PlacedMachine[]
+  readonly zones: readonly Zone[]
+  readonly workerBounds: Rect
+  readonly clientsY: number
+} {
+  const { groups, hasZones } = content
+  const { grid, workerArea, ship, lane } = plan
   const { cell, scale } = grid
   const width = grid.columns.reduce((sum, columns) => sum + columns * cell.width, 0)
   const area = scaled(workerArea, scale)
   const workerBounds = rect(area.x + (area.width - width) / 2, area.y, width, grid.rows * cell.height)
+  const clientsY =
+    bottom(workerBounds) + (lane > 0 ? lane + laneOverhang - clientsHeight(content, plan) / 2 : 3) * scale
   const workers: PlacedMachine[] = []
   const zones: Zone[] = []
   let left = workerBounds.x
@@ -169,7 +213,8 @@ function placeWorkers(
       const x = left + (index % columns) * cell.width
       const y = area.y + Math.floor(index / columns) * cell.height
       const box = rect(Math.round(x + gutterWidth / 2), Math.round(y + busHeight), ship.width, ship.height)
-      const channels = { gutterX: x + 2, busY: y + 3, lane: { x: right(workerBounds), y: y + 3 + laneOffset } }
+      const laneY = Math.floor(index / columns) === grid.rows - 1 ? clientsY : y + cell.height - 2
+      const channels = { gutterX: x + 2, busY: y + 3, lane: { x: right(workerBounds) + 2, y: laneY } }
       workers.push(placeMachine(machine, scaled(box, 1), partsOf(machine, ship), channels))
     }
     const header = zoneHeader * scale
@@ -177,12 +222,12 @@ function placeWorkers(
     if (hasZones) zones.push({ ...box, scale, name, count: members.length })
     left += columns * cell.width
   }
-  return { workers, zones, workerBounds }
+  return { workers, zones, workerBounds, clientsY }
 }
 
-/** Centered ships can have their first gutter where the clients' lane runs down. */
-function clearOf(gutterX: number, laneX: number): number {
-  return Math.abs(laneX - gutterX) < minLaneOffset ? gutterX - minLaneOffset : laneX
+/** Tags take the top of the lane. */
+function clientsHeight({ hasTags }: Content, { lane }: Plan): number {
+  return lane + laneOverhang - 1 - (hasTags ? margin : 0)
 }
 
 function listBox({ list, columns, width, height }: Plan, workersBottom: number): Rect {

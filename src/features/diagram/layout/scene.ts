@@ -9,6 +9,7 @@ import { type End, type Layout, type SceneSource, trafficClient } from './model.
 import { objectColumn } from './objects/object-column.ts'
 import { deckOf } from './pods/deck.ts'
 import { podGrid, slotBox } from './pods/pod-grid.ts'
+import { isScreened } from './wires/traffic-routes.ts'
 
 export type Selectable = {
   /** A spotlight key. */
@@ -94,7 +95,13 @@ export function endOf(layout: Layout, source: SceneSource, id: string): End | un
     const others = pods?.uids.flatMap((_, index) => pods.boxAt(index) ?? []) ?? []
     const isCovered = others.some(({ x, y }) => x === box.x && y < box.y)
     const gap = others.some(({ x }) => x > box.x) ? 1.5 : 8
-    return { machine, name: id, box, ...(isCovered && { bypassX: right(box) + gap }) }
+    return {
+      machine,
+      name: id,
+      box,
+      isScreened: !pods || isScreened(box, others),
+      ...(isCovered && { bypassX: right(box) + gap }),
+    }
   }
   if (layout.drawnParts && id.endsWith(`/${trafficClient}`))
     for (const machine of layout.machines.values())
@@ -103,6 +110,7 @@ export function endOf(layout: Layout, source: SceneSource, id: string): End | un
   const machine = layout.machines.get(slash < 0 ? id : id.slice(0, slash))
   if (!machine) return undefined
   const name = slash < 0 ? '' : id.slice(slash + 1)
+  if (name === '' && machine.parts.rule) return { machine, name, box: machine.podArea }
   return componentEnd(machine, name) ?? { machine, name, box: machine.podArea }
 }
 

@@ -3,7 +3,7 @@ export function textWidth(text: string, fontSize: number): number {
   let em = 0
   for (const character of text) {
     if ('ijltfr-.·/ '.includes(character)) em += 0.35
-    else if ('mwMW'.includes(character)) em += 0.82
+    else if ('mwMW…'.includes(character)) em += 0.82
     else if (character >= 'ᄀ') em += 0.96
     else em += /[A-Z0-9]/.test(character) ? 0.63 : 0.56
   }

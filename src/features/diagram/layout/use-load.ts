@@ -28,10 +28,22 @@ export function useLoad(): Load {
       ),
     ),
   )
+  const papers = usePeak(retained?.papers, countPapers)
   useEffect(() => {
-    last = { seed, pods, rows }
-  }, [seed, pods, rows])
-  return useMemo(() => ({ pods, rows }), [pods, rows])
+    last = { seed, pods, rows, papers }
+  }, [seed, pods, rows, papers])
+  return useMemo(() => ({ pods, rows, papers }), [pods, rows, papers])
+}
+
+const paperCounts = new WeakMap<object, readonly [version: number, count: number]>()
+
+function countPapers({ objects, objectsVersion }: ReadonlyMirror): number {
+  const [version, known = 0] = paperCounts.get(objects) ?? []
+  if (version === objectsVersion) return known
+  let count = 0
+  for (const { edit, origin, owner, node } of objects.values()) if (edit && !origin && !owner && !node) count++
+  paperCounts.set(objects, [objectsVersion, count])
+  return count
 }
 
 function countOwn({ objects }: ReadonlyMirror, uids: readonly string[]): number {

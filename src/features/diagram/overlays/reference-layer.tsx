@@ -13,7 +13,7 @@ export function ReferenceLayer({ layout }: { readonly layout: Layout }): ReactNo
   return (
     lines.length > 0 && (
       <svg className="reference-lines" width={layout.bounds.width} height={layout.bounds.height} aria-hidden="true">
-        <path d={lines.join('')} strokeWidth={1.5 * layout.scale} />
+        <path d={lines.join('')} strokeWidth={2 * layout.scale} />
       </svg>
     )
   )

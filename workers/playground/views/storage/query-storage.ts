@@ -7,7 +7,7 @@ import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '#worker
 import type { StorageClass } from '#workers/apis/storage/types.ts'
 import type { Disk, StorageModel } from '#workers/contract/view-models/storage.ts'
 import type { ViewContent } from '#workers/contract/view-models/view-result.ts'
-import { containerSummaries } from '../container-summaries.ts'
+import { containerSummaries } from '../../projection/container-summaries.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 import { candidatesFor, classOf } from './candidates.ts'
 import { diskOf, onNode } from './disk.ts'

@@ -39,7 +39,7 @@ export function Backdrop({
       const view = viewport()
       const context = beginDrawing(element, view)
       if (!context) return
-      drawBackdrop(context, layout, visibleRect(element, view), view.zoom, palette)
+      drawBackdrop(context, layout, visibleRect(element, view), palette)
       drawWires(context, latest.current, view.zoom, palette)
     }
     const soon = () => {

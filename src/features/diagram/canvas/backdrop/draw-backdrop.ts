@@ -1,155 +1,45 @@
-// The nautical background: land behind the control plane, the sea with its depth lines, a grid and a compass
-// rose. Drawn on a canvas in the diagram's own coordinates.
-
-import { move, type Rect } from '../../layout/geometry.ts'
+// The ground, in the diagram's own coordinates: the sea, the shore with the objects on it, and the walls that wires cross.
+import { bottom, type Rect, rect, right } from '../../layout/geometry.ts'
 import type { Layout } from '../../layout/model.ts'
 import type { Palette } from '../palette.ts'
 
-const graticule = 100
-const coastStep = 24
-/** Depth contours: distance from the coast, and waviness. */
-const depths: readonly (readonly [offset: number, swell: number])[] = [
-  [26, 0.9],
-  [74, 0.7],
-  [150, 0.55],
-  [270, 0.4],
-]
+const quayHeight = 4
+const listMargin = 7
 
-/** Draws the visible part of the background. */
-export function drawBackdrop(
-  context: CanvasRenderingContext2D,
-  layout: Layout,
-  area: Rect,
-  viewZoom: number,
-  palette: Palette,
-): void {
-  // At the scale of the control plane, so that it looks the same for any number of workers.
-  const { scale } = layout
-  const [visible, zoom, coast] = [move(area, { x: 0, y: 0, scale: 1 / scale }), viewZoom * scale, layout.coastY / scale]
-  context.save()
-  context.scale(scale, scale)
-  context.fillStyle = palette.sea
+export function drawBackdrop(context: CanvasRenderingContext2D, layout: Layout, visible: Rect, palette: Palette): void {
+  const { scale, coastY, bounds, objects, machines } = layout
+  const sea = context.createLinearGradient(0, coastY, 0, bottom(bounds))
+  sea.addColorStop(0, palette.sea)
+  sea.addColorStop(1, palette.seaDeep)
+  context.fillStyle = sea
   context.fillRect(visible.x, visible.y, visible.width, visible.height)
-  shelf(context, visible, coast, 150, palette.seaDeep)
-  graticuleLines(context, visible, zoom, palette)
-  for (const [offset, swell] of depths) {
-    trace(context, visible, (x) => coast + offset + wave(x + offset * 3) * swell * 2)
-    context.strokeStyle = palette.contour
-    context.lineWidth = 1 / zoom
-    context.globalAlpha = 0.45
-    context.stroke()
-  }
-  context.globalAlpha = 1
-  land(context, visible, coast, zoom, palette)
-  rose(context, layout, visible, palette)
-  context.restore()
-}
 
-function shelf(context: CanvasRenderingContext2D, visible: Rect, coast: number, offset: number, color: string): void {
-  trace(context, visible, (x) => coast + offset + wave(x + offset * 3))
-  context.lineTo(visible.x + visible.width, visible.y + visible.height)
-  context.lineTo(visible.x, visible.y + visible.height)
-  context.closePath()
-  context.fillStyle = color
-  context.fill()
-}
-
-function land(context: CanvasRenderingContext2D, visible: Rect, coast: number, zoom: number, palette: Palette): void {
-  if (visible.y > coast + 20) return
-  trace(context, visible, (x) => coast + wave(x) / 2)
-  context.strokeStyle = palette.landEdge
-  context.lineWidth = 2 / zoom
-  context.stroke()
-  context.lineTo(visible.x + visible.width, visible.y - 10)
-  context.lineTo(visible.x, visible.y - 10)
-  context.closePath()
-  context.fillStyle = palette.land
-  context.fill()
-  context.save()
-  context.clip()
-  graticuleLines(context, visible, zoom, palette)
-  context.restore()
-}
-
-function graticuleLines(context: CanvasRenderingContext2D, visible: Rect, zoom: number, palette: Palette): void {
-  const step = zoom < 0.25 ? graticule * 4 * Math.max(1, 2 ** Math.floor(Math.log2(0.12 / zoom))) : graticule
-  context.beginPath()
-  for (let x = Math.floor(visible.x / step) * step; x < visible.x + visible.width; x += step) {
-    context.moveTo(x, visible.y)
-    context.lineTo(x, visible.y + visible.height)
-  }
-  for (let y = Math.floor(visible.y / step) * step; y < visible.y + visible.height; y += step) {
-    context.moveTo(visible.x, y)
-    context.lineTo(visible.x + visible.width, y)
-  }
-  context.strokeStyle = palette.grid
-  context.lineWidth = 1 / zoom
-  context.stroke()
-}
-
-const roseRadius = 104
-
-/** A compass rose at the side, clear of the ships. */
-function rose(context: CanvasRenderingContext2D, layout: Layout, visible: Rect, palette: Palette): void {
-  if (layout.variant === 'narrow') return
-  const { bounds } = layout
-  const middle = { x: bounds.width / layout.scale + 150, y: layout.coastY / layout.scale + 160 }
-  // Fades out where the edge would clip it.
-  const room = Math.min(
-    middle.x - visible.x,
-    visible.x + visible.width - middle.x,
-    middle.y - visible.y,
-    visible.y + visible.height - middle.y,
-  )
-  const presence = Math.min(1, (room - roseRadius) / 60)
-  if (presence <= 0) return
-  context.save()
-  context.translate(middle.x, middle.y)
-  context.strokeStyle = palette.mark
-  context.fillStyle = palette.mark
-  context.globalAlpha = 0.32 * presence
-  context.lineWidth = 1
-  for (const radius of [roseRadius, 98, 60]) {
+  const beyond = 20 * scale
+  const [left, top, end, foot] = [
+    visible.x - beyond,
+    visible.y - beyond,
+    right(visible) + beyond,
+    bottom(visible) + beyond,
+  ]
+  const between = (x: number, y: number, toY: number): Rect => rect(x, y, Math.max(0, end - x), Math.max(0, toY - y))
+  const lands = [between(left, top, coastY - (quayHeight * scale) / 2)]
+  if (objects?.isBelow) lands.push(between(left, objects.y - 2 * scale, foot))
+  else if (objects) lands.push(between(objects.x - listMargin * scale, top, objects.isAshore ? bottom(objects) : foot))
+  for (const [color, edge] of [
+    [palette.landEdge, scale],
+    [palette.land, 0],
+  ] as const) {
+    context.fillStyle = color
     context.beginPath()
-    context.arc(0, 0, radius, 0, Math.PI * 2)
-    context.stroke()
-  }
-  context.beginPath()
-  for (let degree = 0; degree < 360; degree += 5) {
-    const angle = (degree * Math.PI) / 180
-    const inside = degree % 30 === 0 ? 88 : 94
-    context.moveTo(Math.cos(angle) * inside, Math.sin(angle) * inside)
-    context.lineTo(Math.cos(angle) * roseRadius, Math.sin(angle) * roseRadius)
-  }
-  context.stroke()
-  for (let i = 0; i < 8; i++) {
-    context.beginPath()
-    const length = i % 2 === 0 ? 92 : 56
-    context.moveTo(0, -length)
-    context.lineTo(9, -12)
-    context.lineTo(0, 0)
-    context.closePath()
+    for (const { x, y, width, height } of lands)
+      context.roundRect(x - edge, y - edge, width, height + (quayHeight + 1) * edge, 10 * scale)
     context.fill()
-    context.beginPath()
-    context.moveTo(0, -length)
-    context.lineTo(-9, -12)
-    context.lineTo(0, 0)
-    context.closePath()
-    context.stroke()
-    context.rotate(Math.PI / 4)
   }
-  context.restore()
-}
 
-function trace(context: CanvasRenderingContext2D, visible: Rect, y: (x: number) => number): void {
-  context.beginPath()
-  // Fewer points when zoomed out.
-  const step = coastStep * Math.max(1, 2 ** Math.floor(Math.log2(visible.width / 6000)))
-  const start = Math.floor(visible.x / step) * step
-  context.moveTo(start - step, y(start - step))
-  for (let x = start; x <= visible.x + visible.width + step; x += step) context.lineTo(x, y(x))
-}
-
-function wave(x: number): number {
-  return 5 * Math.sin(x / 83) + 3.5 * Math.sin(x / 37 + 2) + 2 * Math.sin(x / 17 + 5)
+  context.fillStyle = palette.wall
+  for (const { role, x, y, width, parts } of machines.values()) {
+    const { baseY, roof = 1 } = parts
+    if (role !== 'worker' && baseY)
+      context.fillRect(x + scale, y + roof * scale, width - 2 * scale, (baseY - roof) * scale)
+  }
 }

@@ -1,4 +1,5 @@
 // Pods that fly to their nodes, and the trails of the messages that a user caused.
+import { paperOutline } from '#common/drawing/kit/outlines.ts'
 import type { Flight } from '#src/state/cluster/mirror.ts'
 import { colorOf } from '#src/state/cluster/pod-color.ts'
 import { center, type Rect } from '../../layout/geometry.ts'
@@ -76,24 +77,14 @@ function paintPod(
   palette: Palette,
 ): void {
   const [x, y] = [-width / 2, -height / 2]
-  // Three layers make the shadow soft enough.
-  pen.fillStyle = 'rgb(0 0 0 / 11%)'
-  const drop = Math.min(5, height / 6)
-  for (const spread of [0, drop / 2, drop]) {
-    pen.beginPath()
-    pen.roundRect(x - spread, y + drop - spread / 2, width + 2 * spread, height + spread * 1.5, 4 + spread)
-    pen.fill()
-  }
-  pen.beginPath()
-  pen.roundRect(x, y, width, height, Math.min(4, drop))
-  pen.fillStyle = palette.panel
-  pen.fill()
-  pen.fillStyle = color
-  pen.globalAlpha = 0.45
-  pen.fill()
-  pen.globalAlpha = 1
-  pen.lineWidth = 2
-  pen.strokeStyle = color
-  pen.stroke()
+  // It is still only paper.
+  const outline = new Path2D(paperOutline({ x, y, width, height }))
+  pen.shadowColor = 'rgb(0 0 0 / 25%)'
+  pen.shadowBlur = pen.shadowOffsetY = Math.min(5, height / 6)
+  pen.fillStyle = palette.sheet
+  pen.fill(outline)
+  pen.shadowColor = 'transparent'
+  pen.strokeStyle = name ? palette.sheetEdge : color
+  pen.stroke(outline)
   if (name) writeName(pen, name, width - 8, palette)
 }

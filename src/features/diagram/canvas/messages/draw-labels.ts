@@ -22,7 +22,7 @@ function labelScale(zoom: number): number {
   return Math.max(1, 1 / zoom)
 }
 
-/** How many messages flow on a wire, in the color of most of them. */
+/** What flows on a wire: the first message of its largest stream, and how many others. */
 export function drawCount(
   context: CanvasRenderingContext2D,
   streams: readonly Stream[],
@@ -38,7 +38,8 @@ export function drawCount(
   const count = counted.reduce((sum, stream) => sum + stream.length, 0)
   const placeFor = (width: number) => places.take(pointAt(way, 0.5), width, true)
   // Drawn digit by digit, so that a changing number does not need a new sprite in every frame.
-  drawPill(context, options.text.messageCount(count).match(/\d|\D+/g) ?? [], largest[0], options, placeFor)
+  const label = plainLabel(largest[0], { ...textOf(messageLabelsText), messages: options.text.messages })
+  drawPill(context, `${label} +${count - 1}`.match(/\d|\D+/g) ?? [], largest[0], options, placeFor)
 }
 
 /** Draws labels next to messages; messages of the same type on the same path share one label. */
@@ -63,10 +64,7 @@ export function drawLabels(
     const [first] = list
     const point = first && points.get(first.id)
     if (!point) continue
-    const label = mergeLabels(
-      list.map((message) => plainLabel(message, phrases)),
-      text.messageCount,
-    )
+    const label = mergeLabels(list.map((message) => plainLabel(message, phrases)))
     drawPill(context, [label], first, options, (width) => places.take(point, width))
   }
 }

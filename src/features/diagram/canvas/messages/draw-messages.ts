@@ -7,7 +7,7 @@ import { overlaps, type Point, rect } from '../../layout/geometry.ts'
 import type { Layout } from '../../layout/model.ts'
 import { endOf } from '../../layout/scene.ts'
 import { pointAt, type WirePath } from '../../layout/wires/wire-path.ts'
-import { isInternal, pathBetween } from '../../layout/wires/wires.ts'
+import { isInternal, pathBetween, pathThrough } from '../../layout/wires/wires.ts'
 import { type DrawOptions, type MessageScene, type Placed, trailLength } from './draw-options.ts'
 import { eased, inFlight, progressOf, type Stream } from './motion.ts'
 import { shapePath } from './shapes.ts'
@@ -83,7 +83,8 @@ function cachedPath(
   if (known) return known
   const [from, to] = [endOf(layout, scene, message.from), endOf(layout, scene, message.to)]
   if (!from || !to || from === to || isInternal(from, to)) return undefined
-  const way = pathBetween(from, to)
+  const entry = layout.machines.get(message.via ?? '')
+  const way = entry ? pathThrough(from, entry, to) : pathBetween(from, to)
   paths.set(key, way)
   return way
 }
@@ -151,7 +152,7 @@ function drawMessage(context: CanvasRenderingContext2D, placed: Placed, options:
   const color = palette.shapes[message.shape]
   context.save()
   context.translate(at.x, at.y)
-  if (message.shape === 'watch' || message.shape === 'packet') context.rotate(directionAt(way, part))
+  if (message.shape === 'watch') context.rotate(directionAt(way, part))
   // Background traffic is fainter than user-caused traffic. While paused, messages that just arrived stay visible.
   const fade = options.rate === 0 ? 1 : Math.min(progress * 12, (1 - progress) * 12 + 0.25)
   context.globalAlpha = Math.min(message.root !== 0 || options.rate === 0 ? 1 : backgroundAlpha(options.rate), fade)

@@ -109,13 +109,14 @@ function textBoxesOf(machine: PlacedMachine): readonly Rect[] {
   return [
     ...Object.values(machine.cards),
     machine.podArea,
+    ...(machine.parts.bridge ? [move(machine.parts.bridge, machine)] : []),
     ...(nameplate ? [move({ ...nameplate, x: 0, width: machine.parts.width }, machine)] : []),
   ]
 }
 
-/** One label for messages that travel together: their common label with a count, or else only the count. */
-export function mergeLabels(labels: readonly string[], countOf: (count: number) => string): string {
+/** One label for messages that travel together: their common label with a count, or else the first and how many follow. */
+export function mergeLabels(labels: readonly string[]): string {
   const [first = ''] = labels
   if (labels.length === 1) return first
-  return labels.every((label) => label === first) ? `${first} (${labels.length})` : countOf(labels.length)
+  return labels.every((label) => label === first) ? `${first} (${labels.length})` : `${first} +${labels.length - 1}`
 }

@@ -17,7 +17,7 @@ export function shapeSvg(shape: MessageShape): string {
     case 'cri':
       return 'M6 2h4v4h4v4h-4v4H6v-4H2V6h4z'
     case 'packet':
-      return 'M15 8 8 14 1 8l7-6z'
+      return 'M8 1.5a6.5 6.5 0 1 0 .01 0z'
     case 'refused':
       return 'M2 5l3-3 3 3 3-3 3 3-3 3 3 3-3 3-3-3-3 3-3-3 3-3z'
   }

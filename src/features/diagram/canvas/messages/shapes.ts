@@ -1,4 +1,4 @@
-// The typed shapes of messages on a canvas: each kind has a form and a color of its own. Drawn around (0, 0).
+// The typed shapes of messages on a canvas: each kind has a form of its own. Drawn around (0, 0).
 import type { MessageShape } from '#workers/contract/views.ts'
 
 export const messageShapes: readonly MessageShape[] = [
@@ -11,6 +11,11 @@ export const messageShapes: readonly MessageShape[] = [
   'raft',
   'refused',
 ]
+
+/** The name of a token. Every call has one color, so that green is traffic and red a failure. */
+export function messageColor(shape: MessageShape): string {
+  return shape === 'packet' ? 'traffic' : shape === 'refused' ? 'message-refused' : 'highlight'
+}
 
 type Outline = (path: Path2D, r: number) => void
 
@@ -37,8 +42,8 @@ const outlines: Readonly<Record<MessageShape, Outline>> = {
         -0.36, -0.36, -0.36,
       ].map((value) => value * r * 1.05),
     ),
-  // A diamond.
-  packet: (path, r) => polygon(path, [r * 1.25, 0, 0, r, -r * 1.25, 0, 0, -r]),
+  // A large dot, because a diamond is a rule.
+  packet: (path, r) => path.arc(0, 0, r * 1.05, 0, Math.PI * 2),
   // A cross.
   refused: (path, r) =>
     polygon(

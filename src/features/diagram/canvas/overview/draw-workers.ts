@@ -1,8 +1,9 @@
 // Draws the workers when zoomed out: an outline, a name where it fits, and a ring around the selection.
 
+import { hullOutline } from '#common/drawing/kit/outlines.ts'
 import type { MachineView, NodeView } from '#workers/contract/views.ts'
 import type { Rect } from '../../layout/geometry.ts'
-import { hullPath, overviewShape } from '../../layout/machines/worker-shape.ts'
+import { hullBox, overviewShape } from '../../layout/machines/worker-shape.ts'
 import type { PlacedMachine } from '../../layout/model.ts'
 import { fittingName } from '../../layout/text-width.ts'
 import { minTextPx } from '../../viewport/detail.ts'
@@ -50,7 +51,7 @@ export function drawWorker(
   context.fillStyle = state === 'off' ? palette.chartInk : palette.hull
   context.translate(placed.x, placed.y)
   const { hull, bridge } = overviewShape(placed)
-  const outline = outlines.get(placed.parts) ?? new Path2D(hullPath(placed, hull.y))
+  const outline = outlines.get(placed.parts) ?? new Path2D(hullOutline(hullBox(placed, hull.y)))
   outlines.set(placed.parts, outline)
   context.fill(outline)
   context.fillRect(bridge.x, bridge.y, bridge.width, bridge.height)

@@ -29,8 +29,6 @@ export function componentStatus(text: DiagramText, component: ComponentView): re
       const backends = Object.values(isRecord(state['backends']) ? state['backends'] : {})
       return [text.state.loadBalancer(backends.filter((isUp) => isUp === true).length, backends.length), '']
     }
-    case 'visitors':
-      return [text.state.visitors(state), '']
     case 'cloud':
       return [text.state.cloud(state), '']
     case 'registry':

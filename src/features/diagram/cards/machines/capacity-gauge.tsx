@@ -3,6 +3,7 @@ import { diagramText } from '#src/i18n/core/diagram.ts'
 import { useText } from '#src/i18n/text.ts'
 import { currentCluster, type ReadonlyMirror, useCluster } from '#src/state/cluster/cluster-store.ts'
 import { colorOf } from '#src/state/cluster/pod-color.ts'
+import { useCan } from '#src/state/mode/use-can.ts'
 import { cpuText, memoryText } from '#src/state/views/quantity-text.ts'
 import { type Grouping, useWorkspace } from '#src/state/workspace.ts'
 import './capacity-gauge.css'
@@ -20,57 +21,57 @@ type Resource = 'cpu' | 'memory'
 /** How many owners the tooltip lists. */
 const maxOwners = 6
 
-/** Both gauges need this width, without their percentages. */
-const minPairWidth = 200
+/** From this share, a ship looks full. */
+const fullShare = 0.9
+/** A narrower gauge could not say that it shows requests, and would read as usage. */
+const minWidth = 104
 
-/** Says that the gauges show requests and not usage. Without room for both, it shows the resource that runs out first. */
-export function CapacityGauges({ machine, room }: { readonly machine: string; readonly room: number }): ReactNode {
-  const { requested } = useText(diagramText)
+type Props = {
+  readonly machine: string
+  readonly room: number
+  /** It appears only when the node is full. */
+  readonly isQuiet: boolean
+}
+
+/** The requests for the resource that runs out first, stacked by owner, relative to the node's allocatable capacity. */
+export function CapacityGauge({ machine, room, isQuiet }: Props): ReactNode {
+  const text = useText(diagramText)
   const grouping = useWorkspace((workspace) => workspace.grouping)
+  const seesCauses = useCan('seeCauses')
   useCluster((cluster) => cluster.holdVersions.get(machine))
   const cpu = stacked(currentCluster(), grouping, machine, 'cpu')
   const memory = stacked(currentCluster(), grouping, machine, 'memory')
-  if (room < minPairWidth)
-    return <Gauge {...(memory.used * cpu.allocatable > cpu.used * memory.allocatable ? memory : cpu)} isAlone />
-  return (
-    <>
-      {requested('')}
-      <Gauge {...cpu} />
-      <Gauge {...memory} />
-    </>
+  const { resource, used, allocatable, parts, owners } =
+    memory.used * cpu.allocatable > cpu.used * memory.allocatable ? memory : cpu
+  // What is left may be too little for a pod that waits.
+  const isTooSmall = useCluster(({ holds, objects }) =>
+    (holds.get('') ?? []).some((uid) => {
+      const pod = objects.get(uid)?.pod
+      const request = (resource === 'cpu' ? pod?.cpuMillis : pod?.memoryBytes) ?? 0
+      return pod?.why === resource && used > allocatable / 2 && used + request > allocatable
+    }),
   )
-}
-
-/** The requests of a machine's pods, stacked by owner, relative to its allocatable capacity. */
-function Gauge({
-  resource,
-  used,
-  allocatable,
-  parts,
-  owners,
-  isAlone,
-}: Stacked & { readonly isAlone?: true }): ReactNode {
-  const text = useText(diagramText)
+  const isFull = seesCauses && (isTooSmall || used >= fullShare * allocatable)
+  if (allocatable === 0 || ((isQuiet || room < minWidth) && !isFull)) return null
   const amountText = resource === 'cpu' ? cpuText : memoryText
   const label = resource === 'cpu' ? text.cpu : text.memory
   const total = text.gauge(label, amountText(used), amountText(allocatable))
   const said = [total, ...owners.map(([name, amount]) => text.gaugeOwner(name, amountText(amount)))].join(' · ')
   return (
-    <div className="gauge" role="img" aria-label={said} data-tooltip={said}>
-      <span className="gauge-label">{isAlone ? text.requested(label) : label}</span>
+    <div className={isFull ? 'gauge is-full' : 'gauge'} role="img" aria-label={said} data-tooltip={said}>
+      <span>{isFull ? text.full(label) : text.requested(label)}</span>
       <span className="gauge-bar">
         {parts.map(([color, amount]) => (
           <span
             key={color}
             className="gauge-part"
             style={{
-              width: `${allocatable > 0 ? (100 * amount) / allocatable : 0}%`,
+              width: `${(100 * amount) / allocatable}%`,
               background: `var(--owner-${color})`,
             }}
           />
         ))}
       </span>
-      <span className="gauge-value">{allocatable > 0 ? `${Math.round((100 * used) / allocatable)}%` : '–'}</span>
     </div>
   )
 }

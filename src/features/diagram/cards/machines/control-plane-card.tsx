@@ -1,20 +1,23 @@
 import { ShipWheel } from 'lucide-react'
 import { lazy } from 'react'
+import { House } from '#common/drawing/kit/machine-shape.tsx'
 import { diagramText } from '#src/i18n/core/diagram.ts'
 import { useText } from '#src/i18n/text.ts'
 import { useSelection } from '#src/state/views/selection.ts'
-import { CardButton } from '#src/ui/card-button.tsx'
 import { classNames } from '#src/ui/class-names.ts'
 import { LazyBoundary } from '#src/ui/lazy-boundary.tsx'
-import { boxStyle } from '../../layout/geometry.ts'
+import { boxStyle, rect, right } from '../../layout/geometry.ts'
+import { ownLabelWidth } from '../../layout/machines/control-plane-parts.ts'
 import type { PlacedMachine } from '../../layout/model.ts'
-import { fittingName } from '../../layout/text-width.ts'
 import { useCard } from '../card-frame.tsx'
 import { ComponentCard } from '../components/component-card.tsx'
+import { Drawing } from '../drawing.tsx'
 import { OutageBadge } from '../lazy-cards.tsx'
 import { PodArea } from '../pods/pod-area.tsx'
-import { CapacityGauges } from './capacity-gauge.tsx'
+import { CapacityGauge } from './capacity-gauge.tsx'
 import { MachineTags } from './machine-tags.tsx'
+import { Nameplate } from './nameplate.tsx'
+import { NodeTraffic } from './node-traffic.tsx'
 import { useIsActing } from './use-is-acting.ts'
 import { useMachineState } from './use-machine-state.ts'
 import { useNameplate } from './use-nameplate.ts'
@@ -24,69 +27,81 @@ const ControllerList = lazy(async () => ({
   default: (await import('../components/controller-list.tsx')).ControllerList,
 }))
 
+const minRoleWidth = 176
+
+/** A control plane node, drawn as a building on the shore. */
 export function ControlPlaneCard({ placed }: { readonly placed: PlacedMachine }) {
   const { name, parts } = placed
   const text = useText(diagramText)
-  const { layout, minFont } = useCard()
+  const { layout } = useCard()
   const { tone, status, outage } = useMachineState(name)
   const selectable = useNameplate(name)
   const isManagerSelected = useSelection(
     ({ target }) => target?.type === 'component' && target.id === `${name}/kube-controller-manager`,
   )
-  const { nameplate, cards, width, isStacked } = parts
+  const { nameplate, cards, width, height, baseY = 0, roof = 0, doorX, hasDeck } = parts
   const manager = cards['kube-controller-manager']
-  const hasGauges = width >= 470 && !isStacked && layout.view === 'cluster'
-  const gaugeWidth = width >= 540 ? 280 : 170
-  const isSlim = width < 176
-  const isClosed = !isSlim && !cards['kube-apiserver']
+  const own = Object.values(cards).find(({ y }) => y >= baseY)
+  const isAlone = hasDeck && ![...layout.machines.values()].some(({ role }) => role === 'worker')
+  const gaugeX = nameplate ? right(nameplate) : 0
+  const gaugeWidth = Math.min(150, (own && nameplate && own.y < nameplate.y + 10 ? own.x : width - 12) - gaugeX - 10)
   const isSpotlit = useIsActing(name, parts) || selectable['data-spotlit']
   return (
     <div
       className={classNames(
         'control-plane',
         `is-${tone}`,
-        isSlim && 'is-slim',
-        isClosed && 'is-closed',
         isSpotlit && 'is-spotlit',
         selectable['data-selected'] && 'is-selected',
       )}
     >
-      <div className="control-plane-frame" />
-      <CardButton
-        {...selectable}
-        className="control-plane-name"
-        style={
-          nameplate && {
-            ...boxStyle(nameplate),
-            width: 'auto',
-            minWidth: nameplate.width,
-            maxWidth: width - (hasGauges ? gaugeWidth + 30 : 20),
-          }
-        }
-        aria-label={`${text.machine(name)}. ${status}`}
-        data-tooltip={`${name} · ${status}`}
-      >
-        {isClosed ? <ShipWheel aria-hidden="true" /> : <i />}
-        <strong>{fittingName(name, width - 14, Math.max(12, minFont))}</strong>
-        {!isSlim && !outage && (!isStacked || status !== text.ready) && (
-          <span className="card-note"> {isClosed && status === text.ready ? text.managesCluster : status}</span>
-        )}
-      </CardButton>
-      {hasGauges && (
-        <div className="control-plane-gauges card-note" style={{ height: nameplate?.height, width: gaugeWidth }}>
-          <CapacityGauges machine={name} room={gaugeWidth - 60} />
+      <Drawing size={parts}>
+        <House
+          form="building"
+          box={rect(0, 0, width, height)}
+          roof={roof}
+          plinth={height - baseY}
+          state={tone === 'bad' ? { tone: 'fails', word: '' } : undefined}
+          isOpen
+        />
+        {doorX && <path d={`M${doorX} ${baseY}V${height}`} stroke="var(--wire-on-hull)" strokeWidth={1.2} />}
+      </Drawing>
+      {!cards['kube-apiserver'] && (
+        <p className="control-plane-role" style={{ top: roof, height: (hasDeck ? parts.podArea.y : baseY) - roof }}>
+          <ShipWheel aria-hidden="true" />
+          {width >= minRoleWidth && <span className="card-label">{text.managesCluster}</span>}
+        </p>
+      )}
+      {nameplate && <Nameplate name={name} status={status} box={nameplate} />}
+      {nameplate && hasDeck && layout.view === 'cluster' && (
+        <div className="machine-note card-note" style={boxStyle({ ...nameplate, x: gaugeX, width: gaugeWidth })}>
+          <CapacityGauge machine={name} room={gaugeWidth} isQuiet={false} />
         </div>
       )}
+      {own && own.x >= ownLabelWidth && !hasDeck && (
+        <span
+          className="machine-note card-note"
+          style={boxStyle({ ...own, x: own.x - ownLabelWidth - 1, width: ownLabelWidth })}
+        >
+          {text.itsOwn}
+        </span>
+      )}
       {Object.entries(cards).map(([component, box]) => (
-        <ComponentCard key={component} machine={name} name={component} box={box} />
+        <ComponentCard
+          key={component}
+          machine={name}
+          name={component}
+          box={box}
+          {...(box.y >= baseY && { fontSize: 12, folds: !hasDeck })}
+        />
       ))}
       <PodArea machine={name} box={parts.podArea} isGhost={tone === 'off'} />
+      {isAlone && <NodeTraffic placed={placed} />}
       <MachineTags placed={placed} />
-      {outage && (
-        <OutageBadge
-          outage={outage}
-          style={{ inset: !isStacked && !isClosed ? '4px 8px auto 136px' : 'auto 0 -8px' }}
-        />
+      {outage ? (
+        <OutageBadge outage={outage} style={{ inset: '-9px 8px auto' }} />
+      ) : (
+        status !== text.ready && <p className="machine-status card-label">{status}</p>
       )}
       <LazyBoundary>
         {layout.showsSystem && isManagerSelected && manager && <ControllerList machine={name} box={manager} />}

@@ -1,20 +1,24 @@
+import { Stroke } from '#common/drawing/kit/line-shape.tsx'
+import { Bridge, Hull, Waves } from '#common/drawing/kit/machine-shape.tsx'
 import { diagramText } from '#src/i18n/core/diagram.ts'
 import { useText } from '#src/i18n/text.ts'
 import { useMachine } from '#src/state/cluster/cluster-store.ts'
 import { useSpotlight } from '#src/state/narration/spotlight.ts'
 import { CardButton } from '#src/ui/card-button.tsx'
 import { classNames } from '#src/ui/class-names.ts'
-import { boxStyle, type Rect, type Size } from '../../layout/geometry.ts'
-import { waterHeight } from '../../layout/machines/machine-parts.ts'
-import { hullPath, overviewShape } from '../../layout/machines/worker-shape.ts'
+import { bottom, boxStyle, center, clamp, type Rect, right } from '../../layout/geometry.ts'
+import { hullBox, overviewShape } from '../../layout/machines/worker-shape.ts'
 import type { MachineParts, PlacedMachine } from '../../layout/model.ts'
 import { fittingName, textWidth } from '../../layout/text-width.ts'
 import { useCard } from '../card-frame.tsx'
 import { ComponentCard } from '../components/component-card.tsx'
+import { Drawing } from '../drawing.tsx'
 import { OutageBadge } from '../lazy-cards.tsx'
 import { PodArea } from '../pods/pod-area.tsx'
-import { CapacityGauges } from './capacity-gauge.tsx'
+import { CapacityGauge } from './capacity-gauge.tsx'
 import { MachineTags } from './machine-tags.tsx'
+import { Nameplate } from './nameplate.tsx'
+import { NodeTraffic } from './node-traffic.tsx'
 import { useIsActing } from './use-is-acting.ts'
 import { useMachineState } from './use-machine-state.ts'
 import { useNameplate } from './use-nameplate.ts'
@@ -43,18 +47,19 @@ export function WorkerCard({ placed }: { readonly placed: PlacedMachine }) {
   )
   const button = {
     ...selectable,
-    className: 'ship-name',
+    className: 'nameplate',
     'aria-label': `${text.machine(name)}. ${status}`,
     'data-tooltip': `${name} · ${status}`,
   }
-  const { nameplate, cards, podArea, width } = parts
+  const { nameplate, cards, podArea, width, baseY = 0, bridge } = parts
+  const body = { parts, isCordoned, isFailing: tone === 'bad' || (tone === 'off' && detail !== 'full') }
 
   if (detail === 'overview' || !nameplate) {
-    const { hull, bridge } = overviewShape(parts)
+    const { hull, bridge: farBridge } = overviewShape(parts)
     const fontSize = Math.max(minFont, Math.min(hull.height * 0.55, width / 7))
     return (
       <div className={className}>
-        <Ship size={parts} deckY={hull.y} bridge={bridge} isCordoned={isCordoned} />
+        <Ship {...body} deckY={hull.y} bridge={farBridge} />
         <CardButton {...button} style={boxStyle(hull)}>
           {fontSize <= hull.height * 1.2 && (
             <strong style={{ fontSize }}>{fittingName(name, width * 1.08, fontSize)}</strong>
@@ -64,16 +69,36 @@ export function WorkerCard({ placed }: { readonly placed: PlacedMachine }) {
     )
   }
 
-  const deckY = nameplate.y - 1
-  const room = nameplate.width - textWidth(name, 13) - 18
+  const room = nameplate.width - textWidth(name, 13) - 8
   const isPlain = status === text.ready || outage !== undefined
   const Capacity = layout.aspect?.Capacity
-  const hasGauges = room >= 124 && layout.view === 'cluster' && !layout.drawnParts
+  const hasGauges = layout.view === 'cluster' && !layout.isBoard
   const brief = status === `${text.ready} · ${text.cordoned}` ? text.cordonedShort : status
   const fitsStatus = textWidth(brief, 11) + 12 <= room
+  const noteWidth = Capacity ? room - 4 : clamp(room - 62, Math.min(room - 4, 106), 150)
+  const taken = isPlain
+    ? Capacity
+      ? Math.min(room, 120)
+      : hasGauges && room >= 64
+        ? noteWidth + 4
+        : 0
+    : fitsStatus
+      ? textWidth(brief, 11) + 16
+      : 0
+  const { kubelet, containerd } = cards
   return (
     <div className={className}>
-      <Ship size={parts} deckY={deckY} isCordoned={isCordoned} isCut={isCut} />
+      <Ship {...body} deckY={baseY} bridge={bridge} isCut={isCut} />
+      {bridge && kubelet && containerd && (
+        <Drawing size={parts}>
+          <g style={{ ['--ink-3' as string]: 'var(--wire-on-hull)' }}>
+            <Stroke
+              line={{ type: 'call' }}
+              points={[bottom(kubelet), containerd.y].map((y) => ({ x: center(kubelet).x, y }))}
+            />
+          </g>
+        </Drawing>
+      )}
       {Object.entries(withRoomFor(acting, cards)).map(([component, box]) => (
         <ComponentCard key={component} machine={name} name={component} box={box} fontSize={12} />
       ))}
@@ -81,7 +106,7 @@ export function WorkerCard({ placed }: { readonly placed: PlacedMachine }) {
         {outage ? (
           <OutageBadge outage={outage} style={{ position: 'relative', width: '100%' }} />
         ) : (
-          !isPlain && !fitsStatus && <p className="ship-status card-label">{brief}</p>
+          !isPlain && !fitsStatus && <p className="machine-status card-label">{brief}</p>
         )}
         {Capacity && room < 64 && (
           <p>
@@ -89,20 +114,22 @@ export function WorkerCard({ placed }: { readonly placed: PlacedMachine }) {
           </p>
         )}
       </PodArea>
-      <CardButton {...button} style={boxStyle(nameplate)}>
-        <i />
-        <strong>{name}</strong>
-        {!isPlain && fitsStatus && <span className="ship-status card-note"> {brief}</span>}
-      </CardButton>
+      <Nameplate name={name} status={status} box={nameplate} taken={taken}>
+        {!isPlain && fitsStatus && <span className="machine-status card-note"> {brief}</span>}
+      </Nameplate>
       {isPlain && room >= 64 && (
-        <div className="ship-gauges card-note" style={{ top: deckY + 5, width: Math.min(room - 12, 230) }}>
+        <div
+          className="machine-note ship-gauges card-note"
+          style={boxStyle({ ...nameplate, x: right(nameplate) - noteWidth - 3, width: noteWidth })}
+        >
           {Capacity ? (
             <Capacity machine={name} width={room} />
           ) : (
-            hasGauges && <CapacityGauges machine={name} room={room - 12} />
+            hasGauges && <CapacityGauge machine={name} room={noteWidth} isQuiet={layout.drawnParts !== undefined} />
           )}
         </div>
       )}
+      <NodeTraffic placed={placed} />
       <MachineTags placed={placed} />
     </div>
   )
@@ -123,33 +150,26 @@ function withRoomFor(acting: string, cards: MachineParts['cards']): MachineParts
   )
 }
 
-function Ship({
-  size,
-  deckY,
-  bridge,
-  isCordoned,
-  isCut,
-}: {
-  readonly size: Size
+type ShipProps = {
+  readonly parts: MachineParts
   readonly deckY: number
-  readonly bridge?: Rect
+  readonly bridge: Rect | undefined
   readonly isCordoned: boolean
+  readonly isFailing: boolean
   /** Breaks the wire beside the ship. */
   readonly isCut?: boolean
-}) {
-  const { width, height } = size
-  const keelY = height - waterHeight
-  const waves = Math.round(width / 18)
-  const wave = (width + 4) / waves
+}
+
+function Ship({ parts, deckY, bridge, isCordoned, isFailing, isCut }: ShipProps) {
+  const box = hullBox(parts, deckY)
   return (
-    <svg className="ship-drawing" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
-      {bridge && <rect className="ship-hull" {...bridge} />}
+    <Drawing size={parts}>
+      {bridge && <Bridge box={bridge} />}
       {isCut && <path className="ship-gap" d={`M-4 -6V${deckY}`} />}
       {isCut && <path className="ship-cut" d="M-9 -6l10 10m0 -10l-10 10" />}
-      <path className="ship-hull" d={hullPath(size, deckY)} />
-      <path className="ship-keel" d={`M6 ${keelY - 5}H${width - 11.5}l-2.5 5H14q-6 0 -8 -5z`} />
-      {isCordoned && <path className="ship-flag" d={`M${width - 2} ${deckY}v-30h10v12h-10`} />}
-      <path className="ship-water" d={`M-2 ${keelY + 2}q${wave / 2} -5 ${wave} 0${`t${wave} 0`.repeat(waves - 1)}`} />
-    </svg>
+      <Hull box={box} state={isFailing ? { tone: 'fails', word: '' } : undefined} />
+      {isCordoned && <path className="ship-flag" d={`M${parts.width - 2} ${deckY}v-30h10v12h-10`} />}
+      <Waves box={box} />
+    </Drawing>
   )
 }

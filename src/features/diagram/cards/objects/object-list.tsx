@@ -12,10 +12,13 @@ import type { ObjectsCard } from '../../layout/model.ts'
 import { objectColumn, titleHeight } from '../../layout/objects/object-column.ts'
 import { setUnfolded } from '../../layout/objects/unfolded.ts'
 import { focusedObjects, useFocusedObjects } from '../../viewport/focused-objects.ts'
-import { MissingRow, ObjectRow } from './object-row.tsx'
+import { MissingRow, ObjectRow, PodsRow } from './object-row.tsx'
 import { revealRow, useListScroll } from './use-list-scroll.ts'
 import { useRows } from './use-rows.ts'
 import './objects.css'
+
+/** The title has room to say where the objects are. */
+const minStoredWidth = 225
 
 /** A control at the top right of the list. With one, the list has a title. */
 export const ObjectListControl = createContext<ReactNode>(null)
@@ -63,6 +66,9 @@ export function ObjectList({ card }: { readonly card: ObjectsCard }): ReactNode 
       {card.hasTitle && (
         <div className="object-title card-label" style={{ height: titleHeight }}>
           <strong>{text.objects.title}</strong>
+          {outOfView.length === 0 && card.width / card.scale >= minStoredWidth && (
+            <span className="object-store card-note">{text.objects.stored}</span>
+          )}
           {outOfView.length > 0 && (
             <button
               type="button"
@@ -84,6 +90,7 @@ export function ObjectList({ card }: { readonly card: ObjectsCard }): ReactNode 
         <div key={key} className={isHeading ? 'object-heading' : 'object-group'} style={boxStyle(box)}>
           {rows.map((row) => {
             if (row.uid !== '') return <ObjectRow key={row.uid} row={row} isLit={lit.includes(row.uid)} />
+            if (row.podsOf) return <PodsRow key="pods" row={row} />
             if (!isHeading) return <MissingRow key={`${row.kind}/${row.name}`} row={row} />
             return (
               <p key={key} className="object-row card-label">

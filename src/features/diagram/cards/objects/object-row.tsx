@@ -1,5 +1,8 @@
 import type { ReactNode } from 'react'
-import { kindIcons, otherKindIcon } from '#common/drawing/kit/icons.ts'
+import { kindIcons } from '#common/drawing/kit/icons.ts'
+import { Stroke } from '#common/drawing/kit/line-shape.tsx'
+import { KindBadge, Leaf, Slots } from '#common/drawing/kit/paper-shape.tsx'
+import type { Paper, Tone } from '#common/drawing/scene/scene.ts'
 import { type DiagramText, diagramText } from '#src/i18n/core/diagram.ts'
 import { useText } from '#src/i18n/text.ts'
 import { useCluster, useObject } from '#src/state/cluster/cluster-store.ts'
@@ -7,24 +10,29 @@ import { colorOf } from '#src/state/cluster/pod-color.ts'
 import { useProblemMarks } from '#src/state/cluster/problem-marks.ts'
 import { CardButton } from '#src/ui/card-button.tsx'
 import { classNames } from '#src/ui/class-names.ts'
-import { Glyph } from '#src/ui/glyph.tsx'
 import type { ObjectView } from '#workers/contract/views.ts'
-import type { RowContent } from '../../layout/objects/group-rows.ts'
-import { isWorkload } from '../../layout/objects/listed-objects.ts'
+import { rect } from '../../layout/geometry.ts'
+import type { ObjectRow as Row } from '../../layout/objects/place-subjects.ts'
 import { setUnfolded } from '../../layout/objects/unfolded.ts'
+import { textWidth } from '../../layout/text-width.ts'
 import { useCard } from '../card-frame.tsx'
+import { Drawing } from '../drawing.tsx'
 import { isInitializing, troubledPod, usePodReason } from '../pods/use-pod-reason.ts'
 import { useSelectable } from '../use-selectable.ts'
 
 const ingressAddressColumn = 3
+const indent = 12
+const slotStep = 13
 
-/** An object's kind, name, main fact and state. What runs pods has their color. */
-export function ObjectRow({ row, isLit }: { readonly row: RowContent; readonly isLit: boolean }): ReactNode {
+/** An object's kind, name, main fact and state. What runs or selects pods has their color. */
+export function ObjectRow({ row, isLit }: { readonly row: Row; readonly isLit: boolean }): ReactNode {
   const text = useText(diagramText)
   const { uid, fact, factLines, notes, folded } = row
   const object = useObject(uid)
   const { grouping, objects, aspect } = useCard().layout
-  const color = useCluster((cluster) => colorOf(cluster, grouping, object))
+  const color = useCluster((cluster) =>
+    colorOf(cluster, grouping, cluster.objects.get(object?.service?.endpoints[0] ?? '') ?? object),
+  )
   const owner = useObject(object?.owner ?? '')
   const selectable = useSelectable({ type: 'object', uid })
   const troubled = useCluster((cluster) => (object?.pod ? uid : troubledPod(cluster, object)))
@@ -57,6 +65,10 @@ export function ObjectRow({ row, isLit }: { readonly row: RowContent; readonly i
   ]
     .filter(Boolean)
     .join('. ')
+  const isOld = object.kind === 'ReplicaSet' && owner?.kind === 'Deployment' && owner.revision !== object.revision
+  const { desired: wanted = 0, ready = 0 } = object.replicas ?? {}
+  const slotsX = row.box.width - 8 - wanted * slotStep
+  const hasSlots = row.isLarge && wanted > 0 && slotsX > 44 + textWidth(fact, 11)
   const shownFact = row.isFactChanged && fact ? <mark>{fact}</mark> : fact
   return (
     <CardButton
@@ -72,16 +84,22 @@ export function ObjectRow({ row, isLit }: { readonly row: RowContent; readonly i
       {...(object.pod ? { id: undefined, 'aria-hidden': true } : { 'aria-label': label })}
       className={classNames(
         'object-row',
-        (isWorkload(object) || object.pod) && 'has-pods',
+        row.isLarge && 'is-large',
         (isFailing || mark) && 'is-failing',
         row.isChild && 'is-child',
-        object.kind === 'ReplicaSet' && owner?.kind === 'Deployment' && owner.revision !== object.revision && 'is-old',
+        isOld && 'is-old',
       )}
-      style={{ height: row.height, ['--owner' as string]: `var(--owner-${color ?? 'system'})` }}
+      style={{ height: row.height }}
       data-tooltip={row.isShortened || reason ? tooltip : undefined}
     >
+      <RowPaper
+        row={row}
+        paper={{ kind: row.kind, hue: color, isEarlierRevision: isOld }}
+        tone={isFailing || mark ? 'fails' : undefined}
+      >
+        {hasSlots && <Slots x={slotsX} y={28} paper={{ hue: color, replicas: { ready, wanted } }} />}
+      </RowPaper>
       <span className="object-line card-label">
-        <Glyph path={kindIcons.get(row.kind) ?? otherKindIcon} />
         <span className="object-kind" hidden={Boolean(hidesKind)}>
           {row.kind}
         </span>{' '}
@@ -91,6 +109,9 @@ export function ObjectRow({ row, isLit }: { readonly row: RowContent; readonly i
         </span>{' '}
         {reason && <span className="object-reason is-unmet card-note">{reason} </span>}
         {state && <span className={classNames('object-state card-note', (!isMet || mark) && 'is-unmet')}>{state}</span>}
+        {object.replicas && object.goneAtMs === undefined && row.hasNoun && !reason && (
+          <span className={classNames('object-noun card-note', !isMet && 'is-unmet')}> {text.objects.readyNoun}</span>
+        )}
       </span>
       {factLines > 0 && (
         <span className={classNames('object-fact card-note', factLines > 1 && 'is-wrapped')}> {shownFact}</span>
@@ -110,10 +131,65 @@ export function ObjectRow({ row, isLit }: { readonly row: RowContent; readonly i
   )
 }
 
-export function MissingRow({ row: { kind, name, height } }: { readonly row: RowContent }): ReactNode {
+type PaperProps = {
+  readonly row: Row
+  readonly paper: Pick<Paper, 'kind' | 'hue' | 'isAbsent' | 'isEarlierRevision'>
+  readonly tone?: Tone | undefined
+  readonly children?: ReactNode
+}
+
+/** A row's sheet. What another row owns is indented, at the end of a reference. */
+function RowPaper({ row: { box, isChild, isLarge, podsOf }, paper, tone, children }: PaperProps): ReactNode {
+  const x = podsOf ? 2 * indent : isChild ? indent : 0
+  const sheet = rect(x + 0.5, 0.5, box.width - x - 2, box.height - (isLarge ? 4 : 3))
+  return (
+    <Drawing size={box}>
+      {x > 0 && (
+        <Stroke
+          line={{ type: 'reference' }}
+          points={[
+            { x: x - 7, y: 0 },
+            { x: x - 7, y: 11 },
+            { x, y: 11 },
+          ]}
+          isOpen
+        />
+      )}
+      {podsOf &&
+        [4, 2].map((down) => (
+          <Leaf key={down} box={{ ...sheet, x: sheet.x + down, y: down + 0.5, width: sheet.width - down }} />
+        ))}
+      <Leaf box={sheet} tone={tone} isAbsent={paper.isAbsent} />
+      <KindBadge x={x + (isLarge ? 19 : 11)} y={isLarge ? 21 : 10.5} radius={isLarge ? 13 : 8} paper={paper} />
+      {children}
+    </Drawing>
+  )
+}
+
+/** The papers of a workload's pods. They stay, although the ships show what runs. */
+export function PodsRow({ row }: { readonly row: Row }): ReactNode {
+  const { objects } = useText(diagramText)
+  const owner = useObject(row.podsOf ?? '')
+  const { grouping } = useCard().layout
+  const hue = useCluster((cluster) => colorOf(cluster, grouping, owner))
+  const count = useCluster(
+    (cluster) =>
+      (cluster.byPlural.get('pods') ?? []).filter((uid) => cluster.objects.get(uid)?.owner === row.podsOf).length,
+  )
+  return (
+    <p className="object-stack" style={{ height: row.height }}>
+      <RowPaper row={row} paper={{ kind: 'Pod', hue }} />
+      <span className="object-line card-label">{objects.podObjects(count)}</span>
+    </p>
+  )
+}
+
+export function MissingRow({ row }: { readonly row: Row }): ReactNode {
+  const { kind, name, height } = row
   const { missing } = useText(diagramText).objects
   return (
     <p className="object-row is-missing" style={{ height }} data-tooltip={`${kind} ${name}: ${missing}`}>
+      <RowPaper row={row} paper={{ kind, isAbsent: true }} tone="fails" />
       <span className="object-line card-label">
         <span className="object-kind">{kind}</span> <strong>{name}</strong>{' '}
         <span className="object-state">{missing}</span>

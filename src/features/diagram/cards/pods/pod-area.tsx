@@ -6,7 +6,8 @@ import { boxStyle, type Rect } from '../../layout/geometry.ts'
 import { deckOf } from '../../layout/pods/deck.ts'
 import { stableBox } from '../../layout/stable-box.ts'
 import { useCard } from '../card-frame.tsx'
-import { PodSections, ReadyTicks } from '../lazy-cards.tsx'
+import { PodSections } from '../lazy-cards.tsx'
+import { DeletedPods } from './deleted-pods.tsx'
 import { PodTile } from './pod-tile.tsx'
 import { ReasonCounts } from './reason-counts.tsx'
 import './pod-area.css'
@@ -48,6 +49,9 @@ export const PodArea = memo(function PodArea(props: {
         />
       ))}
       {sections.length > 0 && <PodSections deck={deck} grouping={grouping} />}
+      {detail === 'words' && !aspect && !layout.isBoard && deck.free && (
+        <DeletedPods machine={machine} slots={deck.free} />
+      )}
       {tiles.map(([place, uid]) => {
         const tile = boxes[place]
         return uid === '' || !tile ? null : (
@@ -76,16 +80,6 @@ export const PodArea = memo(function PodArea(props: {
         {!props.isGhost && <ReasonCounts uids={uids.slice(mutedCount)} room={statusRoom} />}
         {props.children}
       </div>
-      {detail === 'glyph' && (
-        <ReadyTicks
-          machine={machine}
-          area={box}
-          uids={uids.slice(mutedCount)}
-          boxes={boxes.slice(mutedCount)}
-          grouping={grouping}
-          isGhost={props.isGhost}
-        />
-      )}
     </div>
   )
 })

@@ -1,4 +1,6 @@
 import { memo } from 'react'
+import { toneIcons } from '#common/drawing/kit/icons.ts'
+import { podTones } from '#common/drawing/scene/pod-thing.ts'
 import { type DiagramText, diagramText } from '#src/i18n/core/diagram.ts'
 import { useText } from '#src/i18n/text.ts'
 import { currentCluster, useCluster, useObject, useSandbox } from '#src/state/cluster/cluster-store.ts'
@@ -6,26 +8,26 @@ import { colorOf } from '#src/state/cluster/pod-color.ts'
 import { useCan } from '#src/state/mode/use-can.ts'
 import { useSpotlight } from '#src/state/narration/spotlight.ts'
 import { ownLabels } from '#src/state/views/own-labels.ts'
-import { podSigns } from '#src/state/views/pod-signs.ts'
 import { useSelection } from '#src/state/views/selection.ts'
 import type { Grouping } from '#src/state/workspace.ts'
+import { CardButton } from '#src/ui/card-button.tsx'
 import { classNames } from '#src/ui/class-names.ts'
-import { PodFace } from '#src/ui/pod-face.tsx'
+import { Glyph } from '#src/ui/glyph.tsx'
 import type { PodLook, SandboxView } from '#workers/contract/views.ts'
-import type { Rect } from '../../layout/geometry.ts'
+import { boxStyle, type Rect } from '../../layout/geometry.ts'
 import type { AspectDrawing } from '../../layout/model.ts'
 import { isOutdated } from '../../layout/pods/groups.ts'
 import { isDimmed } from '../../layout/pods/pod-filter.ts'
 import type { PodGrid } from '../../layout/pods/pod-grid.ts'
-import { distinctStem, keepsEnding, nameWidth, tileName } from '../../layout/pods/tile-name.ts'
+import { distinctStem, nameWidth, tileName, withEllipsis } from '../../layout/pods/tile-name.ts'
 import { textWidth } from '../../layout/text-width.ts'
+import { useCard } from '../card-frame.tsx'
 import { useSelectable } from '../use-selectable.ts'
 import { useShown } from '../use-shown.ts'
-import { isInitializing, usePodReason } from './use-pod-reason.ts'
+import { containersOf, hasCrashed } from './containers-of.ts'
+import { PodFigure } from './pod-figure.tsx'
+import { usePodReason } from './use-pod-reason.ts'
 
-/** Narrower tiles use smaller text. */
-const tightWidth = 104
-const glyphWidth = 14
 const workloadPlurals = ['deployments', 'statefulsets', 'daemonsets', 'cronjobs']
 
 type Look = PodLook | 'orphan'
@@ -43,6 +45,7 @@ export const PodTile = memo(function PodTile(props: {
 }) {
   const text = useText(diagramText)
   const { uid, detail, grouping, Lines } = props
+  const card = useCard()
   const pod = useObject(uid)
   const sandbox = useSandbox(props.machine, uid)
   const color = useCluster((cluster) => colorOf(cluster, grouping, pod))
@@ -72,8 +75,6 @@ export const PodTile = memo(function PodTile(props: {
         : (pod?.pod?.status ?? text.orphan)
   // kubectl's status is Running either way.
   const readiness = word === 'Running' && (look === 'ready' || look === 'running') ? text.looks[look] : undefined
-  const isTight = detail === 'words' && props.box.width < tightWidth
-  const textRoom = props.box.width - (isTight ? 9 : 13)
   const knownReason = usePodReason(uid)
   const reason = pull || isGhost ? undefined : knownReason
   const labels = useSpotlight(({ subjects }) =>
@@ -81,17 +82,30 @@ export const PodTile = memo(function PodTile(props: {
       ? ownLabels(pod?.labels ?? {}).join(' ')
       : '',
   )
-  const status =
-    isGhost && look !== 'terminating'
-      ? text.podStopped
-      : labels ||
-        reason ||
-        (oldConfig && look === 'ready'
-          ? text.oldConfig
-          : shortWord(text, look, readiness ?? word, isOld, isTight, textRoom))
+  const containers =
+    detail === 'words' || detail === 'word' ? containersOf(pod?.pod, sandbox, props.isGhost, text.nouns) : []
+  const isPaper = !sandbox && !pod?.pod?.containerStates?.length
+  const isWaiting = isPaper && !reason && (look === 'pending' || look === 'creating')
+  const tone =
+    look === 'orphan' || isWaiting || (isPaper && card.layout.isBoard && look === 'pending')
+      ? 'ended'
+      : isGhost && look !== 'terminating'
+        ? 'fails'
+        : podTones[look]
+  const usual = isWaiting
+    ? look === 'pending'
+      ? text.noNode
+      : ''
+    : look === 'ready'
+      ? oldConfig
+        ? text.oldConfig
+        : ''
+      : shortWord(text, look, readiness ?? word, props.box.width - 9)
+  const status = isGhost && look !== 'terminating' ? text.podStopped : labels || reason || usual
   const restarts = pod?.pod?.restarts ?? 0
   const notes = [
     reason ?? (!isGhost && readiness),
+    isOld && text.oldRevision,
     oldConfig && text.oldValueOf(oldConfig),
     restarts > 0 && text.restarts(restarts),
     labels,
@@ -100,9 +114,6 @@ export const PodTile = memo(function PodTile(props: {
   // The accessible name already has it. An aspect's lines may take its place.
   const shownStatus = detail === 'words' && !Lines && status
   const name = pod?.name ?? sandbox?.podName ?? ''
-  // A caption names a spotlit pod in full, so its tile keeps the suffix.
-  const saysOld =
-    (isOld || oldConfig) && detail === 'word' && !selectable['data-spotlit'] && !selectable['data-selected']
   const [stem, ending] = tileName(name, pod?.namespace ?? '', rootName, false)
   const nameRoom = nameWidth(props.box, detail)
   const shownStem = useCluster(({ byPlural, objects }) => {
@@ -114,79 +125,59 @@ export const PodTile = memo(function PodTile(props: {
     )
   })
   const standIn = sandbox?.hasStandIn ? ` · ${text.standIn}` : ''
-  const shownEnding = saysOld ? `\u00a0· ${text.old}` : ending
-  const sign = look === 'creating' && !pull && pod?.pod && isInitializing(pod.pod) ? 'pending' : look
-  const hasSign = detail === 'words' ? keepsGlyph(status, textRoom) : detail === 'word' || look !== 'ready'
+  const isNamed = detail === 'words' || detail === 'word'
+  const hasRestarts = restarts > 0 && (isNamed || detail === 'glyph')
   return (
-    <PodFace
-      look={look}
-      detail={detail}
-      color={color}
-      name={[shownStem, keepsEnding(shownStem, shownEnding, nameRoom) ? shownEnding : '']}
-      sign={hasSign ? podSigns[isGhost && (look === 'ready' || look === 'running') ? 'failed' : sign] : undefined}
-      status={status}
-      restarts={restarts}
+    <CardButton
       {...selectable}
+      hasText={isNamed || hasRestarts}
       className={classNames(
+        `pod-tile cargo look-${look} detail-${detail} tone-${tone}`,
         reason && pod?.pod?.why !== 'starting' && 'has-reason',
-        isTight && 'is-tight',
         isGhost && 'is-ghost',
         (isOld || oldConfig) && 'is-old',
         isSibling && 'is-kin',
         isInShade && 'is-dimmed',
         isFlying && 'is-flying',
       )}
-      style={{
-        left: props.box.x,
-        top: props.box.y,
-        width: props.box.width,
-        height: props.box.height,
-        ['--fill' as string]: `${pull ? pulled : fillOf(look, sandbox)}%`,
-      }}
+      style={{ ...boxStyle(props.box), ['--owner' as string]: `var(--owner-${color ?? 'system'})` }}
       aria-label={`${text.pod(name, word)}${standIn}${isGhost ? `, ${text.ghost}` : ''}`}
       aria-description={notes.filter((note) => note !== shownStatus).join(' · ') || undefined}
       data-tooltip={`${name} · ${word}${isGhost ? ` (${text.ghost})` : ''}${description && ` · ${description}`}${standIn}`}
     >
-      {Lines && pod && detail === 'words' && <Lines pod={pod} box={props.box} />}
+      {isNamed && (
+        <PodFigure
+          pod={{
+            noun: text.nouns.pod,
+            hue: color,
+            containers,
+            isEarlierRevision: isOld,
+            state: { tone, word: isOld ? text.old : (readiness ?? '') },
+          }}
+          name={[shownStem, withEllipsis(name, stem, ending, nameRoom)]}
+          size={props.box}
+          note={status}
+          stamp={isPaper ? props.machine : undefined}
+          isFar={card.detail !== 'full'}
+          isAboutPod={detail === 'words' && card.layout.aspect?.Selector !== undefined}
+        >
+          {Lines && pod && detail === 'words' && <Lines pod={pod} box={props.box} />}
+        </PodFigure>
+      )}
+      {detail === 'glyph' && tone !== 'works' && (
+        <Glyph className={`pod-glyph is-${tone}`} path={toneIcons[isWaiting ? 'waits' : tone]} />
+      )}
       {standIn !== '' && detail === 'words' && <span className="pod-stand-in card-label">≈</span>}
-    </PodFace>
+      {hasRestarts && <span className="pod-restarts card-label">↻{restarts}</span>}
+    </CardButton>
   )
 })
 
-/** The machine knows this before the API does, which needs both the kubelet and the API server. */
-export function hasCrashed({ containers = [] }: Partial<SandboxView> = {}): boolean {
-  return containers.some(({ exitCode }) => exitCode) && containers.every(({ state }) => state === 'exited')
-}
-
-/** The status is narrower than the semibold text that `textWidth` estimates. */
-function statusWidth(status: string): number {
-  return textWidth(status, 10.5)
-}
-
-/** The glyph is dropped if that makes the whole status fit. */
-function keepsGlyph(status: string, room: number): boolean {
-  const width = statusWidth(status)
-  return width + glyphWidth <= room || width > room
-}
-
-/** The status on the tile. A narrow tile shows only a terminating pod's countdown, or only that a pod is outdated. */
-function shortWord(
-  text: DiagramText,
-  look: Look,
-  word: string,
-  isOld: boolean,
-  isTight: boolean,
-  room: number,
-): string {
-  if (look === 'terminating') return statusWidth(word) <= room ? word : word.split(' ').slice(1).join(' ') || word
-  if (!isOld) return look === 'running' && statusWidth(word) > room ? text.notReadyPod : word
-  return isTight ? text.old : `${text.old} · ${word}`
-}
-
-/** In percent. */
-function fillOf(look: Look, sandbox: SandboxView | undefined): number {
-  if (look === 'creating') return sandbox ? 85 : 0
-  return look === 'pending' ? 0 : 100
+/** A narrow tile shows only a terminating pod's countdown. */
+function shortWord(text: DiagramText, look: Look, word: string, room: number): string {
+  if (textWidth(word, 10.5) <= room) return word
+  if (look === 'terminating') return word.split(' ').slice(1).join(' ') || word
+  return look === 'running' ? text.notReadyPod : word
 }
 
 /** How much of an image has been pulled, from 0 to 1. */

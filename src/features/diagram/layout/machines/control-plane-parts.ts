@@ -1,7 +1,7 @@
 // The two forms of a control plane. Closed, it is one box. Open, the API server is a bar across its middle, so that every
 // other component has a wire of its own to it, and no wire can be followed past it.
 import { controlPlaneComponents, isDrawn, nodeComponents, type Parts } from '#common/lesson/parts.ts'
-import { bottom, type Rect, rect, right } from '../geometry.ts'
+import { bottom, clamp, type Rect, rect, right } from '../geometry.ts'
 import type { MachineParts } from '../model.ts'
 import { spread } from './machine-parts.ts'
 
@@ -21,6 +21,12 @@ const maxClosedWidth = 300
 const maxPartialWidth = 400
 /** The room beside the top row for the wire to an external etcd. */
 const etcdChannel = 20
+const nameWidth = 164
+const minOneLineWidth = 500
+/** For each of the node's own components, and for the words before them. */
+const ownWidth = 67
+const ownHeight = 17
+export const ownLabelWidth = 46
 
 export function controlPlaneParts(available: number, { parts, hasEtcd, hasCloud, spacing }: Options): MachineParts {
   const between = (tight: number, min: number, max: number): number =>
@@ -28,30 +34,40 @@ export function controlPlaneParts(available: number, { parts, hasEtcd, hasCloud,
   const open = controlPlaneComponents.filter((name) => isDrawn(parts, name))
   const isWhole = open.length === controlPlaneComponents.length
   const width = isWhole ? available : Math.min(available, open.length > 0 ? maxPartialWidth : maxClosedWidth)
-  const boxed = (height: number) => ({
+  const roof = Math.min(10, between(3, 4, 9))
+  const nameHeight = Math.min(30, between(19, 21, 28))
+  /** `rows` is the height of the plinth below the name. */
+  const building = (baseY: number, rows = 0) => ({
     width,
-    height,
-    podArea: rect(width - 46, 4, 40, 16),
-    ...(parts && { closedBox: rect(0, 0, width, height) }),
+    height: baseY + nameHeight + rows,
+    baseY,
+    roof,
+    nameplate: rect(8, baseY + 1, Math.min(width - 16, nameWidth), nameHeight - 2),
+    podArea: rect(
+      Math.min(width - 30, nameWidth + 10),
+      baseY + 2,
+      Math.max(24, width - nameWidth - 16),
+      nameHeight - 3,
+    ),
+    rule: { x: width - 9, y: baseY + nameHeight / 2 },
+    ...(parts && { closedBox: rect(0, 0, width, baseY + nameHeight + rows) }),
   })
-  if (open.length === 0) {
-    const height = between(42, 46, 86)
-    return { ...boxed(height), cards: {}, nameplate: rect(10, 2, width - 20, height - 4) }
-  }
+  if (open.length === 0) return { ...building(Math.min(76, between(23, 25, 58))), cards: {} }
 
   const hasManager = hasCloud && isWhole
   const isStacked =
     isWhole && width < (hasManager ? minRowWidth + 30 : between(minTightRowWidth, minRowWidth, minRowWidth))
-  const padding = isStacked ? 6 : between(5, 8, 12)
-  const height = isStacked ? between(18, 22, 36) : between(20, 24, 48)
-  const gap = isStacked ? between(7, 8, 14) : between(8, 10, 20)
-  const header = between(21, 24, 32)
+  const padding = isStacked ? 6 : between(4, 6, 9)
+  const height = isStacked ? between(18, 22, 36) : Math.min(50, between(20, 24, 44))
+  const gap = isStacked ? between(7, 8, 14) : between(8, 10, 26)
+  const header = roof + padding - 2
   const inner = width - 2 * padding
   const row = (index: number): Rect => rect(padding, header + index * (height + gap), inner, height)
   // A stacked control plane has its controller managers below the API server.
   const lower = isStacked ? ['kube-controller-manager', ...(hasManager ? ['cloud-controller-manager'] : [])] : []
-  const upper = open.filter(
-    (name) => name !== 'kube-apiserver' && !lower.includes(name) && (hasEtcd || name !== 'etcd'),
+  // etcd stands next to the objects that it stores.
+  const upper = (['kube-controller-manager', 'kube-scheduler', 'etcd'] as const).filter(
+    (name) => open.includes(name) && !lower.includes(name) && (hasEtcd || name !== 'etcd'),
   )
   const hubRow = upper.length > 0 ? 1 : 0
   const sharesRow = hasManager && !isStacked
@@ -64,24 +80,23 @@ export function controlPlaneParts(available: number, { parts, hasEtcd, hasCloud,
     // The indent leaves a channel for the wires from below.
     ...Object.fromEntries(lower.map((name, index) => [name, { ...row(2 + index), x: padding + 8, width: inner - 8 }])),
   }
-  const opened = { isStacked, cards, nameplate: rect(padding, 2, Math.min(inner, 220), header - 3) }
-  const last = row(hubRow + lower.length)
-  // What every node has joins the picture last.
-  if (!isWhole || ![...nodeComponents, 'kube-system'].some((name) => isDrawn(parts, name)))
-    return { ...boxed(bottom(last) + padding), ...opened }
+  const opened = { isStacked, cards }
+  const baseY = bottom(row(hubRow + lower.length)) + padding - 1
+  const own = isWhole ? nodeComponents.filter((name) => isDrawn(parts, name)) : []
+  if (own.length === 0) return { ...building(baseY), ...opened }
 
-  const footer = { ...last, y: bottom(last) + gap, height: between(17, 20, isStacked ? 24 : 38) }
-  const step = isStacked ? (inner >= 320 ? 82 : 24) : (inner - 4) / 4
-  // The wire to the workers runs down between the second and third place.
-  const place = (index: number): Rect =>
-    isStacked
-      ? { ...footer, x: padding + index * step, width: index < 3 ? step - 3 : inner - 3 * step }
-      : { ...footer, x: padding + index * step + (index >= 2 ? 10 : 0), width: step - 6 }
-  const own = nodeComponents.flatMap((name, index) => (isDrawn(parts, name) ? [[name, place(index)] as const] : []))
+  // What every node has is folded into the plinth: beside the name, or else below it.
+  const isOneLine = width >= minOneLineWidth
+  const whole = building(baseY, isOneLine ? 0 : ownHeight + 1)
+  const lineWidth = Math.min(width - 12, own.length * ownWidth)
+  const line = isOneLine
+    ? rect(width - lineWidth - 18, baseY + (nameHeight - ownHeight) / 2, lineWidth, ownHeight)
+    : rect(clamp(width - lineWidth - 6, 6, ownLabelWidth + 6), baseY + nameHeight - 1, lineWidth, ownHeight)
+  const doorX = line.x - ownLabelWidth - 4
   return {
-    ...boxed(bottom(footer) + padding),
+    ...whole,
     ...opened,
-    cards: { ...cards, ...Object.fromEntries(own) },
-    podArea: place(3),
+    cards: { ...cards, ...spread(own, line, 2) },
+    ...(isOneLine && { doorX, podArea: { ...whole.podArea, width: doorX - 5 - whole.podArea.x } }),
   }
 }

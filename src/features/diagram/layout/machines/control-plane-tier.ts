@@ -1,8 +1,8 @@
-// Places every machine that is not a worker: control planes side by side, external machines to their left or above them.
+// Places every machine on the shore: control planes side by side, external machines to their left or above them.
 // Each external machine gets a gutter that only wires with the same destination share.
 import type { Parts } from '#common/lesson/parts.ts'
 import type { MachineRole } from '#workers/contract/topology.ts'
-import { center, type Point, type Rect } from '../geometry.ts'
+import { center, clamp, type Point, type Rect } from '../geometry.ts'
 import type { Machine, MachineParts } from '../model.ts'
 import { controlPlaneParts, minTightRowWidth } from './control-plane-parts.ts'
 import { externalParts, withPodDeck } from './machine-parts.ts'
@@ -12,19 +12,14 @@ export type TierSlot = Machine &
 export type Tier = {
   readonly slots: readonly TierSlot[]
   readonly bottom: number
-  /** What the clients' lane takes of the left edge below the tier. */
-  readonly laneWidth: number
 }
 
-/** The clients come last, so that their lane passes no other card. In a row, the registry's wire leaves on the left. */
-const sideOrder: readonly MachineRole[] = ['laptop', 'load-balancer', 'cloud', 'registry', 'visitors']
-const rowOrder: readonly MachineRole[] = ['registry', 'laptop', 'load-balancer', 'cloud', 'visitors']
+/** In a row, the registry's wire leaves on the left. */
+const order: readonly MachineRole[] = ['registry', 'laptop', 'load-balancer', 'cloud']
 const gap = 12
 const sideGap = 20
 /** Several control planes need this much each to keep their components' names. */
 const minPlaneWidth = 192
-/** The clients' lane runs down the middle of this. */
-const laneWidth = 24
 
 export function controlPlaneTier(
   machines: readonly Machine[],
@@ -35,8 +30,8 @@ export function controlPlaneTier(
   deckHeight: number,
 ): Tier {
   const withRole = (role: MachineRole): readonly Machine[] => machines.filter((machine) => machine.role === role)
-  const [planes, members, externals] = [withRole('control-plane'), withRole('etcd'), sideOrder.flatMap(withRole)]
-  const sideWidth = isNarrow ? 68 : area.width >= 660 ? 112 : 92
+  const [planes, members, externals] = [withRole('control-plane'), withRole('etcd'), order.flatMap(withRole)]
+  const sideWidth = isNarrow ? 68 : area.width >= 660 ? 96 : 88
   const besideWidth = area.width - sideWidth - sideGap
   const hasSide =
     planes.length > 0 &&
@@ -59,11 +54,9 @@ export function controlPlaneTier(
   const inset = planes.length === 1 ? Math.max(0, area.x + (area.width - parts.width) / 2 - x) : 0
   const sideInset = hasSide ? Math.max(0, inset - 70) : 0
   const apiGutter = x + sideInset - gap / 2
-  const laneX = area.x + laneWidth / 2
-  const hasLeftLane = hasSide || (planes.length === 0 && externals.length === 1)
   const gutters: Partial<Record<MachineRole, number>> = hasSide
-    ? { registry: apiGutter - 5, cloud: apiGutter - 10, visitors: laneX }
-    : { registry: apiGutter - 3.5, cloud: rightX + 2.5, visitors: hasLeftLane ? laneX : rightX + 7 }
+    ? { registry: apiGutter - 5, cloud: apiGutter - 10 }
+    : { registry: apiGutter - 3.5, cloud: rightX + 2.5 }
   const slots: TierSlot[] = []
   let { y } = area
 
@@ -72,10 +65,10 @@ export function controlPlaneTier(
     const rowStep = Math.min(190, (width + 6) / row.length)
     for (const [index, machine] of row.entries()) {
       const { role } = machine
-      const hasChannel = role !== 'visitors' && role !== 'registry'
+      const hasChannel = role !== 'registry'
       slots.push({
         ...machine,
-        x: role === 'visitors' && !hasLeftLane ? rightX - rowStep + 6 : x + index * rowStep,
+        x: x + index * rowStep,
         y,
         parts: externalParts(role, { width: rowStep - 6, height }),
         gutterX: gutters[role] ?? apiGutter,
@@ -84,7 +77,7 @@ export function controlPlaneTier(
     }
     y += height + gap
   }
-  if (!hasSide) addRow(rowOrder.flatMap(withRole), spacing >= 0.5 ? 36 : 24)
+  if (!hasSide) addRow(externals, spacing >= 0.5 ? 36 : 24)
   addRow(members, spacing >= 0.5 ? 53 : 39)
   for (const [index, machine] of planes.entries())
     slots.push({ ...machine, x: x + inset + index * step, y, parts, gutterX: apiGutter + index * step })
@@ -93,15 +86,18 @@ export function controlPlaneTier(
   const sideStep = Math.min(72, (bottom - area.y + 6) / externals.length)
   const hubY = y + center(parts.cards['kube-apiserver'] ?? parts.closedBox ?? parts.podArea).y
   for (const [index, machine] of (hasSide ? externals : []).entries()) {
-    const height = Math.min(sideStep - 6, machine.role === 'visitors' ? 42 : 59)
+    const height = Math.min(sideStep - 6, 59)
     const side = externalParts(machine.role, { width: sideWidth, height })
     slots.push({
       ...machine,
       x: area.x + sideInset,
-      y: externals.length === 1 ? hubY - center(side.podArea).y : area.y + (index + 1) * sideStep - 6 - height,
+      y:
+        machine.role === 'laptop' && index === externals.length - 1
+          ? clamp(hubY - center(side.podArea).y, area.y + index * sideStep, bottom - height)
+          : area.y + index * sideStep,
       parts: side,
       gutterX: gutters[machine.role] ?? apiGutter,
     })
   }
-  return { slots, bottom, laneWidth: hasLeftLane && withRole('visitors').length > 0 ? laneWidth : 0 }
+  return { slots, bottom }
 }

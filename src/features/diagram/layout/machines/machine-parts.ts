@@ -1,6 +1,6 @@
 // The inside of each kind of machine card, for the size that the card is given.
 import type { MachineRole } from '#workers/contract/topology.ts'
-import { bottom, type Rect, rect, type Size } from '../geometry.ts'
+import { bottom, clamp, type Point, type Rect, rect, type Size } from '../geometry.ts'
 import type { MachineParts } from '../model.ts'
 import { textWidth } from '../text-width.ts'
 
@@ -13,7 +13,20 @@ export const tightSpacing = -1
 
 /** Moves a control plane's pods to an area of their own below its components, where they have room for names. */
 export function withPodDeck(parts: MachineParts, height: number): MachineParts {
-  return { ...parts, height: parts.height + height, podArea: rect(10, parts.height, parts.width - 20, height - 8) }
+  const { baseY = 0, nameplate, closedBox, rule, doorX: _, ...rest } = parts
+  const lowered = <Place extends Point>(place: Place): Place =>
+    place.y < baseY ? place : { ...place, y: place.y + height }
+  return {
+    ...rest,
+    hasDeck: true,
+    height: parts.height + height,
+    baseY: baseY + height,
+    cards: Object.fromEntries(Object.entries(parts.cards).map(([name, box]) => [name, lowered(box)])),
+    podArea: rect(10, baseY + 3, parts.width - 32, height - 6),
+    ...(nameplate && { nameplate: lowered(nameplate) }),
+    ...(rule && { rule: lowered(rule) }),
+    ...(closedBox && { closedBox }),
+  }
 }
 
 /** Fills a row. Each card gets the width of its name; etcd, whose subtitle is longer than its name, gets more of the rest. */
@@ -51,8 +64,17 @@ export function withEtcd(role: MachineRole, parts: MachineParts): MachineParts {
 
 /** A machine that is not a node and runs one component. Its own name is left out where there is no room. */
 export function externalParts(role: MachineRole, { width, height }: Size): MachineParts {
-  const hasName = role === 'etcd' || (role !== 'visitors' && height >= 54)
-  const card = hasName ? rect(0, 17, width, height - 17) : rect(0, 0, width, height)
-  const cards = { [externalComponents[role] ?? role]: card }
-  return { width, height, cards, podArea: card, ...(hasName && { nameplate: rect(0, 0, width, 16) }) }
+  const isHoused = role === 'laptop' || role === 'etcd' || role === 'load-balancer'
+  const hasName = role === 'etcd' || (role !== 'visitors' && height >= 46)
+  const baseY = height - (hasName ? 16 : isHoused ? 3 : 0)
+  const padding = isHoused ? clamp((baseY - 22) / 2, 2, 7) : 0
+  const card = rect(padding, padding, width - 2 * padding, baseY - 2 * padding)
+  return {
+    width,
+    height,
+    cards: { [externalComponents[role] ?? role]: card },
+    podArea: card,
+    ...(isHoused && { baseY }),
+    ...(hasName && { nameplate: rect(0, baseY, width, 16) }),
+  }
 }

@@ -2,10 +2,9 @@
 import { type Rect, rect, type Size } from '../geometry.ts'
 import { waterHeight } from './machine-parts.ts'
 
-/** An SVG path from the deck to the waterline, with the bow on the right. */
-export function hullPath({ width, height }: Size, deckY: number): string {
-  const keelY = height - waterHeight
-  return `M0 ${deckY}H${width - 8}q6 0 11 -4Q${width - 2} ${(deckY + keelY) / 2} ${width - 14} ${keelY}H14q-8 0 -9 -8Z`
+/** The bow overhangs the card. */
+export function hullBox({ width, height }: Size, deckY: number): Rect {
+  return rect(0, deckY, width + 4, height - waterHeight - deckY)
 }
 
 /** Seen from far away, a ship is mostly hull, so that its name fits. */

@@ -2,6 +2,7 @@
 
 import { kindIcons } from '#common/drawing/kit/icons.ts'
 import type { ObjectView } from '#workers/contract/views.ts'
+import { clamp } from '../geometry.ts'
 import { hasOldImages } from '../pods/groups.ts'
 import { distinctStem } from '../pods/tile-name.ts'
 import { textWidth } from '../text-width.ts'
@@ -25,6 +26,12 @@ export type RowContent = {
   readonly isFactChanged: boolean
   readonly height: number
   readonly isChild: boolean
+  /** It has a large badge, and its fact on a second line. */
+  readonly isLarge: boolean
+  /** The row stands for the papers of this workload's pods. */
+  readonly podsOf?: string
+  /** Its count of replicas has room for a noun. */
+  readonly hasNoun: boolean
   readonly isShortened: boolean
   /** How many objects of its group are folded into it. */
   readonly folded: number
@@ -36,6 +43,7 @@ export type RowOptions = {
   readonly latest: ReadonlySet<string>
   readonly conceals: 'faults' | 'facts' | undefined
   readonly hasSelectors?: boolean
+  readonly isAshore?: boolean | undefined
   /** Those from which a shortened name must differ. */
   readonly names?: readonly string[]
 }
@@ -105,6 +113,9 @@ export function groupRows(
         level === 'full' || level === 'facts' || (level !== 'least' && level !== 'pair' && latest.has(object.uid))
       return rowOf({ ...object, name, fact, isChild, folded: object === counter ? folded : 0 }, isRoomy, options)
     })
+  const owner = level === 'full' && options.isAshore && !isRollout && rows.at(-1)
+  if (owner && byUid.get(owner.uid)?.replicas?.current)
+    rows.push({ ...rowOf({ uid: '', kind: 'Pod', name: '' }, false, options), podsOf: owner.uid })
   const missing = conceals || level === 'least' ? [] : members.flatMap((one) => one.missing ?? [])
   const named = [...new Map(missing.map((one) => [`${one.kind}/${one.name}`, one])).values()]
   return [...rows, ...named.slice(0, maxRows[level]).map((one) => rowOf({ ...one, uid: '' }, false, options))]
@@ -113,7 +124,7 @@ export function groupRows(
 export function rowOf(
   object: Pick<ObjectView, 'uid' | 'kind' | 'name'> & Partial<ObjectView & Pick<RowContent, 'folded' | 'isChild'>>,
   isRoomy: boolean,
-  { width, latest, conceals, hasSelectors, names = [] }: RowOptions,
+  { width, latest, conceals, hasSelectors, isAshore = false, names = [] }: RowOptions,
 ): RowContent {
   const { uid, name, folded = 0, isChild = false } = object
   const edit = !conceals && latest.has(uid) ? object.edit : undefined
@@ -121,10 +132,11 @@ export function rowOf(
   const before = isFactChanged && isRoomy && edit.oldFact ? `${edit.oldFact} → ` : ''
   const fact = conceals === 'facts' ? '' : before + (object.fact ?? '')
   const selector = (hasSelectors && !isChild && !object.pod && object.selector?.slice(0, 3)) || []
-  const inner = width - 16
+  const isLarge = isAshore && isRoomy && !isChild && object.kind !== 'Namespace'
+  const inner = width - (isLarge ? 46 : 16)
   const beside =
     textWidth(name, 12) +
-    26 +
+    (isLarge ? 12 : 26) +
     (object.service ? 44 : object.replicas ? 26 : 0) +
     (folded > 0 ? 18 : 0) +
     (isChild ? 12 : 0)
@@ -132,7 +144,7 @@ export function rowOf(
   const hidesKind = kindIcons.has(kind) && beside + textWidth(kind, 10.6) > inner
   const room = inner - (hidesKind ? 0 : textWidth(kind, 10.6)) - beside
   const needed = textWidth(fact, isFactChanged ? 11.3 : 10.8)
-  const factLines = isRoomy && fact !== '' && needed > room ? Math.min(2, Math.ceil(needed / inner)) : 0
+  const factLines = isRoomy && (isLarge || (fact !== '' && needed > room)) ? clamp(Math.ceil(needed / inner), 1, 2) : 0
   const failures = !conceals && object.failure ? [object.failure] : []
   const notes = (isRoomy ? [...(edit?.lines ?? []), ...failures] : []).map((text) => ({
     text,
@@ -150,12 +162,18 @@ export function rowOf(
     isFactChanged,
     folded,
     isChild,
+    isLarge,
+    hasNoun: room - (factLines > 0 ? 0 : needed) >= 30,
     isShortened:
       hidesKind ||
       kind !== object.kind ||
       room < 0 ||
       needed > (factLines > 0 ? factLines * inner : room) ||
       notes.some((note) => note.lines > 1),
-    height: rowHeight + notes.reduce((sum, { lines }) => sum + lines, factLines) * lineHeight + selector.length * 16,
+    height:
+      rowHeight +
+      (isLarge ? 8 : isAshore ? 2 : 0) +
+      notes.reduce((sum, { lines }) => sum + lines, factLines) * lineHeight +
+      selector.length * 16,
   }
 }

@@ -121,6 +121,7 @@ function arrange(
     latest,
     conceals: mode.conceals,
     names: groups.slice(0, maxGroups).map(({ lead }) => lead.name),
+    isAshore: mode.isAshore,
     hasSelectors: Boolean(mode.aspect?.Selector),
   }
   const hasHeadings = groups.some((group) => !['', 'default'].includes(sectionOf(group)) || isNamespace(group))

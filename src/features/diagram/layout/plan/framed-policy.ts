@@ -52,7 +52,9 @@ export function framedPolicy(
       : Math.max(labelSize / nameSize, clamp(pane.width / figureWidth, zoom.figure, zoom.max)),
     listPlaces: (width) => (width >= minBesideWidth && pane.width >= pane.height ? [1, 0] : [0]),
     needs,
-    rules: [...needs, rules.notOneColumn, rules.denseSpacing],
+    rules: [...needs, rules.notOneColumn, rules.compactShips, rules.denseSpacing],
+    maxSpacing: 1,
+    maxForm: boardScale ? 0 : 1,
     minShips: 2,
     minDeck: 20,
     tile,
@@ -68,8 +70,8 @@ export function framedPolicy(
     cellWidth: (inOneRow, areaWidth) =>
       boardScale && inOneRow < minBoardCell ? Math.min(maxCell.width, areaWidth) - 1 : minCellWidth,
     wantedDeck: (podRows) => Math.max(1, podRows) * tile,
-    heights: ({ paneHeight, mainWidth, columns, top, hull, wantedDeck, shipRows }, hasShelf) => {
-      const shipsBottom = top + (hull + wantedDeck + (hasTags ? tagWater : 0)) * shipRows + margin
+    heights: ({ paneHeight, mainWidth, columns, top, lane, hull, wantedDeck, shipRows }, hasShelf) => {
+      const shipsBottom = top + (hull + wantedDeck + (hasTags ? tagWater : 0)) * shipRows + lane + margin
       const spare = paneHeight - shipsBottom
       const wantedShelf = list.padding + rules.roomyRow * Math.ceil(rows / listColumns(mainWidth))
       const shelf = hasShelf && spare >= minShelf ? Math.min(spare, wantedShelf) : 0

@@ -14,6 +14,9 @@ const minFit = 1.1
 /** 13 px names become 16 px. Beyond this, a larger pane mostly shows more. */
 const projectorZoom = 1.25
 const largePaneShare = 0.8
+/** Up to `fewPapers` objects, the picture grows with its pane. Up to `maxAshore` fit on the shore. */
+const fewPapers = 8
+const maxAshore = 2
 /** More rows than this are worth a smaller zoom. */
 const manyRows = 16
 /** The widths from which the list stands beside the machines, and from which it may have two columns. */
@@ -38,6 +41,7 @@ export function freePolicy(
   labelSize: number,
 ): Policy {
   const fit = Math.min(pane.width / usualPane.width, pane.height / usualPane.height)
+  const papers = Math.max(load.rows, load.papers ?? 0)
   const usual = fit < minFit ? 1 : Math.min(fit, projectorZoom)
   // Larger type always takes effect, even if the user then has to pan.
   const floor = (1 + textScale) / 2
@@ -60,12 +64,16 @@ export function freePolicy(
   ]
   return {
     minZoom: labelSize ? floor : scaled(load.rows > manyRows ? 1 : usual),
-    maxZoom: labelSize ? labelSize / nameSize : scaled(Math.max(usual, fit * largePaneShare)),
+    maxZoom: labelSize
+      ? labelSize / nameSize
+      : scaled(Math.max(usual, fit * (papers > fewPapers ? largePaneShare : 1))),
     // Stage mode's larger type is worth a shelf.
     listPlaces: (width) =>
       isBeside(width) ? [1, ...(width < minTwoColumnWidth ? [] : [2]), ...(labelSize ? [0] : [])] : [0],
     needs,
-    rules: [...needs, rules.notOneColumn, rules.denseSpacing],
+    rules: [...needs, rules.notOneColumn, rules.compactShips, rules.smallPods(load.pods), rules.denseSpacing],
+    maxSpacing: 2,
+    maxForm: papers <= maxAshore && !drawnParts ? 2 : 1,
     minShips: 3,
     minDeck: deck.min,
     tile,
@@ -83,9 +91,10 @@ export function freePolicy(
       return clamp(load.pods > deck.fewPods ? podRows : 0, minRows, deck.maxRows) * tile + deck.marks
     },
     // The shelf's size does not depend on the objects, so that a new one moves nothing.
-    heights: ({ paneHeight, spacing, hull, shipRows, tierAt }, hasShelf) => {
+    heights: ({ paneHeight, spacing, lane, hull, shipRows, tierAt }, hasShelf) => {
       if (!hasShelf) return [0, paneHeight]
-      const spareAt = (at: number): number => paneHeight - margin - tierAt(at).bottom - hull - aboveShelf
+      const spareAt = (at: number): number =>
+        paneHeight - margin - tierAt(at).bottom - hull - Math.min(lane, margin) - aboveShelf
       // One row of ships gets its share from the start, so that the list stays in place when the pods need it.
       const yielded = shipRows === 1 ? shelf.yielded : spacing < 0 ? hull + deck.min : 0
       const spare = Math.max(spareAt(0) - yielded, Math.min(shelf.tight, spareAt(Math.min(0, spacing))))

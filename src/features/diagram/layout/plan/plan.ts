@@ -5,7 +5,7 @@ import type { Load } from '#src/state/views/drawn-parts.ts'
 import { clamp, type Rect, rect, type Size } from '../geometry.ts'
 import { controlPlaneTier, type Tier } from '../machines/control-plane-tier.ts'
 import { busHeight, gutterWidth, maxCell, minCellWidth, type WorkerGrid, workerGrid } from '../machines/worker-grid.ts'
-import { workerParts } from '../machines/worker-parts.ts'
+import { bridge, bridgedParts, workerParts } from '../machines/worker-parts.ts'
 import type { AspectDrawing, Choice, Machine, MachineParts, View } from '../model.ts'
 import { namedTileWidth, tileGap } from '../pods/pod-grid.ts'
 
@@ -16,6 +16,9 @@ export type Content = {
   readonly hasZones: boolean
   readonly hasTags: boolean
   readonly hasObjects: boolean
+  readonly hasClients: boolean
+  /** The decks carry more than `load` counts, such as sections or the system's pods. */
+  readonly isDeckBusy: boolean
   /** A narrow ship stacks its components, instead of showing their icons. */
   readonly namesComponents: boolean
   readonly view: View
@@ -36,6 +39,8 @@ export type Plan = Size &
     /** The height that gives the pods on a deck their full tiles. */
     readonly wantedDeck: number
     readonly list: Size
+    /** The height of the clients' lane below the ships, or 0. */
+    readonly lane: number
   }
 
 /** What is known of a plan before its height is divided. */
@@ -44,6 +49,7 @@ type Draft = Choice & {
   readonly mainWidth: number
   /** Where the ships begin. */
   readonly top: number
+  readonly lane: number
   /** A ship's height without its deck. */
   readonly hull: number
   readonly wantedDeck: number
@@ -82,12 +88,18 @@ const listGap = 14
 const doubleListWidth = 500
 /** With this much to spare, ships get water for tags that they do not have yet, so that they need not move later. */
 const ampleHeight = 110
+/** The lane also takes most of the margin below it. */
+const laneHeights = { roomy: 30, tight: 12 }
+/** Narrower ships may take a second row. */
+const minSingleRow = 150
+const ampleDeck = 190
+const amplePod = 52
 const minGridHeight = 60
 const minikubeDeck = 44
 
 export function plan(content: Content, pane: Size, choice: Choice, sizing: Sizing): Plan {
   const { others, groups, drawnParts, load, aspect } = content
-  const { zoom, spacing, columns } = choice
+  const { zoom, spacing, columns, form } = choice
   const planes = others.filter(({ role }) => role === 'control-plane').length
   const width = clamp(pane.width / zoom, 2 * margin + minCellWidth * Math.max(sizing.minShips, planes), maxWidth)
   const isNarrow = Math.round(width) < minWideWidth
@@ -98,36 +110,46 @@ export function plan(content: Content, pane: Size, choice: Choice, sizing: Sizin
   const tierAt = (at: number): Tier =>
     controlPlaneTier(others, { x: margin, y: margin, width: mainWidth }, isNarrow, at, drawnParts, deck)
   const tier = tierAt(spacing)
-  const queueWidth = mainWidth - tier.laneWidth
-  const podArea = content.view === 'cluster' ? sizing.queue(queueWidth, spacing) : undefined
+  const podArea = content.view === 'cluster' ? sizing.queue(mainWidth, spacing) : undefined
   const queue = podArea && {
-    ...rect(margin + tier.laneWidth, tier.bottom + rowGap, queueWidth, podArea.y + podArea.height + tileGap),
+    ...rect(margin, tier.bottom + rowGap, mainWidth, podArea.y + podArea.height + tileGap),
     podArea,
   }
   const top = tier.bottom + rowGap + (queue?.height ?? 0) + (content.hasZones ? zoneHeader : 0)
 
   const counts = [...groups.values()].map((group) => group.length)
-  const areaWidth = mainWidth + gutterWidth
+  const areaWidth = (form === 2 ? width - 2 * margin : mainWidth) + gutterWidth
+  const lane = content.hasClients
+    ? (spacing >= 0.5 && !isNarrow ? laneHeights.roomy : laneHeights.tight) + (content.hasTags ? margin : 0)
+    : 0
   const inOneRow = areaWidth / (counts.reduce((sum, count) => sum + count, 0) || 1)
   const cellWidth = sizing.cellWidth?.(inOneRow, areaWidth) ?? minCellWidth
   const shipOf = (cell: Size): MachineParts =>
-    workerParts(
+    (form > 0 ? bridgedParts : workerParts)(
       { width: Math.floor(cell.width - gutterWidth), height: Math.floor(cell.height - busHeight) },
-      drawnParts,
-      content.namesComponents,
+      content,
     )
   const deckless = shipOf({ width: clamp(inOneRow, cellWidth, maxCell.width), height: 0 }).podArea
   const hull = -deckless.height
   const perRow = Math.max(1, Math.floor(deckless.width / (aspect?.tileWidth ?? namedTileWidth)))
-  const wantedDeck = sizing.wantedDeck(Math.ceil(load.pods / perRow), isNarrow)
+  const podRows = Math.ceil(load.pods / perRow)
+  const wantedDeck = Math.max(form && bridge.minHeight, sizing.wantedDeck(podRows, isNarrow))
   const shipRows = Math.ceil(cellWidth / inOneRow)
   const [shelf, wantedHeight] = sizing.heights(
-    { ...choice, paneHeight: pane.height / zoom, mainWidth, top, hull, wantedDeck, shipRows, tierAt },
+    { ...choice, paneHeight: pane.height / zoom, mainWidth, top, lane, hull, wantedDeck, shipRows, tierAt },
     content.hasObjects && columns === 0,
   )
   const minShip = hull + sizing.minDeck
-  const height = Math.max(wantedHeight, top + (shipRows === 1 ? minShip : minGridHeight) + shelf + margin)
-  const workerArea = rect(margin - gutterWidth / 2, top, areaWidth, height - top - margin - shelf)
+  const height = Math.max(wantedHeight, top + (shipRows === 1 ? minShip : minGridHeight) + lane + shelf + margin)
+  // The ships stay near the shore, and what their pods do not need is open sea.
+  const isFilled = shelf > 0 || inOneRow < minSingleRow || aspect || content.isDeckBusy || groups.size === 0
+  const maxHeight = isFilled ? Infinity : hull + tagWater + Math.max(ampleDeck, podRows * amplePod)
+  const workerArea = rect(
+    margin - gutterWidth / 2,
+    top,
+    areaWidth,
+    Math.min(maxHeight, height - top - margin - shelf - lane),
+  )
   const grid = workerGrid(counts, workerArea, minShip - 1, cellWidth)
   const spare = grid.cell.height - hull - wantedDeck
   const water = grid.scale === 1 && spare >= (content.hasTags && drawnParts ? tagWater : ampleHeight) ? tagWater : 0
@@ -142,7 +164,10 @@ export function plan(content: Content, pane: Size, choice: Choice, sizing: Sizin
     grid,
     ship: { ...shipOf({ ...grid.cell, height: grid.cell.height - water }), water },
     wantedDeck,
-    list: columns ? { width: listWidth, height: height - 2 * margin } : { width: mainWidth, height: shelf - rowGap },
+    lane,
+    list: columns
+      ? { width: listWidth, height: (form === 2 ? top : height) - 2 * margin }
+      : { width: mainWidth, height: shelf - rowGap },
   }
 }
 

@@ -1,16 +1,19 @@
 // Decides what gives way when a pane is too small for everything. The zoom comes first: it is the largest step at which
 // some plan meets every need. The steps do not depend on the pane, so a wider pane never gets a smaller zoom.
+import { isDrawn, nodeComponents } from '#common/lesson/parts.ts'
 import type { Size } from '../geometry.ts'
 import { tightSpacing } from '../machines/machine-parts.ts'
 import type { Choice } from '../model.ts'
 import { nameSize } from '../pods/pod-grid.ts'
 import { type Content, type Plan, plan, type Sizing } from './plan.ts'
-import { isOverview, listBelowPane, overflow, type Rule } from './rules.ts'
+import { crampedBridge, isOverview, listBelowPane, overflow, type Rule } from './rules.ts'
 
 /** One of the two layouts. */
 export type Policy = Sizing & {
   readonly minZoom: number
   readonly maxZoom: number
+  readonly maxSpacing: number
+  readonly maxForm: number
   /** The values of `columns` to try in a picture of this width. */
   readonly listPlaces: (width: number) => readonly number[]
   /** The zoom gives way until all of these are met. */
@@ -19,7 +22,7 @@ export type Policy = Sizing & {
   readonly rules: readonly Rule[]
 }
 
-const spacings = [1, 0.75, 0.5, 0.25, 0, tightSpacing]
+const spacings = [2, 1.5, 1, 0.75, 0.5, 0.25, 0, tightSpacing]
 const zoomSteps = Array.from({ length: 61 }, (_, step) => (80 - step) / 20)
 /** A back row can still read this part of the size that it is meant to get: 20 of 24 px. */
 const legibleShare = 0.834
@@ -32,12 +35,22 @@ export function bestPlan(content: Content, pane: Size, policy: Policy, labelSize
   const largest = Math.min(Math.max(maxZoom, legibleZoom), previous?.zoom ?? Infinity)
   const zooms = [...zoomSteps, legibleZoom].filter((zoom) => zoom > minZoom && zoom <= largest).sort((a, b) => b - a)
   // A growing cluster only ever takes room, so no plan that it has outgrown returns.
-  const takesRoomBack = ({ zoom, spacing, columns }: Choice): boolean =>
-    previous !== undefined && (columns < previous.columns || (zoom === previous.zoom && spacing > previous.spacing))
+  const takesRoomBack = ({ zoom, spacing, columns, form }: Choice): boolean =>
+    previous !== undefined &&
+    (columns < previous.columns ||
+      form > previous.form ||
+      (zoom === previous.zoom && form === previous.form && spacing > previous.spacing))
+  const { groups, aspect, isDeckBusy, drawnParts } = content
+  const mayHaveBridges =
+    groups.size > 0 && !aspect && !isDeckBusy && nodeComponents.every((name) => isDrawn(drawnParts, name))
+  const forms = [0, 1, 2].slice(0, mayHaveBridges ? policy.maxForm + 1 : 1)
   const plansAt = (zoom: number): readonly Plan[] =>
     (content.hasObjects ? listPlaces(pane.width / zoom) : [0])
-      .flatMap((columns) => spacings.map((spacing) => ({ zoom, spacing, columns })))
-      .flatMap((choice) => (takesRoomBack(choice) ? [] : plan(content, pane, choice, policy)))
+      .flatMap((columns) => spacings.flatMap((spacing) => forms.map((form) => ({ zoom, spacing, columns, form }))))
+      .flatMap((choice) =>
+        choice.spacing > policy.maxSpacing || takesRoomBack(choice) ? [] : plan(content, pane, choice, policy),
+      )
+      .filter((each) => !crampedBridge(each))
   const fitting = [overflow(pane), isOverview]
   const ranked = (plans: readonly Plan[]): Plan =>
     plans.reduce((best, next) =>

@@ -1,6 +1,7 @@
 // The rules that both layouts rank their plans by.
 import type { Size } from '../geometry.ts'
-import { namedTileWidth, tileGap } from '../pods/pod-grid.ts'
+import { bridge } from '../machines/worker-parts.ts'
+import { largeTileHeight, namedTileWidth, podGrid, tileGap } from '../pods/pod-grid.ts'
 import { type Content, listColumns, type Plan } from './plan.ts'
 
 /** How much a plan gives up. Less is better, and 0 meets the rule. */
@@ -46,6 +47,29 @@ export const lowDeck: Rule = ({ grid, wantedDeck, ship }) =>
 export function hiddenRows({ list }: Plan, rows: number, rowHeight: number): number {
   return Math.max(0, rows - listColumns(list.width) * Math.floor(Math.max(0, list.height + listRowGap) / rowHeight))
 }
+
+/** A title, two large papers, and what they own. */
+const minAshoreHeight = 160
+
+/** A bridge needs a long ship with a high deck, and gives way before the control plane's taglines do. */
+export const crampedBridge: Rule = ({ form, grid, ship, spacing, columns, list }) =>
+  +(
+    (form > 0 &&
+      (grid.scale > 1 ||
+        grid.rows > 1 ||
+        spacing < 0.5 ||
+        ship.width < bridge.minShipWidth ||
+        ship.podArea.height < bridge.minHeight)) ||
+    (form === 2 && (columns !== 1 || list.height < minAshoreHeight))
+  )
+
+export const compactShips: Rule = ({ form }) => -form
+
+/** The control plane gets more than its usual room only while the pods are large. */
+export const smallPods =
+  (pods: number): Rule =>
+  ({ spacing, ship: { podArea } }) =>
+    +(spacing > 1 && podGrid({ ...podArea, height: podArea.height - 30 }, pods, [], Infinity).height < largeTileHeight)
 
 export const notOneColumn: Rule = ({ columns }) => Math.abs(columns - 1)
 

@@ -22,5 +22,5 @@ export function deckOf(layout: Layout, source: SceneSource, machine: string, are
   // A suffix counts by its length, so that a replaced pod moves no other.
   const widest = (perLetter: number): number =>
     Math.ceil(Math.max(0, ...names.map(([stem, ending]) => textWidth(stem, nameSize) + perLetter * ending.length)))
-  return { ...list, ...arrangePods(area, list, 0, [widest(6.8), widest(0)]) }
+  return { ...list, ...arrangePods(area, list, 0, [widest(6.8), widest(0)], layout.podHeight) }
 }

@@ -108,6 +108,8 @@ export function hasOldImages(set: ObjectView | undefined, owner: ObjectView | un
   return wanted.some(({ image }, index) => image !== set?.workload?.containers[index]?.image)
 }
 
+/** The row of the system's pods. */
+export const marksHeight = 11
 const maxKept = 2000
 const arranged = new Map<string, PodArrangement>()
 
@@ -117,13 +119,14 @@ export function arrangePods(
   { uids, groups, mutedCount = 0 }: PodList,
   minSlots = 0,
   nameWidths: readonly number[] = [],
+  maxHeight?: number,
 ): PodArrangement {
   const counts = groups.map(({ count }) => count)
   const slots = Math.max(uids.length - mutedCount, minSlots)
-  const key = `${area.width} ${area.height} ${mutedCount} ${slots} ${counts.join()} ${nameWidths.join()}`
+  const key = `${area.width} ${area.height} ${mutedCount} ${slots} ${counts.join()} ${nameWidths.join()} ${maxHeight}`
   const cached = arranged.get(key)
   if (cached) return cached
-  const result = counts.length > 0 ? divide(area, counts) : withMutedRow(area, mutedCount, slots, nameWidths)
+  const result = counts.length > 0 ? divide(area, counts) : withMutedRow(area, mutedCount, slots, nameWidths, maxHeight)
   if (arranged.size > maxKept) arranged.clear()
   arranged.set(key, result)
   return result
@@ -135,16 +138,19 @@ function withMutedRow(
   mutedCount: number,
   slots: number,
   nameWidths: readonly number[],
+  maxHeight: number | undefined,
 ): PodArrangement {
-  if (mutedCount === 0) return undivided({ width, height }, slots, nameWidths)
+  if (mutedCount === 0) return undivided({ width, height }, slots, nameWidths, maxHeight)
   const isLow = height < 28
   const step = Math.min(17, (isLow && slots > 0 ? width / 2 : width) / mutedCount)
   const marks = Array.from({ length: mutedCount }, (_, index) =>
     rect(index * step, isLow ? height / 2 - 4 : height - 8, step * 0.85, 8),
   )
-  const rest = isLow ? rect(step * mutedCount, 0, width - step * mutedCount, height) : rect(0, 0, width, height - 11)
-  const others = undivided(rest, slots, nameWidths)
-  return { ...others, boxes: [...marks, ...others.boxes.map((box) => move(box, rest))] }
+  const rest = isLow
+    ? rect(step * mutedCount, 0, width - step * mutedCount, height)
+    : rect(0, 0, width, height - marksHeight)
+  const others = undivided(rest, slots, nameWidths, maxHeight)
+  return { ...others, ...(isLow && { free: [] }), boxes: [...marks, ...others.boxes.map((box) => move(box, rest))] }
 }
 
 /** System groups come first, so that they do not move when the user adds pods. */

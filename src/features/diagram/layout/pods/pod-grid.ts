@@ -12,6 +12,8 @@ export const tileGap = 3
 /** The font size of a pod's name. */
 export const nameSize = 12
 export const tileHeight = 33
+/** From this height, a pod and its containers also say what they are. */
+export const largeTileHeight = 58
 /** With its gap. */
 export const namedTileWidth = 99
 
@@ -28,15 +30,27 @@ const sizes: readonly TileSize[] = [
 ]
 
 /** `nameWidths` are those of the longest name, whole and then shortened. A pod loses its status line before its name. */
-export function podGrid(area: Size, count: number, nameWidths: readonly number[] = []): PodGrid {
+export function podGrid(
+  area: Size,
+  count: number,
+  nameWidths: readonly number[] = [],
+  maxHeight: number = tileHeight,
+): PodGrid {
+  const large = [84, 72, 62, largeTileHeight, 48, 40]
+    .filter((height) => height <= maxHeight)
+    .map((height): TileSize => {
+      const [least, letters] = height >= largeTileHeight ? [148, 1.17] : [namedTileWidth - tileGap, 1]
+      const width = Math.max(least, Math.min(area.width, (nameWidths[0] ?? 0) * letters + 14))
+      return [width, Math.max(width, 100 + 1.6 * height), height, 'words']
+    })
   const named = [...nameWidths, 0].flatMap((name) =>
     [tileHeight, 18, 15].map((height): TileSize => {
       const isFull = height === tileHeight
       const width = Math.max(namedTileWidth - tileGap, name + (isFull ? 12 : 20))
-      return [clamp(area.width, 60, width), Math.max(140, width + 16), height, isFull ? 'words' : 'word']
+      return [clamp(area.width, 60, width), Math.max(168, width + 16), height, isFull ? 'words' : 'word']
     }),
   )
-  for (const [minWidth, maxWidth, height, detail] of [...named, ...sizes]) {
+  for (const [minWidth, maxWidth, height, detail] of [...large, ...named, ...sizes]) {
     const columns = Math.floor((area.width + tileGap) / (minWidth + tileGap))
     const rows = Math.floor((area.height + tileGap) / (height + tileGap))
     if (columns * rows < Math.max(1, count)) continue

@@ -10,6 +10,8 @@ export type PodArrangement = {
   readonly nameHeight: number
   /** One box per pod, in group order. */
   readonly boxes: readonly Rect[]
+  /** The next slots, as far as they fit. */
+  readonly free?: readonly Rect[]
   /** Each pod's own detail, if they differ. */
   readonly details?: readonly (PodGrid['detail'] | 'muted')[]
   /** Drawn below the tiles: free capacity, or the share of the pod `uid` if that is too small for its tile. */
@@ -64,10 +66,16 @@ function areaOf({ boxes: [box] }: PodArrangement): number {
 }
 
 /** Arranges pods without sections. */
-export function undivided(hold: Hold, count: number, nameWidths?: readonly number[]): PodArrangement {
-  const grid = podGrid(hold, Math.max(1, count), nameWidths)
+export function undivided(
+  hold: Hold,
+  count: number,
+  nameWidths?: readonly number[],
+  maxHeight?: number,
+): PodArrangement {
+  const grid = podGrid(hold, Math.max(1, count), nameWidths, maxHeight)
+  const free = [count, count + 1].flatMap((slot) => (slot < grid.columns * grid.rows ? slotBox(hold, grid, slot) : []))
   const boxes = Array.from({ length: count }, (_, index) => slotBox(hold, grid, index))
-  return { detail: grid.detail, sections: [], nameHeight: 0, boxes }
+  return { detail: grid.detail, sections: [], nameHeight: 0, boxes, free }
 }
 
 type Part = { readonly count: number; readonly columns: number }

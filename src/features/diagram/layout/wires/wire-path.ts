@@ -2,13 +2,15 @@
 import type { Point } from '../geometry.ts'
 
 export type WirePath = {
+  /** The corners, before they are rounded. */
+  readonly bends: readonly Point[]
   readonly points: readonly Point[]
   /** Distance of each point from the start. */
   readonly distances: readonly number[]
   readonly length: number
 }
 
-const cornerRadius = 11
+const cornerRadius = 9
 
 /** The point at a fraction of the path. */
 export function pointAt(path: WirePath, fraction: number): Point {
@@ -28,14 +30,15 @@ export function pointAt(path: WirePath, fraction: number): Point {
   return { x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part }
 }
 
-export function toWirePath(bends: readonly Point[]): WirePath {
-  const points = rounded(bends.filter((bend, index) => index === 0 || distance(bend, bends[index - 1] ?? bend) > 0.01))
+export function toWirePath(route: readonly Point[]): WirePath {
+  const bends = route.filter((bend, index) => index === 0 || distance(bend, route[index - 1] ?? bend) > 0.01)
+  const points = rounded(bends)
   const distances = [0]
   for (let i = 1; i < points.length; i++) {
     const [a, b] = [points[i - 1], points[i]]
     distances.push((distances[i - 1] ?? 0) + (a && b ? Math.hypot(b.x - a.x, b.y - a.y) : 0))
   }
-  return { points, distances, length: distances.at(-1) ?? 0 }
+  return { bends, points, distances, length: distances.at(-1) ?? 0 }
 }
 
 export function toSvgPath({ points }: WirePath): string {

@@ -1,12 +1,12 @@
 // Routes a wire between two ends: out of the card into its machine's gutter, along a bus, and into the other card.
 // Wires that share a stretch read as one, so those to the API, to etcd, to the registry and to pods each keep their own lanes.
 import { bottom, center, clamp, type Point, type Rect, right } from '../geometry.ts'
-import type { End } from '../model.ts'
+import type { End, PlacedMachine } from '../model.ts'
+import { trafficExit } from './traffic-routes.ts'
 import { toWirePath, type WirePath } from './wire-path.ts'
 
 /** Image pulls run this far beside the API's wires. */
 const pullOffset = 4
-const branchLength = 11
 
 /** What a closed component does within its machine is not drawn. */
 export function isInternal(from: End, to: End): boolean {
@@ -19,6 +19,14 @@ export function pathBetween(from: End, to: End): WirePath {
   const [upper, lower] = isDownward ? [from, to] : [to, from]
   const points = routeOf(upper, lower)(upper, lower)
   return toWirePath(isDownward ? points : points.toReversed())
+}
+
+/** A request that enters one node, whose rules send it to a pod there or on another. */
+export function pathThrough(from: End, machine: PlacedMachine, to: End): WirePath {
+  const entry = { machine, name: '', box: machine.podArea }
+  return machine === to.machine
+    ? pathBetween(from, to)
+    : toWirePath([...pathBetween(from, entry).bends, ...pathBetween(entry, to).bends])
 }
 
 function routeOf(upper: End, lower: End): (upper: End, lower: End) => readonly Point[] {
@@ -50,16 +58,17 @@ function fromExternalMember({ box, machine }: End, other: End): readonly Point[]
 
 function betweenMachines(upper: End, lower: End): readonly Point[] {
   const [a, b] = [upper.machine, lower.machine]
-  const [start, end] = [exit(upper, lower), exit(lower, upper).toReversed()]
-  if (a.channelY !== undefined && a.channelY === b.channelY) return [...start.slice(0, -1), ...end.slice(1)]
-  const [startX, endX] = [start.at(-1)?.x ?? 0, end[0]?.x ?? 0]
-  if (b.role !== 'worker' && Math.abs(startX - endX) < 1) return [...start, ...end]
   const isPull = [a, b].some(({ role }) => role === 'registry')
   const hasEnd = (pattern: RegExp): boolean => pattern.test(upper.name) || pattern.test(lower.name)
   const isTraffic = !isPull && hasEnd(/^(pod:|visitors$)/) && !hasEnd(/^(kube-apiserver|haproxy)$/)
+  const leave = (own: End, other: End): readonly Point[] => (isTraffic && trafficExit(own)) || exit(own, other)
+  const [start, end] = [leave(upper, lower), leave(lower, upper).toReversed()]
+  if (a.channelY !== undefined && a.channelY === b.channelY) return [...start.slice(0, -1), ...end.slice(1)]
+  const [startX, endX] = [start.at(-1)?.x ?? 0, end[0]?.x ?? 0]
+  if (b.role !== 'worker' && Math.abs(startX - endX) < 1) return [...start, ...end]
   const offset = isPull ? pullOffset : 0
   const [startY = 0, endY = 0] = [a, b].map(({ busY, lane }) => (isTraffic ? lane.y : busY + offset))
-  const shaftX = startY === endY ? endX : isTraffic ? b.lane.x : b.gutterX - offset
+  const shaftX = startY === endY ? endX : isTraffic ? Math.max(a.lane.x, b.lane.x) : b.gutterX - offset
   return [...start, ...across(startY, startX, shaftX), ...across(endY, shaftX, endX), ...end]
 }
 
@@ -72,22 +81,22 @@ function exit({ machine, name, box, isClosed, bypassX }: End, other: End): reado
   const { role, parts, cards, scale, channelY } = machine
   const middle = center(box)
   const offset = other.machine.role === 'registry' ? pullOffset : 0
-  const isOwnGutter = role !== 'control-plane' || !/^(cloud|registry|visitors)$/.test(other.machine.role)
+  const isOwnGutter = role !== 'control-plane' || !/^(cloud|registry)$/.test(other.machine.role)
   const gutterX = isOwnGutter ? machine.gutterX - offset : other.machine.gutterX
   const below = (y: number): readonly Point[] => [{ x: middle.x, y: bottom(box) }, ...across(y, middle.x, gutterX)]
   if (channelY !== undefined) return below(channelY)
   if (role === 'worker') {
     if (bypassX !== undefined) return across(middle.y, right(box) - box.width / 8, bypassX)
-    if (isClosed) return across(middle.y + offset, box.x, gutterX)
+    if (isClosed || (parts.bridge && name in cards)) return across(middle.y + offset, box.x, gutterX)
     if (name in cards) return below(bottom(box) + 1.5 + offset)
     if (box !== machine.podArea) return [{ x: middle.x, y: box.y }]
-    // The way to the node itself. Above a full deck it would point at some pod, so it runs down to the bow.
-    const isFull = machine.lane.y < machine.y
-    return [isFull ? { x: right(machine) - 1, y: bottom(box) } : { x: middle.x, y: machine.lane.y + branchLength }]
+    return across(bottom(box) + 8, machine.x, gutterX)
   }
   if (role === 'control-plane') {
     if (name === 'kube-apiserver' && !parts.isStacked && other.machine.role === 'worker')
-      return [{ x: Math.min(center(machine).x, right(box) - 6 * scale), y: bottom(box) }]
+      return [
+        { x: Math.min(machine.x + (parts.doorX ?? parts.width / 2) * scale, right(box) - 12 * scale), y: bottom(box) },
+      ]
     if (name === 'cloud-controller-manager' && other.machine.role === 'cloud' && gutterX < box.x) {
       // Around the outside, because the API's wires cross the inside.
       const x = right(machine) + 4 * scale
@@ -113,7 +122,7 @@ function withinMachine(upper: End, lower: End): readonly Point[] {
     return [...underneath(a, 4 * scale), ...underneath(b, 4 * scale).reverse()]
   if (a.y === b.y) return across(center(a).y, right(a), b.x)
   const isBlocked = Object.values(cards).some((card) => card.y > a.y && card.y < b.y)
-  const within = (box: Rect, x: number): number => clamp(x, box.x + 8 * scale, right(box) - 8 * scale)
+  const within = (box: Rect, x: number): number => clamp(x, box.x + box.height / 2, right(box) - box.height / 2)
   const endX = within(b, center(a.width < b.width ? a : b).x)
   const startX = isBlocked ? a.x + 4 * scale : within(a, endX)
   const y = isBlocked ? b.y - 4 * scale : (bottom(a) + b.y) / 2

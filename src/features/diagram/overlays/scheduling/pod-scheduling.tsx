@@ -10,7 +10,9 @@ import { podBox } from '../../layout/scene.ts'
 import { VerdictOverlay } from './verdict-overlay.tsx'
 
 const minGapMs = 150
-const travelMs = 700
+const travelMs = 1300
+/** The share of that time for which the stamped paper stays where it waited. */
+const stampShare = 0.4
 
 /** A pod's latest scheduling attempt at the time shown. */
 export function PodScheduling({ layout, uid }: { readonly layout: Layout; readonly uid: string }): ReactNode {
@@ -32,7 +34,8 @@ function useTravel(layout: Layout, uid: string): void {
     if (!hold || !from || !to || isMotionReduced() || usePictureMode.getState().isOn) return
     if (cluster.flights.some((flight) => flight.uid === uid)) return
     const scale = layout.machines.get(hold)?.scale ?? 1
-    const translate = [`${(from.x - to.x) / scale}px ${(from.y - to.y) / scale}px`, '0 0']
-    document.getElementById(`object:${uid}`)?.animate({ translate }, { duration: travelMs, easing: 'ease-in-out' })
+    const translate = `${(from.x - to.x) / scale}px ${(from.y - to.y) / scale}px`
+    const frames = [{ translate }, { translate, offset: stampShare, easing: 'ease-in-out' }, { translate: '0 0' }]
+    document.getElementById(`object:${uid}`)?.animate(frames, travelMs)
   }, [layout, uid, hold])
 }

@@ -1,10 +1,10 @@
 // Where the nodes' verdicts are drawn: each on its machine, or as counts if the ships are too small for words.
 import type { NodeRejection, NodeVerdict, NodeVerdicts } from '#workers/contract/pod-reason.ts'
-import { bottom, center, type Point, right } from '../../layout/geometry.ts'
+import { bottom, type Point } from '../../layout/geometry.ts'
 import type { Layout, PlacedMachine } from '../../layout/model.ts'
 
 type VerdictMarks = {
-  /** The point is the middle of the mark's lower edge. */
+  /** The point is the mark's lower left corner. */
   readonly marks: readonly (NodeVerdict & Point)[]
   /** The most frequent first. Empty if every node has a mark. */
   readonly counts: readonly (readonly [rejection: NodeRejection | undefined, count: number])[]
@@ -32,9 +32,9 @@ export function verdictMarks(
   return { marks, counts: [...counts].sort(([, a], [, b]) => b - a) }
 }
 
-/** Above the room that a ship's pods may take, where it covers no pod. A control plane's is on its lower edge. */
+/** A ship raises it at its stern, above its pods. A control plane's hangs from its lower edge. */
 function anchorOf(machine: PlacedMachine): Point {
-  const { role, scale, y, width, lane } = machine
-  if (role !== 'worker') return { x: right(machine) - Math.min(width / 2, 76 * scale), y: bottom(machine) + 13 * scale }
-  return { x: center(machine).x, y: lane.y > y ? lane.y + 24 : y + 4 }
+  const { role, scale, x, y, width, gutterX, parts } = machine
+  if (role !== 'worker') return { x: Math.max(x, x + width - 150 * scale), y: bottom(machine) + 18 * scale }
+  return { x: gutterX, y: y + Math.max(9, (parts.bridge?.y ?? 0) - 4) }
 }

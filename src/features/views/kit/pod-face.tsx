@@ -1,14 +1,14 @@
 import type { ComponentProps, ReactNode } from 'react'
-import { CardButton } from './card-button.tsx'
-import { classNames } from './class-names.ts'
-import { Glyph } from './glyph.tsx'
+import { CardButton } from '#src/ui/card-button.tsx'
+import { classNames } from '#src/ui/class-names.ts'
+import { Glyph } from '#src/ui/glyph.tsx'
 import './pod-face.css'
 
 type Props = Omit<ComponentProps<'button'>, 'name' | 'color'> & {
   /** A `PodLook`, or `orphan`. */
   readonly look: string
-  /** Name and status, name only, sign only, a plain cell, or a system pod's mark. */
-  readonly detail: 'words' | 'word' | 'glyph' | 'cell' | 'muted'
+  /** Name and status, name only, or sign only. */
+  readonly detail: 'words' | 'word' | 'glyph'
   /** The workload's color; undefined for a system pod. */
   readonly color: number | undefined
   /** If room is short, the stem is cut and the ending stays. */
@@ -19,11 +19,11 @@ type Props = Omit<ComponentProps<'button'>, 'name' | 'color'> & {
   readonly restarts: number
 }
 
-/** A pod in any picture. The color shows its workload; the outline, sign and text show its state. `children` are further lines. */
+/** A pod in a view that is not a scene. The color shows its workload; the outline, sign and text show its state. `children` are further lines. */
 export function PodFace({ look, detail, color, name, sign, status, restarts, children, ...button }: Props): ReactNode {
   const glyph = sign && <Glyph className="pod-glyph" path={sign} />
   const hasName = detail === 'words' || detail === 'word'
-  const hasRestarts = restarts > 0 && detail !== 'cell' && detail !== 'muted'
+  const hasRestarts = restarts > 0
   return (
     <CardButton
       {...button}

@@ -1,5 +1,5 @@
 import type { ContainerStatus, Pod } from '../../apis/core/types.ts'
-import type { ContainerSummary } from '../../contract/view-models/pod-summary.ts'
+import type { ContainerSummary } from '../../contract/view-models/container-summary.ts'
 
 /** In the order in which they start. Empty until a kubelet has reported them. */
 export function containerSummaries({ spec, status }: Pod): ContainerSummary[] {

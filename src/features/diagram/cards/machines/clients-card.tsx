@@ -1,0 +1,54 @@
+import type { ReactNode } from 'react'
+import { peopleIcon } from '#common/drawing/kit/icons.ts'
+import { diagramText } from '#src/i18n/core/diagram.ts'
+import { useText } from '#src/i18n/text.ts'
+import { useCluster, useComponent } from '#src/state/cluster/cluster-store.ts'
+import { usePlayback } from '#src/state/time/playback.ts'
+import { CardButton } from '#src/ui/card-button.tsx'
+import { classNames } from '#src/ui/class-names.ts'
+import { Glyph } from '#src/ui/glyph.tsx'
+import { type PlacedMachine, trafficClient } from '../../layout/model.ts'
+import { useSelectable } from '../use-selectable.ts'
+import './clients-card.css'
+
+/** The people who send requests, at the start of their lane. */
+export function ClientsCard({ placed: { name, parts } }: { readonly placed: PlacedMachine }): ReactNode {
+  const text = useText(diagramText)
+  const id = `${name}/visitors`
+  const state = useComponent(id)?.state ?? {}
+  const selectable = useSelectable({ type: 'component', id })
+  // They are drawn outside the ships, from where a cluster IP cannot be reached.
+  const isInside = usePlayback(({ isTrafficInside }) => isTrafficInside)
+  const nodePort = useCluster(({ entry }) => entry?.nodePort ?? 0)
+  const isRoomy = parts.height >= 30
+  const [status, failed] = [text.state.visitors(state), Number(state['failed'] ?? 0)]
+  const shown = parts.width >= (isRoomy ? 130 : 180) ? status : failed > 0 && text.state.failedRequests(failed)
+  const className = classNames(
+    'component-card clients',
+    isRoomy && 'is-roomy',
+    failed > 0 && Boolean(state['trouble']) && 'is-failing',
+  )
+  const content = (
+    <>
+      <Glyph path={peopleIcon} />
+      <span className="clients-words">
+        <span className="component-name card-label">{isInside ? text.insideClients : text.visitors}</span>
+        {name !== trafficClient && shown && <span className="component-line card-note"> {shown}</span>}
+      </span>
+    </>
+  )
+  if (name === trafficClient) return <div className={className}>{content}</div>
+  return (
+    <>
+      <CardButton
+        {...selectable}
+        className={className}
+        aria-label={text.component(text.visitors, name, status)}
+        data-tooltip={shown === status ? undefined : status}
+      >
+        {content}
+      </CardButton>
+      {isRoomy && nodePort > 0 && <p className="clients-port card-note">{text.rules.port(nodePort)}</p>}
+    </>
+  )
+}

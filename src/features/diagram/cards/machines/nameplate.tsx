@@ -1,0 +1,41 @@
+import type { ReactNode } from 'react'
+import { diagramText } from '#src/i18n/core/diagram.ts'
+import { useText } from '#src/i18n/text.ts'
+import { useNode } from '#src/state/cluster/cluster-store.ts'
+import { CardButton } from '#src/ui/card-button.tsx'
+import { boxStyle, type Rect } from '../../layout/geometry.ts'
+import { fittingName, textWidth } from '../../layout/text-width.ts'
+import { useCard } from '../card-frame.tsx'
+import { useNameplate } from './use-nameplate.ts'
+import './nameplate.css'
+
+type Props = {
+  readonly name: string
+  readonly status: string
+  readonly box: Rect
+  /** The part of the box that is for something else. */
+  readonly taken?: number
+  readonly children?: ReactNode
+}
+
+/** A machine's name on its hull or plinth. A node says so where there is room. */
+export function Nameplate({ name, status, box, taken = 0, children }: Props): ReactNode {
+  const text = useText(diagramText)
+  const { minFont } = useCard()
+  const fits = (size: number): boolean =>
+    textWidth(`${text.nouns.node} ${name}`, Math.max(size, minFont)) + 4 <= box.width - taken
+  const hasNoun = useNode(name) !== undefined && fits(13)
+  return (
+    <CardButton
+      {...useNameplate(name)}
+      className="nameplate"
+      style={{ ...boxStyle(box), fontSize: fits(15) && box.height >= 22 ? 'var(--font-title)' : 'var(--font-name)' }}
+      aria-label={`${text.machine(name)}. ${status}`}
+      data-tooltip={`${name} · ${status}`}
+    >
+      {hasNoun && <span>{text.nouns.node} </span>}
+      <strong>{fittingName(name, box.width + 6, Math.max(12, minFont)) || name}</strong>
+      {children}
+    </CardButton>
+  )
+}

@@ -1,0 +1,79 @@
+import type { ReactNode } from 'react'
+import { Diamond, Stroke } from '#common/drawing/kit/line-shape.tsx'
+import { diagramText } from '#src/i18n/core/diagram.ts'
+import { useText } from '#src/i18n/text.ts'
+import { currentCluster, useCluster, useMachine } from '#src/state/cluster/cluster-store.ts'
+import { useCan } from '#src/state/mode/use-can.ts'
+import { classNames } from '#src/ui/class-names.ts'
+import { boxStyle, move, rect } from '../../layout/geometry.ts'
+import type { PlacedMachine } from '../../layout/model.ts'
+import { deckOf } from '../../layout/pods/deck.ts'
+import { isScreened, ruleToPod } from '../../layout/wires/traffic-routes.ts'
+import { useCard } from '../card-frame.tsx'
+import { Drawing } from '../drawing.tsx'
+import './node-traffic.css'
+
+/** Lower pods are too many for an arrow each. */
+const minPodHeight = 15
+
+/** The clients' requests within a node: its own rules, and an arrow into each pod that gets some. */
+export function NodeTraffic({ placed: { name, parts } }: { readonly placed: PlacedMachine }): ReactNode {
+  const text = useText(diagramText).rules
+  const { layout } = useCard()
+  const entry = useCluster((cluster) => cluster.entry)
+  useCluster((cluster) => cluster.entry && cluster.holdVersions.get(name))
+  const machine = useMachine(name)
+  const seesCauses = useCan('seeCauses')
+  const { rule, podArea, bridge } = parts
+  if (!entry || !rule || !layout.hasClients) return null
+
+  const { uids, boxes, mutedCount = 0 } = deckOf(layout, currentCluster(), name, podArea)
+  const served = boxes.filter((_, at) => entry.pods.includes(uids[at] ?? ''))
+  const isReachable = machine?.on && machine.partition === 'none'
+  const line = { type: 'traffic', outcome: entry.isFailing || !isReachable ? 'fails' : 'works' } as const
+  // Rules could name the fault that a learner is to find.
+  const own = seesCauses && isReachable && !layout.isBoard ? entry.rules[name] : undefined
+  const tone = own?.isStale ? 'waits' : own?.pods.length ? 'works' : 'fails'
+  const isElsewhere = own?.pods.every((uid) => !uids.includes(uid))
+  const fact =
+    own &&
+    (own.isStale
+      ? text.stale
+      : own.pods.length === 0
+        ? text.none
+        : (isElsewhere ? text.elsewhere : text.pods)(own.pods.length))
+  const isCrowded = (boxes[mutedCount]?.height ?? Infinity) < minPodHeight
+  const routes =
+    !isReachable || !seesCauses
+      ? []
+      : isCrowded
+        ? served.slice(0, 1).map(() => [rule, { ...rule, y: podArea.y + podArea.height - 20 }])
+        : served.map((box) => ruleToPod(rule, move(box, podArea), isScreened(box, boxes)))
+  const isIdle = !own && routes.length === 0
+  const label = `${text.of(entry.service)}: ${fact}`
+  return (
+    <>
+      <Drawing size={parts}>
+        <Stroke line={line} points={[{ ...rule, y: parts.height }, rule]} isOpen={!isIdle} unit={isIdle ? 0.8 : 1} />
+        {routes.map((points) => (
+          <Stroke key={JSON.stringify(points)} line={line} points={points} unit={bridge ? 0.9 : 0.62} />
+        ))}
+        {own && <Diamond {...rule} radius={bridge ? 12 : 8} tone={tone} />}
+      </Drawing>
+      {own && (
+        <p
+          className={classNames('node-rules card-note', `is-${tone}`)}
+          style={boxStyle(
+            bridge ? rect(podArea.x, rule.y - 16, rule.x - podArea.x - 17, 32) : rect(rule.x - 8, rule.y - 8, 16, 16),
+          )}
+          role="img"
+          aria-label={label}
+          data-tooltip={label}
+        >
+          {bridge && <strong>{text.of(entry.service)}</strong>}
+          {bridge && <span>{fact}</span>}
+        </p>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,126 @@
+// What a pod's tile shows at each size: the kit's shapes, and the words that stand on them.
+import type { ReactNode } from 'react'
+import { toneIcons } from '#common/drawing/kit/icons.ts'
+import { KindBadge, Leaf, Stamp } from '#common/drawing/kit/paper-shape.tsx'
+import { Cargo, PodFrame } from '#common/drawing/kit/pod-shape.tsx'
+import type { Pod, State } from '#common/drawing/scene/scene.ts'
+import { classNames } from '#src/ui/class-names.ts'
+import { Glyph } from '#src/ui/glyph.tsx'
+import { boxStyle, rect, type Size } from '../../layout/geometry.ts'
+import { largeTileHeight } from '../../layout/pods/pod-grid.ts'
+import { keepsEnding } from '../../layout/pods/tile-name.ts'
+import { textWidth } from '../../layout/text-width.ts'
+import { Drawing } from '../drawing.tsx'
+import './pod-figure.css'
+
+type Props = {
+  /** Its state's word stands beside its name where there is room. */
+  readonly pod: Pick<Pod, 'noun' | 'hue' | 'containers' | 'isEarlierRevision' | 'isAbsent'> & { readonly state: State }
+  readonly name: readonly [stem: string, ending: string]
+  readonly size: Size
+  /** What is unusual about it. On a low tile, this takes the place of the images. */
+  readonly note: string
+  /** Set until a kubelet takes it: the node that it is bound to, or ''. */
+  readonly stamp?: string | undefined
+  /** The kit's text does not grow against the zoom. */
+  readonly isFar?: boolean
+  /** An aspect's lines. Those about the pod itself stand beside its containers, and not on them. */
+  readonly children?: ReactNode
+  readonly isAboutPod?: boolean
+}
+
+const signWidth = 13
+const lineHeight = 14
+const minNamedWidth = 28
+
+export function PodFigure({
+  pod,
+  name: [stem, ending],
+  size,
+  note,
+  stamp,
+  isFar,
+  children,
+  isAboutPod,
+}: Props): ReactNode {
+  const { width, height } = size
+  const isPaper = stamp !== undefined
+  const isLine = height < 30
+  const isLarge = height >= largeTileHeight && width >= 140 && !children
+  const isUpright =
+    Boolean(children) && !isLine && (width < minNamedWidth || (width < 60 && width < height && stem.length > 6))
+  const pad = isLarge ? 5 : height >= 40 ? 3 : 2
+  const headHeight = isLine ? height - 2 * pad : isLarge ? 18 : height >= 40 ? 16 : lineHeight
+  const fontSize = isLarge ? 13.5 : 11.5
+  const spare = width - 2 * pad - 4 - textWidth(stem + ending, fontSize)
+  const isWell = pod.state.tone === 'works'
+  // In one line, a sign of trouble comes before the containers, and they come before a tick.
+  const hasLead = isPaper ? spare >= 24 : (isLine || isAboutPod) && (isWell || spare >= 2 * signWidth) && width >= 60
+  const lead = hasLead ? (isPaper ? 18 : spare >= 36 ? 21 : 11) : 0
+  const hasSign =
+    !pod.isAbsent &&
+    !isUpright &&
+    (isPaper
+      ? spare - lead >= signWidth + 8 && pod.state.tone !== 'ended'
+      : spare - lead >= signWidth || (!isWell && (isLine || !note)) || Boolean(children && !isAboutPod && width >= 50))
+  const nounWidth = textWidth(`${pod.noun} `, fontSize)
+  const hasNoun = (isLarge || isPaper) && spare - lead - signWidth >= nounWidth
+  const word = note ? '' : pod.state.word
+  const hasWord = hasSign && spare - lead - signWidth - (hasNoun ? nounWidth : 0) >= textWidth(word, 11.5) + 4
+  const head = rect(
+    pad + lead + 2,
+    pad - (isLine ? 0 : 1),
+    width - 2 * pad - lead - (isPaper && hasSign ? 11 : 3),
+    headHeight,
+  )
+  const body = rect(pad, pad + headHeight, width - 2 * pad, height - 2 * pad - headHeight)
+  const noteHeight = note && !children && !isPaper && body.height >= 2 * lineHeight + 2 ? lineHeight : 0
+  const hold = lead
+    ? rect(pad + 1, pad + 1, lead - 2, headHeight - 2)
+    : { ...body, y: body.y + noteHeight, height: body.height - noteHeight }
+  const isCovered = Boolean(children) || (note !== '' && noteHeight === 0)
+  const box = rect(0.5, 0.5, width - 1, height - 1)
+  const hasStamp = stamp && !isLine && !note && !children && !isFar
+  const label = (
+    <span className="pod-name">
+      <span>{stem}</span>
+      <span>{keepsEnding(stem, ending, head.width - (hasSign ? signWidth : 0)) ? ending : '…'}</span>
+    </span>
+  )
+  return (
+    <>
+      <Drawing size={size}>
+        {isPaper ? <Leaf box={box} tone={pod.state.tone} /> : <PodFrame pod={pod} box={box} />}
+        {isPaper && hasLead && (
+          <KindBadge x={pad + 9} y={pad + headHeight / 2} radius={7.5} paper={{ kind: 'Pod', hue: pod.hue }} />
+        )}
+        {hasStamp && <Stamp x={head.x} y={body.y + body.height / 2} room={head.width} text={stamp} />}
+        {!isPaper && !isUpright && (hasLead || !(isLine || isAboutPod)) && (
+          <Cargo pod={pod} box={hold} isBlank={isCovered || isFar} />
+        )}
+      </Drawing>{' '}
+      <span
+        className={classNames('pod-head', isLarge && 'is-large', isUpright && 'is-upright')}
+        style={boxStyle(isUpright ? rect(0, 3, width, height - 6) : head)}
+      >
+        {hasNoun && <span className="pod-noun">{pod.noun} </span>}
+        {label} {(isLine || isUpright) && children}
+        {hasSign && (
+          <span className={`pod-state is-${pod.state.tone}`}>
+            <Glyph className="pod-glyph" path={toneIcons[pod.state.tone]} />
+            {hasWord && word}
+          </span>
+        )}
+      </span>{' '}
+      {!isLine && !isUpright && (note || children) && (
+        <span
+          className={classNames('pod-notes', isCovered && !isPaper && !isAboutPod && !pod.isAbsent && 'is-on-cargo')}
+          style={boxStyle({ ...body, height: noteHeight || body.height, y: body.y - (noteHeight && 2) })}
+        >
+          {note && <span className={`pod-status is-${pod.state.tone}`}>{note} </span>}
+          {children}
+        </span>
+      )}
+    </>
+  )
+}

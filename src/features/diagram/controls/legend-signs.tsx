@@ -1,0 +1,98 @@
+// The legend's samples, drawn by the kit.
+import type { ReactNode } from 'react'
+import { Capsule } from '#common/drawing/kit/component-shape.tsx'
+import { toneIcons } from '#common/drawing/kit/icons.ts'
+import { Diamond, Stroke } from '#common/drawing/kit/line-shape.tsx'
+import { Hull } from '#common/drawing/kit/machine-shape.tsx'
+import { toneColors } from '#common/drawing/kit/paints.ts'
+import { KindBadge, Leaf } from '#common/drawing/kit/paper-shape.tsx'
+import { Cargo, PodFrame } from '#common/drawing/kit/pod-shape.tsx'
+import { Icon } from '#common/drawing/kit/text.tsx'
+import { inset } from '#common/drawing/scene/layout.ts'
+import { podTones } from '#common/drawing/scene/pod-thing.ts'
+import type { Container } from '#common/drawing/scene/scene.ts'
+import type { DiagramText } from '#src/i18n/core/diagram.ts'
+import type { MessageShape, PodLook } from '#workers/contract/views.ts'
+import { shapeSvg } from '../canvas/messages/shape-svg.ts'
+import { messageColor } from '../canvas/messages/shapes.ts'
+import { rect } from '../layout/geometry.ts'
+
+const box = rect(1, 1, 44, 18)
+const points = [2, 45].map((x) => ({ x, y: 10 }))
+const podOf = (phase: Container['phase'], ...names: string[]) => ({
+  hue: 0,
+  containers: names.map((name) => ({ name, image: '', phase })),
+})
+const paperOf = (kind: string): ReactNode => (
+  <>
+    <Leaf box={box} />
+    <KindBadge x={11} y={10.5} radius={7.5} paper={{ kind, hue: 0 }} />
+  </>
+)
+
+export const notationSigns: Readonly<Record<keyof DiagramText['notation'], ReactNode>> = {
+  machine: <Hull box={inset(box, 0, 2)} />,
+  component: <Capsule box={box} />,
+  object: paperOf('Deployment'),
+  pod: (
+    <>
+      <PodFrame pod={{ hue: 0 }} box={box} />
+      <Cargo pod={podOf('running', 'a', 'b')} box={inset(box, 4)} />
+    </>
+  ),
+  container: <Cargo pod={podOf('running', 'a')} box={inset(box, 2)} isBlank />,
+  absent: <PodFrame pod={{ isAbsent: true }} box={box} />,
+  call: <Stroke line={{ type: 'call' }} points={points} />,
+  traffic: <Stroke line={{ type: 'traffic', outcome: 'works' }} points={points} />,
+  rule: <Diamond x={23} y={10} radius={9} tone="works" />,
+  reference: <Stroke line={{ type: 'reference' }} points={points} />,
+}
+
+export function Sign({ children }: { readonly children: ReactNode }): ReactNode {
+  return (
+    <svg className="legend-sign" width={46} height={20} aria-hidden="true">
+      {children}
+    </svg>
+  )
+}
+
+export function MessageSign({ shape }: { readonly shape: MessageShape }): ReactNode {
+  return (
+    <svg className="legend-message" viewBox="0 0 16 16" aria-hidden="true">
+      <path d={shapeSvg(shape)} fill={`var(--${messageColor(shape)})`} fillRule="evenodd" />
+    </svg>
+  )
+}
+
+const phases: Partial<Record<PodLook, Container['phase']>> = {
+  creating: 'waiting',
+  backoff: 'crashed',
+  failed: 'crashed',
+  completed: 'completed',
+}
+
+export function PodSign({
+  look,
+  isOld = false,
+}: {
+  readonly look: PodLook | 'system'
+  readonly isOld?: boolean
+}): ReactNode {
+  if (look === 'pending') return <Sign>{paperOf('Pod')}</Sign>
+  if (look === 'system')
+    return (
+      <Sign>
+        <PodFrame pod={{}} box={inset(box, 15, 5)} />
+        <Cargo pod={podOf('completed', 'a')} box={inset(box, 17, 7)} />
+      </Sign>
+    )
+  const tone = podTones[look]
+  const pod = { ...podOf(phases[look] ?? 'running', 'a'), isEarlierRevision: isOld, state: { tone, word: '' } }
+  return (
+    <Sign>
+      <PodFrame pod={pod} box={box} />
+      <Cargo pod={pod} box={rect(4, 4, 24, 12)} />
+      <Icon x={36.5} y={10} path={toneIcons[tone]} size={11} ink={toneColors[tone]} />
+    </Sign>
+  )
+}

@@ -1,0 +1,23 @@
+// The pods that the user's last change removed. They stay in the picture as outlines, until the next change.
+import type { Pod } from '../../apis/core/types.ts'
+import type { DeletedPod } from '../../contract/views.ts'
+import type { TraceRecord } from '../../simulation/trace.ts'
+import { isUserManager } from './origin-of.ts'
+
+/** `isPast`: the user has given another input since. A command that only reads leaves the outlines in place. */
+export type DeletedPods = { readonly pods: readonly DeletedPod[]; readonly isPast: boolean }
+
+export const noDeletedPods: DeletedPods = { pods: [], isPast: false }
+const maxPods = 24
+
+export function nextDeletedPods(known: DeletedPods, record: TraceRecord, machine = ''): DeletedPods {
+  if (record.type === 'input')
+    return record.input === 'chaos' || known.pods.length === 0 ? noDeletedPods : { ...known, isPast: true }
+  if (record.type !== 'write') return known
+  const { name, namespace, deletionTimestamp, ownerReferences } = (record.object as Pod).metadata
+  const kept = known.isPast && (deletionTimestamp || isUserManager(record.manager)) ? noDeletedPods : known
+  if (record.verb !== 'deleted' || machine === '') return kept
+  // Nobody misses the system's pods, or those that a Job cleans up.
+  if (/^(kube-system|local-path-storage)$/.test(namespace ?? '') || ownerReferences?.[0]?.kind === 'Job') return kept
+  return { pods: [{ uid: record.ref.uid, name, machine }, ...kept.pods].slice(0, maxPods), isPast: false }
+}

@@ -1,0 +1,13 @@
+/** The source of the traffic generator's state records. */
+export const entrySource = 'traffic/entry'
+
+/** Where the latest flow of requests connects. */
+export type EntryReport = {
+  /** As in `TrafficFault`. */
+  readonly target: string
+  /** One of its addresses, as `host:port`, or ''. */
+  readonly address: string
+  /** The node that sends the requests, or '' if they come from outside. */
+  readonly clientNode: string
+  readonly isFailing: boolean
+}
