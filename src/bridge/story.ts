@@ -7,6 +7,7 @@ import { setSpotlight } from '../state/narration/spotlight.ts'
 import { noStory, reportFailedMove, showStory, useStory } from '../state/narration/story.ts'
 import { usePlayback } from '../state/time/playback.ts'
 import { stepGoal, useStepKind } from '../state/time/step-goal.ts'
+import { useWelcome, welcomeSteps } from '../state/welcome.ts'
 import * as commands from './commands.ts'
 
 const pollMs = 200
@@ -50,7 +51,12 @@ function show(view: StoryView): void {
   )
   if (view.known && view.known.length !== before.known?.length) rememberExplained(view.known)
   const { current } = view
-  setSpotlight('step', (current?.isSpotlit && current.steps[current.index]?.spotlight) || [])
+  // A step without a caption of its own lights nothing new.
+  const isWelcome = useWelcome.getState().stage === 'deleting'
+  const step = current?.steps.findLast(
+    ({ key }, at) => at <= current.index && (!isWelcome || welcomeSteps.includes(key)),
+  )
+  setSpotlight('step', (current?.isSpotlit && step?.spotlight) || [])
 }
 
 export async function moveStory(move: StoryMove): Promise<boolean> {

@@ -11,7 +11,7 @@ import { stepSentence } from '../state/narration/omitted-topics.ts'
 import { useStory } from '../state/narration/story.ts'
 import { usePlayback } from '../state/time/playback.ts'
 import { useDrawnParts } from '../state/views/drawn-parts.ts'
-import { useWelcome } from '../state/welcome.ts'
+import { useWelcome, welcomeSteps } from '../state/welcome.ts'
 import { classNames } from '../ui/class-names.ts'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import { SkipWait } from './node-outage.tsx'
@@ -26,8 +26,6 @@ const GlossaryText = lazy(async () => ({ default: (await import('./glossary-text
 
 /** The letters that fit beside the buttons on a small laptop. */
 const twoLines = 108
-/** The first screen's story has only these steps, and names no component. */
-const welcomeSteps = ['send-delete', 'replace', 'schedule']
 
 /** The current step's sentence and buttons. It loads with the first story. */
 export function StepCaption(props: { readonly isEmbedded: boolean; readonly isWaitingForNext: boolean }): ReactNode {
@@ -39,8 +37,7 @@ export function StepCaption(props: { readonly isEmbedded: boolean; readonly isWa
   const isTrailing = usePlayback((playback) => playback.isTrailing)
   const isPast = usePlayback((playback) => playback.isPast)
   const isWelcome = useWelcome(({ stage }) => stage === 'deleting')
-  const drawnParts = useDrawnParts()
-  const parts = isWelcome ? [] : drawnParts
+  const parts = useDrawnParts()
   const { current, outages } = view
   const captioned = (end?: number) =>
     current?.steps

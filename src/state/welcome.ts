@@ -47,3 +47,6 @@ export function completeInvitation(): void {
 export function dismissWelcome(): void {
   useWelcome.setState({ stage: 'none' })
 }
+
+/** The first screen's story has only these steps: from paper to stamp to cargo. */
+export const welcomeSteps: readonly string[] = ['send-delete', 'replace', 'schedule', 'bind', 'start']

@@ -5,7 +5,7 @@ import { bottomOf, centerOf, rightOf } from '../scene/layout.ts'
 import type { Container, Pod } from '../scene/scene.ts'
 import { textWidth } from '../text-width.ts'
 import { absent, color, hueColors, solid, toneColors } from './paints.ts'
-import { Caption, fonts } from './text.tsx'
+import { Caption, fonts, Text } from './text.tsx'
 
 export type ContainerProps = {
   readonly container: Container
@@ -45,12 +45,10 @@ export function ContainerShape({
   const isNamed = role !== undefined || pod.containers.length > 1 || box.height >= 56
   const notes = hasNotes ? [state?.word ?? '', isNamed ? [role, name].filter(Boolean).join(' ') : ''] : []
   const hasText = !isBlank && box.height >= 14 && room >= 28
-  const textRoom = hasText
-    ? Math.max(
-        textWidth(title, box.height >= 22 ? fonts.name : fonts.word),
-        ...notes.map((note) => textWidth(note, fonts.note)),
-      ) + 10
-    : 0
+  const titleWidth = textWidth(title, box.height >= 22 ? fonts.name : fonts.word)
+  const roleWidth = textWidth(`${role} `, fonts.note) + 2
+  const indent = hasText && role && !hasNotes && box.height >= 26 && roleWidth + titleWidth + 24 <= room ? roleWidth : 0
+  const textRoom = hasText ? Math.max(indent + titleWidth, ...notes.map((note) => textWidth(note, fonts.note))) + 10 : 0
   const margin = Math.min(6, box.height / 4)
   const ribs = Array.from(
     { length: Math.max(0, Math.floor((box.width - textRoom) / 2 / ribGap)) },
@@ -81,9 +79,12 @@ export function ContainerShape({
       {phase === 'crashed' && (
         <path d={`M${box.x + 11} ${box.y}l-5 ${third}l6 ${third}l-5 ${third}`} {...solid(undefined, 'danger', 2)} />
       )}
+      <Text x={center.x - (indent + titleWidth) / 2} y={center.y} room={indent} ink={ink}>
+        {role ?? ''}
+      </Text>
       {hasText && (
         <Caption
-          {...center}
+          x={center.x + indent / 2}
           y={center.y - (box.height >= 20 ? 1 : 0.3)}
           room={room}
           height={box.height}

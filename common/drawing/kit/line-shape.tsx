@@ -9,7 +9,7 @@ import { toneIcons } from './icons.ts'
 import { absent, color, dotted, softColors, solid, toneColors } from './paints.ts'
 import { fonts, Icon, noteHeight, Text } from './text.tsx'
 
-const cornerRadius = 9
+const cornerRadius = 11
 
 /** A call is thin, traffic is thick, and a reference is dotted. Each shows its direction. */
 export function LineShape({ line, points, label }: PlacedLine): ReactNode {
@@ -74,7 +74,10 @@ export function Stroke({ line, points, unit = 1, isOpen }: StrokeProps): ReactNo
         <Icon {...stop} path={toneIcons[outcome]} size={12 * unit} ink="card" />
       </>
     ) : (
-      <path d="M-12 -7L0 0L-12 7Z" transform={turned} fill={color(stroke)} />
+      <>
+        <path d="M-12 -7L0 0L-12 7" transform={turned} {...solid(undefined, 'card', 3)} />
+        <path d="M-12 -7L0 0L-12 7Z" transform={turned} fill={color(stroke)} />
+      </>
     )
   return (
     <g opacity={outcome === 'not-taken' ? 0.35 : 1}>

@@ -65,6 +65,7 @@ const en = {
   noNode: 'No node yet',
   deleted: 'Deleted',
   itsOwn: 'its own',
+  controller: (kind: string) => `${kind} controller`,
   rules: {
     of: (service: string) => `Rules for ${service}`,
     pods: (n: number) => (n === 1 ? 'send to 1 pod' : `pick 1 of ${n} pods`),
@@ -312,6 +313,7 @@ const ko: Translated<typeof en> = {
   noNode: '노드 미정',
   deleted: '삭제됨',
   itsOwn: '자체',
+  controller: (kind) => `${kind} 컨트롤러`,
   rules: {
     of: (service) => `${service} 규칙`,
     pods: (n) => (n === 1 ? '파드 1개로 전달' : `파드 ${n}개 중 하나로 전달`),

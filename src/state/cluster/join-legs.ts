@@ -14,7 +14,7 @@ export function joinLegs(
     const { via, exchange, from, to } = message
     const first = firstLegs.get(exchange)
     // If the pod is on that node, only its response names it.
-    const pod = via ? to : from.startsWith('pod:') && from
+    const pod = first && (via ? to : from.startsWith('pod:') && from)
     if (first && pod) {
       joined[first.at] = { ...first.leg, to: pod, via: first.leg.to }
       // The steady clients' successes would double what moves, and say nothing more.

@@ -12,6 +12,8 @@ export type Load = {
   readonly rows: number
   /** Everything that the user has written, of any kind. */
   readonly papers?: number
+  /** Tells one cluster from the next. */
+  readonly seed?: number
 }
 
 /** What a figure, a slide or a puzzle draws. The diagram leaves out the rest, and enlarges this to fill its pane. */

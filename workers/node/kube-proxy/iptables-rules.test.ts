@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Service } from '../../apis/core/types.ts'
+import { serviceRules } from '../../apis/discovery/service-rules.ts'
 import type { EndpointSlice } from '../../apis/discovery/types.ts'
 import { iptablesRules } from './iptables-rules.ts'
-import { serviceRules } from './rules.ts'
 
 function saved(spec: Partial<Service['spec']>, ...addresses: readonly string[]): readonly string[] {
   const service: Service = {

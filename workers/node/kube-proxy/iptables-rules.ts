@@ -1,7 +1,7 @@
 // The iptables rules of one Service port, as iptables-save prints them. Like pkg/proxy/iptables/proxier.go.
 import { base32 } from '../../apimachinery/base32.ts'
+import type { ServicePortRule } from '../../apis/discovery/service-rules.ts'
 import { sha256 } from '../../lib/hash.ts'
-import type { ServicePortRule } from './rules.ts'
 
 export type Masquerading = { readonly clusterCIDR?: string; readonly masqueradeAll?: boolean }
 

@@ -1,8 +1,9 @@
 // Hands the rules of each Service to the kernel. They become chains only when a packet for the Service arrives or a
 // command reads the tables: every node hears of every change, and most nodes never see that traffic.
+
+import type { ServicePortRule } from '../../apis/discovery/service-rules.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { DeferredRules } from '../../simulation/net/netfilter.ts'
-import type { ServicePortRule } from './rules.ts'
 
 /** The parts of KubeProxyConfiguration that have an effect. */
 export type ProxyConfig = {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Service } from '../../apis/core/types.ts'
+import { serviceRules } from '../../apis/discovery/service-rules.ts'
 import type { Endpoint, EndpointSlice } from '../../apis/discovery/types.ts'
-import { serviceRules } from './rules.ts'
 
 const node = { name: 'worker-1', zone: 'a' }
 

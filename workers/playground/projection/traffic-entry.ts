@@ -1,9 +1,9 @@
 // Where the clients connect, and the rules that each node has for them.
 
 import type { Service } from '../../apis/core/types.ts'
+import type { RuleSource } from '../../apis/discovery/rule-report.ts'
+import { serviceRules } from '../../apis/discovery/service-rules.ts'
 import type { EntryView, NodeRules } from '../../contract/views.ts'
-import { serviceRules } from '../../node/kube-proxy/rules.ts'
-import type { RuleSource } from '../../protocols/rule-report.ts'
 import type { EntryReport } from '../traffic/entry-report.ts'
 import type { ViewState } from './view-state.ts'
 

@@ -140,7 +140,7 @@ export class StoryPlayer {
       index: this.#pacing.captionAt(position),
       isDone: story.state !== 'open',
       isActive: isPinned || (isUnderWay && !isDismissed),
-      isStale: !isPinned && !isUnderWay && shownMs >= staleFromMs,
+      isStale: !isPinned && ((!isUnderWay && shownMs >= staleFromMs) || this.#isOvertaken(position)),
       isSpotlit:
         isPinned ||
         (isUnderWay &&
@@ -153,6 +153,13 @@ export class StoryPlayer {
       isWhole,
       isRequested: input !== 0 && input === this.#narrator.requestedInput,
     }
+  }
+
+  /** The user has asked for another change since this step, whose sentence would read as its result. */
+  #isOvertaken({ story, atMs }: Position): boolean {
+    const { lastInput: input, continuingInput } = this.#narrator
+    if (!input || input.id <= story.id || input.id === continuingInput || !isMeantToWrite(input)) return false
+    return atMs <= input.atMs && !this.#time.isInPast
   }
 
   /** Before the first step of all, the index is -1. */

@@ -52,7 +52,7 @@ function Request({ resource, pod, box }: RequestProps): ReactNode {
   const amount = amountTexts[resource](request) + unit
   const priority = hasPriorities && !isUpright && text.priority(pod.priority ?? 0)
   const hasLine = box.height >= lineHeight
-  const isWorded = box.width >= wordedWidth && !isBoard && (hasLine || !priority)
+  const isWorded = box.width >= wordedWidth && box.height >= 30 && !isBoard && (hasLine || !priority)
   const requested = request === 0 ? text.noRequest : isWorded ? text.requests(amount) : amount
   // Without this, a pod that waits beside lower priorities says that priority displaces nothing. Its width shows its request.
   const policy = priority && pod.neverPreempts && !pod.pod?.node && text.neverPreempts

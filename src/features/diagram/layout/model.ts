@@ -105,6 +105,8 @@ export type MachineParts = Size & {
   readonly rule?: Point
   /** Where the workers' wire passes a control plane's plinth. */
   readonly doorX?: number
+  /** The words before a control plane's own kubelet. */
+  readonly ownLabel?: Rect
   /** A control plane node that is meant to run the user's pods. */
   readonly hasDeck?: boolean
   /** The free height below a ship, for its tags. */

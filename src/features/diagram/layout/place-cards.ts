@@ -49,7 +49,7 @@ const laneOffset = 9
 /** The clients reach this far into the margin. */
 const laneOverhang = 6
 /** With their counts below their name, or beside it. */
-const clientsWidths = { roomy: 156, tight: 190 }
+const clientsWidths = { roomy: 140, tight: 190 }
 
 const naturalOrder = new Intl.Collator('en', { numeric: true })
 
@@ -103,6 +103,7 @@ export function placeCards(
     content.isDeckBusy,
     others,
     style,
+    options.load?.seed,
   ])
   const counts = [machines.length, load.pods, load.rows, load.papers ?? 0, frame?.waiting ?? 0, +content.hasTags]
   const hasOnlyGrown =
@@ -113,7 +114,9 @@ export function placeCards(
     frame && framed
       ? framed(content, frame, pane, textScale, labelSize)
       : freePolicy(content, pane, textScale, labelSize)
-  const chosen = bestPlan(content, pane, policy, labelSize, previous)
+  // A ship gets its bridge back with another pane or another cluster, and not whenever pods leave.
+  const maxForm = Math.min(policy.maxForm, options.previous?.setting === setting ? options.previous.form : Infinity)
+  const chosen = bestPlan(content, pane, { ...policy, maxForm }, labelSize, previous)
   const { tier, queue, width, height, zoom, spacing, columns, form, lane } = chosen
   const { scale } = chosen.grid
   const partsOf = ({ name, role }: Machine, parts: MachineParts): MachineParts =>

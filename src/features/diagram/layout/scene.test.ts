@@ -82,7 +82,9 @@ describe('arrow key navigation', () => {
 
   test('moves to the item ahead, not to one off to the side', () => {
     expect(neighbor(items, 'component:worker-1/kubelet', 'right')?.key).toMatch(/^object:|worker-1/)
-    expect(neighbor(items, 'component:control-plane/kube-apiserver', 'up')?.key).toBe('component:control-plane/etcd')
+    expect(neighbor(items, 'component:control-plane/kube-apiserver', 'up')?.key).toBe(
+      'component:control-plane/kube-scheduler',
+    )
   })
 
   test('every item can be reached', () => {

@@ -37,12 +37,22 @@ function podsOn(
   layout: Layout,
   source: SceneSource,
   machine: string,
-): { readonly uids: readonly string[]; readonly boxAt: (index: number) => Rect | undefined } | undefined {
+):
+  | {
+      readonly uids: readonly string[]
+      readonly free: readonly Rect[]
+      readonly boxAt: (index: number) => Rect | undefined
+    }
+  | undefined {
   const card = machine === '' ? layout.unscheduled : layout.machines.get(machine)
   if (!card) return undefined
   const area = layout.machines.get(machine)?.parts.podArea ?? card.podArea
-  const { uids, boxes } = deckOf(layout, source, machine, area)
-  return { uids, boxAt: (index) => boxes[index] && move(move(boxes[index], area), card) }
+  const { uids, boxes, free = [] } = deckOf(layout, source, machine, area)
+  return {
+    uids,
+    free: free.map((box) => move(move(box, area), card)),
+    boxAt: (index) => boxes[index] && move(move(boxes[index], area), card),
+  }
 }
 
 /** Where a pod's flight to its node starts: its slot among the unscheduled pods, or the scheduler if those are hidden. */
@@ -99,7 +109,7 @@ export function endOf(layout: Layout, source: SceneSource, id: string): End | un
       machine,
       name: id,
       box,
-      isScreened: !pods || isScreened(box, others),
+      isScreened: !pods || isScreened(box, [...others, ...pods.free]),
       ...(isCovered && { bypassX: right(box) + gap }),
     }
   }

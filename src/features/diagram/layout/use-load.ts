@@ -9,7 +9,7 @@ const maxHolds = 24
 const maxCount = 60
 
 /** On a phone, another tab unmounts the diagram, which must return with the same layout. */
-let last: (Load & { readonly seed: number }) | undefined
+let last: Load | undefined
 
 /** What the cluster needs room for. */
 export function useLoad(): Load {
@@ -32,7 +32,7 @@ export function useLoad(): Load {
   useEffect(() => {
     last = { seed, pods, rows, papers }
   }, [seed, pods, rows, papers])
-  return useMemo(() => ({ pods, rows, papers }), [pods, rows, papers])
+  return useMemo(() => ({ seed, pods, rows, papers }), [seed, pods, rows, papers])
 }
 
 const paperCounts = new WeakMap<object, readonly [version: number, count: number]>()

@@ -189,6 +189,8 @@ function narrateStatus(story: Story, context: TraceContext, change: Change<Pod>,
       !story.has('exited', 'oom-killed')
     )
       add('ready')
+  } else if (story.kind === 'deletion' && story.detail === 'full' && story.followed.starting === uid) {
+    if (isBinding(change) && actor === 'kube-scheduler') add('bind', [node])
   } else if (story.kind === 'pod' && story.followed.starting === uid) {
     if (isBinding(change) && actor === 'kube-scheduler') add('bind', [node])
     // The kubelet's first status update shows that its watch delivered the pod.

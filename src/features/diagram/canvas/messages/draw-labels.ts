@@ -18,6 +18,11 @@ export function labelPlaces(layout: Layout, zoom: number): LabelPlacement {
   return new LabelPlacement(layout, labelScale(zoom))
 }
 
+/** The clients' lane already says what these are. */
+function isSteady({ root, shape, route }: ShownMessage): boolean {
+  return root === 0 && shape === 'packet' && /\/(visitors|traffic-client)\b/.test(route.way)
+}
+
 function labelScale(zoom: number): number {
   return Math.max(1, 1 / zoom)
 }
@@ -31,7 +36,7 @@ export function drawCount(
   options: DrawOptions,
 ): void {
   // Background traffic is counted only when there is time to read.
-  const counted = streams.filter(([first]) => first.root !== 0 || options.isLabelled)
+  const counted = streams.filter(([first]) => first.root !== 0 || (options.isLabelled && !isSteady(first)))
   const [largest] = counted.toSorted((a, b) => b.length - a.length)
   const way = largest && pathOf(largest[0])
   if (!way) return
@@ -54,6 +59,7 @@ export function drawLabels(
   const phrases = { ...textOf(messageLabelsText), messages: text.messages }
   const alike = new Map<string, ShownMessage[]>()
   for (const message of messages) {
+    if (isSteady(message) && message.id !== selectedMessage) continue
     const key = message.id === selectedMessage ? '' : message.route.stream
     const list = alike.get(key)
     if (list) list.push(message)

@@ -15,12 +15,12 @@ const layout = layOut(
 
 describe('message labels', () => {
   test('overlap neither cards nor each other, however many there are', () => {
-    const etcd = layout.machines.get('control-plane')?.cards['etcd']
-    if (!etcd) throw new Error('no etcd')
+    const scheduler = layout.machines.get('control-plane')?.cards['kube-scheduler']
+    if (!scheduler) throw new Error('no scheduler')
     const places = new LabelPlacement(layout, 1)
     const boxes: Rect[] = []
     for (let i = 0; i < 12; i++) {
-      const at = places.take({ x: center(etcd).x, y: etcd.y + etcd.height + 20 }, 150)
+      const at = places.take({ x: center(scheduler).x, y: scheduler.y + scheduler.height + 20 }, 150)
       if (at) boxes.push({ x: at.x - 75, y: at.y - labelHeight / 2, width: 150, height: labelHeight })
     }
     expect(boxes.length).toBeGreaterThan(2)
@@ -40,9 +40,8 @@ describe('message labels', () => {
   })
 
   test('are merged into one label with a count', () => {
-    const countOf = (count: number) => `${count} messages`
-    expect(mergeLabels(['create Pod'], countOf)).toBe('create Pod')
-    expect(mergeLabels(['OK', 'OK', 'OK'], countOf)).toBe('OK (3)')
-    expect(mergeLabels(['read Node', 'update Node'], countOf)).toBe('2 messages')
+    expect(mergeLabels(['create Pod'])).toBe('create Pod')
+    expect(mergeLabels(['OK', 'OK', 'OK'])).toBe('OK (3)')
+    expect(mergeLabels(['read Node', 'update Node'])).toBe('read Node +1')
   })
 })

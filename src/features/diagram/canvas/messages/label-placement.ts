@@ -109,7 +109,9 @@ function textBoxesOf(machine: PlacedMachine): readonly Rect[] {
   return [
     ...Object.values(machine.cards),
     machine.podArea,
-    ...(machine.parts.bridge ? [move(machine.parts.bridge, machine)] : []),
+    ...(machine.parts.bridge
+      ? [move(rect(0, machine.parts.bridge.y, machine.width, machine.height - machine.parts.bridge.y), machine)]
+      : []),
     ...(nameplate ? [move({ ...nameplate, x: 0, width: machine.parts.width }, machine)] : []),
   ]
 }

@@ -8,6 +8,7 @@ import { useText } from '#src/i18n/text.ts'
 import { useCluster, useComponent } from '#src/state/cluster/cluster-store.ts'
 import { installationOf } from '#src/state/cluster/installation.ts'
 import { useSpotlight } from '#src/state/narration/spotlight.ts'
+import { useStory } from '#src/state/narration/story.ts'
 import { CardButton } from '#src/ui/card-button.tsx'
 import { classNames } from '#src/ui/class-names.ts'
 import { Glyph } from '#src/ui/glyph.tsx'
@@ -59,6 +60,11 @@ export const ComponentCard = memo(function ComponentCard(props: {
       narrated.includes(selectable.id) &&
       narrated.find((key) => key.startsWith('component:'))?.endsWith(`/${name}`),
   )
+  // A caption names the controller, which is one of many in this component.
+  const controller = useStory(({ view: { current } }) => {
+    const step = isActing && name === 'kube-controller-manager' ? current?.steps[current.index] : undefined
+    return step && /^(replace|create-pod|delete-pod)$/.test(step.key) ? step.values.ownerKind : undefined
+  })
   const isFolded = props.folds && isAlive && !selectable['data-spotlit'] && !selectable['data-selected']
   // A service on the internet is no part of the cluster.
   const isRemote = name === 'registry' || name === 'cloud'
@@ -73,13 +79,18 @@ export const ComponentCard = memo(function ComponentCard(props: {
   const label = names.slice(0, props.fontSize ? 1 : 3).find((each) => textWidth(each, fontSize) <= room)
   const roleWidth = textWidth(role ?? '', 10.8)
   const isLive = !isAlive || layout.showsSystem || role === undefined
-  const hasLine = label !== undefined && detail === 'full' && box.height >= 33 && (isLive || roleWidth <= room)
+  const hasLine =
+    label !== undefined &&
+    (name !== 'registry' || !isAlive) &&
+    detail === 'full' &&
+    box.height >= 33 &&
+    (isLive || roleWidth <= room)
   const labelWidth = textWidth(label ?? '', fontSize)
   const hasLargeIcon = hasLine && box.height >= 38 && box.width > 120 && Math.max(labelWidth, roleWidth) + 44 <= room
   // A player chooses the component to start by its role.
   const withRole = `${status} · ${role}`
   const keepsRole = role && layout.objects?.frame?.boardScale && textWidth(withRole, 10.8) + 38 <= room
-  const line = isLive ? (keepsRole ? withRole : status) : role
+  const line = isLive ? (keepsRole ? withRole : status) : controller ? text.controller(controller) : role
   const icon = <Glyph path={tone ? toneIcons[tone] : (componentIcons.get(name) ?? otherComponentIcon)} />
   return (
     <CardButton
@@ -88,6 +99,7 @@ export const ComponentCard = memo(function ComponentCard(props: {
         'component-card',
         isActing && !isRemote && 'is-acting',
         isFolded && 'is-folded',
+        isRemote && !hasLine && box.height >= 36 && 'is-emblem',
         `is-${name}`,
         isWaiting && 'is-standby',
         !isAlive && (isPresent ? 'is-dead' : `is-${installation}`),

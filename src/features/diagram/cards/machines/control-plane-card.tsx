@@ -7,7 +7,6 @@ import { useSelection } from '#src/state/views/selection.ts'
 import { classNames } from '#src/ui/class-names.ts'
 import { LazyBoundary } from '#src/ui/lazy-boundary.tsx'
 import { boxStyle, rect, right } from '../../layout/geometry.ts'
-import { ownLabelWidth } from '../../layout/machines/control-plane-parts.ts'
 import type { PlacedMachine } from '../../layout/model.ts'
 import { useCard } from '../card-frame.tsx'
 import { ComponentCard } from '../components/component-card.tsx'
@@ -42,7 +41,7 @@ export function ControlPlaneCard({ placed }: { readonly placed: PlacedMachine })
   const { nameplate, cards, width, height, baseY = 0, roof = 0, doorX, hasDeck } = parts
   const manager = cards['kube-controller-manager']
   const own = Object.values(cards).find(({ y }) => y >= baseY)
-  const isAlone = hasDeck && ![...layout.machines.values()].some(({ role }) => role === 'worker')
+  const hasWorkers = [...layout.machines.values()].some(({ role }) => role === 'worker')
   const gaugeX = nameplate ? right(nameplate) : 0
   const gaugeWidth = Math.min(150, (own && nameplate && own.y < nameplate.y + 10 ? own.x : width - 12) - gaugeX - 10)
   const isSpotlit = useIsActing(name, parts) || selectable['data-spotlit']
@@ -64,7 +63,9 @@ export function ControlPlaneCard({ placed }: { readonly placed: PlacedMachine })
           state={tone === 'bad' ? { tone: 'fails', word: '' } : undefined}
           isOpen
         />
-        {doorX && <path d={`M${doorX} ${baseY}V${height}`} stroke="var(--wire-on-hull)" strokeWidth={1.2} />}
+        {doorX && hasWorkers && (
+          <path d={`M${doorX} ${baseY}V${height}`} stroke="var(--wire-on-hull)" strokeWidth={1.2} />
+        )}
       </Drawing>
       {!cards['kube-apiserver'] && (
         <p className="control-plane-role" style={{ top: roof, height: (hasDeck ? parts.podArea.y : baseY) - roof }}>
@@ -78,11 +79,8 @@ export function ControlPlaneCard({ placed }: { readonly placed: PlacedMachine })
           <CapacityGauge machine={name} room={gaugeWidth} isQuiet={false} />
         </div>
       )}
-      {own && own.x >= ownLabelWidth && !hasDeck && (
-        <span
-          className="machine-note card-note"
-          style={boxStyle({ ...own, x: own.x - ownLabelWidth - 1, width: ownLabelWidth })}
-        >
+      {parts.ownLabel && (
+        <span className="machine-note card-note" style={boxStyle(parts.ownLabel)}>
           {text.itsOwn}
         </span>
       )}
@@ -96,7 +94,7 @@ export function ControlPlaneCard({ placed }: { readonly placed: PlacedMachine })
         />
       ))}
       <PodArea machine={name} box={parts.podArea} isGhost={tone === 'off'} />
-      {isAlone && <NodeTraffic placed={placed} />}
+      {hasDeck && !hasWorkers && <NodeTraffic placed={placed} />}
       <MachineTags placed={placed} />
       {outage ? (
         <OutageBadge outage={outage} style={{ inset: '-9px 8px auto' }} />

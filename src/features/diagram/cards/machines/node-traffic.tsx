@@ -27,7 +27,7 @@ export function NodeTraffic({ placed: { name, parts } }: { readonly placed: Plac
   const { rule, podArea, bridge } = parts
   if (!entry || !rule || !layout.hasClients) return null
 
-  const { uids, boxes, mutedCount = 0 } = deckOf(layout, currentCluster(), name, podArea)
+  const { uids, boxes, free = [], mutedCount = 0 } = deckOf(layout, currentCluster(), name, podArea)
   const served = boxes.filter((_, at) => entry.pods.includes(uids[at] ?? ''))
   const isReachable = machine?.on && machine.partition === 'none'
   const line = { type: 'traffic', outcome: entry.isFailing || !isReachable ? 'fails' : 'works' } as const
@@ -48,7 +48,7 @@ export function NodeTraffic({ placed: { name, parts } }: { readonly placed: Plac
       ? []
       : isCrowded
         ? served.slice(0, 1).map(() => [rule, { ...rule, y: podArea.y + podArea.height - 20 }])
-        : served.map((box) => ruleToPod(rule, move(box, podArea), isScreened(box, boxes)))
+        : served.map((box) => ruleToPod(rule, move(box, podArea), isScreened(box, [...boxes, ...free])))
   const isIdle = !own && routes.length === 0
   const label = `${text.of(entry.service)}: ${fact}`
   return (
@@ -56,7 +56,7 @@ export function NodeTraffic({ placed: { name, parts } }: { readonly placed: Plac
       <Drawing size={parts}>
         <Stroke line={line} points={[{ ...rule, y: parts.height }, rule]} isOpen={!isIdle} unit={isIdle ? 0.8 : 1} />
         {routes.map((points) => (
-          <Stroke key={JSON.stringify(points)} line={line} points={points} unit={bridge ? 0.9 : 0.62} />
+          <Stroke key={JSON.stringify(points)} line={line} points={points} unit={bridge ? 0.9 : 0.7} />
         ))}
         {own && <Diamond {...rule} radius={bridge ? 12 : 8} tone={tone} />}
       </Drawing>

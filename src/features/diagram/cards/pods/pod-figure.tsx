@@ -32,6 +32,8 @@ type Props = {
 const signWidth = 13
 const lineHeight = 14
 const minNamedWidth = 28
+/** An aspect's words, where they share the name's line. */
+const amountWidth = 44
 
 export function PodFigure({
   pod,
@@ -52,7 +54,7 @@ export function PodFigure({
   const pad = isLarge ? 5 : height >= 40 ? 3 : 2
   const headHeight = isLine ? height - 2 * pad : isLarge ? 18 : height >= 40 ? 16 : lineHeight
   const fontSize = isLarge ? 13.5 : 11.5
-  const spare = width - 2 * pad - 4 - textWidth(stem + ending, fontSize)
+  const spare = width - 2 * pad - 4 - textWidth(stem + ending, fontSize) - (isLine && children ? amountWidth : 0)
   const isWell = pod.state.tone === 'works'
   // In one line, a sign of trouble comes before the containers, and they come before a tick.
   const hasLead = isPaper ? spare >= 24 : (isLine || isAboutPod) && (isWell || spare >= 2 * signWidth) && width >= 60

@@ -1,7 +1,7 @@
 // The two forms of a control plane. Closed, it is one box. Open, the API server is a bar across its middle, so that every
 // other component has a wire of its own to it, and no wire can be followed past it.
 import { controlPlaneComponents, isDrawn, nodeComponents, type Parts } from '#common/lesson/parts.ts'
-import { bottom, clamp, type Rect, rect, right } from '../geometry.ts'
+import { bottom, type Rect, rect, right } from '../geometry.ts'
 import type { MachineParts } from '../model.ts'
 import { spread } from './machine-parts.ts'
 
@@ -26,7 +26,7 @@ const minOneLineWidth = 500
 /** For each of the node's own components, and for the words before them. */
 const ownWidth = 67
 const ownHeight = 17
-export const ownLabelWidth = 46
+const ownLabelWidth = 46
 
 export function controlPlaneParts(available: number, { parts, hasEtcd, hasCloud, spacing }: Options): MachineParts {
   const between = (tight: number, min: number, max: number): number =>
@@ -65,9 +65,9 @@ export function controlPlaneParts(available: number, { parts, hasEtcd, hasCloud,
   const row = (index: number): Rect => rect(padding, header + index * (height + gap), inner, height)
   // A stacked control plane has its controller managers below the API server.
   const lower = isStacked ? ['kube-controller-manager', ...(hasManager ? ['cloud-controller-manager'] : [])] : []
-  // etcd stands next to the objects that it stores.
-  const upper = (['kube-controller-manager', 'kube-scheduler', 'etcd'] as const).filter(
-    (name) => open.includes(name) && !lower.includes(name) && (hasEtcd || name !== 'etcd'),
+  // etcd stands next to the objects that it stores, unless the API server ends before that.
+  const upper = (hasManager ? open : (['kube-controller-manager', 'kube-scheduler', 'etcd'] as const)).filter(
+    (name) => open.includes(name) && name !== 'kube-apiserver' && !lower.includes(name) && (hasEtcd || name !== 'etcd'),
   )
   const hubRow = upper.length > 0 ? 1 : 0
   const sharesRow = hasManager && !isStacked
@@ -88,15 +88,21 @@ export function controlPlaneParts(available: number, { parts, hasEtcd, hasCloud,
   // What every node has is folded into the plinth: beside the name, or else below it.
   const isOneLine = width >= minOneLineWidth
   const whole = building(baseY, isOneLine ? 0 : ownHeight + 1)
-  const lineWidth = Math.min(width - 12, own.length * ownWidth)
-  const line = isOneLine
-    ? rect(width - lineWidth - 18, baseY + (nameHeight - ownHeight) / 2, lineWidth, ownHeight)
-    : rect(clamp(width - lineWidth - 6, 6, ownLabelWidth + 6), baseY + nameHeight - 1, lineWidth, ownHeight)
-  const doorX = line.x - ownLabelWidth - 4
+  const wanted = own.length * ownWidth
+  // Passing behind a name, the workers' wire would seem to end there.
+  const doorX = isOneLine ? width - wanted - ownLabelWidth - 22 : sharesRow ? nameWidth + 8 : right(hub) - 14
+  const isAfterDoor = isOneLine || sharesRow
+  const [start, end] = isAfterDoor ? [doorX + 4, width - 18] : [4, isStacked ? width - 12 : doorX - 2]
+  const x = end - start >= wanted + ownLabelWidth ? start + ownLabelWidth : start
+  const y = baseY + (isOneLine ? (nameHeight - ownHeight) / 2 : nameHeight - 1)
+  const line = rect(x, y, Math.min(wanted, end - x), ownHeight)
+  const podsEnd = isStacked || doorX < whole.podArea.x ? right(whole.podArea) : doorX - 5
   return {
     ...whole,
     ...opened,
     cards: { ...cards, ...spread(own, line, 2) },
-    ...(isOneLine && { doorX, podArea: { ...whole.podArea, width: doorX - 5 - whole.podArea.x } }),
+    podArea: { ...whole.podArea, width: podsEnd - whole.podArea.x },
+    ...(!isStacked && { doorX }),
+    ...(x > start && { ownLabel: { ...line, x: start, width: ownLabelWidth - 2 } }),
   }
 }

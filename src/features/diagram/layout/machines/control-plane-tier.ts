@@ -62,7 +62,7 @@ export function controlPlaneTier(
 
   const addRow = (row: readonly Machine[], height: number): void => {
     if (row.length === 0) return
-    const rowStep = Math.min(190, (width + 6) / row.length)
+    const rowStep = Math.min(row === members ? 190 : 130, (width + 6) / row.length)
     for (const [index, machine] of row.entries()) {
       const { role } = machine
       const hasChannel = role !== 'registry'

@@ -13,7 +13,7 @@ export const tightSpacing = -1
 
 /** Moves a control plane's pods to an area of their own below its components, where they have room for names. */
 export function withPodDeck(parts: MachineParts, height: number): MachineParts {
-  const { baseY = 0, nameplate, closedBox, rule, doorX: _, ...rest } = parts
+  const { baseY = 0, nameplate, closedBox, rule, ownLabel: _, ...rest } = parts
   const lowered = <Place extends Point>(place: Place): Place =>
     place.y < baseY ? place : { ...place, y: place.y + height }
   return {

@@ -6,7 +6,7 @@ import { layOut } from '../layout.ts'
 import type { Machine } from '../model.ts'
 import { nameTags } from '../pods/name-tags.ts'
 import { podGrid } from '../pods/pod-grid.ts'
-import { selectablesOf } from '../scene.ts'
+import { podBox, selectablesOf } from '../scene.ts'
 import { panes } from '../testing/panes.ts'
 import { machineTags, type TagSource } from './machine-tags.ts'
 import { tagArea } from './tag-area.ts'
@@ -82,7 +82,7 @@ test.each([
 })
 
 test('a ship in a tall pane names 12 pods on tiles wide enough for a suffix', () => {
-  const ship = layOut(cluster(), { width: 1047, height: 630 }).machines.get('worker-1')
+  const ship = layOut(cluster(), { width: 1047, height: 630 }, { load: { pods: 12, rows: 2 } }).machines.get('worker-1')
   expect(ship && podGrid(ship.podArea, 12).width).toBeGreaterThanOrEqual(96)
 })
 
@@ -104,7 +104,9 @@ describe.each(Object.entries(panes))('in a %s pane', (_, pane) => {
     expect(selectablesOf(layout, source, ['worker-1', 'pvc-1']).map(({ key }) => key)).toEqual(
       expect.arrayContaining([`object:${uid}`, 'object:worker-1', 'object:pvc-1', 'container:worker-1/solo']),
     )
-    expect(nameTags(layout, source, new Set([`object:${uid}`]), 'full').map(({ text }) => text)).toEqual([uid])
+    // The plinth has room for a named tile, and forty waiting pods need a tag.
+    if (uid === 'etcd') expect(podBox(layout, source, uid)?.width).toBeGreaterThanOrEqual(96)
+    else expect(nameTags(layout, source, new Set([`object:${uid}`]), 'full').map(({ text }) => text)).toEqual([uid])
   })
 
   test('a few ships each show their verdict, and many show the winner and counts', () => {

@@ -7,7 +7,7 @@ import { spread, waterHeight } from './machine-parts.ts'
 const nameHeight = 23
 const rowStep = 24
 const railHeight = 5
-export const bridge = { width: 108, minHeight: 104, maxHeight: 132, minShipWidth: 250 }
+export const bridge = { width: 108, minHeight: 104, maxHeight: 146, minShipWidth: 250 }
 const bridgedHull = 74
 
 type ShipOptions = {
@@ -22,7 +22,7 @@ export function bridgedParts({ width, height }: Size, { hasClients }: ShipOption
   const baseY = height - waterHeight - bridgedHull
   const tall = clamp(baseY - 22, bridge.minHeight, bridge.maxHeight)
   const step = (tall - 22) / 2
-  const capsule = (y: number, high = Math.min(42, step - 5)): Rect => rect(10, y, bridge.width - 8, high)
+  const capsule = (y: number, high = Math.min(46, step - 5)): Rect => rect(10, y, bridge.width - 8, high)
   const deckX = bridge.width + 13
   return {
     width,

@@ -113,7 +113,7 @@ function arrange(
   // A frame's only group needs no second column, and can use the width for a changed fact.
   const fitting = mode.frame && groups.length === 1 ? 1 : listColumns(size.width)
   const isUnfolded = mode.scrollTop !== undefined
-  const [columns, maxGroups] = isUnfolded ? [size.width < 400 ? 1 : fitting, maxUnfolded] : [fitting, maxFolded]
+  const [columns, maxGroups] = isUnfolded ? [size.width < 460 ? 1 : fitting, maxUnfolded] : [fitting, maxFolded]
   let limit = size.height
   const options: RowOptions = {
     width: (size.width + gap) / columns - gap,

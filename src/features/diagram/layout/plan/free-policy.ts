@@ -1,6 +1,7 @@
 // The layout of the playground and of lessons. It fills its pane and keeps room for what the user may add next. Text has
 // a minimum size, so a small pane gets less spacing and detail instead of a smaller zoom.
 import { clamp, rect, type Size } from '../geometry.ts'
+import { minCellWidth } from '../machines/worker-grid.ts'
 import { nameSize, tileGap, tileHeight } from '../pods/pod-grid.ts'
 import { type Content, margin, minShelf, minWideWidth } from './plan.ts'
 import type { Policy } from './ranking.ts'
@@ -21,6 +22,7 @@ const maxAshore = 2
 const manyRows = 16
 /** The widths from which the list stands beside the machines, and from which it may have two columns. */
 const minBeside = { stage: 440, lowPane: 580, other: 660 }
+const maxRowShips = 5
 const lowPaneHeight = 400
 const minTwoColumnWidth = 1180
 const list = { share: 0.25, min: 172, max: 290 }
@@ -30,12 +32,12 @@ const shelf = { share: 0.36, titled: 56, tight: 84, yielded: 26, rows: 2 }
 const aboveShelf = 96
 /** A lesson gets one row even at the cost of its decks, because its text names both. */
 const minLessonSpare = -7
-const queue = { titleWidth: 118, lowTile: 18, padding: 4 }
+const queue = { titleWidth: 118, lowTile: 18, padding: 4, addButton: 26 }
 /** Up to `fewPods` share the least rows. The system pods' marks take one more, low row. */
 const deck = { min: 30, minRows: 2, minAspectRows: 1.5, maxRows: 6, fewPods: 6, marks: 11 }
 
 export function freePolicy(
-  { hasObjects, drawnParts, load, aspect }: Content,
+  { hasObjects, drawnParts, load, aspect, groups }: Content,
   pane: Size,
   textScale: number,
   labelSize: number,
@@ -49,7 +51,10 @@ export function freePolicy(
     clamp(zoom * textScale, floor, Math.min(pane.width / minWideWidth, pane.height / minHeight))
   const tile = (aspect?.tileHeight ?? tileHeight) + tileGap
   const besideFrom = labelSize ? minBeside.stage : pane.height < lowPaneHeight ? minBeside.lowPane : minBeside.other
-  const isBeside = (width: number): boolean => width >= besideFrom && pane.width >= pane.height
+  // A few ships keep their row: the list moves beside them only where it leaves them that room.
+  const ships = [...groups.values()].reduce((sum, { length }) => sum + length, 0)
+  const rowWidth = ships > 3 && ships <= maxRowShips ? (ships * minCellWidth + 5 * margin) / (1 - list.share) : 0
+  const isBeside = (width: number): boolean => width >= Math.max(besideFrom, rowWidth) && pane.width >= pane.height
 
   const hiddenRows: rules.Rule = (plan) =>
     hasObjects ? rules.hiddenRows(plan, plan.columns ? load.rows : shelf.rows, rules.listRow) : 0
@@ -73,7 +78,7 @@ export function freePolicy(
     needs,
     rules: [...needs, rules.notOneColumn, rules.compactShips, rules.smallPods(load.pods), rules.denseSpacing],
     maxSpacing: 2,
-    maxForm: papers <= maxAshore && !drawnParts ? 2 : 1,
+    maxForm: load.papers !== undefined && papers <= maxAshore && !drawnParts ? 2 : 1,
     minShips: 3,
     minDeck: deck.min,
     tile,
@@ -83,7 +88,7 @@ export function freePolicy(
       rect(
         queue.titleWidth,
         tileGap,
-        width - queue.titleWidth - queue.padding,
+        width - queue.titleWidth - (drawnParts ? queue.padding : queue.addButton),
         spacing >= 0.5 ? tile - tileGap : queue.lowTile,
       ),
     wantedDeck: (podRows, isNarrow) => {

@@ -87,12 +87,12 @@ const maxWidth = 1800
 const listGap = 14
 const doubleListWidth = 500
 /** With this much to spare, ships get water for tags that they do not have yet, so that they need not move later. */
-const ampleHeight = 110
+const ampleHeight = 90
 /** The lane also takes most of the margin below it. */
 const laneHeights = { roomy: 30, tight: 12 }
 /** Narrower ships may take a second row. */
 const minSingleRow = 150
-const ampleDeck = 190
+const ampleDeck = 184
 const amplePod = 52
 const minGridHeight = 60
 const minikubeDeck = 44
@@ -142,7 +142,8 @@ export function plan(content: Content, pane: Size, choice: Choice, sizing: Sizin
   const minShip = hull + sizing.minDeck
   const height = Math.max(wantedHeight, top + (shipRows === 1 ? minShip : minGridHeight) + lane + shelf + margin)
   // The ships stay near the shore, and what their pods do not need is open sea.
-  const isFilled = shelf > 0 || inOneRow < minSingleRow || aspect || content.isDeckBusy || groups.size === 0
+  const isFilled =
+    shelf > 0 || shipRows > 1 || inOneRow < minSingleRow || aspect || content.isDeckBusy || groups.size === 0
   const maxHeight = isFilled ? Infinity : hull + tagWater + Math.max(ampleDeck, podRows * amplePod)
   const workerArea = rect(
     margin - gutterWidth / 2,
@@ -172,5 +173,5 @@ export function plan(content: Content, pane: Size, choice: Choice, sizing: Sizin
 }
 
 export function listColumns(width: number): number {
-  return Math.max(1, Math.floor(width / (width < 400 ? 182 : 230)))
+  return Math.max(width < 364 ? 1 : 2, Math.floor(width / 230))
 }

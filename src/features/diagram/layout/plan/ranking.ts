@@ -37,19 +37,20 @@ export function bestPlan(content: Content, pane: Size, policy: Policy, labelSize
   // A growing cluster only ever takes room, so no plan that it has outgrown returns.
   const takesRoomBack = ({ zoom, spacing, columns, form }: Choice): boolean =>
     previous !== undefined &&
-    (columns < previous.columns ||
+    ((columns < previous.columns && listPlaces(pane.width / zoom).includes(previous.columns)) ||
       form > previous.form ||
       (zoom === previous.zoom && form === previous.form && spacing > previous.spacing))
   const { groups, aspect, isDeckBusy, drawnParts } = content
   const mayHaveBridges =
     groups.size > 0 && !aspect && !isDeckBusy && nodeComponents.every((name) => isDrawn(drawnParts, name))
   const forms = [0, 1, 2].slice(0, mayHaveBridges ? policy.maxForm + 1 : 1)
+  // A bridge gives way before the control plane's taglines do.
+  const isOffered = ({ spacing, columns, form }: Choice): boolean =>
+    spacing <= policy.maxSpacing && (form === 0 || spacing >= 0.5) && (form < 2 || columns === 1)
   const plansAt = (zoom: number): readonly Plan[] =>
     (content.hasObjects ? listPlaces(pane.width / zoom) : [0])
       .flatMap((columns) => spacings.flatMap((spacing) => forms.map((form) => ({ zoom, spacing, columns, form }))))
-      .flatMap((choice) =>
-        choice.spacing > policy.maxSpacing || takesRoomBack(choice) ? [] : plan(content, pane, choice, policy),
-      )
+      .flatMap((choice) => (!isOffered(choice) || takesRoomBack(choice) ? [] : plan(content, pane, choice, policy)))
       .filter((each) => !crampedBridge(each))
   const fitting = [overflow(pane), isOverview]
   const ranked = (plans: readonly Plan[]): Plan =>

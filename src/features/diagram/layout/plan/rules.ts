@@ -16,14 +16,15 @@ const listRowGap = 5
 const nameRow = 18
 /** More pods on one ship are a crowd, for whose names nothing more gives way. */
 const maxNames = 16
+const maxPartsScale = 1.6
 
 export const overflow =
   (pane: Size): Rule =>
   ({ zoom, width, height }) =>
     Math.floor(Math.max(0, width * zoom - pane.width, height * zoom - pane.height))
 
-/** The ships are too many to be drawn at full size. */
-export const isOverview: Rule = ({ grid }) => +(grid.scale > 1)
+/** The ships are too many to be drawn at full size. Once they have lost their parts, smaller is no worse. */
+export const isOverview: Rule = ({ grid }) => Math.min(grid.scale, maxPartsScale) - 1
 
 /** The camera would have to pan to it. */
 export const listBelowPane =
@@ -51,16 +52,15 @@ export function hiddenRows({ list }: Plan, rows: number, rowHeight: number): num
 /** A title, two large papers, and what they own. */
 const minAshoreHeight = 160
 
-/** A bridge needs a long ship with a high deck, and gives way before the control plane's taglines do. */
-export const crampedBridge: Rule = ({ form, grid, ship, spacing, columns, list }) =>
+/** A bridge needs a long ship with a high deck. */
+export const crampedBridge: Rule = ({ form, grid, ship, list }) =>
   +(
     (form > 0 &&
       (grid.scale > 1 ||
         grid.rows > 1 ||
-        spacing < 0.5 ||
         ship.width < bridge.minShipWidth ||
         ship.podArea.height < bridge.minHeight)) ||
-    (form === 2 && (columns !== 1 || list.height < minAshoreHeight))
+    (form === 2 && list.height < minAshoreHeight)
   )
 
 export const compactShips: Rule = ({ form }) => -form

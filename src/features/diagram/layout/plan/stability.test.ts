@@ -1,9 +1,11 @@
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { controlPlaneComponents } from '#common/lesson/parts.ts'
 import type { Load, PictureFrame } from '#src/state/views/drawn-parts.ts'
 import { layOut } from '../layout.ts'
 import type { Arrangement, Machine } from '../model.ts'
 import type { LayoutOptions } from '../place-cards.ts'
+import { largeTileHeight } from '../pods/pod-grid.ts'
 
 const cluster = (workers: number): Machine[] => [
   ...(['laptop', 'registry', 'visitors', 'control-plane'] as const).map((role) => ({ name: role, role })),
@@ -38,7 +40,7 @@ test.each(Object.entries(growths))('more %s never bring back an earlier arrangem
         for (const { workers, ...load } of growth) {
           const options = { load, previous, frame: frame && { ...frame, ...load } }
           previous = layOut(cluster(workers), { width, height }, options).arrangement
-          const choice = `${previous.zoom} ${previous.spacing} ${previous.columns}`
+          const choice = `${previous.zoom} ${previous.spacing} ${previous.columns} ${previous.form}`
           if (choice !== seen.at(-1)) seen.push(choice)
         }
         if (new Set(seen).size < seen.length)
@@ -64,14 +66,41 @@ const pictures: Readonly<Record<string, LayoutOptions>> = {
 }
 
 test.each(Object.entries(pictures))('a wider pane never makes %s smaller', (_, options) => {
-  const shrinks: string[] = []
-  for (const height of [320, 464, 900]) {
-    let last = 0
-    for (const width of range(360, 1900, 44)) {
-      const { zoom } = layOut(cluster(3), { width, height }, options)
-      if (zoom < last) shrinks.push(`${width}×${height}: ${last} to ${zoom}`)
-      last = zoom
-    }
-  }
-  expect(shrinks).toEqual([])
+  const between = (min: number, max: number) => fc.integer({ min, max })
+  fc.assert(
+    fc.property(
+      between(1, 5),
+      between(360, 1900),
+      between(300, 1000),
+      between(1, 120),
+      (workers, width, height, more) => {
+        const zoomAt = (at: number): number => layOut(cluster(workers), { width: at, height }, options).zoom
+        expect(zoomAt(width + more)).toBeGreaterThanOrEqual(zoomAt(width) - 1e-9)
+      },
+    ),
+    {
+      seed: 1,
+      numRuns: 150,
+      examples: [
+        [3, 792, 620, 36],
+        [3, 498, 400, 20],
+        [5, 438, 400, 6],
+      ],
+    },
+  )
+})
+
+test('the first screen has bridges at 1366×650, and a ship that has lost its bridge stays compact', () => {
+  const at = (pods: number, previous?: Arrangement) =>
+    layOut(cluster(3), { width: 973, height: 490 }, { load: { pods, rows: 2, papers: 2 }, previous })
+  const forms = [2, 4, 6, 12]
+    .map((pods) => at(pods))
+    .map(({ arrangement, podHeight }) => [arrangement.form, podHeight >= largeTileHeight])
+  expect(forms).toEqual([
+    [2, true],
+    [2, false],
+    [2, false],
+    [0, false],
+  ])
+  expect(at(4, at(12).arrangement).arrangement.form).toBe(0)
 })

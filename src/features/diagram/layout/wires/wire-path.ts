@@ -10,7 +10,7 @@ export type WirePath = {
   readonly length: number
 }
 
-const cornerRadius = 9
+const cornerRadius = 11
 
 /** The point at a fraction of the path. */
 export function pointAt(path: WirePath, fraction: number): Point {

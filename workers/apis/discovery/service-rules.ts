@@ -1,8 +1,8 @@
 // Computes a node's rules per service port from Services and their EndpointSlices, structured like kube-proxy's iptables chains.
 // Pure. Like pkg/proxy/serviceport.go, topology.go and iptables/proxier.go.
 
-import type { Service, ServicePort } from '../../apis/core/types.ts'
-import type { Endpoint, EndpointSlice } from '../../apis/discovery/types.ts'
+import type { Service, ServicePort } from '../core/types.ts'
+import type { Endpoint, EndpointSlice } from './types.ts'
 
 /** The node that the rules are for. */
 export type OwnNode = { readonly name: string; readonly zone: string }

@@ -1,6 +1,6 @@
 // What kube-proxy reports after each sync, so that the diagram shows a node's own rules and not what the API wants.
-import type { Service } from '../apis/core/types.ts'
-import type { EndpointSlice } from '../apis/discovery/types.ts'
+import type { Service } from '../core/types.ts'
+import type { EndpointSlice } from './types.ts'
 
 export const rulesTopic = 'rules'
 
