@@ -25,8 +25,8 @@ test('the diagram shows ownership and outages, and draws nothing while idle', as
   await visit(page, { theme: 'light' })
   await exec(page, 'kubectl create deployment web --image=nginx --replicas=3')
   await expect(diagram(page).locator(drawn.object())).toHaveText([
-    /^Deployment web nginx\S* 3\/3$/,
-    /^ReplicaSet \w+ +3\/3$/,
+    /^Deployment web +3\/3 ready nginx\S*$/,
+    /^ReplicaSet \w+ +3\/3( ready)?$/,
   ])
   await expect.poll(() => countDraws(page)).toBe(0)
 

@@ -1,4 +1,4 @@
-import { MessageSign, PodSign } from '../../features/diagram/controls/legend-signs.tsx'
+import { MessageSign, Notation, PodSign } from '../../features/diagram/controls/legend-signs.tsx'
 import { HelpDialog } from '../../features/help/help-dialog.tsx'
 import type { OverlayProps } from './overlay-props.ts'
 
@@ -7,7 +7,11 @@ export function HelpOverlay(props: OverlayProps) {
   return (
     <HelpDialog
       {...props}
-      signs={{ message: (shape) => <MessageSign shape={shape} />, pod: (look) => <PodSign look={look} /> }}
+      signs={{
+        notation: <Notation />,
+        message: (shape) => <MessageSign shape={shape} />,
+        pod: (look) => <PodSign look={look} />,
+      }}
     />
   )
 }

@@ -5,6 +5,7 @@ import { useText } from '../../i18n/text.ts'
 
 /** The diagram's symbol renderers, supplied by the page, which has access to the diagram. */
 export type Signs = {
+  readonly notation: ReactNode
   readonly message: (shape: MessageShape) => ReactNode
   readonly pod: (look: PodLook) => ReactNode
 }
@@ -35,6 +36,7 @@ export function Legend({ signs }: { readonly signs: Signs }) {
   ]
   return (
     <div className="help-legend">
+      {signs.notation}
       <section>
         <h3>{text.legendPods}</h3>
         <ul>

@@ -1,9 +1,10 @@
 // The rules that kube-proxy left in a kernel when it ended. A running kube-proxy writes its own again.
+
+import type { ServicePortRule } from '../../apis/discovery/service-rules.ts'
 import { iptablesBackend } from '../../node/kube-proxy/iptables-backend.ts'
 import { ipvsBackend } from '../../node/kube-proxy/ipvs-backend.ts'
 import { nftablesBackend } from '../../node/kube-proxy/nftables-backend.ts'
 import { type ProxyConfig, RuleWriter } from '../../node/kube-proxy/rule-writer.ts'
-import type { ServicePortRule } from '../../node/kube-proxy/rules.ts'
 import type { Machine } from '../../simulation/machine.ts'
 
 type SavedRule = Omit<ServicePortRule, 'targets'> & { readonly targets: ReturnType<ServicePortRule['targets']> }

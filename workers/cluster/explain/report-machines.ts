@@ -1,9 +1,9 @@
 // Reports what runs on each machine as trace state, so that the pod and node views can be rewound. It only reads, and it sets no
 // timers: it looks at a machine when the trace shows a change there, and at resource use when any record comes late enough.
 
+import type { ServicePortRule } from '../../apis/discovery/service-rules.ts'
 import type { ContainerProcess } from '../../contract/view-models/node.ts'
 import type { RuleWriter } from '../../node/kube-proxy/rule-writer.ts'
-import type { ServicePortRule } from '../../node/kube-proxy/rules.ts'
 import type { ContainerIsolation } from '../../os/kernel/namespaces.ts'
 import type { Shim } from '../../runtime/containerd/runc/shim.ts'
 import type { Gap } from '../../simulation/gap.ts'

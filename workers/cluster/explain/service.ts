@@ -1,11 +1,11 @@
 // A Service's EndpointSlices, and the rules that kube-proxy writes for it on each node.
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Node, Service } from '../../apis/core/types.ts'
+import { serviceRules } from '../../apis/discovery/service-rules.ts'
 import type { EndpointSlice } from '../../apis/discovery/types.ts'
 import type { ServiceDetails } from '../../contract/object-details.ts'
 import { serviceNameLabel } from '../../control-plane/kube-controller-manager/controllers/endpoint-slice/slice-plan.ts'
 import { iptablesRules } from '../../node/kube-proxy/iptables-rules.ts'
-import { serviceRules } from '../../node/kube-proxy/rules.ts'
 
 /** The maximum number of nodes for which per-node rules are computed. */
 const maxNodes = 40

@@ -11,7 +11,8 @@ import { Icon } from '#common/drawing/kit/text.tsx'
 import { inset } from '#common/drawing/scene/layout.ts'
 import { podTones } from '#common/drawing/scene/pod-thing.ts'
 import type { Container } from '#common/drawing/scene/scene.ts'
-import type { DiagramText } from '#src/i18n/core/diagram.ts'
+import { type DiagramText, diagramText } from '#src/i18n/core/diagram.ts'
+import { useText } from '#src/i18n/text.ts'
 import type { MessageShape, PodLook } from '#workers/contract/views.ts'
 import { shapeSvg } from '../canvas/messages/shape-svg.ts'
 import { messageColor } from '../canvas/messages/shapes.ts'
@@ -30,7 +31,7 @@ const paperOf = (kind: string): ReactNode => (
   </>
 )
 
-export const notationSigns: Readonly<Record<keyof DiagramText['notation'], ReactNode>> = {
+const notationSigns: Readonly<Record<keyof DiagramText['notation'], ReactNode>> = {
   machine: <Hull box={inset(box, 0, 2)} />,
   component: <Capsule box={box} />,
   object: paperOf('Deployment'),
@@ -48,7 +49,24 @@ export const notationSigns: Readonly<Record<keyof DiagramText['notation'], React
   reference: <Stroke line={{ type: 'reference' }} points={points} />,
 }
 
-export function Sign({ children }: { readonly children: ReactNode }): ReactNode {
+export function Notation(): ReactNode {
+  const text = useText(diagramText)
+  return (
+    <section className="legend-notation">
+      <h3>{text.legendShapes}</h3>
+      <ul>
+        {(Object.keys(notationSigns) as (keyof typeof notationSigns)[]).map((name) => (
+          <li key={name}>
+            <Sign>{notationSigns[name]}</Sign>
+            {text.notation[name]}
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+function Sign({ children }: { readonly children: ReactNode }): ReactNode {
   return (
     <svg className="legend-sign" width={46} height={20} aria-hidden="true">
       {children}

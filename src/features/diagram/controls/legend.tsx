@@ -4,7 +4,7 @@ import { useText } from '#src/i18n/text.ts'
 import { IconButton } from '#src/ui/icon-button.tsx'
 import type { PodLook } from '#workers/contract/views.ts'
 import { messageShapes } from '../canvas/messages/shapes.ts'
-import { MessageSign, notationSigns, PodSign, Sign } from './legend-signs.tsx'
+import { MessageSign, Notation, PodSign } from './legend-signs.tsx'
 
 const looks: readonly PodLook[] = [
   'pending',
@@ -28,17 +28,7 @@ export function Legend({ onClose }: { readonly onClose: () => void }) {
         <IconButton label={text.hideLegend} size="small" icon={<X />} onClick={onClose} />
       </header>
       <div className="legend-columns">
-        <section>
-          <h3>{text.legendShapes}</h3>
-          <ul>
-            {(Object.keys(notationSigns) as (keyof typeof notationSigns)[]).map((name) => (
-              <li key={name}>
-                <Sign>{notationSigns[name]}</Sign>
-                {text.notation[name]}
-              </li>
-            ))}
-          </ul>
-        </section>
+        <Notation />
         <section>
           <h3>{text.legendMessages}</h3>
           <ul>

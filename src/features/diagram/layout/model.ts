@@ -6,7 +6,7 @@ import type { Parts } from '#common/lesson/parts.ts'
 import type { PictureFrame } from '#src/state/views/drawn-parts.ts'
 import type { Grouping } from '#src/state/workspace.ts'
 import type { MachineRole } from '#workers/contract/topology.ts'
-import type { MachineView, ObjectView } from '#workers/contract/views.ts'
+import type { DeletedPod, MachineView, ObjectView } from '#workers/contract/views.ts'
 import type { Point, Rect, Size } from './geometry.ts'
 import type { PodArrangement } from './pods/pod-sections.ts'
 
@@ -188,6 +188,7 @@ export type End = {
 /** The parts of the cluster store that determine where objects are drawn. */
 export type SceneSource = {
   readonly objectsVersion?: number
+  readonly deletedPods?: readonly DeletedPod[]
   readonly nodes?: ReadonlyMap<string, string>
   readonly holds: ReadonlyMap<string, readonly string[]>
   readonly machines?: ReadonlyMap<string, Pick<MachineView, 'containers' | 'files'>>

@@ -40,17 +40,17 @@ function podsOn(
 ):
   | {
       readonly uids: readonly string[]
-      readonly free: readonly Rect[]
+      readonly outlines: readonly Rect[]
       readonly boxAt: (index: number) => Rect | undefined
     }
   | undefined {
   const card = machine === '' ? layout.unscheduled : layout.machines.get(machine)
   if (!card) return undefined
   const area = layout.machines.get(machine)?.parts.podArea ?? card.podArea
-  const { uids, boxes, free = [] } = deckOf(layout, source, machine, area)
+  const { uids, boxes, outlines = [] } = deckOf(layout, source, machine, area)
   return {
     uids,
-    free: free.map((box) => move(move(box, area), card)),
+    outlines: outlines.map((box) => move(move(box, area), card)),
     boxAt: (index) => boxes[index] && move(move(boxes[index], area), card),
   }
 }
@@ -109,7 +109,7 @@ export function endOf(layout: Layout, source: SceneSource, id: string): End | un
       machine,
       name: id,
       box,
-      isScreened: !pods || isScreened(box, [...others, ...pods.free]),
+      isScreened: !pods || isScreened(box, [...others, ...pods.outlines]),
       ...(isCovered && { bypassX: right(box) + gap }),
     }
   }

@@ -8,20 +8,18 @@ export function toPaths(band: Band, color: string): DrawnBand {
   return { ready: pathOf(band.ready), unready: pathOf(band.unready), color }
 }
 
-/** A wide, faint band with a center line; only dashes for endpoints that are not ready. */
+/** A Service selects its pods, so these are references: dotted, and faint for endpoints that are not ready. */
 export function drawBands(context: CanvasRenderingContext2D, bands: readonly DrawnBand[], zoom: number): void {
   context.lineJoin = 'round'
   context.lineCap = 'round'
   for (const { ready, unready, color } of bands) {
     context.strokeStyle = color
-    context.globalAlpha = 0.3
-    context.lineWidth = Math.max(9, 5 / zoom)
-    context.stroke(ready)
-    context.globalAlpha = 1
-    context.lineWidth = Math.max(2.6, 1.6 / zoom)
-    context.stroke(ready)
-    context.setLineDash([1, 6])
+    context.lineWidth = Math.max(2.6, 2 / zoom)
+    context.setLineDash([0.1, 2.2 * context.lineWidth])
+    context.globalAlpha = 0.45
     context.stroke(unready)
+    context.globalAlpha = 1
+    context.stroke(ready)
     context.setLineDash([])
   }
   context.lineCap = 'butt'

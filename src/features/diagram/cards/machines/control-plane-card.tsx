@@ -41,7 +41,8 @@ export function ControlPlaneCard({ placed }: { readonly placed: PlacedMachine })
   const { nameplate, cards, width, height, baseY = 0, roof = 0, doorX, hasDeck } = parts
   const manager = cards['kube-controller-manager']
   const own = Object.values(cards).find(({ y }) => y >= baseY)
-  const hasWorkers = [...layout.machines.values()].some(({ role }) => role === 'worker')
+  const roles = [...layout.machines.values()].map(({ role }) => role)
+  const hasWorkers = roles.includes('worker')
   const gaugeX = nameplate ? right(nameplate) : 0
   const gaugeWidth = Math.min(150, (own && nameplate && own.y < nameplate.y + 10 ? own.x : width - 12) - gaugeX - 10)
   const isSpotlit = useIsActing(name, parts) || selectable['data-spotlit']
@@ -63,7 +64,7 @@ export function ControlPlaneCard({ placed }: { readonly placed: PlacedMachine })
           state={tone === 'bad' ? { tone: 'fails', word: '' } : undefined}
           isOpen
         />
-        {doorX && hasWorkers && (
+        {doorX && hasWorkers && !roles.includes('load-balancer') && (
           <path d={`M${doorX} ${baseY}V${height}`} stroke="var(--wire-on-hull)" strokeWidth={1.2} />
         )}
       </Drawing>
@@ -90,7 +91,7 @@ export function ControlPlaneCard({ placed }: { readonly placed: PlacedMachine })
           machine={name}
           name={component}
           box={box}
-          {...(box.y >= baseY && { fontSize: 12, folds: !hasDeck })}
+          {...(box.y >= baseY && { fontSize: 12, folds: !hasDeck && !layout.isBoard })}
         />
       ))}
       <PodArea machine={name} box={parts.podArea} isGhost={tone === 'off'} />

@@ -22,12 +22,13 @@ export function NodeTraffic({ placed: { name, parts } }: { readonly placed: Plac
   const { layout } = useCard()
   const entry = useCluster((cluster) => cluster.entry)
   useCluster((cluster) => cluster.entry && cluster.holdVersions.get(name))
+  useCluster((cluster) => cluster.entry && cluster.deletedPods)
   const machine = useMachine(name)
   const seesCauses = useCan('seeCauses')
   const { rule, podArea, bridge } = parts
   if (!entry || !rule || !layout.hasClients) return null
 
-  const { uids, boxes, free = [], mutedCount = 0 } = deckOf(layout, currentCluster(), name, podArea)
+  const { uids, boxes, outlines = [], mutedCount = 0 } = deckOf(layout, currentCluster(), name, podArea)
   const served = boxes.filter((_, at) => entry.pods.includes(uids[at] ?? ''))
   const isReachable = machine?.on && machine.partition === 'none'
   const line = { type: 'traffic', outcome: entry.isFailing || !isReachable ? 'fails' : 'works' } as const
@@ -48,7 +49,7 @@ export function NodeTraffic({ placed: { name, parts } }: { readonly placed: Plac
       ? []
       : isCrowded
         ? served.slice(0, 1).map(() => [rule, { ...rule, y: podArea.y + podArea.height - 20 }])
-        : served.map((box) => ruleToPod(rule, move(box, podArea), isScreened(box, [...boxes, ...free])))
+        : served.map((box) => ruleToPod(rule, move(box, podArea), isScreened(box, [...boxes, ...outlines])))
   const isIdle = !own && routes.length === 0
   const label = `${text.of(entry.service)}: ${fact}`
   return (

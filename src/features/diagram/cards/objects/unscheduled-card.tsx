@@ -1,6 +1,7 @@
 import { diagramText } from '#src/i18n/core/diagram.ts'
 import { useText } from '#src/i18n/text.ts'
 import { useCluster } from '#src/state/cluster/cluster-store.ts'
+import { classNames } from '#src/ui/class-names.ts'
 import { type Rect, right } from '../../layout/geometry.ts'
 import { deckOf } from '../../layout/pods/deck.ts'
 import { useCard } from '../card-frame.tsx'
@@ -18,7 +19,10 @@ export function UnscheduledCard({ podArea }: { readonly podArea: Rect }) {
   return (
     <>
       <div
-        className="object-panel is-unscheduled"
+        className={classNames(
+          'object-panel is-unscheduled',
+          (layout.unscheduled?.y ?? 0) >= layout.coastY && 'is-pier',
+        )}
         style={{ width: Math.max(118, podArea.x + width + 4), alignItems: podArea.x > podArea.y ? 'center' : 'start' }}
       >
         <strong className="card-label">{text.unscheduled}</strong>

@@ -7,7 +7,7 @@ import { deckOf } from '../../layout/pods/deck.ts'
 import { stableBox } from '../../layout/stable-box.ts'
 import { useCard } from '../card-frame.tsx'
 import { PodSections } from '../lazy-cards.tsx'
-import { DeletedPods } from './deleted-pods.tsx'
+import { DeletedPod } from './deleted-pod.tsx'
 import { PodTile } from './pod-tile.tsx'
 import { ReasonCounts } from './reason-counts.tsx'
 import './pod-area.css'
@@ -25,6 +25,7 @@ export const PodArea = memo(function PodArea(props: {
   const { grouping, aspect } = layout
   // With an aspect, a pod's box depends on its content and on the other nodes.
   useCluster((cluster) => (aspect ? cluster.frame : cluster.holds.get(machine)))
+  useCluster(({ deletedPods }) => deletedPods.find((pod) => pod.machine === machine)?.uid)
   const deck = deckOf(layout, currentCluster(), machine, box)
   const { uids, mutedCount = 0, detail: fitting, boxes, sections, marks = [] } = deck
   const top = [...boxes, ...marks, ...sections].reduce((least, { y }) => Math.min(least, y), box.height)
@@ -49,9 +50,8 @@ export const PodArea = memo(function PodArea(props: {
         />
       ))}
       {sections.length > 0 && <PodSections deck={deck} grouping={grouping} />}
-      {detail === 'words' && !aspect && !layout.isBoard && deck.free && (
-        <DeletedPods machine={machine} slots={deck.free} />
-      )}
+      {detail === 'words' &&
+        deck.outlines?.map((outline) => <DeletedPod key={`${outline.x} ${outline.y}`} outline={outline} />)}
       {tiles.map(([place, uid]) => {
         const tile = boxes[place]
         return uid === '' || !tile ? null : (

@@ -54,7 +54,9 @@ export function PodFigure({
   const pad = isLarge ? 5 : height >= 40 ? 3 : 2
   const headHeight = isLine ? height - 2 * pad : isLarge ? 18 : height >= 40 ? 16 : lineHeight
   const fontSize = isLarge ? 13.5 : 11.5
-  const spare = width - 2 * pad - 4 - textWidth(stem + ending, fontSize) - (isLine && children ? amountWidth : 0)
+  // A suffix counts by its length, so that siblings look alike.
+  const nameWidth = textWidth(stem + ending.replace(/\w/g, '0'), fontSize)
+  const spare = width - 2 * pad - 4 - nameWidth - (isLine && children ? amountWidth : 0)
   const isWell = pod.state.tone === 'works'
   // In one line, a sign of trouble comes before the containers, and they come before a tick.
   const hasLead = isPaper ? spare >= 24 : (isLine || isAboutPod) && (isWell || spare >= 2 * signWidth) && width >= 60

@@ -90,7 +90,11 @@ export function controlPlaneParts(available: number, { parts, hasEtcd, hasCloud,
   const whole = building(baseY, isOneLine ? 0 : ownHeight + 1)
   const wanted = own.length * ownWidth
   // Passing behind a name, the workers' wire would seem to end there.
-  const doorX = isOneLine ? width - wanted - ownLabelWidth - 22 : sharesRow ? nameWidth + 8 : right(hub) - 14
+  const doorX = isOneLine
+    ? Math.min(width - wanted - ownLabelWidth - 22, right(hub) - height / 2)
+    : sharesRow
+      ? nameWidth + 8
+      : right(hub) - 14
   const isAfterDoor = isOneLine || sharesRow
   const [start, end] = isAfterDoor ? [doorX + 4, width - 18] : [4, isStacked ? width - 12 : doorX - 2]
   const x = end - start >= wanted + ownLabelWidth ? start + ownLabelWidth : start

@@ -6,6 +6,7 @@ import { spread, waterHeight } from './machine-parts.ts'
 
 const nameHeight = 23
 const rowStep = 24
+const maxCapsule = 104
 const railHeight = 5
 export const bridge = { width: 108, minHeight: 104, maxHeight: 146, minShipWidth: 250 }
 const bridgedHull = 74
@@ -60,7 +61,9 @@ export function workerParts(
   }
   const hull = nameHeight + rows.length * rowStep + railHeight
   const deckY = height - waterHeight - hull
-  const cards = rows.map((names, index) => spread(names, rect(6, deckY + railHeight + index * rowStep, inner, 21), 3))
+  const cards = rows.map((names, index) =>
+    spread(names, rect(6, deckY + railHeight + index * rowStep, Math.min(inner, names.length * maxCapsule), 21), 3),
+  )
   const nameY = deckY + rows.length * rowStep + 3
   return {
     width,

@@ -163,7 +163,7 @@ export function rowOf(
     folded,
     isChild,
     isLarge,
-    hasNoun: room - (factLines > 0 ? 0 : needed) >= 30,
+    hasNoun: room - (factLines > 0 ? 0 : needed) >= ((object.replicas?.desired ?? 0) > 9 ? 56 : 34),
     isShortened:
       hidesKind ||
       kind !== object.kind ||

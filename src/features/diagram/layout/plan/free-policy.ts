@@ -102,7 +102,10 @@ export function freePolicy(
         paneHeight - margin - tierAt(at).bottom - hull - Math.min(lane, margin) - aboveShelf
       // One row of ships gets its share from the start, so that the list stays in place when the pods need it.
       const yielded = shipRows === 1 ? shelf.yielded : spacing < 0 ? hull + deck.min : 0
-      const spare = Math.max(spareAt(0) - yielded, Math.min(shelf.tight, spareAt(Math.min(0, spacing))))
+      const spare = Math.max(
+        spareAt(0) - yielded,
+        Math.min(shelf.tight, spareAt(Math.min(0, spacing)) - (shipRows === 2 ? yielded : 0)),
+      )
       const isInView = spare >= (drawnParts ? minLessonSpare : shelf.titled)
       return [isInView ? clamp(spare, minShelf, paneHeight * shelf.share) : 0, paneHeight]
     },

@@ -122,7 +122,8 @@ export function plan(content: Content, pane: Size, choice: Choice, sizing: Sizin
   const lane = content.hasClients
     ? (spacing >= 0.5 && !isNarrow ? laneHeights.roomy : laneHeights.tight) + (content.hasTags ? margin : 0)
     : 0
-  const inOneRow = areaWidth / (counts.reduce((sum, count) => sum + count, 0) || 1)
+  const ships = counts.reduce((sum, count) => sum + count, 0) || 1
+  const inOneRow = areaWidth / ships
   const cellWidth = sizing.cellWidth?.(inOneRow, areaWidth) ?? minCellWidth
   const shipOf = (cell: Size): MachineParts =>
     (form > 0 ? bridgedParts : workerParts)(
@@ -134,7 +135,7 @@ export function plan(content: Content, pane: Size, choice: Choice, sizing: Sizin
   const perRow = Math.max(1, Math.floor(deckless.width / (aspect?.tileWidth ?? namedTileWidth)))
   const podRows = Math.ceil(load.pods / perRow)
   const wantedDeck = Math.max(form && bridge.minHeight, sizing.wantedDeck(podRows, isNarrow))
-  const shipRows = Math.ceil(cellWidth / inOneRow)
+  const shipRows = Math.ceil(ships / Math.max(1, Math.floor(areaWidth / cellWidth)))
   const [shelf, wantedHeight] = sizing.heights(
     { ...choice, paneHeight: pane.height / zoom, mainWidth, top, lane, hull, wantedDeck, shipRows, tierAt },
     content.hasObjects && columns === 0,

@@ -6,11 +6,15 @@ import { nameSize } from './pod-grid.ts'
 import type { PodArrangement } from './pod-sections.ts'
 import { tileName } from './tile-name.ts'
 
+/** A pod that the last change removed. It takes only a slot that no pod needs. */
+export type Outline = Rect & { readonly name: string }
+type Deck = PodList & PodArrangement & { readonly outlines?: readonly Outline[] }
+
 /** No deck has room for more names. */
 const maxNamed = 48
 
 /** The pods of a machine, or the unscheduled ones under '', and their boxes within `area`. */
-export function deckOf(layout: Layout, source: SceneSource, machine: string, area: Rect): PodList & PodArrangement {
+export function deckOf(layout: Layout, source: SceneSource, machine: string, area: Rect): Deck {
   const { objects, holds } = source
   const list = podListOf(source, layout, holds.get(machine) ?? [])
   const drawn = layout.aspect?.arrange(area, list, source, layout, machine)
@@ -22,5 +26,14 @@ export function deckOf(layout: Layout, source: SceneSource, machine: string, are
   // A suffix counts by its length, so that a replaced pod moves no other.
   const widest = (perLetter: number): number =>
     Math.ceil(Math.max(0, ...names.map(([stem, ending]) => textWidth(stem, nameSize) + perLetter * ending.length)))
-  return { ...list, ...arrangePods(area, list, 0, [widest(6.8), widest(0)], layout.podHeight) }
+  const arranged = arrangePods(area, list, 0, [widest(6.8), widest(0)], layout.podHeight)
+  const showsDeleted = arranged.detail === 'words' && !layout.aspect && !layout.isBoard
+  const deleted = showsDeleted
+    ? source.deletedPods?.filter((pod) => pod.machine === machine && !source.holdOf.has(pod.uid))
+    : []
+  return {
+    ...list,
+    ...arranged,
+    outlines: (arranged.free ?? []).flatMap((box, at) => (deleted?.[at] ? { ...box, name: deleted[at].name } : [])),
+  }
 }

@@ -2,7 +2,6 @@
 import { bottom, center, move, type Point, type Rect, right } from '../geometry.ts'
 import type { End, PlacedMachine } from '../model.ts'
 
-/** `others` include the free slots, where a deleted pod's outline may stand. */
 export function isScreened(pod: Rect, others: readonly Rect[]): boolean {
   return others.some(({ x, y }) => y === pod.y && x > pod.x)
 }

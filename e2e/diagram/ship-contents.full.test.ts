@@ -1,0 +1,108 @@
+// What the ships draw besides their pods, from the run to the page's mirror.
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { containersOf } from '../../src/features/diagram/cards/pods/containers-of.ts'
+import { diagramText } from '../../src/i18n/core/diagram.ts'
+import { foldFrame } from '../../src/state/cluster/follow-cluster.ts'
+import { joinLegs } from '../../src/state/cluster/join-legs.ts'
+import { createMirror } from '../../src/state/cluster/mirror.ts'
+import { defaultTopology } from '../../workers/cluster/topology.ts'
+import type { MessageView } from '../../workers/contract/views.ts'
+import { TestRun } from '../../workers/playground/saved/testing/test-run.ts'
+
+async function shop() {
+  const [run, mirror] = [new TestRun(), createMirror()]
+  const messages: MessageView[] = []
+  run.onFrame = (frame) => {
+    foldFrame(mirror, frame)
+    messages.push(...frame.messages)
+  }
+  const text = readFileSync('public/manifests/small-shop.yaml', 'utf8')
+  const inputs = [
+    { atMs: 20_000, type: 'apply', text, file: 'shop.yaml', dryRun: false },
+    { atMs: 45_000, type: 'chaos', fault: { type: 'traffic', target: 'service/default/shop', perSecond: 50 } },
+  ]
+  await run.start({ version: 2, seed: 1, topology: defaultTopology(), inputs, untilMs: 50_000 })
+  const pods = (name = 'shop') => [...mirror.objects.values()].filter((one) => one.pod && one.name.startsWith(name))
+  return { run, mirror, messages, pods }
+}
+
+it('shows the rules that each node really has, and rewinds them', async () => {
+  const { run, mirror, pods } = await shop()
+  const rules = () =>
+    ['worker-1', 'worker-2', 'worker-3']
+      .map((name) => mirror.entry?.rules[name])
+      .map((one) => `${one?.pods.length}${one?.isStale ? ' stale' : ''}`)
+  expect(rules()).toEqual(['3', '3', '3'])
+  expect(new Set(mirror.entry?.pods)).toEqual(new Set(pods().map(({ uid }) => uid)))
+
+  const policy = (value: string) =>
+    run.sh(`kubectl patch service shop -p '{"spec":{"externalTrafficPolicy":"${value}"}}'; sleep 3`)
+  await policy('Local')
+  expect(rules()).toEqual(['1', '1', '1'])
+  await policy('Cluster')
+
+  const patch = { spec: { template: { spec: { nodeSelector: { 'kubernetes.io/hostname': 'worker-1' } } } } }
+  await run.sh(`kubectl -n kube-system patch daemonset kube-proxy -p '${JSON.stringify(patch)}'; sleep 10`)
+  expect(rules()).toEqual(['3', '3', '3'])
+  await run.sh('kubectl scale deployment shop --replicas=1; sleep 5')
+  expect(rules()).toEqual(['1', '3 stale', '3 stale'])
+
+  await run.api.seek(49_000)
+  expect(rules()).toEqual(['3', '3', '3'])
+  await run.api.seek(40_000)
+  expect(mirror.entry).toBeNull()
+})
+
+it('takes a request through the node that it entered, to a pod there or elsewhere', async () => {
+  const { run, mirror, messages } = await shop()
+  messages.length = 0
+  for (let step = 0; step < 120; step++) await run.api.step({ type: 'message' })
+  const requests = joinLegs([...new Map(messages.map((one) => [one.id, one])).values()], (name) =>
+    mirror.machines.has(name),
+  ).filter(({ from, via }) => from === 'visitors/visitors' && via)
+  expect(new Set(requests.map(({ via }) => via))).toEqual(new Set(['worker-1', 'worker-2', 'worker-3']))
+  expect(new Set(requests.map(({ via, to }) => mirror.holdOf.get(to.replace('pod:', '')) === via))).toEqual(
+    new Set([true, false]),
+  )
+})
+
+it('keeps a deleted pod until the next change, and rewinds it', async () => {
+  const { run, mirror, pods } = await shop()
+  const [first] = pods()
+  const outline = [{ uid: first?.uid, name: first?.name, machine: first?.pod?.node }]
+  await run.sh(`kubectl delete pod ${first?.name}`)
+  await run.sh('kubectl get pods; sleep 2')
+  expect(mirror.deletedPods).toEqual(outline)
+  const deletedMs = mirror.nowMs - 1000
+  await run.sh('kubectl create configmap next')
+  expect(mirror.deletedPods).toEqual([])
+  await run.api.seek(deletedMs)
+  expect(mirror.deletedPods).toEqual(outline)
+})
+
+it('breaks the container that crashed, and keeps its pod and its sidecar', async () => {
+  const { run, mirror, pods } = await shop()
+  const spec = {
+    initContainers: [
+      { name: 'prepare', image: 'busybox', command: ['true'] },
+      { name: 'proxy', image: 'nginx', restartPolicy: 'Always' },
+    ],
+    containers: [{ name: 'app', image: 'busybox', command: ['false'] }],
+  }
+  await run.sh(`kubectl run mixed --image=busybox --overrides='${JSON.stringify({ spec })}'; sleep 40`)
+  const [{ pod, uid } = {}] = pods('mixed')
+  expect(containersOf(pod, mirror.sandboxes.get(`${pod?.node}/${uid}`), false, diagramText.en.nouns)).toMatchObject([
+    { image: 'nginx', role: 'sidecar', phase: 'running' },
+    { image: 'busybox', role: 'container', phase: 'crashed' },
+  ])
+})
+
+it('drops the caption of an earlier story as soon as the user asks for another change', async () => {
+  const { run } = await shop()
+  await run.sh('kubectl create configmap first; sleep 5')
+  await run.sh('kubectl get configmaps')
+  expect((await run.api.story()).current).toMatchObject({ subject: 'first', isStale: false })
+  await run.api.submit({ type: 'exec', line: 'kubectl scale deployment shop --replicas=4' })
+  expect((await run.api.story()).current).toMatchObject({ subject: 'first', isStale: true })
+})
