@@ -57,10 +57,13 @@ it('shows the rules that each node really has, and rewinds them', async () => {
 it('takes a request through the node that it entered, to a pod there or elsewhere', async () => {
   const { run, mirror, messages } = await shop()
   messages.length = 0
-  for (let step = 0; step < 120; step++) await run.api.step({ type: 'message' })
-  const requests = joinLegs([...new Map(messages.map((one) => [one.id, one])).values()], (name) =>
-    mirror.machines.has(name),
-  ).filter(({ from, via }) => from === 'visitors/visitors' && via)
+  await run.api.setSpeed(1)
+  await run.api.play()
+  await expect.poll(() => messages.filter(({ via }) => via).length, { timeout: 60_000 }).toBeGreaterThan(40)
+  await run.api.pause()
+  const requests = joinLegs(messages, (name) => mirror.machines.has(name)).filter(
+    ({ from, via }) => from === 'visitors/visitors' && via,
+  )
   expect(new Set(requests.map(({ via }) => via))).toEqual(new Set(['worker-1', 'worker-2', 'worker-3']))
   expect(new Set(requests.map(({ via, to }) => mirror.holdOf.get(to.replace('pod:', '')) === via))).toEqual(
     new Set([true, false]),

@@ -37,7 +37,7 @@ export function bestPlan(content: Content, pane: Size, policy: Policy, labelSize
   // A growing cluster only ever takes room, so no plan that it has outgrown returns.
   const takesRoomBack = ({ zoom, spacing, columns, form }: Choice): boolean =>
     previous !== undefined &&
-    ((columns < previous.columns && listPlaces(pane.width / zoom).includes(previous.columns)) ||
+    (columns < previous.columns ||
       form > previous.form ||
       (zoom === previous.zoom && form === previous.form && spacing > previous.spacing))
   const { groups, aspect, isDeckBusy, drawnParts } = content
@@ -48,7 +48,10 @@ export function bestPlan(content: Content, pane: Size, policy: Policy, labelSize
   const isOffered = ({ spacing, columns, form }: Choice): boolean =>
     spacing <= policy.maxSpacing && (form === 0 || spacing >= 0.5) && (form < 2 || columns === 1)
   const plansAt = (zoom: number): readonly Plan[] =>
-    (content.hasObjects ? listPlaces(pane.width / zoom) : [0])
+    (content.hasObjects
+      ? [...new Set([...listPlaces(pane.width / zoom), ...(previous?.columns ? [previous.columns] : [])])]
+      : [0]
+    )
       .flatMap((columns) => spacings.flatMap((spacing) => forms.map((form) => ({ zoom, spacing, columns, form }))))
       .flatMap((choice) => (!isOffered(choice) || takesRoomBack(choice) ? [] : plan(content, pane, choice, policy)))
       .filter((each) => !crampedBridge(each))
