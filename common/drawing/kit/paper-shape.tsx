@@ -126,7 +126,7 @@ export function Slots({
   ))
 }
 
-export function Stamp({ x, y, room, text }: Point & { readonly room: number; readonly text: string }): ReactNode {
+function Stamp({ x, y, room, text }: Point & { readonly room: number; readonly text: string }): ReactNode {
   const width = Math.min(room, textWidth(text, fonts.word) + 14)
   return (
     <g transform={`rotate(-3 ${x} ${y})`}>

@@ -4,6 +4,7 @@ import type { Box } from '../drawing.ts'
 import { centerOf, inset, type Placed, rightOf } from '../scene/layout.ts'
 import type { Pod } from '../scene/scene.ts'
 import { textWidth } from '../text-width.ts'
+import { placeContainers } from './container-label.ts'
 import { type ContainerProps, ContainerShape } from './container-shape.tsx'
 import { fitName } from './fit-name.ts'
 import { toneIcons } from './icons.ts'
@@ -72,16 +73,8 @@ export function PodFrame({
 }
 
 /** A pod's containers, side by side. */
-export function Cargo({ pod, box, isBlank }: Omit<ContainerProps, 'container'>): ReactNode {
-  const gap = Math.min(4, box.width / pod.containers.length / 6)
-  const step = (box.width + gap) / pod.containers.length
-  return pod.containers.map((container, at) => (
-    <ContainerShape
-      key={container.name}
-      container={container}
-      pod={pod}
-      isBlank={isBlank}
-      box={{ ...box, x: box.x + at * step, width: step - gap }}
-    />
+export function Cargo({ pod, box, words }: Omit<ContainerProps, 'container'>): ReactNode {
+  return placeContainers(pod, box).map((placed) => (
+    <ContainerShape key={placed.container.name} {...placed} words={words} />
   ))
 }

@@ -41,7 +41,7 @@ const notationSigns: Readonly<Record<keyof DiagramText['notation'], ReactNode>> 
       <Cargo pod={podOf('running', 'a', 'b')} box={inset(box, 4)} />
     </>
   ),
-  container: <Cargo pod={podOf('running', 'a')} box={inset(box, 2)} isBlank />,
+  container: <Cargo pod={podOf('running', 'a')} box={inset(box, 2)} words="none" />,
   absent: <PodFrame pod={{ isAbsent: true }} box={box} />,
   call: <Stroke line={{ type: 'call' }} points={points} />,
   traffic: <Stroke line={{ type: 'traffic', outcome: 'works' }} points={points} />,

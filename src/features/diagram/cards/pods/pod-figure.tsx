@@ -1,7 +1,10 @@
 // What a pod's tile shows at each size: the kit's shapes, and the words that stand on them.
 import type { ReactNode } from 'react'
+import { containerLabel, type PlacedContainer, placeContainers } from '#common/drawing/kit/container-label.ts'
+import { fitName } from '#common/drawing/kit/fit-name.ts'
 import { toneIcons } from '#common/drawing/kit/icons.ts'
-import { KindBadge, Leaf, Stamp } from '#common/drawing/kit/paper-shape.tsx'
+import { color } from '#common/drawing/kit/paints.ts'
+import { KindBadge, Leaf } from '#common/drawing/kit/paper-shape.tsx'
 import { Cargo, PodFrame } from '#common/drawing/kit/pod-shape.tsx'
 import type { Pod, State } from '#common/drawing/scene/scene.ts'
 import { classNames } from '#src/ui/class-names.ts'
@@ -22,8 +25,6 @@ type Props = {
   readonly note: string
   /** Set until a kubelet takes it: the node that it is bound to, or ''. */
   readonly stamp?: string | undefined
-  /** The kit's text does not grow against the zoom. */
-  readonly isFar?: boolean
   /** An aspect's lines. Those about the pod itself stand beside its containers, and not on them. */
   readonly children?: ReactNode
   readonly isAboutPod?: boolean
@@ -35,16 +36,7 @@ const minNamedWidth = 28
 /** An aspect's words, where they share the name's line. */
 const amountWidth = 44
 
-export function PodFigure({
-  pod,
-  name: [stem, ending],
-  size,
-  note,
-  stamp,
-  isFar,
-  children,
-  isAboutPod,
-}: Props): ReactNode {
+export function PodFigure({ pod, name: [stem, ending], size, note, stamp, children, isAboutPod }: Props): ReactNode {
   const { width, height } = size
   const isPaper = stamp !== undefined
   const isLine = height < 30
@@ -84,7 +76,7 @@ export function PodFigure({
     : { ...body, y: body.y + noteHeight, height: body.height - noteHeight }
   const isCovered = Boolean(children) || (note !== '' && noteHeight === 0)
   const box = rect(0.5, 0.5, width - 1, height - 1)
-  const hasStamp = stamp && !isLine && !note && !children && !isFar
+  const hasStamp = stamp && !isLine && !note && !children
   const label = (
     <span className="pod-name">
       <span>{stem}</span>
@@ -98,9 +90,8 @@ export function PodFigure({
         {isPaper && hasLead && (
           <KindBadge x={pad + 9} y={pad + headHeight / 2} radius={7.5} paper={{ kind: 'Pod', hue: pod.hue }} />
         )}
-        {hasStamp && <Stamp x={head.x} y={body.y + body.height / 2} room={head.width} text={stamp} />}
         {!isPaper && !isUpright && (hasLead || !(isLine || isAboutPod)) && (
-          <Cargo pod={pod} box={hold} isBlank={isCovered || isFar} />
+          <Cargo pod={pod} box={hold} words={isCovered ? 'none' : 'outside'} />
         )}
       </Drawing>{' '}
       <span
@@ -116,6 +107,15 @@ export function PodFigure({
           </span>
         )}
       </span>{' '}
+      {hasStamp && (
+        <span className="pod-notes" style={boxStyle(body)}>
+          <span className="pod-stamp">{stamp}</span>
+        </span>
+      )}
+      {!isPaper &&
+        !isLine &&
+        !isCovered &&
+        placeContainers(pod, hold).map((placed) => <ContainerWords key={placed.container.name} {...placed} />)}
       {!isLine && !isUpright && (note || children) && (
         <span
           className={classNames('pod-notes', isCovered && !isPaper && !isAboutPod && !pod.isAbsent && 'is-on-cargo')}
@@ -126,5 +126,21 @@ export function PodFigure({
         </span>
       )}
     </>
+  )
+}
+
+function ContainerWords(placed: PlacedContainer): ReactNode {
+  const { title, size, lead, notes, ink, room } = containerLabel(placed)
+  return (
+    title && (
+      <span className="container-words card-note" style={{ ...boxStyle(placed.box), color: color(ink) }}>
+        <span>
+          {lead} <strong style={{ fontSize: size }}>{fitName(title, room, { size, isBold: true })}</strong>{' '}
+        </span>
+        {notes.map((note) => (
+          <span key={note}>{note} </span>
+        ))}
+      </span>
+    )
   )
 }

@@ -158,7 +158,6 @@ export const PodTile = memo(function PodTile(props: {
           size={props.box}
           note={status}
           stamp={isPaper ? props.machine : undefined}
-          isFar={card.detail !== 'full'}
           isAboutPod={detail === 'words' && card.layout.aspect?.Selector !== undefined}
         >
           {Lines && pod && detail === 'words' && <Lines pod={pod} box={props.box} />}

@@ -1,0 +1,69 @@
+// What a container says at its size. The kit sets it in SVG, and the main diagram in HTML.
+import type { Color } from '../colors.ts'
+import type { Box } from '../drawing.ts'
+import type { Container, Pod } from '../scene/scene.ts'
+import { textWidth } from '../text-width.ts'
+import { hueColors, toneColors } from './paints.ts'
+
+export type PlacedContainer = {
+  readonly container: Container
+  readonly pod: Pick<Pod, 'hue' | 'isEarlierRevision' | 'containers'>
+  readonly box: Box
+}
+
+type Label = {
+  /** Its image, or its state. Empty if the box is too small for words. */
+  readonly title: string
+  readonly size: number
+  /** Its role, where that stands before the title. */
+  readonly lead: string
+  readonly notes: readonly string[]
+  readonly ink: Color
+  readonly room: number
+  /** What the ribs leave free. */
+  readonly width: number
+}
+
+const note = { size: 12 }
+
+/** Side by side. */
+export function placeContainers(pod: PlacedContainer['pod'], box: Box): PlacedContainer[] {
+  const gap = Math.min(4, box.width / pod.containers.length / 6)
+  const step = (box.width + gap) / pod.containers.length
+  return pod.containers.map((container, at) => ({
+    container,
+    pod,
+    box: { ...box, x: box.x + at * step, width: step - gap },
+  }))
+}
+
+export function containerLabel({
+  container: { name, image, role = '', phase, state },
+  pod,
+  box,
+}: PlacedContainer): Label {
+  const inks = {
+    crashed: 'danger',
+    waiting: toneColors[state?.tone ?? 'waits'],
+    completed: 'ink',
+    running: pod.isEarlierRevision ? 'ink' : hueColors(pod.hue).ink,
+  } as const
+  const [ink, room] = [inks[phase], box.width - (phase === 'crashed' ? 28 : 8)]
+  if (box.height < 14 || room < 28) return { title: '', size: 0, lead: '', notes: [], ink, room, width: 0 }
+  const widthAt = (text: string, size: number): number => textWidth(text, { size, isBold: true })
+  const hasNotes = box.height >= 35
+  // Without its registry and its digest, and in a narrow box without its tag.
+  const tagged = image.replace(/@.*/, '').replace(/.*\//, '')
+  const short = widthAt(tagged, 12) <= room || room > 60 ? tagged : tagged.replace(/:.*/, '')
+  const title = (!hasNotes && phase !== 'running' && state?.word) || short
+  const size = box.height >= 22 && widthAt(title, 15) <= room ? 15 : 12
+  const isNamed = role !== '' || pod.containers.length > 1 || box.height >= 56
+  const named = `${role} ${name}`.trim()
+  const notes = hasNotes
+    ? [state?.word ?? '', isNamed ? (textWidth(named, note) <= room ? named : role || name) : ''].filter(Boolean)
+    : []
+  const lineWidth = textWidth(`${role} `, note) + 2 + widthAt(title, size)
+  const lead = !hasNotes && box.height >= 26 && lineWidth + 24 <= room ? role : ''
+  const width = Math.max(lead ? lineWidth : widthAt(title, size), ...notes.map((one) => textWidth(one, note))) + 10
+  return { title, size, lead, notes, ink, room, width }
+}
