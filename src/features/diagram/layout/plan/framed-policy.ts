@@ -13,7 +13,8 @@ const boardPane: Size = { width: 860, height: 320 }
 /** The bounds of the largest zoom. */
 const zoom = { figure: 1.2, max: 2.6 }
 const minBesideWidth = 440
-const list = { share: 0.34, min: 215, max: 290, padding: 20, paddingRows: 1.5 }
+/** `headedRow` is a row below the heading of its namespace. */
+const list = { share: 0.34, min: 215, max: 290, padding: 20, paddingRows: 1.5, headedRow: 44 }
 /** A taint, or the free amount beside the name, needs a wider ship than a pod does. */
 const minTaggedShip = 160
 /** Narrower ships of a board are stacked, one to a row. */
@@ -33,7 +34,8 @@ export function framedPolicy(
   const boardFit = Math.min(pane.width / boardPane.width, pane.height / boardPane.height)
 
   const hiddenRows: rules.Rule = (plan) => rules.hiddenRows(plan, rows, rules.listRow)
-  const hiddenFacts: rules.Rule = (plan) => +(rules.hiddenRows(plan, rows, rules.roomyRow) > 0)
+  const hiddenFacts: rules.Rule = (plan) =>
+    +(rules.hiddenRows(plan, rows, rules.roomyRow) > 0 || (rows > 0 && plan.list.height < list.headedRow))
   const extraShipRows: rules.Rule = ({ grid }) => (grid.scale > 1 ? 0 : grid.rows - 1)
   const narrowShip: rules.Rule = ({ ship }) =>
     +Boolean(!boardScale && (aspect?.Capacity || hasTags) && ship.width < minTaggedShip)
@@ -56,7 +58,7 @@ export function framedPolicy(
     maxSpacing: 1,
     maxForm: boardScale ? 0 : 1,
     minShips: 2,
-    minDeck: 20,
+    minDeck: 18,
     tile,
     listWidth: (width) => clamp(width * list.share, list.min, list.max),
     queue: (stripWidth) => {
