@@ -62,7 +62,7 @@ it('takes a request through the node that it entered, to a pod there or elsewher
   await expect.poll(() => messages.filter(({ via }) => via).length, { timeout: 60_000 }).toBeGreaterThan(40)
   await run.api.pause()
   const requests = joinLegs(messages, (name) => mirror.machines.has(name)).filter(
-    ({ from, via }) => from === 'visitors/visitors' && via,
+    ({ to, via }) => to.startsWith('pod:') && via,
   )
   expect(new Set(requests.map(({ via }) => via))).toEqual(new Set(['worker-1', 'worker-2', 'worker-3']))
   expect(new Set(requests.map(({ via, to }) => mirror.holdOf.get(to.replace('pod:', '')) === via))).toEqual(

@@ -7,6 +7,7 @@ import { useStory } from '../state/narration/story.ts'
 import { useTour } from '../state/narration/tour.ts'
 import { usePlayback } from '../state/time/playback.ts'
 import { useStepKind } from '../state/time/step-goal.ts'
+import { useWelcome } from '../state/welcome.ts'
 import { LazyBoundary } from '../ui/lazy-boundary.tsx'
 import './caption.css'
 
@@ -60,6 +61,9 @@ export function Caption({
   const isSlowed = usePlayback(({ playing, speed, rate }) => playing && speed !== 'story' && rate < Math.min(1, speed))
   const tourListId = useTour(({ lastListId }) => lastListId)
   const endsTour = useStory(({ view }) => view.lists.find(({ id }) => id > (tourListId ?? id))?.id === current?.id)
+  // The idle text would flash between two stories.
+  const isAboutToTell =
+    useWelcome(({ stage }) => stage === 'deleting') || (isStarting && isPlaying && !isEmbedded && !yieldsToIdle)
   const isFinished = current?.isDone === true && !current.isActive
   if (moment && isSlowed)
     return (
@@ -81,7 +85,7 @@ export function Caption({
       </LazyBoundary>
     )
   const hasNothingToSay = !hasStep && !(isWaitingForNext && canStep)
-  if (hasNothingToSay && outages.length === 0) return idle
+  if (hasNothingToSay && outages.length === 0) return isAboutToTell ? null : idle
   return (
     <LazyBoundary>
       <StepCaption isEmbedded={isEmbedded} isWaitingForNext={isWaitingForNext && canStep} />

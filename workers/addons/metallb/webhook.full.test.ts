@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createCluster } from '../../../cli/node-sdk.ts'
+import { createCluster } from '#cli/node-sdk.ts'
 
 it('writes the certificate to its Secret before the caBundle', async ({ onTestFinished }) => {
   const cluster = await createCluster({ nodes: 1 })

@@ -35,7 +35,7 @@ export function controlPlaneParts(available: number, { parts, hasEtcd, hasCloud,
   const isWhole = open.length === controlPlaneComponents.length
   const width = isWhole ? available : Math.min(available, open.length > 0 ? maxPartialWidth : maxClosedWidth)
   const roof = Math.min(10, between(3, 4, 9))
-  const nameHeight = Math.min(30, between(19, 21, 28))
+  const nameHeight = Math.min(30, between(18, 21, 28))
   /** `rows` is the height of the plinth below the name. */
   const building = (baseY: number, rows = 0) => ({
     width,

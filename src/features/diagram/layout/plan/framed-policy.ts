@@ -19,7 +19,7 @@ const list = { share: 0.34, min: 215, max: 290, padding: 20, paddingRows: 1.5, h
 const minTaggedShip = 160
 /** Narrower ships of a board are stacked, one to a row. */
 const minBoardCell = 170
-const queue = { titleHeight: 18, padding: 4, maxRows: 3, minTile: 80, minBoardTile: 160 }
+const queue = { titleHeight: 16, padding: 4, maxRows: 3, tightRow: 47, minTile: 80, minBoardTile: 160 }
 
 export function framedPolicy(
   { hasObjects, hasTags, aspect }: Content,
@@ -61,12 +61,14 @@ export function framedPolicy(
     minDeck: 18,
     tile,
     listWidth: (width) => clamp(width * list.share, list.min, list.max),
-    queue: (stripWidth) => {
+    queue: (stripWidth, spacing) => {
       if (waiting === 0) return undefined
       const width = stripWidth - 2 * queue.padding
       const minTile = boardScale && width < minWideWidth ? queue.minBoardTile : queue.minTile
       const perRow = Math.floor(width / Math.max(minTile, aspect?.tileWidth ?? namedTileWidth))
-      const height = clamp(Math.ceil(waiting / perRow), 1, queue.maxRows) * tile - tileGap
+      const height =
+        clamp(Math.ceil(waiting / perRow), 1, queue.maxRows) * (spacing < 0 ? Math.min(tile, queue.tightRow) : tile) -
+        tileGap
       return rect(queue.padding, queue.titleHeight, width, height)
     },
     cellWidth: (inOneRow, areaWidth) =>

@@ -89,7 +89,7 @@ const doubleListWidth = 500
 /** With this much to spare, ships get water for tags that they do not have yet, so that they need not move later. */
 const ampleHeight = 90
 /** The lane also takes most of the margin below it. */
-const laneHeights = { roomy: 30, tight: 12 }
+const laneHeights = { roomy: 30, tight: 11 }
 /** Narrower ships may take a second row. */
 const minSingleRow = 150
 const ampleDeck = 184

@@ -12,6 +12,9 @@ type Deck = PodList & PodArrangement & { readonly outlines?: readonly Outline[] 
 
 /** No deck has room for more names. */
 const maxNamed = 48
+/** A few waiting pods also get room for their kind's badge and name. */
+const fewPapers = 2
+const paperHead = 70
 
 /** The pods of a machine, or the unscheduled ones under '', and their boxes within `area`. */
 export function deckOf(layout: Layout, source: SceneSource, machine: string, area: Rect): Deck {
@@ -26,7 +29,13 @@ export function deckOf(layout: Layout, source: SceneSource, machine: string, are
   // A suffix counts by its length, so that a replaced pod moves no other.
   const widest = (perLetter: number): number =>
     Math.ceil(Math.max(0, ...names.map(([stem, ending]) => textWidth(stem, nameSize) + perLetter * ending.length)))
-  const arranged = arrangePods(area, list, 0, [widest(6.8), widest(0)], layout.podHeight)
+  const arranged = arrangePods(
+    area,
+    list,
+    0,
+    [...(machine === '' && names.length <= fewPapers ? [widest(6.8) + paperHead] : []), widest(6.8), widest(0)],
+    layout.podHeight,
+  )
   const showsDeleted = arranged.detail === 'words' && !layout.aspect && !layout.isBoard
   const deleted = showsDeleted
     ? source.deletedPods?.filter((pod) => pod.machine === machine && !source.holdOf.has(pod.uid))
