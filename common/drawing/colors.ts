@@ -27,7 +27,7 @@ export const tokens = {
   'hull-ink': ['#ffffff', '#ffffff'],
   wall: ['#e3ebf0', '#1f3852'],
   outline: ['#29506a', '#8fb0cc'],
-  sheet: ['#fffef9', '#2a3340'],
+  sheet: ['#fffef9', '#233449'],
   'sheet-edge': ['#b09c6e', '#8c8672'],
   reference: ['#7d6a3c', '#b9b096'],
   traffic: ['#2f9150', '#5fc983'],

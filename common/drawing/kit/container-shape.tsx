@@ -12,6 +12,8 @@ export type ContainerProps = PlacedContainer & {
 }
 
 const ribGap = 6
+/** At each end of a low box. Those come in crowds, where more would be noise. */
+const fewRibs = 2
 
 /** A ribbed box. It is dashed until it runs, and cracked after a crash. */
 export function ContainerShape({ words, ...placed }: ContainerProps): ReactNode {
@@ -28,7 +30,12 @@ export function ContainerShape({ words, ...placed }: ContainerProps): ReactNode 
   const indent = lead && !words ? textWidth(`${lead} `, fonts.note) + 2 : 0
   const margin = Math.min(6, box.height / 4)
   const ribs = Array.from(
-    { length: Math.max(0, Math.floor((box.width - textRoom) / 2 / ribGap)) },
+    {
+      length: Math.min(
+        box.height < 22 ? fewRibs : Infinity,
+        Math.max(0, Math.floor((box.width - textRoom) / 2 / ribGap)),
+      ),
+    },
     (_, at) => (at + 1) * ribGap,
   )
     .flatMap((offset) => [box.x + offset, rightOf(box) - offset])
@@ -47,14 +54,20 @@ export function ContainerShape({ words, ...placed }: ContainerProps): ReactNode 
               ? solid('danger-soft', 'danger')
               : { fill: color(own.fill), fillOpacity: isMuted ? 0.3 : 1 })}
           />
-          {ribs.length > 0 && <path d={ribs.join('')} {...solid(undefined, ink)} opacity={0.25} />}
+          {ribs.length > 0 && (
+            <path
+              d={ribs.join('')}
+              {...solid(undefined, phase === 'running' && !isMuted ? 'hull-ink' : ink)}
+              opacity={0.3}
+            />
+          )}
         </>
       )}
       {phase === 'running' && box.height >= 20 && (
         <rect {...box} y={bottomOf(box) - 2.5} height={2.5} rx={1} fill={color('cargo-ink')} opacity={0.25} />
       )}
       {phase === 'crashed' && (
-        <path d={`M${box.x + 11} ${box.y}l-5 ${third}l6 ${third}l-5 ${third}`} {...solid(undefined, 'danger', 2)} />
+        <path d={`M${box.x + 7} ${box.y}l-4 ${third}l5 ${third}l-4 ${third}`} {...solid(undefined, 'danger', 2)} />
       )}
       <Text x={center.x - width / 2 + 5} y={center.y} room={indent} ink={ink}>
         {lead}

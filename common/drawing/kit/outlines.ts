@@ -13,7 +13,7 @@ export function hullOutline(box: Box): string {
   return `${deck}Q${right - rake * 0.15} ${y + height * 0.65} ${right - rake} ${bottom}H${x + rake * 0.5}Q${x + 1} ${y + height * 0.75} ${x} ${y}Z`
 }
 
-export const foldOf = ({ height, width }: Box): number => Math.min(height < 56 ? 8 : 12, height / 3, width / 3)
+export const foldOf = ({ height, width }: Box): number => Math.min(height < 56 ? 7 : 12, height / 3, width / 3)
 
 export function paperOutline(box: Box): string {
   const fold = foldOf(box)

@@ -67,7 +67,9 @@ export function PodFrame({
     <rect
       {...box}
       rx={Math.min(7, box.height / 5)}
-      {...(isAbsent ? absent() : solid('card', edge, box.height < 58 ? 1.3 : 2))}
+      {...(isAbsent
+        ? absent()
+        : solid(edge === 'danger' ? 'danger-soft' : 'card', edge, box.height < 58 && edge !== 'danger' ? 1.1 : 2))}
     />
   )
 }

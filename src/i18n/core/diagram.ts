@@ -64,7 +64,8 @@ const en = {
   nouns: { node: 'Node', pod: 'Pod', main: 'container', init: 'init', sidecar: 'sidecar' },
   noNode: 'No node yet',
   deleted: 'Deleted',
-  itsOwn: 'its own',
+  itsOwn: 'like any node:',
+  key: { machine: 'computer', component: 'program', object: 'stored data', system: 'system pod' },
   controller: (kind: string) => `${kind} controller`,
   rules: {
     of: (service: string) => `Rules for ${service}`,
@@ -72,6 +73,7 @@ const en = {
     elsewhere: (n: number) => `forward to ${several(n, 'pod')} elsewhere`,
     none: 'no pod to send to',
     stale: 'out of date',
+    hop: 'forwarded by the rules',
     port: (port: number) => `to port ${port} of any node`,
   },
   notation: {
@@ -106,8 +108,10 @@ const en = {
     title: 'Your objects',
     stored: 'stored in etcd',
     readyNoun: 'ready',
-    podObjects: (n: number) => several(n, 'Pod object'),
+    podObjects: (n: number, leaving: number) =>
+      leaving > 0 ? `${several(n, 'Pod')}, and ${leaving} terminating` : several(n, 'Pod object'),
     noAddress: 'No address',
+    noExternalIP: 'No external IP',
     noMetrics: 'No metrics',
     fields: {
       livenessProbe: 'liveness probe',
@@ -312,7 +316,8 @@ const ko: Translated<typeof en> = {
   nouns: { node: '노드', pod: '파드', main: '컨테이너', init: '초기화', sidecar: '사이드카' },
   noNode: '노드 미정',
   deleted: '삭제됨',
-  itsOwn: '자체',
+  itsOwn: '모든 노드처럼:',
+  key: { machine: '컴퓨터', component: '프로그램', object: '저장된 데이터', system: '시스템 파드' },
   controller: (kind) => `${kind} 컨트롤러`,
   rules: {
     of: (service) => `${service} 규칙`,
@@ -320,6 +325,7 @@ const ko: Translated<typeof en> = {
     elsewhere: (n) => `다른 노드의 파드 ${n}개로 전달`,
     none: '전달할 파드 없음',
     stale: '갱신 안 됨',
+    hop: '규칙에 따라 전달',
     port: (port) => `아무 노드의 ${port} 포트로`,
   },
   notation: {
@@ -354,8 +360,9 @@ const ko: Translated<typeof en> = {
     title: '내 오브젝트',
     stored: 'etcd에 저장됨',
     readyNoun: '준비',
-    podObjects: (n) => `파드 오브젝트 ${n}개`,
+    podObjects: (n, leaving) => (leaving > 0 ? `파드 ${n}개, 종료 중 ${leaving}개` : `파드 오브젝트 ${n}개`),
     noAddress: '주소 없음',
+    noExternalIP: '외부 IP 없음',
     noMetrics: '메트릭 없음',
     fields: {
       livenessProbe: '활성 프로브',

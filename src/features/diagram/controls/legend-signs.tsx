@@ -1,11 +1,8 @@
 // The legend's samples, drawn by the kit.
 import type { ReactNode } from 'react'
-import { Capsule } from '#common/drawing/kit/component-shape.tsx'
 import { toneIcons } from '#common/drawing/kit/icons.ts'
 import { Diamond, Stroke } from '#common/drawing/kit/line-shape.tsx'
-import { Hull } from '#common/drawing/kit/machine-shape.tsx'
 import { toneColors } from '#common/drawing/kit/paints.ts'
-import { KindBadge, Leaf } from '#common/drawing/kit/paper-shape.tsx'
 import { Cargo, PodFrame } from '#common/drawing/kit/pod-shape.tsx'
 import { Icon } from '#common/drawing/kit/text.tsx'
 import { inset } from '#common/drawing/scene/layout.ts'
@@ -17,24 +14,18 @@ import type { MessageShape, PodLook } from '#workers/contract/views.ts'
 import { shapeSvg } from '../canvas/messages/shape-svg.ts'
 import { messageColor } from '../canvas/messages/shapes.ts'
 import { rect } from '../layout/geometry.ts'
+import { signBox as box, keySigns, paperOf, Sign } from './shape-key.tsx'
 
-const box = rect(1, 1, 44, 18)
 const points = [2, 45].map((x) => ({ x, y: 10 }))
 const podOf = (phase: Container['phase'], ...names: string[]) => ({
   hue: 0,
   containers: names.map((name) => ({ name, image: '', phase })),
 })
-const paperOf = (kind: string): ReactNode => (
-  <>
-    <Leaf box={box} />
-    <KindBadge x={11} y={10.5} radius={7.5} paper={{ kind, hue: 0 }} />
-  </>
-)
 
 const notationSigns: Readonly<Record<keyof DiagramText['notation'], ReactNode>> = {
-  machine: <Hull box={inset(box, 0, 2)} />,
-  component: <Capsule box={box} />,
-  object: paperOf('Deployment'),
+  machine: keySigns.machine,
+  component: keySigns.component,
+  object: keySigns.object,
   pod: (
     <>
       <PodFrame pod={{ hue: 0 }} box={box} />
@@ -66,14 +57,6 @@ export function Notation(): ReactNode {
   )
 }
 
-function Sign({ children }: { readonly children: ReactNode }): ReactNode {
-  return (
-    <svg className="legend-sign" width={46} height={20} aria-hidden="true">
-      {children}
-    </svg>
-  )
-}
-
 export function MessageSign({ shape }: { readonly shape: MessageShape }): ReactNode {
   return (
     <svg className="legend-message" viewBox="0 0 16 16" aria-hidden="true">
@@ -97,13 +80,7 @@ export function PodSign({
   readonly isOld?: boolean
 }): ReactNode {
   if (look === 'pending') return <Sign>{paperOf('Pod')}</Sign>
-  if (look === 'system')
-    return (
-      <Sign>
-        <PodFrame pod={{}} box={inset(box, 15, 5)} />
-        <Cargo pod={podOf('completed', 'a')} box={inset(box, 17, 7)} />
-      </Sign>
-    )
+  if (look === 'system') return <Sign>{keySigns.system}</Sign>
   const tone = podTones[look]
   const pod = { ...podOf(phases[look] ?? 'running', 'a'), isEarlierRevision: isOld, state: { tone, word: '' } }
   return (

@@ -23,7 +23,7 @@ export function drawBackdrop(context: CanvasRenderingContext2D, layout: Layout, 
   ]
   const between = (x: number, y: number, toY: number): Rect => rect(x, y, Math.max(0, end - x), Math.max(0, toY - y))
   const lands = [between(left, top, coastY - (quayHeight * scale) / 2)]
-  if (objects?.isBelow) lands.push(between(left, objects.y - 2 * scale, foot))
+  if (objects?.isBelow) lands.push(between(left, objects.y + (objects.hasTitle ? 1 : -2) * scale, foot))
   else if (objects) lands.push(between(objects.x - listMargin * scale, top, objects.isAshore ? bottom(objects) : foot))
   for (const [color, edge] of [
     [palette.landEdge, scale],

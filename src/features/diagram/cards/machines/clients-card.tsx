@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { peopleIcon } from '#common/drawing/kit/icons.ts'
+import { color } from '#common/drawing/kit/paints.ts'
 import { diagramText } from '#src/i18n/core/diagram.ts'
 import { useText } from '#src/i18n/text.ts'
 import { useCluster, useComponent } from '#src/state/cluster/cluster-store.ts'
@@ -7,9 +8,13 @@ import { usePlayback } from '#src/state/time/playback.ts'
 import { CardButton } from '#src/ui/card-button.tsx'
 import { classNames } from '#src/ui/class-names.ts'
 import { Glyph } from '#src/ui/glyph.tsx'
+import { ShapeKey } from '../../controls/shape-key.tsx'
 import { type PlacedMachine, trafficClient } from '../../layout/model.ts'
+import { useCard } from '../card-frame.tsx'
 import { useSelectable } from '../use-selectable.ts'
 import './clients-card.css'
+
+const minKeyWidth = 820
 
 /** The people who send requests, at the start of their lane. */
 export function ClientsCard({ placed: { name, parts } }: { readonly placed: PlacedMachine }): ReactNode {
@@ -20,6 +25,8 @@ export function ClientsCard({ placed: { name, parts } }: { readonly placed: Plac
   // They are drawn outside the ships, from where a cluster IP cannot be reached.
   const isInside = usePlayback(({ isTrafficInside }) => isTrafficInside)
   const nodePort = useCluster(({ entry }) => entry?.nodePort ?? 0)
+  const laneColor = useCluster(({ entry }) => entry && color(entry.isFailing ? 'danger' : 'traffic'))
+  const { layout } = useCard()
   const isRoomy = parts.height >= 30
   const [status, failed] = [text.state.visitors(state), Number(state['failed'] ?? 0)]
   const shown = parts.width >= (isRoomy ? 130 : 180) ? status : failed > 0 && text.state.failedRequests(failed)
@@ -35,6 +42,7 @@ export function ClientsCard({ placed: { name, parts } }: { readonly placed: Plac
         <span className="component-name card-label">{isInside ? text.insideClients : text.visitors}</span>
         {name !== trafficClient && shown && <span className="component-line card-note"> {shown}</span>}
       </span>
+      <i className="clients-lead" style={{ background: (layout.scale === 1 && laneColor) || undefined }} />
     </>
   )
   if (name === trafficClient) return <div className={className}>{content}</div>
@@ -48,7 +56,15 @@ export function ClientsCard({ placed: { name, parts } }: { readonly placed: Plac
       >
         {content}
       </CardButton>
-      {isRoomy && nodePort > 0 && <p className="clients-port card-note">{text.rules.port(nodePort)}</p>}
+      {isRoomy && (
+        <p
+          className="clients-notes card-note"
+          style={{ width: layout.workerBounds.width / layout.scale - parts.width - 100 }}
+        >
+          <span>{nodePort > 0 && text.rules.port(nodePort)}</span>
+          {layout.objects?.isAshore && layout.workerBounds.width >= minKeyWidth && <ShapeKey />}
+        </p>
+      )}
     </>
   )
 }

@@ -11,13 +11,15 @@ import { deckOf } from '../../layout/pods/deck.ts'
 import { isScreened, ruleToPod } from '../../layout/wires/traffic-routes.ts'
 import { useCard } from '../card-frame.tsx'
 import { Drawing } from '../drawing.tsx'
+import { Forwarding } from './forwarding.tsx'
 import './node-traffic.css'
 
 /** Lower pods are too many for an arrow each. */
 const minPodHeight = 15
 
 /** The clients' requests within a node: its own rules, and an arrow into each pod that gets some. */
-export function NodeTraffic({ placed: { name, parts } }: { readonly placed: PlacedMachine }): ReactNode {
+export function NodeTraffic({ placed }: { readonly placed: PlacedMachine }): ReactNode {
+  const { name, parts } = placed
   const text = useText(diagramText).rules
   const { layout } = useCard()
   const entry = useCluster((cluster) => cluster.entry)
@@ -61,6 +63,7 @@ export function NodeTraffic({ placed: { name, parts } }: { readonly placed: Plac
         ))}
         {own && <Diamond {...rule} radius={bridge ? 12 : 8} tone={tone} />}
       </Drawing>
+      {own && !entry.isFailing && <Forwarding placed={placed} entry={entry} />}
       {own && (
         <p
           className={classNames('node-rules card-note', `is-${tone}`)}

@@ -19,6 +19,7 @@ import { useCard } from '../card-frame.tsx'
 import { Drawing } from '../drawing.tsx'
 import { isInitializing, troubledPod, usePodReason } from '../pods/use-pod-reason.ts'
 import { useSelectable } from '../use-selectable.ts'
+import { useRows } from './use-rows.ts'
 
 const ingressAddressColumn = 3
 const indent = 12
@@ -45,7 +46,9 @@ export function ObjectRow({ row, isLit }: { readonly row: Row; readonly isLit: b
     object.kind === 'Ingress'
       ? object.cells[ingressAddressColumn] === ''
       : object.service?.type === 'LoadBalancer' && !object.service.externalIP
-  const lack = object.lacksMetrics ? text.objects.noMetrics : lacksAddress && text.objects.noAddress
+  const lack = object.lacksMetrics
+    ? text.objects.noMetrics
+    : lacksAddress && text.objects[object.service ? 'noExternalIP' : 'noAddress']
   const reason =
     (!objects?.conceals && lack) ||
     podReason ||
@@ -109,8 +112,11 @@ export function ObjectRow({ row, isLit }: { readonly row: Row; readonly isLit: b
         </span>{' '}
         {reason && <span className="object-reason is-unmet card-note">{reason} </span>}
         {state && <span className={classNames('object-state card-note', (!isMet || mark) && 'is-unmet')}>{state}</span>}
-        {object.replicas && object.goneAtMs === undefined && row.hasNoun && !reason && (
-          <span className={classNames('object-noun card-note', !isMet && 'is-unmet')}> {text.objects.readyNoun}</span>
+        {object.replicas && object.goneAtMs === undefined && (row.hasNoun || reason) && (
+          <span className={classNames('object-noun card-note', (!isMet || mark) && 'is-unmet')}>
+            {' '}
+            {text.objects.readyNoun}
+          </span>
         )}
       </span>
       {factLines > 0 && (
@@ -172,14 +178,14 @@ export function PodsRow({ row }: { readonly row: Row }): ReactNode {
   const owner = useObject(row.podsOf ?? '')
   const { grouping } = useCard().layout
   const hue = useCluster((cluster) => colorOf(cluster, grouping, owner))
-  const count = useCluster(
-    (cluster) =>
-      (cluster.byPlural.get('pods') ?? []).filter((uid) => cluster.objects.get(uid)?.owner === row.podsOf).length,
-  )
+  const [all = 0, leaving = 0] = useRows(({ byPlural, objects: known }) => {
+    const pods = (byPlural.get('pods') ?? []).map((uid) => known.get(uid)).filter((pod) => pod?.owner === row.podsOf)
+    return [pods.length, pods.filter((pod) => pod?.goneAtMs !== undefined).length]
+  })
   return (
     <p className="object-stack" style={{ height: row.height }}>
       <RowPaper row={row} paper={{ kind: 'Pod', hue }} />
-      <span className="object-line card-label">{objects.podObjects(count)}</span>
+      <span className="object-line card-label">{objects.podObjects(all - leaving, leaving)}</span>
     </p>
   )
 }

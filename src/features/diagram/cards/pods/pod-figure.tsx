@@ -61,7 +61,7 @@ export function PodFigure({ pod, name: [stem, ending], size, note, stamp, childr
       : spare - lead >= signWidth || (!isWell && (isLine || !note)) || Boolean(children && !isAboutPod && width >= 50))
   const nounWidth = textWidth(`${pod.noun} `, fontSize)
   const hasNoun = (isLarge || isPaper) && spare - lead - signWidth >= nounWidth
-  const word = note ? '' : pod.state.word
+  const word = note ? (isLine ? note : '') : pod.state.word
   const hasWord = hasSign && spare - lead - signWidth - (hasNoun ? nounWidth : 0) >= textWidth(word, 11.5) + 4
   const head = rect(
     pad + lead + 2,

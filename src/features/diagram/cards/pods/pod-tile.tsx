@@ -85,6 +85,8 @@ export const PodTile = memo(function PodTile(props: {
   const containers =
     detail === 'words' || detail === 'word' ? containersOf(pod?.pod, sandbox, props.isGhost, text.nouns) : []
   const isPaper = !sandbox && !pod?.pod?.containerStates?.length
+  // The API says ContainerCreating until the kubelet reports the start.
+  const hasStarted = word === 'ContainerCreating' && containers.some(({ phase }) => phase === 'running')
   const isWaiting = isPaper && !reason && (look === 'pending' || look === 'creating')
   const tone =
     look === 'orphan' || isWaiting || (isPaper && card.layout.isBoard && look === 'pending')
@@ -100,7 +102,7 @@ export const PodTile = memo(function PodTile(props: {
       ? oldConfig
         ? text.oldConfig
         : ''
-      : shortWord(text, look, readiness ?? word, props.box.width - 9)
+      : shortWord(text, look, readiness ?? (hasStarted ? text.booting : word), props.box.width - 9)
   const status = isGhost && look !== 'terminating' ? text.podStopped : labels || reason || usual
   const restarts = pod?.pod?.restarts ?? 0
   const notes = [
@@ -134,6 +136,7 @@ export const PodTile = memo(function PodTile(props: {
       className={classNames(
         `pod-tile cargo look-${look} detail-${detail} tone-${tone}`,
         reason && pod?.pod?.why !== 'starting' && 'has-reason',
+        isPaper && 'is-paper',
         isGhost && 'is-ghost',
         (isOld || oldConfig) && 'is-old',
         isSibling && 'is-kin',

@@ -22,11 +22,11 @@ const maxPartialWidth = 400
 /** The room beside the top row for the wire to an external etcd. */
 const etcdChannel = 20
 const nameWidth = 164
-const minOneLineWidth = 500
+const minOneLineWidth = 530
 /** For each of the node's own components, and for the words before them. */
 const ownWidth = 67
 const ownHeight = 17
-const ownLabelWidth = 46
+const ownLabelWidth = 80
 
 export function controlPlaneParts(available: number, { parts, hasEtcd, hasCloud, spacing }: Options): MachineParts {
   const between = (tight: number, min: number, max: number): number =>

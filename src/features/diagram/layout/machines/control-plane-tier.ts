@@ -62,7 +62,7 @@ export function controlPlaneTier(
 
   const addRow = (row: readonly Machine[], height: number): void => {
     if (row.length === 0) return
-    const rowStep = Math.min(row === members ? 190 : 130, (width + 6) / row.length)
+    const rowStep = Math.min(row === members ? 190 : 112, (width + 6) / row.length)
     for (const [index, machine] of row.entries()) {
       const { role } = machine
       const hasChannel = role !== 'registry'
@@ -77,7 +77,7 @@ export function controlPlaneTier(
     }
     y += height + gap
   }
-  if (!hasSide) addRow(externals, spacing >= 0.5 ? 36 : 24)
+  if (!hasSide) addRow(externals, spacing >= 0.5 ? 36 : spacing < 0 ? 24 : 28)
   addRow(members, spacing >= 0.5 ? 53 : 39)
   for (const [index, machine] of planes.entries())
     slots.push({ ...machine, x: x + inset + index * step, y, parts, gutterX: apiGutter + index * step })

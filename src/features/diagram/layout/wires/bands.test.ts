@@ -48,12 +48,12 @@ describe('the band of a Service', () => {
     expect(servicesOf(source, '')).toEqual([])
   })
 
-  test('leads to each machine once, and from there to each pod', () => {
+  test('leads from the Service to each pod', () => {
     const { ready, unready } = bandOf(layout, source, 'web', 0)
-    expect([ready.length, unready.length]).toEqual([1 + 2, 1 + 1])
+    expect([ready.length, unready.length]).toEqual([2, 1])
     const box = podBox(layout, source, 'c')
-    expect(unready.at(-1)?.at(-1)?.y).toBe(box && center(box).y)
-    expect(unready[0]?.at(-1)).toEqual(unready[1]?.[0])
+    expect(unready[0]?.at(-1)).toEqual(box && { x: center(box).x, y: box.y })
+    expect(unready[0]?.[0]).toEqual(ready[0]?.[0])
   })
 
   test('rises from a list below the ships no higher than its pods', () => {

@@ -88,7 +88,12 @@ function exit({ machine, name, box, isClosed, bypassX }: End, other: End): reado
   if (role === 'worker') {
     if (bypassX !== undefined) return across(middle.y, right(box) - box.width / 8, bypassX)
     if (isClosed || (parts.bridge && name in cards)) return across(middle.y + offset, box.x, gutterX)
-    if (name in cards) return below(bottom(box) + 1.5 + offset)
+    // Each leaves the hull level with its row, after passing below those before it.
+    const out = across(middle.y + offset, machine.x + 4, gutterX)
+    if (name in cards)
+      return box.x < machine.x + 10
+        ? out
+        : [{ x: middle.x, y: bottom(box) }, ...across(bottom(box) + 1.5 + offset, middle.x, machine.x + 4), ...out]
     if (box !== machine.podArea) return [{ x: middle.x, y: box.y }]
     return across(bottom(box) + 8, machine.x, gutterX)
   }

@@ -1,6 +1,6 @@
 // Where the nodes' verdicts are drawn: each on its machine, or as counts if the ships are too small for words.
 import type { NodeRejection, NodeVerdict, NodeVerdicts } from '#workers/contract/pod-reason.ts'
-import { bottom, type Point } from '../../layout/geometry.ts'
+import type { Point } from '../../layout/geometry.ts'
 import type { Layout, PlacedMachine } from '../../layout/model.ts'
 
 type VerdictMarks = {
@@ -32,9 +32,9 @@ export function verdictMarks(
   return { marks, counts: [...counts].sort(([, a], [, b]) => b - a) }
 }
 
-/** A ship raises it at its stern, above its pods. A control plane's hangs from its lower edge. */
+/** A ship raises it at its stern, above its pods. A control plane's flies from its roof. */
 function anchorOf(machine: PlacedMachine): Point {
   const { role, scale, x, y, width, gutterX, parts } = machine
-  if (role !== 'worker') return { x: Math.max(x, x + width - 150 * scale), y: bottom(machine) + 18 * scale }
+  if (role !== 'worker') return { x: Math.max(x, x + width - 150 * scale), y: y + 11 * scale }
   return { x: gutterX, y: y + Math.max(9, (parts.bridge?.y ?? 0) - 4) }
 }
