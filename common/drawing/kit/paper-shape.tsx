@@ -82,7 +82,7 @@ export function Leaf({ box, tone, isAbsent }: LeafProps): ReactNode {
   return (
     <>
       <path d={outline} transform="translate(1 1.5)" fill={color('sheet-edge')} opacity={0.35} />
-      <path d={outline} {...solid('sheet', edge, 1)} />
+      <path d={outline} {...solid(tone === 'fails' ? 'danger-soft' : 'sheet', edge, 1)} />
       <path d={`M${rightOf(box) - fold} ${box.y}v${fold}h${fold}Z`} {...solid('line', edge, 1)} />
     </>
   )

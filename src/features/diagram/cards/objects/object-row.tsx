@@ -55,7 +55,11 @@ export function ObjectRow({ row, isLit }: { readonly row: Row; readonly isLit: b
     (pod && (isFailing || isInitializing(pod)) ? pod.status : pod && pod.restarts > 0 && text.restarts(pod.restarts)) ||
     mark
   const [state, isMet] = stateOf(object, text) ?? []
-  const hidesKind = row.hidesKind || (reason && kindIcons.has(row.kind) && row.kind.length + row.name.length > 10)
+  const isReasonBelow =
+    reason && factLines === 1 && textWidth(`${fact} ${reason}`, 11) < row.box.width - (row.isLarge ? 54 : 24)
+  const reasonWords = reason && <span className="object-reason is-unmet card-note"> {reason} </span>
+  const hidesKind =
+    row.hidesKind || (reason && !isReasonBelow && kindIcons.has(row.kind) && row.kind.length + row.name.length > 10)
   const Selector = aspect?.Selector
   const label = [labelOf(object, objects?.conceals === 'facts' ? fact : object.fact, text), reason]
     .filter(Boolean)
@@ -71,7 +75,7 @@ export function ObjectRow({ row, isLit }: { readonly row: Row; readonly isLit: b
   const isOld = object.kind === 'ReplicaSet' && owner?.kind === 'Deployment' && owner.revision !== object.revision
   const { desired: wanted = 0, ready = 0 } = object.replicas ?? {}
   const slotsX = row.box.width - 8 - wanted * slotStep
-  const hasSlots = row.isLarge && wanted > 0 && slotsX > 44 + textWidth(fact, 11)
+  const hasSlots = row.isLarge && !isReasonBelow && wanted > 0 && slotsX > 44 + textWidth(fact, 11)
   const shownFact = row.isFactChanged && fact ? <mark>{fact}</mark> : fact
   return (
     <CardButton
@@ -110,7 +114,7 @@ export function ObjectRow({ row, isLit }: { readonly row: Row; readonly isLit: b
         <span className="object-fact card-note">
           {factLines === 0 && (!reason || lack || reason === mark) && shownFact}
         </span>{' '}
-        {reason && <span className="object-reason is-unmet card-note">{reason} </span>}
+        {!isReasonBelow && reasonWords}
         {state && <span className={classNames('object-state card-note', (!isMet || mark) && 'is-unmet')}>{state}</span>}
         {object.replicas && object.goneAtMs === undefined && (row.hasNoun || reason) && (
           <span className={classNames('object-noun card-note', (!isMet || mark) && 'is-unmet')}>
@@ -120,7 +124,13 @@ export function ObjectRow({ row, isLit }: { readonly row: Row; readonly isLit: b
         )}
       </span>
       {factLines > 0 && (
-        <span className={classNames('object-fact card-note', factLines > 1 && 'is-wrapped')}> {shownFact}</span>
+        <span
+          className={classNames('object-fact card-note', factLines > 1 && 'is-wrapped', isReasonBelow && 'has-aside')}
+        >
+          {' '}
+          {shownFact}
+          {isReasonBelow && reasonWords}
+        </span>
       )}
       {Selector && row.selector.map((one) => <Selector key={one} text={one} />)}
       {notes.map((note) => (

@@ -4,7 +4,7 @@ import { useText } from '#src/i18n/text.ts'
 import { useCluster } from '#src/state/cluster/cluster-store.ts'
 import { useCan } from '#src/state/mode/use-can.ts'
 import type { PodReason } from '#workers/contract/pod-reason.ts'
-import { tileName } from '../../layout/pods/tile-name.ts'
+import { tileName, withEllipsis } from '../../layout/pods/tile-name.ts'
 import { textWidth } from '../../layout/text-width.ts'
 import { reasonOf } from './use-pod-reason.ts'
 
@@ -20,7 +20,13 @@ export function ReasonCounts({ uids, room }: { readonly uids: readonly string[];
       if (!reason || reason === 'starting') continue
       counts.set(reason, (counts.get(reason) ?? 0) + 1)
       const pod = cluster.objects.get(uid)
-      name = pod && tileName(pod.name, pod.namespace, cluster.objects.get(pod.root)?.name ?? '', false).join('')
+      const [stem, ending] = tileName(
+        pod?.name ?? '',
+        pod?.namespace ?? '',
+        cluster.objects.get(pod?.root ?? '')?.name ?? '',
+        false,
+      )
+      name = stem + withEllipsis(pod?.name ?? '', stem, ending, Infinity)
     }
     if ([...counts.keys()].every((reason) => textWidth(reasons[reason], 10.5) <= room)) return ''
     return [...counts]

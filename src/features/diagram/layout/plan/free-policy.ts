@@ -34,7 +34,7 @@ const aboveShelf = 96
 const minLessonSpare = -7
 const queue = { titleWidth: 118, lowTile: 18, padding: 4, addButton: 26 }
 /** Up to `fewPods` share the least rows. The system pods' marks take one more, low row. */
-const deck = { min: 30, minRows: 2, minAspectRows: 1.5, maxRows: 6, fewPods: 6, marks: 11 }
+const deck = { min: 30, minRows: 2, minAspectRows: 1.5, maxRows: 6, fewPods: 4, marks: 11 }
 
 export function freePolicy(
   { hasObjects, drawnParts, load, aspect, groups }: Content,

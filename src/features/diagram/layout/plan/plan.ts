@@ -134,7 +134,8 @@ export function plan(content: Content, pane: Size, choice: Choice, sizing: Sizin
   const hull = -deckless.height
   const perRow = Math.max(1, Math.floor(deckless.width / (aspect?.tileWidth ?? namedTileWidth)))
   const podRows = Math.ceil(load.pods / perRow)
-  const wantedDeck = Math.max(form && bridge.minHeight, sizing.wantedDeck(podRows, isNarrow))
+  // Pods shrink to one line before a ship loses its bridge.
+  const wantedDeck = form > 0 ? bridge.minHeight : sizing.wantedDeck(podRows, isNarrow)
   const shipRows = Math.ceil(ships / Math.max(1, Math.floor(areaWidth / cellWidth)))
   const [shelf, wantedHeight] = sizing.heights(
     { ...choice, paneHeight: pane.height / zoom, mainWidth, top, lane, hull, wantedDeck, shipRows, tierAt },
