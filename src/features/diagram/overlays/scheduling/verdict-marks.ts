@@ -1,6 +1,6 @@
 // Where the nodes' verdicts are drawn: each on its machine, or as counts if the ships are too small for words.
 import type { NodeRejection, NodeVerdict, NodeVerdicts } from '#workers/contract/pod-reason.ts'
-import type { Point } from '../../layout/geometry.ts'
+import { bottom, center, move, type Point, right } from '../../layout/geometry.ts'
 import type { Layout, PlacedMachine } from '../../layout/model.ts'
 
 type VerdictMarks = {
@@ -11,6 +11,7 @@ type VerdictMarks = {
 }
 
 const maxMarks = 16
+const minRoomBeside = 120
 const minShipPx = 98
 
 export function verdictMarks(
@@ -32,9 +33,15 @@ export function verdictMarks(
   return { marks, counts: [...counts].sort(([, a], [, b]) => b - a) }
 }
 
-/** A ship raises it at its stern, above its pods. A control plane's flies from its roof. */
+/** A ship raises it at its stern, above its pods. A control plane's stands by its name, or it would seem to be a component's. */
 function anchorOf(machine: PlacedMachine): Point {
   const { role, scale, x, y, width, gutterX, parts } = machine
-  if (role !== 'worker') return { x: Math.max(x, x + width - 150 * scale), y: y + 11 * scale }
+  if (role !== 'worker' && parts.nameplate) {
+    const name = move(parts.nameplate, machine)
+    const isBeside = width - name.width >= minRoomBeside * scale
+    return isBeside
+      ? { x: right(name) - 8 * scale, y: center(name).y + 9 * scale }
+      : { x, y: bottom(machine) + 16 * scale }
+  }
   return { x: gutterX, y: y + Math.max(9, (parts.bridge?.y ?? 0) - 4) }
 }
