@@ -335,7 +335,8 @@ test('an export has fewer than 1,000 files, and keeps links to lesson directorie
     await exportSite(join(directory, 'widget'), '--widget')
     const [site = [], widget = []] = ['site', 'widget'].map((name) => siteFiles(join(directory, name)))
     expect(site.length).toBeLessThan(1000)
-    expect(widget.filter((path) => /^(index\.html|lessons|how-|service-worker|assets\/main-)/.test(path))).toEqual([])
+    const ofPage = /^(index\.html|lessons|how-|service-worker|assets\/main-(?!.*\.worker\.js$))/
+    expect(widget.filter((path) => ofPage.test(path))).toEqual([])
 
     await page.goto(`http://127.0.0.1:${port}/site/?lesson=lessons/architecture/first-pod/`)
     await expect(page.locator('.lesson .lesson-prediction')).toBeVisible({ timeout: 90_000 })

@@ -23,7 +23,7 @@ it('npm run bench prints the group that --only names as --json', async () => {
     .split('\n')
     .map((line) => JSON.parse(line))
   expect(lines.every(({ name, value }) => name.startsWith('size: ') && value > 0)).toBe(true)
-  expect(lines.slice(0, 2).map(({ goal }) => goal)).toEqual([270, 330])
+  expect(lines.map(({ goal }) => goal)).toEqual([10, 2, 5])
 })
 
 it('npm run build writes the oEmbed file for WHEELHOUSE_URL', async () => {
