@@ -70,3 +70,25 @@ function importingTests(path, importers) {
       if (!distances.has(importer)) distances.set(importer, distance + 1)
   return [...distances].flatMap(([test, distance]) => (isQuickTest(test) ? { test, distance } : []))
 }
+
+/**
+ * The changed lines of one file that have a statement or a branch that no test ran.
+ * @param {string} diff from `git diff --unified=0`. Every line counts if it is empty, as for an untracked file.
+ * @param {{ statementMap: object, s: object, branchMap: object, b: object }} coverage in Istanbul's format
+ * @returns {number[]}
+ */
+export function uncoveredLines(diff, { statementMap, s, branchMap, b }) {
+  const range = (first, length) => Array.from({ length }, (_, index) => first + index)
+  const missed = [
+    ...Object.entries(statementMap).flatMap(([id, location]) => (s[id] > 0 ? [] : location)),
+    // The first branch of an `if` spans its `else` too, so the statements are more exact.
+    ...Object.entries(branchMap).flatMap(([id, { type, locations }]) =>
+      type === 'if' ? [] : locations.filter((_, index) => b[id][index] === 0),
+    ),
+  ].flatMap(({ start, end }) => range(start.line, end.line - start.line + 1))
+  // A deletion counts as a change of the line before it.
+  const changed = [...diff.matchAll(/^@@ \S+ \+(\d+)(?:,(\d+))?/gm)].flatMap(([, first, count]) =>
+    range(Number(first), Number(count) || 1),
+  )
+  return [...new Set(missed)].filter((line) => diff === '' || changed.includes(line)).sort((x, y) => x - y)
+}

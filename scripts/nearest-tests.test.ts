@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { changedLessons, nearestTests } from './nearest-tests.mjs'
+import { changedLessons, nearestTests, uncoveredLines } from './nearest-tests.mjs'
 
 const sources = new Map([
   ['a/main.ts', "const part = () => import('./parts/part.ts'); import '../c/command.ts'; import '../d/image.ts'"],
@@ -53,4 +53,23 @@ it('finds the lessons of changed files', () => {
   const files = ['public/lessons/a/pod/index.json', 'public/lessons/a/pods/index.json']
   const changed = ['public/lessons/a/pods/step1/verify.sh', 'public/lessons/structure.json']
   expect(changedLessons(changed, files)).toEqual(['public/lessons/a/pods'])
+})
+
+it.each([
+  ['@@ -1 +1 @@', []],
+  ['@@ -1 +1,2 @@\n@@ -4 +5 @@', [2, 5]],
+  ['@@ -4 +3,0 @@', [3]],
+  ['', [2, 3, 5]],
+])('finds the lines of the diff %j that no test ran', (diff, expected) => {
+  const lines = (first: number, last = first) => ({ start: { line: first }, end: { line: last } })
+  const coverage = {
+    statementMap: [lines(1, 5), lines(2, 3)],
+    s: [1, 0],
+    branchMap: [
+      { type: 'if', locations: [lines(1, 5)] },
+      { type: 'cond-expr', locations: [lines(4), lines(5)] },
+    ],
+    b: [[0], [1, 0]],
+  }
+  expect(uncoveredLines(diff, coverage)).toEqual(expected)
 })

@@ -2,8 +2,8 @@
 // Without REF it takes the uncommitted changes, or the last commit when there are none.
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
-import { changedLessons, nearestTests } from './nearest-tests.mjs'
+import { basename, join, relative } from 'node:path'
+import { changedLessons, nearestTests, uncoveredLines } from './nearest-tests.mjs'
 import { root, run, typeChecks } from './tools.mjs'
 
 /** The existing files that a git command lists. */
@@ -19,7 +19,8 @@ function gitFiles(command, ...args) {
 const [ref] = process.argv.slice(2)
 const untracked = gitFiles('ls-files', '--others', '--exclude-standard')
 const changed = [...gitFiles('diff', '--name-only', ref ?? 'HEAD', '--'), ...untracked]
-if (changed.length === 0 && ref === undefined) changed.push(...gitFiles('show', '--name-only', '--format='))
+const isLastCommit = changed.length === 0 && ref === undefined
+if (isLastCommit) changed.push(...gitFiles('show', '--name-only', '--format='))
 
 const isCode = (path) => /\.(tsx?|mjs)$/.test(path)
 const files = [...gitFiles('ls-files'), ...untracked]
@@ -39,6 +40,30 @@ const projects = [
   ...(tests.some((path) => path.includes('.browser.')) ? ['--project', 'browser'] : []),
 ]
 
+// Coverage slows the engine's tests, so it is on only for a change to the page. Code that runs in a browser is not measured.
+const measured = projects.includes('browser')
+  ? []
+  : typed.filter((path) => /^src\/(?!.*\.test\.)/.test(path) && !untested.includes(path))
+const coverageFlags = [
+  '--coverage',
+  '--coverage.reporter=json',
+  '--coverage.reportsDirectory=coverage/quick',
+  ...measured.map((path) => `--coverage.include=${path}`),
+]
+
+/** `path:3,4` for each measured file with changed lines that no test ran. */
+function uncoveredChanges() {
+  const report = join(root, 'coverage/quick/coverage-final.json')
+  if (measured.length === 0 || !existsSync(report)) return []
+  const command = isLastCommit ? ['show', '--format='] : ['diff', ref ?? 'HEAD']
+  return Object.values(JSON.parse(readFileSync(report, 'utf8'))).flatMap((coverage) => {
+    const path = relative(root, coverage.path)
+    const args = [...command, '--unified=0', '--no-color', '--no-ext-diff', '--', path]
+    const lines = uncoveredLines(spawnSync('git', args, { cwd: root, encoding: 'utf8' }).stdout, coverage)
+    return lines.length > 0 ? `${path}:${lines.join(',')}` : []
+  })
+}
+
 console.log(
   `${changed.length} changed files: running ${tests.length} test files, ${scenarios.length} scenarios and ${lessons.length} lessons`,
 )
@@ -47,21 +72,22 @@ const results = {
     changed.length === 0 || run(['biome', 'ci', '--no-errors-on-unmatched', '--files-ignore-unknown=true', ...changed]),
   oxlint: typed.length === 0 || run(['oxlint', '--type-aware', ...typed]),
   types: typed.length === 0 || typeChecks.map((command) => run(command)).every(Boolean),
-  tests: run(['vitest', 'run', ...projects, ...tests]),
+  tests: run(['vitest', 'run', ...projects, ...tests, ...(measured.length > 0 ? coverageFlags : [])]),
   scenarios:
     scenarios.length === 0 || run(['vitest', 'run', '--project', 'node', 'scenarios.test', '-t', scenarios.join('|')]),
   lessons: lessons
     .map((directory) => run(['node', '--import', 'tsx', 'cli/wheelhouse.ts', 'lesson', 'test', directory]))
     .every(Boolean),
 }
+const uncovered = uncoveredChanges()
 for (const [heading, paths] of [
   ['Possibly untested: the tests import these files only through other modules', indirect],
   ['Untested: none of the tests imports these files', untested],
+  ['Untested: these changed lines have code that none of the tests ran', uncovered],
 ])
   if (paths.length > 0) console.log([heading, ...paths].join('\n  '))
-const gaps = indirect.length + untested.length
-const passed =
-  gaps === 0 ? 'All quick checks passed' : `No check failed, but ${gaps} of the changed files had no direct test`
+const gaps = indirect.length + untested.length + uncovered.length
+const passed = gaps === 0 ? 'All quick checks passed' : 'No check failed, but the changes above had no direct test'
 const failed = Object.keys(results).filter((name) => !results[name])
 console.log(failed.length === 0 ? passed : `Failed: ${failed.join(', ')}`)
 process.exitCode = failed.length === 0 ? 0 : 1
