@@ -82,7 +82,7 @@ beforeAll(async () => {
     }),
     pod('frontend', { args: ['guestbook', '--backend-port', '6379'] }),
     pod('files', { args: ['test-webserver'] }),
-    pod('jessie', { image: imageOf('jessie-dnsutils:1.7') }),
+    pod('jessie', { image: imageOf('jessie-dnsutils:1.7'), args: ['sleep', 'infinity'] }),
     pod('nautilus', { image: imageOf('nautilus:1.7') }),
     pod('kitten', { image: imageOf('kitten:1.7') }),
     pod('nginx', { image: imageOf('nginx:1.14-4') }),

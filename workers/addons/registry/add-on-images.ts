@@ -4,7 +4,9 @@ import { simulatedVersion } from '#common/recording/kubernetes-version.ts'
 import type { KnownImage } from '../../images/known-image.ts'
 
 export const addOnImages: readonly KnownImage[] = [
+  // Source: github.com/kubernetes/minikube, deploy/storage-provisioner
   { repository: 'gcr.io/k8s-minikube/storage-provisioner', megabytes: 9.1, layers: 1, cmd: ['/storage-provisioner'] },
+  // Wheelhouse's own, for its fictional cloud provider.
   {
     repository: 'registry.k8s.io/provider-harbour/cloud-controller-manager',
     megabytes: 19.8,
@@ -33,6 +35,7 @@ export const addOnImages: readonly KnownImage[] = [
   },
   // Source: github.com/traefik/traefik-library-image. The real entrypoint is a script that runs traefik.
   { repository: 'docker.io/library/traefik', megabytes: 49.7, layers: 4, entrypoint: ['traefik'], ports: ['80/tcp'] },
+  // Source: github.com/cert-manager/cert-manager, hack/containers. The real program is /app/cmd/controller/controller.
   {
     repository: 'quay.io/jetstack/cert-manager-controller',
     megabytes: 21.3,

@@ -7,6 +7,7 @@ import type { KnownImage } from '../../images/known-image.ts'
 const simulated: KnownImage['versions'] = ['1.16', `1.${simulatedMinors[0]}`]
 
 export const clusterImages: readonly KnownImage[] = [
+  // Source: github.com/kubernetes/kubernetes, build/pause. Its newer builds run as user 65535.
   {
     repository: 'registry.k8s.io/pause',
     megabytes: 0.32,
@@ -22,6 +23,7 @@ export const clusterImages: readonly KnownImage[] = [
     cmd: [],
     variants: ['0', '1', '2'],
   },
+  // Source: github.com/coredns/coredns, for the entrypoint and port
   {
     repository: 'registry.k8s.io/coredns/coredns',
     megabytes: 22.4,
@@ -29,6 +31,7 @@ export const clusterImages: readonly KnownImage[] = [
     entrypoint: ['/coredns'],
     ports: ['53/udp'],
   },
+  // Source: github.com/rancher/local-path-provisioner, package. There, the program is the default command.
   {
     repository: 'docker.io/rancher/local-path-provisioner',
     megabytes: 21.4,
@@ -36,6 +39,7 @@ export const clusterImages: readonly KnownImage[] = [
     entrypoint: ['/usr/bin/local-path-provisioner'],
     versions: ['0.0.1', '0.0.99'],
   },
+  // Source: github.com/kubernetes-sigs/metrics-server
   {
     repository: 'registry.k8s.io/metrics-server/metrics-server',
     megabytes: 22.5,
@@ -44,6 +48,7 @@ export const clusterImages: readonly KnownImage[] = [
     user: '65534',
     versions: ['0.3.7', '0.8.99'],
   },
+  // Source: github.com/kubernetes-sigs/dra-example-driver, deployments/container
   {
     repository: 'registry.k8s.io/dra-example-driver/dra-example-driver',
     megabytes: 31.7,
@@ -57,6 +62,7 @@ export const clusterImages: readonly KnownImage[] = [
     layers: 2,
     entrypoint: ['/csi-example-driver'],
   },
+  // Source: github.com/nginx/nginx-gateway-fabric, build. The real program is /usr/bin/gateway.
   {
     repository: 'ghcr.io/nginx/nginx-gateway-fabric',
     megabytes: 21.5,
@@ -70,6 +76,7 @@ export const clusterImages: readonly KnownImage[] = [
     layers: 9,
     entrypoint: ['/usr/bin/gateway-proxy'],
   },
+  // Source: github.com/kubernetes-sigs/kube-network-policies
   {
     repository: 'registry.k8s.io/networking/kube-network-policies',
     megabytes: 34.2,
@@ -77,6 +84,7 @@ export const clusterImages: readonly KnownImage[] = [
     cmd: ['/bin/netpol'],
     versions: ['0.1.0', '1.1.3'],
   },
+  // Source: github.com/kubernetes/release, images/build/go-runner, for the entrypoint of this image and the next three
   {
     repository: 'registry.k8s.io/kube-apiserver',
     megabytes: 31.2,

@@ -72,6 +72,11 @@ it.each([
 it.each([
   ['curlimages/curl', { User: 'curl_user' }],
   ['memcached:alpine', { User: 'memcache' }],
+  ['hashicorp/http-echo', { Env: expect.arrayContaining(['ECHO_TEXT=hello-world']) }],
+  ['polinux/stress', { Cmd: ['/usr/local/bin/stress'] }],
+  ['registry.k8s.io/build-image/debian-base', { Cmd: ['/bin/sh'] }],
+  ['registry.k8s.io/e2e-test-images/httpd', { WorkingDir: '/usr/local/apache2' }],
+  ['registry.k8s.io/e2e-test-images/jessie-dnsutils', { Entrypoint: [], Cmd: ['bash'] }],
   ['registry:2', { Cmd: ['/etc/docker/registry/config.yml'] }],
   ['registry:3', { Cmd: ['/etc/distribution/config.yml'] }],
 ])('%s has the configuration of its Dockerfile', (name, config) => expect(configOf(name)).toMatchObject(config))

@@ -12,11 +12,13 @@ export const metadata: readonly KnownImage[] = [
     cmd: ['httpd-foreground'],
     ports: ['80/tcp'],
   },
+  // Source: github.com/kubernetes/kubernetes, test/images/httpd, which builds on httpd:2.4-alpine
   {
     repository: 'registry.k8s.io/e2e-test-images/httpd',
     megabytes: 41.9,
     layers: 3,
     cmd: ['httpd-foreground'],
     ports: ['80/tcp'],
+    forVersion: () => ({ workingDir: '/usr/local/apache2' }),
   },
 ]

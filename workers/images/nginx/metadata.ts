@@ -34,6 +34,7 @@ export const metadata: readonly KnownImage[] = [
     cmd: ['nginx', '-g', 'daemon off;'],
     ports: ['80/tcp', '443/tcp'],
   },
+  // Source: github.com/kubernetes/kubernetes, test/images/nginx, which builds on nginx:1.14-alpine
   {
     repository: 'registry.k8s.io/e2e-test-images/nginx',
     megabytes: 7,

@@ -22,6 +22,7 @@ export const metadata: readonly KnownImage[] = [
     layers: 1,
     cmd: ['/bin/bash'],
   },
+  // Source: github.com/docker-library/repo-info, repos/debian
   {
     repository: 'docker.io/library/debian',
     megabytes: 48.5,
@@ -29,10 +30,12 @@ export const metadata: readonly KnownImage[] = [
     layers: 1,
     cmd: ['bash'],
   },
+  // Source: github.com/kubernetes/release, images/build/debian-base
   {
     repository: 'registry.k8s.io/build-image/debian-base',
     megabytes: 28.2,
     layers: 1,
+    forVersion: () => ({ cmd: ['/bin/sh'] }),
   },
   // Source: github.com/CentOS/sig-cloud-instance-images
   {
@@ -41,12 +44,14 @@ export const metadata: readonly KnownImage[] = [
     layers: 1,
     cmd: ['/bin/bash'],
   },
+  // Source: github.com/radial/core-busyboxplus
   {
     repository: 'docker.io/radial/busyboxplus',
     megabytes: 4.2,
     layers: 3,
     cmd: ['/bin/sh'],
   },
+  // No known source. It has the command of the official image.
   {
     repository: 'gcr.io/google-containers/busybox',
     megabytes: 0.7,

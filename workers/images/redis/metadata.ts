@@ -14,6 +14,7 @@ export const metadata: readonly KnownImage[] = [
     workingDir: '/data',
     ports: ['6379/tcp'],
   },
+  // No known source. The guestbook tutorial needs a server on this port.
   {
     repository: 'registry.k8s.io/redis',
     version: '2.8.19',

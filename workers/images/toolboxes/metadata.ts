@@ -17,5 +17,6 @@ export const metadata: readonly KnownImage[] = [
     ...curl,
     forVersion: () => ({ user: 'curl_user', workingDir: '/home/curl_user' }),
   })),
+  // Source: github.com/alpine-docker/multi-arch-docker-images, curl
   { repository: 'docker.io/alpine/curl', ...curl },
 ]
