@@ -99,3 +99,24 @@ it.each([
   )
   expect(await run.sh('cat e.env')).toBe('A=1\r\n\r\nB=2^M')
 })
+
+const networkManifests = {
+  Flannel: 'https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml',
+  Calico: 'https://raw.githubusercontent.com/projectcalico/calico/v3.31.3/manifests/calico.yaml',
+}
+
+it.each([
+  ['Flannel', '1.0.0', false],
+  ['Flannel', '1.1.0', true],
+  ['Calico', '1.0.0', false],
+  ['Calico', '1.1.0', true],
+] as const)('%s of %s annotates its node before it sets the condition: %s', async (plugin, release, isFirst) => {
+  const run = await replay(
+    release,
+    String.raw`kubectl get node worker-1 -w -o jsonpath='{.metadata.annotations} {.status.conditions[*].reason}{"\n"}' > seen &
+    kubectl apply -f ${networkManifests[plugin]}; sleep 90; kill $!`,
+  )
+  const annotated = (await run.sh("grep -E 'public-ip|IPv4Address' seen")).split('\n')
+  expect(annotated[0]?.includes(`${plugin}IsUp`)).toBe(!isFirst)
+  expect(annotated.at(-1)).toContain(`${plugin}IsUp`)
+})

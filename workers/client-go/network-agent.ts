@@ -49,6 +49,14 @@ export function serveHealth(host: Host, port: number, isHealthy: (path: string) 
   )
 }
 
+export async function annotateNode(
+  client: RestClient,
+  node: string,
+  annotations: Readonly<Record<string, string>>,
+): Promise<void> {
+  await client.patch(nodes, '', node, 'strategic-merge', { metadata: { annotations } }, 'status')
+}
+
 /** Annotates the node and sets its NetworkUnavailable condition to False. */
 export async function reportNetworkUp(
   host: Host,

@@ -162,9 +162,10 @@ describe('the default network', { timeout: 120_000 }, () => {
 })
 
 describe('another plugin', { timeout: 120_000 }, () => {
+  // The pods go last, or their replacements could still get addresses from the old plugin.
   const removePlugin = (): Promise<string> =>
     run.sh(
-      'kubectl delete pods -A --field-selector=spec.hostNetwork=false --now --wait=false; for node in control-plane worker-1; do ssh $node "rm /etc/cni/net.d/*; ip link delete cni0; ip link delete flannel.1"; done; sleep 15',
+      'for node in control-plane worker-1; do ssh $node "rm /etc/cni/net.d/*; ip link delete cni0; ip link delete flannel.1"; done; kubectl delete pods -A --field-selector=spec.hostNetwork=false --now --wait=false; sleep 15',
     )
 
   it('flannel needs the right pod CIDR, carries pods through VXLAN, and ignores policies', async () => {

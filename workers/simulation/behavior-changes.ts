@@ -80,6 +80,8 @@ export const behaviorChanges = {
   'gateway-proxy-first': '1.1.0',
   /** MetalLB writes its webhook's Secret before the `caBundle`. */
   'metallb-secret-first': '1.1.0',
+  /** flannel and Calico annotate their node first, and clear NetworkUnavailable after they have set up its network. */
+  'node-annotations-first': '1.1.0',
   /** PostgreSQL 18 has a data directory of its own. */
   'postgres-18': '0.7.0',
   /** A Redis client notices a lost server without sending a command. */

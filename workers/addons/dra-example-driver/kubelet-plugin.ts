@@ -125,6 +125,7 @@ class KubeletPlugin {
         name: cdiName(uid, result),
         containerEdits: { env: environmentOf(claim, result) },
       }))
+      // The real driver writes the status before this file. The kubelet waits for both.
       this.#writeSpec(uid, edits)
       if (this.#host.env['GPU_DEVICE_STATUS'] === 'true') await this.#reportStatus(namespace, name, own)
       return { devices: own.map((result) => this.#prepared(uid, result)) }

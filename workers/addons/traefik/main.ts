@@ -90,6 +90,7 @@ async function followIngresses(host: Host, options: Options, proxy: TraefikProxy
     }
     for (const problem of problems) if (!logged.includes(problem)) log(host, 'ERR', problem)
     logged = problems
+    // Unlike Traefik, which writes the status while it builds the routers, the routes already work at this point.
     const published = cache.services.get(options.publishedService)
     const ip = options.publishedService ? '' : options.publishedIp
     if (!published && !ip) return

@@ -5,7 +5,14 @@ import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
 import { nodes, pods } from '../../apis/resources.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
-import { agent, ignoreExisting, internalAddress, reportNetworkUp, serveHealth } from '../../client-go/network-agent.ts'
+import {
+  agent,
+  annotateNode,
+  ignoreExisting,
+  internalAddress,
+  reportNetworkUp,
+  serveHealth,
+} from '../../client-go/network-agent.ts'
 import { networkPolicyFilter } from '../../client-go/network-policy-filter.ts'
 import { reconcileLoop } from '../../client-go/reconcile-loop.ts'
 import { isApiError, type RestClient } from '../../client-go/rest-client.ts'
@@ -157,6 +164,9 @@ export const calicoNode = agent('calico-node', logError, async (host, client) =>
     'INFO',
     `startup/startup.go: Using autodetected IPv4 address on interface ${stack.device}: ${stack.address}/24`,
   )
+  // Like Calico's node/pkg/lifecycle/startup: the node's address, the default pool, and the condition once it is ready.
+  const annotations = { 'projectcalico.org/IPv4Address': `${stack.address}/24` }
+  if (host.applies('node-annotations-first')) await annotateNode(client, name, annotations)
   await ensureDefaultPool(host, client)
   const informers = new InformerFactory(host, client)
   const filter = networkPolicyFilter(host, informers, { name, stack })
@@ -212,7 +222,7 @@ export const calicoNode = agent('calico-node', logError, async (host, client) =>
     disk.write(calicoBlocksFile, usable.map((cidr) => `${cidr}\n`).join(''))
     written = routes
     if (!isReady) {
-      await reportNetworkUp(host, client, name, 'Calico', { 'projectcalico.org/IPv4Address': `${stack.address}/24` })
+      await reportNetworkUp(host, client, name, 'Calico', annotations)
       log(host, 'INFO', `Calico node started successfully with the block ${own[0]}`)
     }
     writtenFor = state

@@ -5,7 +5,7 @@ import { notSupported } from '../../apimachinery/not-supported.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
 import { nodes, pods } from '../../apis/resources.ts'
 import { InformerFactory } from '../../client-go/informer-factory.ts'
-import { agent, reportNetworkUp, serveHealth } from '../../client-go/network-agent.ts'
+import { agent, annotateNode, reportNetworkUp, serveHealth } from '../../client-go/network-agent.ts'
 import { reconcileLoop } from '../../client-go/reconcile-loop.ts'
 import type { RestClient } from '../../client-go/rest-client.ts'
 import { type AddonFlags, addonFlags, withFlags } from '../../component-base/addon-flags.ts'
@@ -130,11 +130,15 @@ const flanneld = agent('flanneld', logError, async (host, client) => {
     loadModule(state, 'vxlan')
     stack.addLink({ name: device, kind: 'vxlan', isUp: true, port }, `${baseOf(subnet)}/32`)
   }
-  await reportNetworkUp(host, client, name, 'Flannel', {
+  const annotations = {
     [`${annotation}/backend-type`]: backend,
     [`${annotation}/kube-subnet-manager`]: 'true',
     [`${annotation}/public-ip`]: stack.address,
-  })
+  }
+  // Like flannel's main.go: the lease, the rules, the subnet file, and then the condition.
+  const annotatesFirst = host.applies('node-annotations-first')
+  if (annotatesFirst) await annotateNode(client, name, annotations)
+  else await reportNetworkUp(host, client, name, 'Flannel', annotations)
   const ensureRules = () => writeRules(stack, network, subnet, isOn('ip-masq'))
   ensureRules()
   host.clock.every(rulesResyncMs, () => stack.isEdited && ensureRules())
@@ -142,6 +146,7 @@ const flanneld = agent('flanneld', logError, async (host, client) => {
   host.disk.write(flannelSubnetFile, lease)
   klog(host, 'I', 'main.go:412', `Wrote subnet file to ${flannelSubnetFile}`)
   if (Number(flags['healthz-port']) > 0) serveHealth(host, Number(flags['healthz-port']), () => true)
+  if (annotatesFirst) await reportNetworkUp(host, client, name, 'Flannel', annotations)
 
   const informers = new InformerFactory(host, client)
   const known = informers.informer<Node>(nodes)
