@@ -40,10 +40,9 @@ const projects = [
   ...(tests.some((path) => path.includes('.browser.')) ? ['--project', 'browser'] : []),
 ]
 
-// Coverage slows the engine's tests, so it is on only for a change to the page. Code that runs in a browser is not measured.
-const measured = projects.includes('browser')
-  ? []
-  : typed.filter((path) => /^src\/(?!.*\.test\.)/.test(path) && !untested.includes(path))
+const measured = typed.filter((path) => /^src\/(?!.*\.test\.)/.test(path) && !untested.includes(path))
+// Only the page's unit tests run with coverage, which is too slow for long simulations.
+const pageTests = measured.length > 0 ? tests.filter((path) => /^src\/(?!.*\.(full|browser)\.)/.test(path)) : []
 const coverageFlags = [
   '--coverage',
   '--coverage.reporter=json',
@@ -54,7 +53,7 @@ const coverageFlags = [
 /** `path:3,4` for each measured file with changed lines that no test ran. */
 function uncoveredChanges() {
   const report = join(root, 'coverage/quick/coverage-final.json')
-  if (measured.length === 0 || !existsSync(report)) return []
+  if (pageTests.length === 0 || !existsSync(report)) return []
   const command = isLastCommit ? ['show', '--format='] : ['diff', ref ?? 'HEAD']
   return Object.values(JSON.parse(readFileSync(report, 'utf8'))).flatMap((coverage) => {
     const path = relative(root, coverage.path)
@@ -72,7 +71,10 @@ const results = {
     changed.length === 0 || run(['biome', 'ci', '--no-errors-on-unmatched', '--files-ignore-unknown=true', ...changed]),
   oxlint: typed.length === 0 || run(['oxlint', '--type-aware', ...typed]),
   types: typed.length === 0 || typeChecks.map((command) => run(command)).every(Boolean),
-  tests: run(['vitest', 'run', ...projects, ...tests, ...(measured.length > 0 ? coverageFlags : [])]),
+  tests: run(['vitest', 'run', ...projects, ...tests.filter((path) => !pageTests.includes(path))]),
+  'page tests':
+    pageTests.length === 0 ||
+    run(['vitest', 'run', '--project=node', '--project=reload', ...pageTests, ...coverageFlags]),
   scenarios:
     scenarios.length === 0 || run(['vitest', 'run', '--project', 'node', 'scenarios.test', '-t', scenarios.join('|')]),
   lessons: lessons
@@ -83,7 +85,7 @@ const uncovered = uncoveredChanges()
 for (const [heading, paths] of [
   ['Possibly untested: the tests import these files only through other modules', indirect],
   ['Untested: none of the tests imports these files', untested],
-  ['Untested: these changed lines have code that none of the tests ran', uncovered],
+  ['Untested: these changed lines have code that no unit test in src ran', uncovered],
 ])
   if (paths.length > 0) console.log([heading, ...paths].join('\n  '))
 const gaps = indirect.length + untested.length + uncovered.length
