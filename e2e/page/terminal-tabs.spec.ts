@@ -108,6 +108,18 @@ test('vi is modal, and keeps its text over a failed write, Undo and a reload', {
   await expect(rows).toContainText('a:_1|bx:_2|____bx:_2|c|')
 })
 
+test('a file that vi has saved outlasts an Undo that follows at once', async ({ page, troubles: _ }) => {
+  await visit(page)
+  const rows = await openTerminal(page)
+  await run(page, 'touch b')
+  await edit(page, 'vi a.txt')
+  await keys(page, 'ityped{Escape}:wq\n')
+  await expect(buffer(page)).toHaveCount(0)
+  await page.getByRole('button', { name: 'Undo: touch b' }).click()
+  await expect(rows).not.toContainText('touch b')
+  expect(await exec(page, 'test ! -e b && grep typed a.txt')).toBe(0)
+})
+
 test('vi applies .vimrc, copies lines and runs commands', async ({ page, troubles: _ }) => {
   await visit(page)
   const rows = await openTerminal(page)

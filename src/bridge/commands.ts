@@ -59,6 +59,8 @@ type FileSaver = {
   catchUp(): Promise<void> | undefined
   /** Sends the changed buffers ahead of an input. */
   send(input?: Input): void
+  /** Notes what the run has saved, so that it can be saved again after a rewind. */
+  follow(inputs: Recording['inputs']): void
 }
 
 let fileSaver: FileSaver | undefined
@@ -261,6 +263,11 @@ export const surveyStep: AuthoringApi['surveyStep'] = async (span) =>
 export const snapshot = (): Recording => connection().snapshot()
 export const stopWorker = (why: StopReason): void => connection().stop(why)
 export const outcome = (): Promise<RunOutcome> => api().outcome()
+
+/** Call before a rewind, with the worker's recording: the page's copy may not say yet which file vi or nano has saved. */
+export function keepTypedFiles({ inputs }: Recording): void {
+  fileSaver?.follow(inputs)
+}
 
 /** Replaces this run with another, as when a link or a file is opened. Returns the outcome of its replay. */
 export async function startOver(run: Recording, keepsPicture = false): Promise<Replayed | undefined> {

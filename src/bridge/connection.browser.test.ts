@@ -183,8 +183,12 @@ test('a command that waited for a rewind goes ahead of the autosave', async () =
   setConnected(connected)
   await connected.begun
   let reading: Promise<void> | undefined
-  setFileSaver({ catchUp: () => (reading ??= new Promise((resolve) => setTimeout(resolve))), send: () => undefined })
-  onTestFinished(() => setFileSaver({ catchUp: () => undefined, send: () => undefined }))
+  setFileSaver({
+    catchUp: () => (reading ??= new Promise((resolve) => setTimeout(resolve))),
+    send: () => undefined,
+    follow: () => undefined,
+  })
+  onTestFinished(() => setFileSaver({ catchUp: () => undefined, send: () => undefined, follow: () => undefined }))
   await Promise.all([startOver(recording, true), exec('true')])
   expect(calls).toEqual(['exec', 'autosave', 'autosave'])
 })

@@ -10,7 +10,7 @@ import {
   swapBranch,
   useBranches,
 } from '../state/time/branches.ts'
-import { isOpening, opened, outcome, play, recording, seek, startOver } from './commands.ts'
+import { isOpening, keepTypedFiles, opened, outcome, play, recording, seek, startOver } from './commands.ts'
 import { WorkerStoppedError } from './guarded-link.ts'
 
 /** Continues from the displayed moment, as if nothing had happened after it. */
@@ -55,6 +55,7 @@ export async function switchBranch(
   const branches = useBranches.getState()
   const { nowMs, headMs } = currentCluster()
   updateBranches()
+  keepTypedFiles(from)
   const replayed = await startOver(to, true)
   const { connection } = useConnection.getState()
   if (connection.phase !== 'failed' || connection.why !== 'canceled') return replayed

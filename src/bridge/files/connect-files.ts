@@ -74,6 +74,7 @@ export function connectFiles(): void {
     catchUp: () => (fileSync.isCurrent ? undefined : catchUp()),
     // Apply writes its own file, so that the run holds the text once.
     send: (input) => void send(({ name }) => input?.type !== 'apply' || input.savesTo !== name),
+    follow: (inputs) => fileSync.followInputs(inputs),
   })
   useConnection.subscribe(({ connection: now }, before) => {
     if (now === before.connection) return

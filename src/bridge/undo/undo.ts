@@ -15,7 +15,16 @@ import {
 } from '../../state/time/branches.ts'
 import { usePlayback } from '../../state/time/playback.ts'
 import { reportUndo } from '../../state/time/undo.ts'
-import { connection, isOpening, onInput, opened, setWaitListener, snapshot, startOver } from '../commands.ts'
+import {
+  connection,
+  isOpening,
+  keepTypedFiles,
+  onInput,
+  opened,
+  setWaitListener,
+  snapshot,
+  startOver,
+} from '../commands.ts'
 import {
   type Direction,
   displacedByMove,
@@ -90,6 +99,7 @@ async function press(direction: Direction): Promise<void> {
   const sharedCount = redoable(series.from, 0)?.inputCount ?? Number.POSITIVE_INFINITY
   setUndone(to.undone, displacedByMove(from, fixedCount()))
   showChanges(to)
+  if (live) keepTypedFiles(live.run)
   const held = connection().hold(to.run, standIn)
   const isInHistory = to.run.inputs.length <= sharedCount && to.run.untilMs > currentCluster().recordedFromMs
   reportUndo({ last: { direction, change: to.change, isDrawn: isInHistory } })
