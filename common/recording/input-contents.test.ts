@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { inputContents } from './input-contents.ts'
+import { passwordPlaceholder } from './password-filter.ts'
 
 it.each([
   ['docker login -u me -p hunter2', ['docker login …']],
@@ -12,4 +13,19 @@ it.each([
   ['TOKEN=$(kubectl create token default)', []],
 ])('warns of `%s` as %j', async (line, expected) => {
   expect((await inputContents([{ type: 'exec', atMs: 0, line }])).credentials).toEqual(expected)
+})
+
+it.each([
+  ['hunter2', 0, ['docker login …']],
+  [passwordPlaceholder, 0, []],
+  ['', 0, []],
+  ['yes', 1, []],
+])('after a login, warns of the answer "%s" in terminal %i as %j', async (answer, terminal, expected) => {
+  const { credentials } = await inputContents([
+    { type: 'exec', atMs: 0, line: 'docker login -u me' },
+    { type: 'stdin', atMs: 1, text: `${answer}\n`, terminal },
+    { type: 'exec', atMs: 2, line: 'cat' },
+    { type: 'stdin', atMs: 3, text: 'unrelated\n' },
+  ])
+  expect(credentials).toEqual(expected)
 })

@@ -5,12 +5,14 @@ import type { RecordedInput } from '../../workers/contract/recording.ts'
 import { readZip } from '../../workers/lib/read-zip.ts'
 import { hasCredentialArgument, hasSecretValue, isCredentialFile } from './credentials.ts'
 import { homeArchive } from './home-files.ts'
+import { passwordPlaceholder } from './password-filter.ts'
 import { typedFile } from './typed-file.ts'
 
 declare const atob: (base64: string) => string
 
 /** `isOffDisk`: it is a download, or a manifest that was only applied. */
 type InputFile = FileAddress & { readonly text: string; readonly isOffDisk?: boolean }
+type Login = { readonly command: string; readonly answers: string[] }
 
 /** More than the laptop unpacks. */
 const maxUnpackedBytes = 64 * 2 ** 20
@@ -25,7 +27,7 @@ export async function inputContents(
   isDeleted: (file: FileAddress) => boolean = () => false,
 ): Promise<SharedContents> {
   const files = new Map<string, boolean>()
-  const credentials = new Set<string>()
+  const credentials = new Set(loginsWithPassword(inputs))
   for (const input of inputs) {
     const own = await filesOf(input)
     for (const file of own) {
@@ -40,6 +42,26 @@ export async function inputContents(
     images: [],
     credentials: [...credentials],
   }
+}
+
+/** The logins whose answers have no placeholder: typed ahead of the prompt, for a private registry, or recorded before 1.1. */
+function loginsWithPassword(inputs: readonly RecordedInput[]): string[] {
+  const logins: Login[] = []
+  const byTerminal = new Map<number, Login>()
+  for (const input of inputs) {
+    if (input.type !== 'exec' && (input.type !== 'stdin' || input.wrote)) continue
+    const terminal = input.terminal ?? 0
+    const command = /\b(docker|podman|nerdctl) +login\b/.exec(input.type === 'exec' ? input.line : input.text)?.[0]
+    if (command) {
+      const login: Login = { command, answers: [] }
+      logins.push(login)
+      byTerminal.set(terminal, login)
+    } else if (input.type === 'exec') byTerminal.delete(terminal)
+    else byTerminal.get(terminal)?.answers.push(input.text)
+  }
+  return logins
+    .filter(({ answers }) => /\P{Cc}/u.test(answers.join('')) && !answers.join('').includes(passwordPlaceholder))
+    .map(({ command }) => `${command} …`)
 }
 
 /** The words before the first flag or value, because the list may be on a projector. */
