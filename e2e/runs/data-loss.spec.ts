@@ -86,6 +86,22 @@ test('a run that crashed the tab while opening is not reopened automatically', a
   await expect(pods(next, 'shop-')).toHaveCount(3)
 })
 
+test('a run that has taken a command is reopened after an exit without cleanup', async ({ page, troubles: _ }) => {
+  await visit(page)
+  await exec(page, create)
+  await page.reload()
+  await clusterIsUp(page)
+  await exec(page, 'touch used')
+  await page.evaluate(() => {
+    Storage.prototype.removeItem = () => undefined
+  })
+  const next = await page.context().newPage()
+  await page.close()
+  await next.goto('./')
+  await clusterIsUp(next)
+  await expect(pods(next, 'web', '')).toHaveCount(1)
+})
+
 test('a displaced Redo is recovered in a duplicated tab, which reports no crash', { tag: '@always' }, async ({
   page,
   troubles: _,

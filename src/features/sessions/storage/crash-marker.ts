@@ -3,6 +3,7 @@
 //
 // Another tab may be opening the same run. So the marker names a channel, on which the page that set it answers while it is alive.
 // Unlike Web Locks, this works on plain http.
+import { onInput } from '#src/bridge/commands.ts'
 import { useConnection } from '#src/state/cluster/connection.ts'
 import { newSessionId, useSession } from '#src/state/storage/session.ts'
 import { openingKey, readItem, writeItem } from './session-keys.ts'
@@ -40,6 +41,8 @@ export function markWhileOpening(): void {
     if (connection.phase === 'live' || connection.phase === 'restored') timer = setTimeout(() => mark(), safeAfterMs)
     else mark(progress === undefined ? undefined : useSession.getState().id)
   })
+  // A run that takes an input has opened. A browser that quits soon afterwards may send no `pagehide`.
+  onInput(() => mark())
   addEventListener('pagehide', () => mark())
   // A phone discards a hidden tab without any event.
   document.addEventListener('visibilitychange', () => document.hidden && mark())
