@@ -1,12 +1,13 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { topologyOf } from '#workers/cluster/topology.ts'
 import type { Recording } from '#workers/contract/recording.ts'
+import { buffers } from '../../state/files/buffers.ts'
 import { dismissRunProblem, reportOpenedRun, useRunProblems } from '../../state/storage/run-problems.ts'
 import { newSessionId } from '../../state/storage/session.ts'
-import { keepSession, takeSession } from './keep-session.ts'
+import { keepSession, startAutosave, takeSession } from './keep-session.ts'
 import { claimSession, listSessions, loadSession } from './storage/load-session.ts'
 import { removeSession } from './storage/manage-sessions.ts'
-import { saveSession } from './storage/session-store.ts'
+import { saveSession, storedSession } from './storage/session-store.ts'
 
 const runUntil = (untilMs: number): Recording => ({ version: 2, seed: 1, topology: topologyOf(1), inputs: [], untilMs })
 
@@ -88,4 +89,13 @@ test('a stored session that cannot be read is reported with its cause', async ()
   onTestFinished(() => dismissRunProblem('session'))
   expect(await loadSession(id)).toBeUndefined()
   expect(useRunProblems.getState().problem).toEqual({ type: 'session', detail: 'seed' })
+})
+
+test('an edit reaches IndexedDB without an input or a periodic autosave', async () => {
+  const id = openSession()
+  startAutosave()
+  await keepSession(runUntil(1))
+  buffers.add('notes.txt', 'last words')
+  buffers.save()
+  await expect.poll(async () => JSON.stringify(await storedSession(id)), { timeout: 5000 }).toContain('last words')
 })

@@ -46,6 +46,12 @@ export type SessionSource = {
   readonly isOwn?: boolean
 }
 
+/** Chromium takes seconds to write localStorage to disk, so the journal does not outlast a browser that is killed. */
+const storeAfterEditMs = 400
+/** Storing a larger cluster would delay the next keystroke. It waits for the periodic autosave. */
+const maxBytesAfterEdit = 2_000_000
+
+let editTimer: ReturnType<typeof setTimeout> | undefined
 let open = openSession(useSession.getState().id, { isOwn: true })
 const storedOriginals = new WeakSet<Recording>()
 
@@ -75,6 +81,7 @@ function openSession(
 /** Switches to another session and its buffers. `noteRun` then names its run. */
 export function takeSession(id: string, name: string, source: SessionSource = {}): void {
   buffers.save()
+  clearTimeout(editTimer)
   if (!open.writer.isSaved) void open.writer.flush()
   open = openSession(id, source)
   fileSync.reset()
@@ -89,7 +96,10 @@ export function startAutosave(): void {
   buffers.onSave((files) => {
     open.files = files
     if (!update()) return false
+    clearTimeout(editTimer)
     if (!open.writer.isSaved) void store()
+    else if ((open.writer.latest?.head.sizeBytes ?? 0) <= maxBytesAfterEdit)
+      editTimer = setTimeout(() => void store(), storeAfterEditMs)
     return open.writer.isSaved
   })
   const checkOwner = (): void => void open.writer.checkOwner()
@@ -154,6 +164,7 @@ function update(): boolean {
 }
 
 async function store(): Promise<SessionHead | undefined> {
+  clearTimeout(editTimer)
   const { writer } = open
   const original = unstoredOriginal()
   if (original) {
