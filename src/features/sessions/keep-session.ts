@@ -158,7 +158,8 @@ function update(): boolean {
     nowMs: run.recording.untilMs,
     sizeBytes: sizeOf(run) + sizeOf(files),
   }
-  writer.update({ ...run, head, files, view: currentPageView() })
+  // A journal would change an original that has no copy yet.
+  writer.update({ ...run, head, files, view: currentPageView() }, !unstoredOriginal())
   if (isFirst) rememberLast(open.writer.latest?.head)
   return true
 }

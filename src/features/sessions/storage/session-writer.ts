@@ -83,8 +83,8 @@ export class SessionWriter {
     return [this.#stored, this.#writing, this.#durable].flatMap((session) => session?.head.revision ?? [])
   }
 
-  /** Takes the session's latest state, and journals any change at once. */
-  update(content: SessionContent): void {
+  /** Takes the session's latest state, and journals any change at once, unless that has to wait for `flush` or `copy`. */
+  update(content: SessionContent, mayJournal: boolean = true): void {
     if (this.#isStopped) return
     const [before, savedAt] = [this.#latest, Date.now()]
     const headOf = (revision: number): SessionHead => ({
@@ -99,7 +99,7 @@ export class SessionWriter {
     this.#usedAt = savedAt
     // The fraction keeps apart the revisions that two tabs make in one millisecond.
     this.#latest = { ...content, head: headOf(Math.max(savedAt, (before?.head.revision ?? 0) + 1) + Math.random()) }
-    if (this.checkOwner()) this.#writeJournal()
+    if (this.checkOwner() && mayJournal) this.#writeJournal()
   }
 
   /**
