@@ -26,6 +26,11 @@ type Label = {
 
 const note = { size: 12 }
 
+/** Low containers come in crowds, where full color and many ribs would hide the one that fails. */
+export function isInCrowd({ width, height }: Box): boolean {
+  return height < 20 && width > 30
+}
+
 /** Side by side. */
 export function placeContainers(pod: PlacedContainer['pod'], box: Box): PlacedContainer[] {
   const gap = Math.min(4, box.width / pod.containers.length / 6)
@@ -46,7 +51,7 @@ export function containerLabel({
     crashed: 'danger',
     waiting: toneColors[state?.tone ?? 'waits'],
     completed: 'ink',
-    running: pod.isEarlierRevision ? 'ink' : hueColors(pod.hue).ink,
+    running: pod.isEarlierRevision || isInCrowd(box) ? 'ink' : hueColors(pod.hue).ink,
   } as const
   const [ink, room] = [inks[phase], box.width - (phase === 'crashed' ? 28 : 8)]
   if (box.height < 14 || room < 28) return { title: '', size: 0, lead: '', notes: [], ink, room, width: 0 }

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import { bottomOf, centerOf, rightOf } from '../scene/layout.ts'
 import { textWidth } from '../text-width.ts'
-import { containerLabel, type PlacedContainer } from './container-label.ts'
+import { containerLabel, isInCrowd, type PlacedContainer } from './container-label.ts'
 import { absent, color, hueColors, solid } from './paints.ts'
 import { Caption, fonts, Text } from './text.tsx'
 
@@ -12,8 +12,7 @@ export type ContainerProps = PlacedContainer & {
 }
 
 const ribGap = 6
-/** At each end of a low box. Those come in crowds, where more would be noise. */
-const fewRibs = 2
+const fewRibs = 3
 
 /** A ribbed box. It is dashed until it runs, and cracked after a crash. */
 export function ContainerShape({ words, ...placed }: ContainerProps): ReactNode {
@@ -32,7 +31,7 @@ export function ContainerShape({ words, ...placed }: ContainerProps): ReactNode 
   const ribs = Array.from(
     {
       length: Math.min(
-        box.height < 22 ? fewRibs : Infinity,
+        isInCrowd(box) ? fewRibs : Infinity,
         Math.max(0, Math.floor((box.width - textRoom) / 2 / ribGap)),
       ),
     },
@@ -52,12 +51,12 @@ export function ContainerShape({ words, ...placed }: ContainerProps): ReactNode 
             rx={2}
             {...(phase === 'crashed'
               ? solid('danger-soft', 'danger')
-              : { fill: color(own.fill), fillOpacity: isMuted ? 0.3 : 1 })}
+              : { fill: color(own.fill), fillOpacity: (isMuted ? 0.3 : 1) * (isInCrowd(box) ? 0.42 : 1) })}
           />
           {ribs.length > 0 && (
             <path
               d={ribs.join('')}
-              {...solid(undefined, phase === 'running' && !isMuted ? 'hull-ink' : ink)}
+              {...solid(undefined, phase !== 'running' || isMuted ? ink : isInCrowd(box) ? own.fill : 'hull-ink')}
               opacity={0.3}
             />
           )}

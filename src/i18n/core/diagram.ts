@@ -108,6 +108,7 @@ const en = {
     title: 'Your objects',
     stored: 'stored in etcd',
     readyNoun: 'ready',
+    readyNow: (n: number) => `now ${n}`,
     podObjects: (n: number, leaving: number) =>
       leaving > 0 ? `${several(n, 'Pod')}, and ${leaving} terminating` : several(n, 'Pod object'),
     noAddress: 'No address',
@@ -360,6 +361,7 @@ const ko: Translated<typeof en> = {
     title: '내 오브젝트',
     stored: 'etcd에 저장됨',
     readyNoun: '준비',
+    readyNow: (n) => `지금 ${n}`,
     podObjects: (n, leaving) => (leaving > 0 ? `파드 ${n}개, 종료 중 ${leaving}개` : `파드 오브젝트 ${n}개`),
     noAddress: '주소 없음',
     noExternalIP: '외부 IP 없음',

@@ -4,6 +4,7 @@ import { useCluster } from '#src/state/cluster/cluster-store.ts'
 import { installationOf } from '#src/state/cluster/installation.ts'
 import { useSpotlight } from '#src/state/narration/spotlight.ts'
 import { classNames } from '#src/ui/class-names.ts'
+import { getsNoRequests } from '../cards/machines/node-traffic.tsx'
 import type { Layout } from '../layout/model.ts'
 import { type Connection, clientConnections, connectionsOf, spotlitConnections } from '../layout/wires/connections.ts'
 import { isLarge, isOverview, zoomStep } from './detail.ts'
@@ -53,8 +54,10 @@ function Arrow(props: { readonly connection: Connection; readonly unit: number; 
   const { path, from, to } = connection
   const isRaft = from.name === 'etcd'
   const isLane = from.name === 'visitors'
-  const exists = useCluster(
-    (cluster) => isLane || [from, to].every((end) => installationOf(cluster, end.machine.name, end.name) === 'present'),
+  const exists = useCluster((cluster) =>
+    isLane
+      ? !getsNoRequests(cluster, to.machine.name)
+      : [from, to].every((end) => installationOf(cluster, end.machine.name, end.name) === 'present'),
   )
   const isFailing = useCluster(({ entry }) => isLane && entry?.isFailing)
   if (!exists) return null

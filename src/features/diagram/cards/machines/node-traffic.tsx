@@ -2,20 +2,29 @@ import type { ReactNode } from 'react'
 import { Diamond, Stroke } from '#common/drawing/kit/line-shape.tsx'
 import { diagramText } from '#src/i18n/core/diagram.ts'
 import { useText } from '#src/i18n/text.ts'
-import { currentCluster, useCluster, useMachine } from '#src/state/cluster/cluster-store.ts'
+import { currentCluster, type ReadonlyMirror, useCluster, useMachine } from '#src/state/cluster/cluster-store.ts'
 import { useCan } from '#src/state/mode/use-can.ts'
 import { classNames } from '#src/ui/class-names.ts'
 import { boxStyle, move, rect } from '../../layout/geometry.ts'
 import type { PlacedMachine } from '../../layout/model.ts'
 import { deckOf } from '../../layout/pods/deck.ts'
+import { tileHeight } from '../../layout/pods/pod-grid.ts'
 import { isScreened, ruleToPod } from '../../layout/wires/traffic-routes.ts'
 import { useCard } from '../card-frame.tsx'
 import { Drawing } from '../drawing.tsx'
 import { Forwarding } from './forwarding.tsx'
 import './node-traffic.css'
 
-/** Lower pods are too many for an arrow each. */
+/** Lower pods are too many for an arrow each, as are those of one line in several columns. */
 const minPodHeight = 15
+
+/** Clients connect only to Ready nodes, so one that is known to be lost fails no more requests. */
+export function getsNoRequests({ objects, nodes, entry, holdOf }: ReadonlyMirror, machine: string): boolean {
+  return (
+    objects.get(nodes.get(machine) ?? '')?.node?.ready !== 'True' &&
+    !entry?.pods.some((uid) => holdOf.get(uid) === machine)
+  )
+}
 
 /** The clients' requests within a node: its own rules, and an arrow into each pod that gets some. */
 export function NodeTraffic({ placed }: { readonly placed: PlacedMachine }): ReactNode {
@@ -26,11 +35,12 @@ export function NodeTraffic({ placed }: { readonly placed: PlacedMachine }): Rea
   useCluster((cluster) => cluster.entry && cluster.holdVersions.get(name))
   useCluster((cluster) => cluster.entry && cluster.deletedPods)
   const machine = useMachine(name)
+  const isPassedBy = useCluster((cluster) => getsNoRequests(cluster, name))
   const seesCauses = useCan('seeCauses')
   const { rule, podArea, bridge } = parts
-  if (!entry || !rule || !layout.hasClients) return null
+  if (!entry || !rule || !layout.hasClients || isPassedBy) return null
 
-  const { uids, boxes, outlines = [], mutedCount = 0 } = deckOf(layout, currentCluster(), name, podArea)
+  const { uids, boxes, outlines = [] } = deckOf(layout, currentCluster(), name, podArea)
   const served = boxes.filter((_, at) => entry.pods.includes(uids[at] ?? ''))
   const isReachable = machine?.on && machine.partition === 'none'
   const line = { type: 'traffic', outcome: entry.isFailing || !isReachable ? 'fails' : 'works' } as const
@@ -45,7 +55,7 @@ export function NodeTraffic({ placed }: { readonly placed: PlacedMachine }): Rea
       : own.pods.length === 0
         ? text.none
         : (isElsewhere ? text.elsewhere : text.pods)(own.pods.length))
-  const isCrowded = (boxes[mutedCount]?.height ?? Infinity) < minPodHeight
+  const isCrowded = served.some((box) => box.height < (isScreened(box, boxes) ? tileHeight : minPodHeight))
   const routes =
     !isReachable || !seesCauses
       ? []

@@ -19,6 +19,7 @@ import { useCard } from '../card-frame.tsx'
 import { Drawing } from '../drawing.tsx'
 import { isInitializing, troubledPod, usePodReason } from '../pods/use-pod-reason.ts'
 import { useSelectable } from '../use-selectable.ts'
+import { readyPodsOf } from './ready-pods.ts'
 import { useRows } from './use-rows.ts'
 
 const ingressAddressColumn = 3
@@ -40,6 +41,9 @@ export function ObjectRow({ row, isLit }: { readonly row: Row; readonly isLit: b
   const podReason = usePodReason(troubled)
   const pod = useObject(troubled)?.pod
   const mark = useProblemMarks((marks) => marks[uid])
+  const readyNow = useCluster((cluster) =>
+    object?.replicas && !objects?.conceals ? readyPodsOf(cluster, uid) : Infinity,
+  )
   if (!object) return null
   const isFailing = pod?.look === 'backoff' || pod?.look === 'failed'
   const lacksAddress =
@@ -74,6 +78,7 @@ export function ObjectRow({ row, isLit }: { readonly row: Row; readonly isLit: b
     .join('. ')
   const isOld = object.kind === 'ReplicaSet' && owner?.kind === 'Deployment' && owner.revision !== object.revision
   const { desired: wanted = 0, ready = 0 } = object.replicas ?? {}
+  const isBehind = readyNow < ready
   const slotsX = row.box.width - 8 - wanted * slotStep
   const hasSlots = row.isLarge && !isReasonBelow && wanted > 0 && slotsX > 44 + textWidth(fact, 11)
   const shownFact = row.isFactChanged && fact ? <mark>{fact}</mark> : fact
@@ -104,7 +109,9 @@ export function ObjectRow({ row, isLit }: { readonly row: Row; readonly isLit: b
         paper={{ kind: row.kind, hue: color, isEarlierRevision: isOld }}
         tone={isFailing || mark ? 'fails' : undefined}
       >
-        {hasSlots && <Slots x={slotsX} y={28} paper={{ hue: color, replicas: { ready, wanted } }} />}
+        {hasSlots && (
+          <Slots x={slotsX} y={28} paper={{ hue: color, replicas: { ready: Math.min(ready, readyNow), wanted } }} />
+        )}
       </RowPaper>
       <span className="object-line card-label">
         <span className="object-kind" hidden={Boolean(hidesKind)}>
@@ -115,11 +122,15 @@ export function ObjectRow({ row, isLit }: { readonly row: Row; readonly isLit: b
           {factLines === 0 && (!reason || lack || reason === mark) && shownFact}
         </span>{' '}
         {!isReasonBelow && reasonWords}
-        {state && <span className={classNames('object-state card-note', (!isMet || mark) && 'is-unmet')}>{state}</span>}
-        {object.replicas && object.goneAtMs === undefined && (row.hasNoun || reason) && (
-          <span className={classNames('object-noun card-note', (!isMet || mark) && 'is-unmet')}>
+        {state && (
+          <span className={classNames('object-state card-note', (!isMet || mark || isBehind) && 'is-unmet')}>
+            {state}
+          </span>
+        )}
+        {object.replicas && object.goneAtMs === undefined && (row.hasNoun || reason || isBehind) && (
+          <span className={classNames('object-noun card-note', (!isMet || mark || isBehind) && 'is-unmet')}>
             {' '}
-            {text.objects.readyNoun}
+            {isBehind ? text.objects.readyNow(readyNow) : text.objects.readyNoun}
           </span>
         )}
       </span>

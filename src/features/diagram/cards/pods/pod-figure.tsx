@@ -7,6 +7,7 @@ import { color } from '#common/drawing/kit/paints.ts'
 import { KindBadge, Leaf } from '#common/drawing/kit/paper-shape.tsx'
 import { Cargo, PodFrame } from '#common/drawing/kit/pod-shape.tsx'
 import type { Pod, State } from '#common/drawing/scene/scene.ts'
+import { textWidth as measure, truncate } from '#common/drawing/text-width.ts'
 import { classNames } from '#src/ui/class-names.ts'
 import { Glyph } from '#src/ui/glyph.tsx'
 import { boxStyle, rect, type Size } from '../../layout/geometry.ts'
@@ -60,7 +61,7 @@ export function PodFigure({ pod, name: [stem, ending], size, note, stamp, childr
       ? spare - lead >= signWidth + 8 && pod.state.tone !== 'ended'
       : spare - lead >= signWidth || (!isWell && (isLine || !note)) || Boolean(children && !isAboutPod && width >= 50))
   const nounWidth = textWidth(`${pod.noun} `, fontSize)
-  const hasNoun = (isLarge || isPaper) && spare - lead - signWidth >= nounWidth
+  const hasNoun = (isLarge || isPaper || (height >= 40 && !children)) && spare - lead - signWidth >= nounWidth
   const word = note ? (isLine ? note : '') : pod.state.word
   const hasWord = hasSign && spare - lead - signWidth - (hasNoun ? nounWidth : 0) >= textWidth(word, 11.5) + 4
   const head = rect(
@@ -77,10 +78,11 @@ export function PodFigure({ pod, name: [stem, ending], size, note, stamp, childr
   const isCovered = Boolean(children) || (note !== '' && noteHeight === 0)
   const box = rect(0.5, 0.5, width - 1, height - 1)
   const hasStamp = stamp && !isLine && !note && !children
+  const [start, end] = fitted(stem, ending, head.width - (hasSign ? signWidth : 0), width - 12, fontSize)
   const label = (
     <span className="pod-name">
-      <span>{stem}</span>
-      <span>{keepsEnding(stem, ending, head.width - (hasSign ? signWidth : 0)) ? ending : '…'}</span>
+      <span>{isUpright ? stem : start}</span>
+      <span>{end}</span>
     </span>
   )
   return (
@@ -127,6 +129,15 @@ export function PodFigure({ pod, name: [stem, ending], size, note, stamp, childr
       )}
     </>
   )
+}
+
+/** A name with a single ellipsis. `whole` is the tile's room without its signs, which decides whether the ending stays. */
+function fitted(stem: string, ending: string, room: number, whole: number, size: number): readonly [string, string] {
+  const suffix = ending.split('…')[1]
+  if (!keepsEnding(stem, suffix ? `-${suffix}` : ending, whole)) return [`${stem}…`, '']
+  const font = { size, isBold: true }
+  const short = suffix ? truncate(`${stem}…`, room - measure(suffix, font), font) : ''
+  return suffix && short !== `${stem}…` ? [short, suffix] : [stem, ending]
 }
 
 function ContainerWords(placed: PlacedContainer): ReactNode {

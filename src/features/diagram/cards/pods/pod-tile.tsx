@@ -152,7 +152,7 @@ export const PodTile = memo(function PodTile(props: {
         <PodFigure
           pod={{
             noun: text.nouns.pod,
-            hue: color,
+            hue: look === 'terminating' ? undefined : color,
             containers,
             isEarlierRevision: isOld,
             state: { tone, word: isOld ? text.old : (readiness ?? '') },

@@ -61,5 +61,5 @@ export function nameWidth(tile: { readonly width: number }, detail: string): num
 /** The ending, marked if a part of the name before it is left out. In a tight spot, the ellipsis also stands for the hyphen. */
 export function withEllipsis(name: string, stem: string, ending: string, width: number): string {
   if (ending === '' || name.endsWith(stem + ending)) return ending
-  return `${textWidth(`${stem}…${ending}`, 12) + 16 <= width ? '-' : ''}…${ending.slice(1)}`
+  return `${textWidth(`${stem}…${ending.replace(/\w/g, '0')}`, 12) + 16 <= width ? '-' : ''}…${ending.slice(1)}`
 }

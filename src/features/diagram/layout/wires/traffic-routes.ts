@@ -9,7 +9,7 @@ export function isScreened(pod: Rect, others: readonly Rect[]): boolean {
 /** From a node's rules to one of its pods. Behind another pod, it is reached through the gap below their row. */
 export function ruleToPod(rule: Point, pod: Rect, isBehind: boolean): readonly Point[] {
   const y = isBehind ? bottom(pod) + 1.5 : pod.height < 30 ? center(pod).y : bottom(pod) - pod.height / 3
-  const x = right(pod) - (isBehind ? Math.min(12, pod.width / 2) : 5)
+  const x = right(pod) - (isBehind ? Math.min(12, pod.width / 2) : pod.height < 30 ? 1 : 5)
   return [rule, { x: rule.x, y }, { x, y }, ...(isBehind ? [{ x, y: y - Math.min(10, pod.height / 2) }] : [])]
 }
 
