@@ -4,15 +4,27 @@ import type { Layout } from '../../layout/model.ts'
 import type { Palette } from '../palette.ts'
 
 const quayHeight = 4
+const seaBands = 24
 const listMargin = 7
 
 export function drawBackdrop(context: CanvasRenderingContext2D, layout: Layout, visible: Rect, palette: Palette): void {
   const { scale, coastY, bounds, objects, machines } = layout
-  const sea = context.createLinearGradient(0, coastY, 0, bottom(bounds))
-  sea.addColorStop(0, palette.sea)
-  sea.addColorStop(1, palette.seaDeep)
-  context.fillStyle = sea
+  context.fillStyle = palette.sea
   context.fillRect(visible.x, visible.y, visible.width, visible.height)
+  // Flat bands, because a gradient is dithered, and would make a saved picture many times as large.
+  context.fillStyle = palette.seaDeep
+  const { d: density, f: offset } = context.getTransform()
+  const edgeOf = (band: number): number =>
+    (Math.round((coastY + ((bottom(bounds) - coastY) * band) / seaBands) * density + offset) - offset) / density
+  for (let band = 1; band <= seaBands; band++) {
+    context.globalAlpha = band / seaBands
+    context.fillRect(
+      visible.x,
+      edgeOf(band),
+      visible.width,
+      Math.max(0, (band < seaBands ? edgeOf(band + 1) : bottom(visible)) - edgeOf(band)),
+    )
+  }
 
   const beyond = 20 * scale
   const [left, top, end, foot] = [
