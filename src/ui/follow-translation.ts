@@ -60,6 +60,8 @@ export function followTranslation(root: Node = document.body): () => void {
     // An element that is in its place is not moved, which would take the focus from it.
     for (const [at, child] of children.entries())
       if (parent.childNodes[at] !== child) parent.insertBefore(child, parent.childNodes[at] ?? null)
+    // In one batch with the next translation, these changes would be undone with it.
+    page.takeRecords()
   }
 
   page.observe(root, { childList: true, subtree: true })
