@@ -7,6 +7,7 @@ import type { Trace, TraceRecord } from '../../simulation/trace.ts'
 import type { Timekeeper } from '../playback/timekeeper.ts'
 import type { Projector } from '../projection/projector.ts'
 import type { Input } from '../recorder.ts'
+import { standInLabel } from '../stand-in-label.ts'
 import { isMeantToWrite } from './acts/client-exit.ts'
 import { Narrator } from './narrator.ts'
 import { nodeOutages } from './node-outages.ts'
@@ -159,7 +160,8 @@ export class StoryPlayer {
   #isOvertaken({ story, atMs }: Position): boolean {
     const { lastInput: input, continuingInput } = this.#narrator
     if (!input || input.id <= story.id || input.id === continuingInput || !isMeantToWrite(input)) return false
-    return atMs <= input.atMs && !this.#time.isInPast
+    // A stand-in gets no story of its own, and updates the cause in this one.
+    return atMs <= input.atMs && !this.#time.isInPast && !String(input.detail).includes(standInLabel)
   }
 
   /** Before the first step of all, the index is -1. */
