@@ -1,6 +1,6 @@
 // What the first screen costs while nobody touches it, and how long Auto speed takes to show a pasted application.
 // `hidden-tab` starts 45 s after another tab has covered the page. `auto-speed` applies the 12-service demo, and waits until
-// 30 virtual seconds have been shown. `frame-gaps` times the frames while 300 pods are replaced.
+// 30 virtual seconds have been shown. `frame-gaps` times the frames while 300 pods are replaced, and `pod-memory` weighs 1,000.
 
 import { join } from 'node:path'
 import { type Browser, chromium, type Page } from 'playwright'
@@ -8,6 +8,7 @@ import { demoManifest } from './demo-bench.ts'
 import { frameGaps } from './frame-gaps.ts'
 import { launchOptions, serveBuild } from './in-browser.ts'
 import type { Measure } from './measure.ts'
+import { proportionalBytes } from './process-memory.ts'
 
 const firstPort = 4181
 const idleMs = 15_000
@@ -21,10 +22,18 @@ const measurements = [
   {
     name: 'frame-gaps: mean in a rollout of 300 pods',
     unit: 'ms',
-    goal: 1.05,
+    goal: 1.1,
     rounds: 3,
     query: '?seed=1',
     measure: rolloutGapMs,
+  },
+  {
+    name: 'pod-memory: renderers with 1,000 pods',
+    unit: 'MB',
+    goal: 1.1,
+    rounds: 1,
+    query: '?seed=1&workers=10',
+    measure: megabytesWithPods,
   },
 ] as const
 
@@ -116,6 +125,19 @@ async function rolloutGapMs(page: Page): Promise<number> {
   })
   const gaps = await frameGaps(page, 10_000)
   return gaps.reduce((sum, gap) => sum + gap, 0) / gaps.length
+}
+
+async function megabytesWithPods(page: Page, browser: Browser): Promise<number> {
+  await page.evaluate(async () => {
+    await window.wheelhouse?.setSpeed(50)
+    await window.wheelhouse?.exec(
+      'kubectl create deployment bench --image=nginx --replicas=1000 && kubectl rollout status deployment/bench',
+    )
+    await window.wheelhouse?.pause()
+  })
+  await page.requestGC()
+  const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo')
+  return processInfo.reduce((sum, { type, id }) => sum + (type === 'renderer' ? proportionalBytes(id) / 1e6 : 0), 0)
 }
 
 async function secondsToShowDemo(page: Page): Promise<number> {

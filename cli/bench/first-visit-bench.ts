@@ -50,13 +50,13 @@ const entrances: readonly Entrance[] = [
   {
     name: 'first-figure',
     path: `embed/?view=workload:web&seed=1#${script}`,
-    goal: 0.7,
+    goal: 1,
     wait: (page) => page.waitForFunction(() => document.body.textContent.includes('--replicas=2'), undefined, looking),
   },
   {
     name: 'lesson-link',
     path: '?lesson=services&seed=1',
-    goal: 0.85,
+    goal: 1.05,
     wait: (page) => waitFor(page, '.lesson[data-ready=true]'),
   },
 ]

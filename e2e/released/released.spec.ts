@@ -29,7 +29,7 @@ function storedVersions(page: Page) {
         const open = indexedDB.open('wheelhouse')
         open.onsuccess = () => {
           const runs = open.result.transaction('runs').objectStore('runs').getAll()
-          runs.onsuccess = () => resolve(runs.result.map(({ recording }) => recording.version))
+          runs.onsuccess = () => resolve(runs.result.map(({ recording }) => recording.version).sort((a, b) => a - b))
         }
       }),
   )
@@ -80,12 +80,13 @@ test('browser-storage.json opens completely, and stays in format 1 until it is c
   await expect(page.getByRole('progressbar', { name: 'Opening the cluster' })).toBeVisible()
   await page.getByRole('button', { name: 'Cancel' }).click()
   await expect(page.getByRole('alert')).toContainText('Opening was canceled')
-  expect(await storedVersions(page)).toEqual([1])
+  // The other cluster is Recovered files, which holds the tabs that clusters used to share.
+  expect(await storedVersions(page)).toEqual([1, 2])
 
   await page.unroute(converter)
   await answerWarning(page, 'Try again')
   await expect(page.locator('.session-notice')).toContainText('history', { timeout: 60_000 })
-  await expect.poll(() => storedVersions(page)).toEqual([2])
+  await expect.poll(() => storedVersions(page)).toEqual([2, 2])
   await page.route(converter, (route) => route.abort())
   await page.reload()
   await expectWholeRun(page)
@@ -93,6 +94,8 @@ test('browser-storage.json opens completely, and stays in format 1 until it is c
     'hello-web.yaml',
     'notes.yaml',
   ])
+  await openSessions(page)
+  await expect(page.getByRole('dialog')).toContainText('Recovered files')
 })
 
 test('canceling returns to the previous run, and a checkpoint says where history begins', async ({
