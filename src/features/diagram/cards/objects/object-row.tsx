@@ -127,12 +127,14 @@ export function ObjectRow({ row, isLit }: { readonly row: Row; readonly isLit: b
             {state}
           </span>
         )}
-        {object.replicas && object.goneAtMs === undefined && (row.hasNoun || reason || isBehind) && (
-          <span className={classNames('object-noun card-note', (!isMet || mark || isBehind) && 'is-unmet')}>
-            {' '}
-            {isBehind ? text.objects.readyNow(readyNow) : text.objects.readyNoun}
-          </span>
-        )}
+        {object.replicas &&
+          object.goneAtMs === undefined &&
+          (row.hasNoun || (reason && !isReasonBelow) || isBehind) && (
+            <span className={classNames('object-noun card-note', (!isMet || mark || isBehind) && 'is-unmet')}>
+              {' '}
+              {isBehind ? text.objects.readyNow(readyNow) : text.objects.readyNoun}
+            </span>
+          )}
       </span>
       {factLines > 0 && (
         <span

@@ -93,7 +93,7 @@ const laneHeights = { roomy: 30, tight: 11 }
 /** Narrower ships may take a second row. */
 const minSingleRow = 150
 const ampleDeck = 184
-const amplePod = 52
+const amplePod = 68
 const minGridHeight = 60
 const minikubeDeck = 44
 
@@ -146,7 +146,7 @@ export function plan(content: Content, pane: Size, choice: Choice, sizing: Sizin
   // The ships stay near the shore, and what their pods do not need is open sea.
   const isFilled =
     shelf > 0 || shipRows > 1 || inOneRow < minSingleRow || aspect || content.isDeckBusy || groups.size === 0
-  const maxHeight = isFilled ? Infinity : hull + tagWater + Math.max(ampleDeck, podRows * amplePod)
+  const maxHeight = isFilled ? Infinity : hull + tagWater + Math.max(ampleDeck, load.pods * amplePod)
   const workerArea = rect(
     margin - gutterWidth / 2,
     top,
