@@ -201,7 +201,7 @@ export function PodsRow({ row }: { readonly row: Row }): ReactNode {
   const owner = useObject(row.podsOf ?? '')
   const { grouping } = useCard().layout
   const hue = useCluster((cluster) => colorOf(cluster, grouping, owner))
-  const [all = 0, leaving = 0] = useRows(({ byPlural, objects: known }) => {
+  const [all, leaving] = useRows(({ byPlural, objects: known }): [number, number] => {
     const pods = (byPlural.get('pods') ?? []).map((uid) => known.get(uid)).filter((pod) => pod?.owner === row.podsOf)
     return [pods.length, pods.filter((pod) => pod?.goneAtMs !== undefined).length]
   })
