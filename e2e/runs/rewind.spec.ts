@@ -76,7 +76,8 @@ test('without a standby, Undo is drawn before the replay, and a command waits fo
   await page.getByRole('button', { name: /^Redo: .*--replicas=3/ }).click()
   await expect(pods(page, 'web-')).toHaveCount(3)
   await exec(page, 'kubectl cordon worker-1')
-  await expect(page.getByRole('button', { name: 'Redo', exact: true })).toBeDisabled()
+  await expect(page.getByRole('button', { name: 'Recover undone work' })).toBeVisible()
+  await expect(page.getByRole('button', { name: /^Redo/ })).toHaveCount(0)
 })
 
 test('an object that takes the place of an undone one does not inherit its selection', async ({
