@@ -61,6 +61,15 @@ test('tabbing through the editor leaves its text alone, and Tab indents after an
   }
   for (const key of ['Home', 'Tab']) await page.keyboard.press(key)
   await expect.poll(() => line.textContent()).toMatch(/^\s{4}a:/)
+
+  // A screen reader moves the focus without a key that the page sees.
+  const input = await page.locator(':focus').elementHandle()
+  await page.getByRole('button', { name: 'Ask', exact: true }).press('ArrowDown')
+  await input?.focus()
+  await expect(focused).toHaveCount(1)
+  await page.keyboard.press('Tab')
+  await expect(focused).toHaveCount(0)
+  expect(await line.textContent()).toMatch(/^\s{4}a:/)
 })
 
 test('every control in the tab order has a focus indicator', async ({ page, troubles: _ }) => {

@@ -188,6 +188,15 @@ test('a round of a puzzle can be played by ear', async ({ page, troubles: _ }) =
 test.describe('in Firefox on Linux', () => {
   test.use({ userAgent: 'Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0' })
 
+  test('a piece of a puzzle is named when the focus returns to it from a button that is gone', async ({ page }) => {
+    await page.goto('?lesson=puzzle-scheduler&seed=1')
+    await button(page, 'db: Pick up').press('Enter')
+    await expect(button(page, 'Schedule on worker-1')).toBeFocused()
+    const hears = await hearing(page)
+    await page.keyboard.press('Escape')
+    await hears(/^\w+: Pick up$/)
+  })
+
   test('the focus reaches the field of Ask through its dialog, and no key is lost', async ({ page }) => {
     await page.goto('./?seed=1')
     const focused = await page.evaluateHandle(() => {

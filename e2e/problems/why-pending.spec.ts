@@ -1,5 +1,5 @@
 import { drawn } from '../drawn.ts'
-import { expect, pods, showDetails, test, visit } from '../visit.ts'
+import { diagram, exec, expect, pods, showDetails, test, visit } from '../visit.ts'
 
 test('a pod that requests too much shows why it is pending and offers a fix that can be applied', async ({
   page,
@@ -42,4 +42,27 @@ test('a pod that requests too much shows why it is pending and offers a fix that
   await view.getByRole('button', { name: 'Cluster' }).click()
   await expect(pods(page, 'big', 'Pending')).toHaveCount(0, { timeout: 60_000 })
   await expect(pods(page, 'big')).toHaveCount(1, { timeout: 60_000 })
+})
+
+test('a node is called full only when little is left, and otherwise lacks CPU for the pod that waits', async ({
+  page,
+  troubles: _,
+}) => {
+  await visit(page)
+  const run = (name: string, cpu: string) =>
+    exec(
+      page,
+      `kubectl run ${name} --image=nginx --override-type=strategic --overrides='${JSON.stringify({
+        spec: {
+          nodeSelector: { 'kubernetes.io/hostname': 'worker-1' },
+          containers: [{ name, resources: { requests: { cpu } } }],
+        },
+      })}'`,
+    )
+  const label = diagram(page).locator('.gauge.is-full')
+  await run('first', '1100m')
+  await run('second', '1100m')
+  await expect(label).toHaveText(['Lacks CPU'])
+  await run('third', '700m')
+  await expect(label).toHaveText(['CPU full'])
 })
