@@ -1,7 +1,7 @@
 // The steps of scripts/test.mjs, in the order in which they start.
 import { writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { always, core, undrawnTests } from './browser-sample.mjs'
+import { always, core, coreFiles, undrawnTests } from './browser-sample.mjs'
 import { playwrightResults, vitestResults } from './test-reports.mjs'
 import { runAsync, typeChecks } from './tools.mjs'
 
@@ -101,7 +101,7 @@ export const steps = {
   build: { lane: 'node', ...commands(['node', 'scripts/build.mjs']) },
   // No retry: a property test that fails once has found a bug.
   unit: { lane: 'node', ...vitest('node', [allCores], { exclude: outsideUnit }) },
-  e2e: playwright('--grep', core, '--grep-invert', '@soak'),
+  e2e: playwright('--grep', core, '--grep-invert', '@soak', ...coreFiles()),
   browser: vitest('browser', ['--retry', '1']),
   'unit-full': vitest('node', ['--project', 'reload', allCores], {
     ...fastNode,
