@@ -96,6 +96,8 @@ const ampleDeck = 184
 const amplePod = 68
 const minGridHeight = 60
 const minikubeDeck = 44
+/** The tier is the most expensive part of a plan, and many plans of one layout share it. */
+const tiers = new WeakMap<Content, Map<string, Tier>>()
 
 export function plan(content: Content, pane: Size, choice: Choice, sizing: Sizing): Plan {
   const { others, groups, drawnParts, load, aspect } = content
@@ -105,10 +107,7 @@ export function plan(content: Content, pane: Size, choice: Choice, sizing: Sizin
   const isNarrow = Math.round(width) < minWideWidth
   const listWidth = columns > 1 ? doubleListWidth : sizing.listWidth(width)
   const mainWidth = width - 2 * margin - (columns && listWidth + listGap)
-  // Only minikube schedules pods on its control plane node when it has workers.
-  const deck = groups.size > 0 && others.some(({ tool }) => tool === 'minikube') ? minikubeDeck : 0
-  const tierAt = (at: number): Tier =>
-    controlPlaneTier(others, { x: margin, y: margin, width: mainWidth }, isNarrow, at, drawnParts, deck)
+  const tierAt = (at: number): Tier => tierOf(content, mainWidth, isNarrow, at)
   const tier = tierAt(spacing)
   const podArea = content.view === 'cluster' ? sizing.queue(mainWidth, spacing) : undefined
   const queue = podArea && {
@@ -172,6 +171,19 @@ export function plan(content: Content, pane: Size, choice: Choice, sizing: Sizin
       ? { width: listWidth, height: (form === 2 ? top : height) - 2 * margin }
       : { width: mainWidth, height: shelf - rowGap },
   }
+}
+
+function tierOf(content: Content, width: number, isNarrow: boolean, spacing: number): Tier {
+  const known = tiers.get(content) ?? new Map<string, Tier>()
+  const key = `${width} ${isNarrow} ${spacing}`
+  const cached = known.get(key)
+  if (cached) return cached
+  const { others, groups, drawnParts } = content
+  // Only minikube schedules pods on its control plane node when it has workers.
+  const deck = groups.size > 0 && others.some(({ tool }) => tool === 'minikube') ? minikubeDeck : 0
+  const tier = controlPlaneTier(others, { x: margin, y: margin, width }, isNarrow, spacing, drawnParts, deck)
+  tiers.set(content, known.set(key, tier))
+  return tier
 }
 
 export function listColumns(width: number): number {
