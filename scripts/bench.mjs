@@ -8,10 +8,12 @@ import { isSiteCurrent } from './build-stamp.mjs'
 if (!isSiteCurrent() && spawnSync(process.execPath, ['scripts/build.mjs'], { stdio: 'ignore' }).status !== 0)
   throw new Error('the build failed: run npm run build to see why')
 
-const outDir = 'node_modules/.cache/bench'
+// One level below the root, as `packagePath` expects of a bundle.
+const outDir = '.bench'
 await build({
   configFile: false,
   logLevel: 'error',
+  publicDir: false,
   build: { ssr: 'cli/bench.ts', outDir, emptyOutDir: true, target: 'node20', minify: false },
 })
 const { status } = spawnSync(
