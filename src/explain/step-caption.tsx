@@ -74,7 +74,7 @@ export function StepCaption(props: { readonly isEmbedded: boolean; readonly isWa
       {isTrailing && !isEmbedded && current?.isSpotlit && (
         <span className="caption-behind" data-tooltip={text.behindHint}>
           <History aria-hidden="true" />
-          <span>{text.behind}</span>
+          <span className="caption-behind-text">{text.behind}</span>
         </span>
       )}
       {step && !isEmbedded && isRequest && <PathButton />}

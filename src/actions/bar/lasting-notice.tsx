@@ -50,7 +50,7 @@ export function LastingNotice({ message, tone = 'info', className, details, chil
             icon={tone === 'info' ? <Info /> : <TriangleAlert />}
             onClick={() => setIsOpen(true)}
           />
-          <span>{message}</span>
+          <span className="notice-message">{message}</span>
         </label>
         {children}
         {onClose && <IconButton size="small" label={text.close} icon={<X />} onClick={onClose} />}
