@@ -1,46 +1,48 @@
 // Chromium keeps one invalidation set for all `:has()` rules. With `.a:has(.b) > span` anywhere in the page's CSS, each pod that
-// appears in the diagram restyles every span in it.
+// appears in the diagram restyles every span in it. With `.a:has(.b) > :not(.c)`, it restyles every element.
 import { readdirSync, readFileSync } from 'node:fs'
-import { Features, transform } from 'lightningcss'
+import { Features, type Selector, transform } from 'lightningcss'
 import { expect, it } from 'vitest'
 
 /** The diagram has hundreds of these. */
 const commonTags = new Set(['button', 'div', 'path', 'span', 'svg'])
 
-/** The common tags that follow a `:has()` as the subject of a rule, without a class. */
-function bareSubjects(css: string): string[] {
-  const { code } = transform({ filename: '', code: Buffer.from(css), include: Features.Nesting })
-  const found: string[] = []
-  transform({
-    filename: '',
-    code,
-    visitor: {
-      Selector(parts) {
-        const start = parts.findLastIndex(({ type }) => type === 'combinator') + 1
-        const subject = parts.slice(start)
-        const followsHas = JSON.stringify(parts.slice(0, start)).includes('"kind":"has"')
-        if (followsHas && !subject.some(({ type }) => type === 'class'))
-          for (const part of subject) if (part.type === 'type' && commonTags.has(part.name)) found.push(part.name)
-      },
-    },
+const subjectStart = (parts: Selector): number => parts.findLastIndex(({ type }) => type === 'combinator') + 1
+
+function hasNarrowSubject(parts: Selector): boolean {
+  return parts.slice(subjectStart(parts)).some((part) => {
+    if (part.type === 'type') return !commonTags.has(part.name)
+    if (part.type === 'pseudo-class' && part.kind === 'is') return part.selectors.every(hasNarrowSubject)
+    return ['class', 'id', 'attribute'].includes(part.type)
   })
-  return found
 }
 
-it('finds a bare subject after :has(), also in nested and negated rules', () => {
-  expect(bareSubjects('.a:has(.b) > span { top: 0 } .a:not(:has(.b)) { button { top: 0 } }')).toEqual([
-    'span',
-    'button',
-  ])
-  expect(bareSubjects('.a:has(.b) > span.c, .a span:has(.b), .a span { top: 0 }')).toEqual([])
+/** Whether a rule has a `:has()` before a subject that is a common tag or any element. */
+function restylesWidely(css: string): boolean {
+  const { code } = transform({ filename: '', code: Buffer.from(css), include: Features.Nesting })
+  const selectors: Selector[] = []
+  transform({ filename: '', code, visitor: { Selector: (parts) => void selectors.push(parts) } })
+  return selectors.some(
+    (parts) => JSON.stringify(parts.slice(0, subjectStart(parts))).includes('"kind":"has"') && !hasNarrowSubject(parts),
+  )
+}
+
+it.each([
+  ['.a:has(.b) > span { top: 0 }', true],
+  ['.a:not(:has(.b)) { button { top: 0 } }', true],
+  ['.a:has(.b) :is(.c, .d > :not(progress)) { top: 0 }', true],
+  ['.a:has(.b) > :is(span.c, .d), .a:has(.b) h1 { top: 0 }', false],
+  ['.a span:has(.b), .a span { top: 0 }', false],
+])('%s restyles widely: %s', (css, expected) => {
+  expect(restylesWidely(css)).toBe(expected)
 })
 
-it('selects by class after :has() in every stylesheet', () => {
+it('has no such rule in a stylesheet for the screen', () => {
   const files = ['src', 'embed'].flatMap((top) =>
     readdirSync(top, { recursive: true, encoding: 'utf8' })
-      .filter((name) => name.endsWith('.css'))
+      .filter((name) => name.endsWith('.css') && !name.endsWith('print.css'))
       .map((name) => `${top}/${name}`),
   )
   expect(files.length).toBeGreaterThan(50)
-  expect(files.flatMap((file) => bareSubjects(readFileSync(file, 'utf8')).map((tag) => `${file}: ${tag}`))).toEqual([])
+  expect(files.filter((file) => restylesWidely(readFileSync(file, 'utf8')))).toEqual([])
 })

@@ -55,7 +55,7 @@ function OtherBranch({ branch, view, ...picture }: ComparisonProps & { readonly 
           <ViewPicture {...picture} result={result} />
         </CommandContext>
       ) : (
-        <div className="view-empty" role="status">
+        <div className="view-empty comparison-loading" role="status">
           {error === undefined ? text.loading(branch.name) : text.failed(error)}
           {error === undefined && <progress value={progress} aria-label={text.loading(branch.name)} />}
           <Button size="small" onClick={() => compareBranch('')}>
