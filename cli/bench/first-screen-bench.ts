@@ -22,7 +22,7 @@ const measurements = [
   {
     name: 'frame-gaps: mean in a rollout of 300 pods',
     unit: 'ms',
-    goal: 1.1,
+    goal: 1.05,
     rounds: 3,
     query: '?seed=1',
     measure: rolloutGapMs,
