@@ -122,6 +122,8 @@ export const behaviorChanges = {
   'nginx-worker-user': '1.2.0',
   /** nginx resolves a name in a variable only through `resolver`. */
   'nginx-resolver': '1.2.0',
+  /** nginx redirects to a path with an absolute URL that has its own port, unless its configuration says otherwise. */
+  'nginx-redirects': '1.2.0',
   /** The ping of the BusyBox image needs NET_RAW. */
   'ping-needs-raw-socket': '1.2.0',
   /** containerd ignores a pod's capability whose name starts with CAP_. */

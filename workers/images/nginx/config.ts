@@ -30,7 +30,7 @@ export type NginxConfig = {
   readonly upstreams: ReadonlyMap<string, readonly string[]>
   /** The hosts that nginx resolves when it loads the configuration, with the error if one is unknown. */
   readonly hosts: ReadonlyMap<string, string>
-  /** Valid directives that would change a response, but are not applied. */
+  /** Valid directives that would change a response, but are not applied. Those of redirects are, since `nginx-redirects`. */
   readonly unapplied: readonly Directive[]
   /** Every log that is in use. */
   readonly logNames: readonly (readonly [LogKind, string])[]

@@ -18,6 +18,7 @@ import { clientOf, plainPortResponse, stopOnInterrupt } from '../serve.ts'
 import { imageVersion } from '../version.ts'
 import { createRuntimeFiles, type NginxConfig, readConfig, restoreConfig } from './config.ts'
 import { errorLines, logError, openLogs, writeTo } from './logs.ts'
+import { redirectDirectives } from './redirects.ts'
 import { errorPage, handle, page, type Site, type Visit } from './requests.ts'
 import { ConfigError, failedCall, OpenError } from './syntax.ts'
 
@@ -115,10 +116,12 @@ async function resolveHosts(host: Host, { hosts }: NginxConfig): Promise<Site['a
 }
 
 function siteOf(host: Host, context: NginxContext, config: NginxConfig, addresses: Site['addresses']): Site {
-  for (const { name, at } of config.unapplied)
+  for (const { name, at } of config.unapplied) {
+    if (redirectDirectives.includes(name) && host.applies('nginx-redirects')) continue
     reportNoEffect(host, `the "${name}" directive`, (text) =>
       host.stdio.error(errorLines(host, 'warn', `${text} in ${at}`)),
     )
+  }
   const subject = context.config?.metadata.name ?? host.hostname
   // A package, or a build step that was skipped, may have prepared a directory that is missing here.
   const isFatal = (): boolean =>

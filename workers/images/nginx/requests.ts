@@ -6,6 +6,7 @@ import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import { find, inherited, type Scopes, type Server } from './config.ts'
 import { type Logger, logError } from './logs.ts'
+import { redirectTarget } from './redirects.ts'
 import { resolveName } from './resolver.ts'
 import type { Directive } from './syntax.ts'
 
@@ -159,14 +160,19 @@ function route(visit: Visit, server: Server, target: string, redirects: number):
 function returnResponse(visit: Visit, scopes: Scopes, [first = '', second]: readonly string[]): HttpResponse {
   const [status, given] = /^\d+$/.test(first) ? [Number(first), second] : [302, first]
   const text = given === undefined ? undefined : expand(visit, scopes, given)
-  if (status > 300 && status < 309) return page(visit.site, status, undefined, { location: text ?? '' })
+  if (status > 300 && status < 309) {
+    const location =
+      text?.startsWith('/') && visit.site.host.applies('nginx-redirects') ? redirectTarget(visit, text) : (text ?? '')
+    return page(visit.site, status, undefined, { location })
+  }
   if (text === undefined && status >= 400) return page(visit.site, status)
   return page(visit.site, status, text ?? '', {
     'content-type': inherited(scopes, 'default_type')[0]?.args[0] ?? 'text/plain',
   })
 }
 
-function serveFile({ site, request, uri }: Visit, scopes: Scopes, path: string): HttpResponse {
+function serveFile(visit: Visit, scopes: Scopes, path: string): HttpResponse {
+  const { site, request, uri } = visit
   if (request.method !== 'GET' && request.method !== 'HEAD') return page(site, 405)
   const fs = site.files()
   const indexes = inherited(scopes, 'index').flatMap(({ args }) => args)
@@ -181,8 +187,12 @@ function serveFile({ site, request, uri }: Visit, scopes: Scopes, path: string):
     })
   }
   const type = fs.tryStat(path)?.type
-  if (type === 'directory' && !uri.endsWith('/'))
-    return page(site, 301, undefined, { location: `http://${request.headers['host']}${uri}/` })
+  if (type === 'directory' && !uri.endsWith('/')) {
+    const location = site.host.applies('nginx-redirects')
+      ? redirectTarget(visit, `${uri}/${/\?.+/.exec(request.path)?.[0] ?? ''}`)
+      : `http://${request.headers['host']}${uri}/`
+    return page(site, 301, undefined, { location })
+  }
   if (type === 'directory' && fs.tryReaddir(path).length === 0)
     site.host.trace.reportCause({ type: 'empty-host-path', directory: path })
   const isDenied = type === 'file' || fs.walk(path) === 'EACCES'

@@ -73,6 +73,14 @@ const servers: Readonly<Record<string, GatedCase>> = {
     now: /^404 404 404 "GET \/c\nGET \/b$/,
     before: /"GET \/a\n"GET \/b\n"GET \/c\n.*No such file/,
   },
+  'nginx redirects to its own port': {
+    documents: site(`listen 80; listen 8080; server_name shop.example; root /usr/share;
+      location /a { return 301 /x; } location /b { absolute_redirect off; return 302 /x; }
+      location /c { port_in_redirect off; return 307 /x; } location /d { server_name_in_redirect on; return 308 /x; }`),
+    check: `for path in :8080/a /a :8080/b :8080/c :8080/d ':8080/nginx?q=1'; do kubectl exec web -- curl -sI -H 'Host: Web:99' localhost$path | grep -i ^location | tr -d '\\r' | cut -d' ' -f2; done | xargs; kubectl logs web | grep -c _redirect`,
+    now: /^http:..web:8080\/x http:..web\/x \/x http:..web\/x http:..shop.example:8080\/x http:..web:8080\/nginx\/\?q=1\n0$/,
+    before: /^(\/x ){5}http:..Web:99\/nginx\/\n3$/,
+  },
   'nginx needs the directory of a log': {
     documents: [deployment('web', `${nginx}, ${mount('/var/log')}`).replace('containers:', `${scratch}, containers:`)],
     check: 'kubectl logs deploy/web',
