@@ -1,6 +1,6 @@
 import { drawn } from '../drawn.ts'
 import { showView } from '../views/views.ts'
-import { exec, expect, test, visit } from '../visit.ts'
+import { clusterIsUp, exec, expect, startNewCluster, test, visit } from '../visit.ts'
 
 test('a rehearsal finds a budget that blocks the drain, and can be watched without losing the run', {
   tag: '@always',
@@ -40,6 +40,14 @@ kubectl create pdb keep-all --selector=app=queue --min-available=2; kubectl roll
   await exec(page, 'kubectl delete pdb keep-all')
   await expect(panel).toContainText('The application has changed since these results.')
   await expect(button('Watch: Drain')).toBeHidden()
+
+  await startNewCluster(page)
+  await expect(panel).toBeHidden()
+  await clusterIsUp(page)
+  await exec(page, 'kubectl create deployment web --image=nginx')
+  await showView(page, 'app')
+  await expect(button('Rehearse')).toBeVisible()
+  await expect(panel.getByRole('listitem')).toHaveCount(0)
 })
 
 test('Watch plays the failed requests at Auto speed, and stops after them @soak', async ({ page }) => {

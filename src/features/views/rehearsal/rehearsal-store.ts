@@ -7,6 +7,7 @@ import { openAsBranch, replaceBranch, returnTo } from '#src/bridge/fork.ts'
 import { WorkerStoppedError } from '#src/bridge/guarded-link.ts'
 import { openReplayWorker, type ReplayWorker } from '#src/bridge/replay-worker.ts'
 import { currentCluster, onFrame } from '#src/state/cluster/cluster-store.ts'
+import { useSession } from '#src/state/storage/session.ts'
 import { dropBranch, setWatchedRehearsal, useBranches } from '#src/state/time/branches.ts'
 import { usePlayback } from '#src/state/time/playback.ts'
 import type { Recording } from '#workers/contract/recording.ts'
@@ -42,6 +43,15 @@ let attempts = 0
 
 restoreResults()
 useBranches.subscribe(({ rehearsal }, before) => rehearsal !== before.rehearsal && restoreResults())
+// A session's branches are restored just after its ID has been set.
+useSession.subscribe(({ id }, before) => id !== before.id && queueMicrotask(followSession))
+
+/** Results belong to the session that was rehearsed. */
+function followSession(): void {
+  cancelRehearsal()
+  useRehearsals.setState(noRehearsals)
+  restoreResults()
+}
 
 /** Shows the results that a session was stored with. */
 function restoreResults(): void {
