@@ -104,7 +104,7 @@ Flags:
   --peer           Also run @ngrok/webernetes, which is installed on first use
   --peer-dir DIR   The same, with the copy of the package in DIR
   --rounds N       Runs of each version in cold, replay, cli-run, render, editor, terminal, figure-editor, files, first-command,
-                   slow-laptop, idle-memory, next-lesson and next-task, or the number of lessons in step-link
+                   slow-laptop, first-screen, idle-memory, next-lesson, next-task and others, or the number of lessons in step-link
   --json           Print one JSON line per measurement: name, value, unit, goal`,
   flags: { only: '', baseline: '', peer: false, 'peer-dir': '', rounds: '', json: false },
   async run(flags, io) {

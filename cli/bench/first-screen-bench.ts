@@ -4,10 +4,11 @@
 
 import { join } from 'node:path'
 import { type Browser, chromium, type Page } from 'playwright'
+import type { Comparisons } from './cold/cold-bench.ts'
 import { demoManifest } from './demo-bench.ts'
 import { frameGaps } from './frame-gaps.ts'
 import { launchOptions, rendererCpuMs, serveBuild } from './in-browser.ts'
-import type { Measure } from './measure.ts'
+import { inBothOrders, type Measure, median } from './measure.ts'
 import { rendererMegabytes } from './process-memory.ts'
 
 const firstPort = 4181
@@ -44,13 +45,13 @@ const measurements = [
 /** `baseline` is a built checkout of another version, or ''. */
 export async function* measureFirstScreen(
   only: string | undefined,
-  { baseline }: { readonly baseline: string },
+  { baseline, rounds }: Comparisons,
 ): AsyncGenerator<Measure> {
   const directories = baseline === '' ? ['dist'] : ['dist', join(baseline, 'dist')]
   for (const measurement of measurements) {
     const { name, unit, goal } = measurement
     if (only !== undefined && !name.startsWith(`${only}:`)) continue
-    const [own = 0, base] = await medians(measurement, directories)
+    const [own = 0, base] = await medians(measurement, directories, rounds ?? measurement.rounds)
     yield { name, value: own, unit, goal: null }
     if (base !== undefined) yield { name: `${name} / baseline`, value: own / base, unit: '×', goal }
   }
@@ -58,27 +59,27 @@ export async function* measureFirstScreen(
 
 /** The builds take turns, each in a new browser context. */
 async function medians(
-  { rounds, query, measure }: (typeof measurements)[number],
+  { query, measure }: (typeof measurements)[number],
   directories: readonly string[],
+  rounds: number,
 ): Promise<number[]> {
   const sites: { readonly address: string; readonly stop: () => void; readonly values: number[] }[] = []
   const browser = await chromium.launch(launchOptions())
   try {
     for (const directory of directories)
       sites.push({ ...(await serveBuild(directory, firstPort + sites.length)), values: [] })
-    for (let round = 0; round < rounds; round++)
-      for (const { address, values } of sites) {
-        const page = await browser.newPage({
-          viewport: { width: 1366, height: 650 },
-          locale: 'en-US',
-          serviceWorkers: 'block',
-        })
-        await page.goto(address + query)
-        await page.locator('.time-track').waitFor({ timeout: 120_000 })
-        values.push(await measure(page, browser))
-        await page.close()
-      }
-    return sites.map(({ values }) => values.toSorted((a, b) => a - b)[Math.floor(rounds / 2)] ?? 0)
+    for (const { address, values } of inBothOrders(sites, rounds)) {
+      const page = await browser.newPage({
+        viewport: { width: 1366, height: 650 },
+        locale: 'en-US',
+        serviceWorkers: 'block',
+      })
+      await page.goto(address + query)
+      await page.locator('.time-track').waitFor({ timeout: 120_000 })
+      values.push(await measure(page, browser))
+      await page.close()
+    }
+    return sites.map(({ values }) => median(values))
   } finally {
     for (const { stop } of sites) stop()
     await browser.close()
