@@ -128,6 +128,25 @@ test('a half-typed line goes on in a phone’s layout, and after it', async ({ p
   await expect(rows).toContainText(/echo 0-1-end\s*0-1-end/)
 })
 
+test('the terminal keeps the focus if the window is resized while a phone’s layout loads', async ({ page }) => {
+  let release = () => {}
+  const released = new Promise<void>((resolve) => {
+    release = resolve
+  })
+  await page.route(/phone-workspace.*\.js/, (route) => released.then(() => route.continue()))
+  await visit(page)
+  await openAtSide(page)
+  const input = page.locator('.xterm-helper-textarea')
+  for (const width of [590, 490, 390]) {
+    await page.setViewportSize({ width, height: 750 })
+    await expect(page.locator('.app.is-phone')).toBeVisible()
+    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))))
+  }
+  release()
+  await expect(page.locator('.phone-workspace')).toBeVisible()
+  await expect(input).toBeFocused()
+})
+
 test('Details shares the editor’s pane, and the terminal takes the side from a folded or empty editor', async ({
   page,
 }) => {

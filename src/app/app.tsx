@@ -25,7 +25,7 @@ import { followOpenedUrls } from './follow-opened-urls.ts'
 import { HeldInputNotice } from './held-input-notice.tsx'
 import { ConcealedWorkspace } from './layout/concealed-workspace.tsx'
 import { Header } from './layout/header.tsx'
-import { PanelInUse } from './layout/panel-in-use.ts'
+import { PanelInUse, useLayoutChange } from './layout/panel-in-use.ts'
 import { usePanelScale } from './layout/use-panel-scale.ts'
 import { Workspace } from './layout/workspace.tsx'
 import { ConnectionNotice } from './notices/connection-notice.tsx'
@@ -63,6 +63,7 @@ export function App() {
   const isStage = useWorkspace((workspace) => workspace.isStage) && seesCluster
   const isContrastHigh = useIsContrastHigh()
   const isPhone = useIsPhone()
+  const layoutChange = useLayoutChange(isPhone)
   const isNarrow = useIsNarrow()
   const hasNotice = useSession(({ notice }) => notice !== undefined)
   const hasLeftExam = usePlace((place) => place.hasLeftExam)
@@ -108,7 +109,7 @@ export function App() {
         <ConnectionNotice />
         <LazyBoundary failed={desktop}>
           {hasSlides ? <TalkWorkspace /> : hasBoard ? <BoardWorkspace /> : isPhone ? <PhoneWorkspace /> : desktop}
-          <PanelInUse isPhone={isPhone} />
+          <PanelInUse {...layoutChange} />
         </LazyBoundary>
         <LazyBoundary>{isStage && !isPhone && <StageTerminal />}</LazyBoundary>
       </main>
