@@ -85,6 +85,7 @@ test('Details and the buttons stay in place, and the past has no result of Apply
 test('a paste during Add is kept, wherever the focus is', { tag: '@always' }, async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await visit(page)
+  await expect(page.locator('.editor-code')).toBeVisible()
   let finishLoading = (): void => undefined
   const loading = new Promise<void>((resolve) => (finishLoading = resolve))
   await page.route(/serve-request/, (route) => loading.then(() => route.continue()))
