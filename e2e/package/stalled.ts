@@ -1,7 +1,7 @@
 // Stops a child process that does not finish, and says what it was waiting for. Vitest's own timeout does neither.
 import { execFileSync } from 'node:child_process'
 
-/** Kills a process and its descendants. Returns one entry for each, with its state, CPU time and command. */
+/** Kills a process and its descendants. Returns one entry for each, parents first, with its state, CPU time and command. */
 export function killTree(root: number): string[] {
   const columns = ['pid=', 'ppid=', 'stat=', 'time=', 'args='].flatMap((column) => ['-o', column])
   const processes = execFileSync('ps', ['-A', '-ww', ...columns], { encoding: 'utf8' })
@@ -16,7 +16,9 @@ export function killTree(root: number): string[] {
       if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error
     }
   }
-  return processes.filter(([pid]) => tree.has(Number(pid))).map((fields) => fields.slice(2).join(' '))
+  return [...tree]
+    .flatMap((member) => processes.filter(([pid]) => Number(pid) === member))
+    .map((fields) => fields.slice(2).join(' '))
 }
 
 /** Runs `run` again, with four times the limit, if it exceeds `limitMs`. Any other error is final. */
