@@ -19,7 +19,6 @@ import manifest from '../../package.json' with { type: 'json' }
 import { chromiumArgs, findChromium } from '../../scripts/chromium.mjs'
 import { codeBlocks, commandLines } from './code-blocks.ts'
 import { node, npm, serve } from './processes.ts'
-import { repeatIfStalled } from './stalled.ts'
 
 const cwd = mkdtempSync(join(tmpdir(), 'wheelhouse project '))
 const bin = join('node_modules/wheelhouse', manifest.bin.wheelhouse)
@@ -31,21 +30,13 @@ const textAt = async (url: string) => (await fetch(url)).text()
 const commands = [...commandLines('README.md', 'sh'), ...commandLines('docs/cli.md', 'sh example')]
 const [sdkScript = ''] = codeBlocks('docs/sdk.md', 'js')
 
-async function install(signal: AbortSignal) {
-  rmSync(join(cwd, 'node_modules'), { recursive: true, force: true })
-  const archive = (await npm(['pack', '--pack-destination', cwd], { signal })).trim().split('\n').at(-1)
+beforeAll(async () => {
+  const archive = (await npm(['pack', '--pack-destination', cwd])).trim().split('\n').at(-1)
   write('package.json', '{"type":"module"}')
-  await npm(['install', '--offline', '--omit=dev', `./${archive}`], { cwd, signal })
+  await npm(['install', '--offline', '--omit=dev', `./${archive}`], { cwd })
   cpSync('public/manifests', join(cwd, 'public/manifests'), { recursive: true })
-}
-
-/** `.ci/run` repeats such a line at the end of its log. */
-const reportFlaky = (message: string) => process.stderr.write(`\nFLAKY packing and installing ${message}\n`)
-
-// A hook's timeout would not name the cause. The installation has limits of its own, and deleting files tests nothing.
-const noTimeout = 0
-beforeAll(() => repeatIfStalled(install, 150_000, reportFlaky), noTimeout)
-afterAll(() => rmSync(cwd, { recursive: true }), noTimeout)
+})
+afterAll(() => rmSync(cwd, { recursive: true }))
 
 it('installs an executable and no other package', async () => {
   expect(readdirSync(join(cwd, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['wheelhouse'])

@@ -3,9 +3,8 @@ import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { promisify } from 'node:util'
 import { onTestFinished } from 'vitest'
-import { killTree } from './stalled.ts'
 
-type Options = { readonly cwd?: string; readonly env?: Readonly<Record<string, string>>; readonly signal?: AbortSignal }
+type Options = { readonly cwd?: string; readonly env?: Readonly<Record<string, string>> }
 
 // Vitest's NODE_ENV would select development builds, and its NODE_PATH would expose the checkout's modules.
 const inherited = Object.fromEntries(
@@ -13,22 +12,13 @@ const inherited = Object.fromEntries(
 )
 
 /** Runs Node and resolves with its standard output. Rejects with all output unless it exits with 0. */
-export async function node(args: readonly string[], { cwd, env, signal }: Options = {}): Promise<string> {
-  signal?.throwIfAborted()
-  const options = { cwd, env: { ...inherited, NO_COLOR: '1', ...env }, maxBuffer: 2 ** 26 }
-  const run = promisify(execFile)(process.execPath, args, options)
-  let stopped = ''
-  const stop = (): void => {
-    if (run.child.pid) stopped = `did not finish, with these processes left: ${killTree(run.child.pid).join(' | ')}\n`
-  }
-  signal?.addEventListener('abort', stop)
+export async function node(args: readonly string[], { cwd, env }: Options = {}): Promise<string> {
   try {
-    return (await run).stdout
+    const options = { cwd, env: { ...inherited, NO_COLOR: '1', ...env }, maxBuffer: 2 ** 26 }
+    return (await promisify(execFile)(process.execPath, args, options)).stdout
   } catch (error) {
     const { message, stdout } = error as Error & { stdout: string }
-    throw new Error(`${stopped}${message}\n${stdout}`)
-  } finally {
-    signal?.removeEventListener('abort', stop)
+    throw new Error(`${message}\n${stdout}`)
   }
 }
 
