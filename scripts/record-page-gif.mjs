@@ -1,17 +1,23 @@
-// Films a whole page, with its editor and text. Share → Picture saves only the view.
+// Films a page, with its editor, buttons and text. Share → Picture saves only the view.
 import { writeFileSync } from 'node:fs'
 import { buildSync } from 'esbuild'
 
-/** Takes screenshots until `action` has ended, and saves them as a GIF that runs `speed` times as fast. */
-export async function recordPageGif(page, path, speed, action) {
+/**
+ * Takes screenshots until `action` has ended, and saves them as a GIF that runs `speed` times as fast.
+ * @param {import('@playwright/test').Page} page
+ * @param {string} path
+ * @param {{ speed: number, clip?: { x: number, y: number, width: number, height: number } }} options `clip` is the part to film.
+ * @param {() => Promise<void>} action
+ */
+export async function recordPageGif(page, path, { speed, clip }, action) {
   const shots = []
   let isOver = false
   const acting = action().finally(() => {
     isOver = true
   })
-  while (!isOver) shots.push({ atMs: performance.now(), png: (await page.screenshot()).toString('base64') })
+  while (!isOver) shots.push({ atMs: performance.now(), png: (await page.screenshot({ clip })).toString('base64') })
   await acting
-  const size = page.viewportSize()
+  const size = clip ?? page.viewportSize()
   await page.goto('about:blank')
   const entryPoints = ['src/features/picture/gif-encoder.ts']
   const [bundle] = buildSync({ entryPoints, bundle: true, globalName: 'encoders', write: false }).outputFiles

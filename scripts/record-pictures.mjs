@@ -1,8 +1,9 @@
-// Records the manual's screenshots and the README's animation from the production build. `npm run posters` draws the views.
-//   npm run build && node scripts/record-pictures.mjs [problems] [traffic] [page] [editor] [dialogs] [talk] [homework] [exam] [incident] [rollout] [demo]
+// Records the manual's screenshots and the README's animations from the production build. `npm run posters` draws the views.
+//   npm run build && node scripts/record-pictures.mjs [problems] [traffic] [page] [editor] [dialogs] [talk] [homework] [exam] [incident] [rollout] [demo] [application]
 import { spawn } from 'node:child_process'
 import { mkdirSync, readFileSync } from 'node:fs'
 import { chromium, expect } from '@playwright/test'
+import { zipSync } from 'fflate'
 import { tsImport } from 'tsx/esm/api'
 import { chromiumArgs, findChromium } from './chromium.mjs'
 import { addPointer, recordPageGif } from './record-page-gif.mjs'
@@ -32,6 +33,7 @@ const recorders = {
   homework: recordHomework,
   rollout: recordRollout,
   demo: recordDemo,
+  application: recordApplication,
 }
 const requested = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(recorders)
 const browser = await chromium.launch({
@@ -244,7 +246,7 @@ async function recordDemo() {
   const readyPods = page.locator(`#diagram ${drawn.pod({ name: 'shop-', look: 'ready' })}`)
   const replicas = await replicasLine(page)
   const click = await addPointer(page)
-  await recordPageGif(page, 'docs/demo.gif', 1.25, async () => {
+  await recordPageGif(page, 'docs/demo.gif', { speed: 1.25 }, async () => {
     await click(replicas, { x: 104, y: 12 })
     for (const key of ['End', 'Backspace', '4']) await page.keyboard.press(key, { delay: 200 })
     await page.waitForTimeout(1000)
@@ -252,6 +254,63 @@ async function recordDemo() {
     await expect(readyPods).toHaveCount(4, { timeout: 120_000 })
     await page.waitForTimeout(4000)
   })
+}
+
+/** A dropped folder is applied, loses its database and recovers. Only the view is filmed, so that the README shows it at full size. */
+async function recordApplication() {
+  const { page, call } = await open('?seed=1')
+  await page.setViewportSize({ width: 1280, height: 600 })
+  await call('setSpeed', 4)
+  await page.getByRole('radio', { name: 'Application' }).check()
+  await dropFolder(page, 'my-app', { 'app.yaml': readFileSync('scripts/readme-application.yaml') })
+  /** @param {string} name */
+  const button = (name) => page.getByRole('button', { name, exact: true })
+  await button('Apply the folder').waitFor()
+  const view = page.locator('[data-view="app"]')
+  const clip = await page.getByRole('region', { name: 'Cluster diagram' }).boundingBox()
+  const click = await addPointer(page)
+  /** @param {string} action */
+  const scaleDatabase = async (action) => {
+    await click(button('Deployment postgres'), { x: 40, y: 12 })
+    await click(button(action))
+    // A selection dims the other arrows, and its objects cover the next card.
+    await button('Deployment postgres').press('Escape')
+  }
+  await recordPageGif(page, 'docs/application.gif', { speed: 1.25, clip }, async () => {
+    await click(button('Apply the folder'))
+    // Cards would slide across each other while the documents arrive.
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    await expect(view).toContainText('5 ready', { timeout: 120_000 })
+    await page.emulateMedia({ reducedMotion: 'no-preference' })
+    await call('setSpeed', 1)
+    await click(button('Send traffic'))
+    await click(page.getByRole('menuitem', { name: 'Send traffic to web' }))
+    await page.waitForTimeout(1500)
+    await scaleDatabase('Scale down')
+    await view.getByText('Calls fail').first().waitFor()
+    await page.waitForTimeout(6000)
+    await scaleDatabase('Scale up')
+    await expect(view.getByText('Calls fail')).toHaveCount(0, { timeout: 120_000 })
+    await page.waitForTimeout(4500)
+  })
+}
+
+/**
+ * A script cannot drag a real folder, and the page takes a zip as one.
+ * @param {import('@playwright/test').Page} page
+ * @param {string} name
+ * @param {Record<string, Uint8Array>} files
+ */
+async function dropFolder(page, name, files) {
+  const dataTransfer = await page.evaluateHandle(
+    ([fileName, bytes]) => {
+      const data = new DataTransfer()
+      data.items.add(new File([new Uint8Array(bytes)], fileName))
+      return data
+    },
+    [`${name}.zip`, [...zipSync({ [name]: files })]],
+  )
+  await page.locator('.editor').dispatchEvent('drop', { dataTransfer })
 }
 
 /** `subject` is a page or a locator. */
