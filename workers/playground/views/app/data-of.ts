@@ -1,5 +1,5 @@
 // Where a workload keeps its data.
-import type { PersistentVolume, PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
+import type { PersistentVolume, PersistentVolumeClaim, Pod, PodSpec } from '#workers/apis/core/types.ts'
 import type { AppData } from '#workers/contract/view-models/app.ts'
 import type { ObjectName } from '#workers/contract/view-models/object-name.ts'
 import { storeVolumesOf, temporaryStoreOf } from '#workers/well-known/temporary-data.ts'
@@ -20,7 +20,7 @@ export function dataOf(
     const volume = context.find<PersistentVolume>(['PersistentVolume'], claim.spec.volumeName ?? '')
     return [{ claim: nameOf(claim), node: (volume && diskOf(context, volume, pods).node?.name) ?? '' }]
   })
-  const spec = podSpecOf(workload)
+  const spec = specWithClaims(workload)
   if (!spec) return stored
   if (temporaryStoreOf(spec)) return [{ node: '' }, ...stored]
   const nodes = pods.length > 0 ? pods.map((pod) => pod.spec.nodeName ?? '') : ['']
@@ -28,4 +28,13 @@ export function dataOf(
     hostPath ? nodes.map((node) => ({ hostPath: hostPath.path, node })) : [],
   )
   return [...stored, ...onNodes]
+}
+
+/** Each pod of a StatefulSet gets a volume for each claim template, in place of any other of that name. */
+function specWithClaims(workload: Workload): PodSpec | undefined {
+  const spec = podSpecOf(workload)
+  const names = workload.spec.volumeClaimTemplates?.map(({ metadata }) => metadata?.name ?? '') ?? []
+  const others = spec?.volumes?.filter(({ name }) => !names.includes(name)) ?? []
+  const claims = names.map((name) => ({ name, persistentVolumeClaim: { claimName: name } }))
+  return spec && { ...spec, volumes: [...claims, ...others] }
 }

@@ -141,6 +141,15 @@ describe('the map of stored objects', () => {
     expect(cards.map(({ data = [] }) => data)).toEqual([[], [{ hostPath: '/srv/d', node: '' }]])
   })
 
+  it("calls a StatefulSet's data temporary only if no claim template holds it", () => {
+    const database = (name: string, mount: string, volumes = '') =>
+      `{kind: StatefulSet, metadata: {name: ${name}}, spec: {volumeClaimTemplates: [{metadata: {name: d}}], template: {spec: {
+        volumes: [${volumes}], containers: [{name: db, image: postgres, volumeMounts: [${mount}]}]}}}}`
+    const mount = '{name: d, mountPath: /var/lib/postgresql/data}'
+    const documents = [database('a', mount), database('b', mount, '{name: d, emptyDir: {}}'), database('c', '')]
+    expect((mapOf(documents) as AppModel).cards.map(({ data = [] }) => data)).toEqual([[], [], [{ node: '' }]])
+  })
+
   it('has a row for each required reference, and a badge for what governs the pods', () => {
     const [card] =
       mapOf([
