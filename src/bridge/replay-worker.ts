@@ -1,5 +1,5 @@
 // A second worker that replays a run without touching or delaying the cluster on screen. A lesson's review, Compare, rehearsals,
-// Present, Share and Class results each open one here, and so does a standby that cannot share the live worker.
+// Present, Share and Class results open theirs here, and so does a standby that cannot share the live worker.
 import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import type { HomeworkApi } from '../../workers/contract/homework.ts'
 import type { LessonApi } from '../../workers/contract/lesson.ts'
@@ -11,6 +11,7 @@ import type { StandbyApi } from '../../workers/contract/standby.ts'
 import { recoveryText } from '../i18n/core/recovery.ts'
 import { textOf } from '../i18n/text.ts'
 import { currentCluster } from '../state/cluster/cluster-store.ts'
+import { connection as liveConnection } from './commands.ts'
 import { type ClusterLink, openWorker } from './connect.ts'
 import { guardLink } from './guarded-link.ts'
 
@@ -34,6 +35,11 @@ export function openReplayWorker(beside?: ClusterLink): ReplayWorker {
   return { ...worker, api: api as ReplayWorker['api'], terminate: () => stop() }
 }
 
+/** For a short replay. A small cluster's shares the live worker, where it takes half as long as in code that is not yet compiled. */
+export function openWarmReplayWorker(): ReplayWorker {
+  return openReplayWorker(isWithin(maxSize.speculative) ? liveConnection().openBeside() : undefined)
+}
+
 /** Whether a replay that may never be used is worth its memory and a core. */
 export function canReplaySpeculatively(): boolean {
   return hasAmpleMemory() && navigator.hardwareConcurrency > 1 && isWithin(maxSize.speculative)
@@ -45,6 +51,11 @@ const maxWorkersAtOnce = 4
 /** How many replays can run side by side. */
 export function maxReplayWorkers(): number {
   return hasAmpleMemory() ? Math.min(navigator.hardwareConcurrency, maxWorkersAtOnce) : 1
+}
+
+/** How many copies of the cluster on screen can run side by side. */
+export function maxCopies(): number {
+  return isWithin(maxSize.speculative) ? maxReplayWorkers() : 1
 }
 
 function isWithin(size: typeof maxSize.speculative): boolean {

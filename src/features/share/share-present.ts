@@ -2,7 +2,7 @@
 import type { StagedPresent } from '#workers/contract/sharing.ts'
 import { filesApi, sendFiles } from '../../bridge/commands.ts'
 import { shareRun } from '../../bridge/files/share-run.ts'
-import { openReplayWorker } from '../../bridge/replay-worker.ts'
+import { openWarmReplayWorker } from '../../bridge/replay-worker.ts'
 import type { Exercise } from '../../state/exercise.ts'
 import { currentPageView, type PageView } from '../../state/storage/page-view.ts'
 import { useSession } from '../../state/storage/session.ts'
@@ -19,7 +19,7 @@ export async function shareableFiles(): Promise<{ readonly all: readonly string[
   return { all: [...new Set([...open, ...(await filesApi().userFiles())])], open }
 }
 
-/** Builds the receiver's cluster in a second worker, and compares it with this one. */
+/** Builds the receiver's cluster in a playground of its own, and compares it with this one. */
 export async function preparePresent(
   { files, withheldKeys }: PresentChoices,
   signal?: AbortSignal,
@@ -29,7 +29,7 @@ export async function preparePresent(
   const { tabs, marker = '', exercise: _, ...view } = currentPageView()
   const present = await filesApi().present(files)
   signal?.throwIfAborted()
-  const worker = openReplayWorker()
+  const worker = openWarmReplayWorker()
   signal?.addEventListener('abort', worker.terminate)
   const selected = /^object:(.+)/.exec(marker)?.[1]
   const staged = await worker.api

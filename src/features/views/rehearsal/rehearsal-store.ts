@@ -1,11 +1,11 @@
-// Runs the three scenarios in a replay worker, and keeps their results while views come and go.
+// Runs the three scenarios in replay workers, and keeps their results while views come and go.
 import { useSyncExternalStore } from 'react'
 import { create } from 'zustand'
 import { isChange } from '#common/lesson/engine/learner-inputs.ts'
 import { recording, snapshot } from '#src/bridge/commands.ts'
 import { openAsBranch, replaceBranch, returnTo } from '#src/bridge/fork.ts'
 import { WorkerStoppedError } from '#src/bridge/guarded-link.ts'
-import { openReplayWorker, type ReplayWorker } from '#src/bridge/replay-worker.ts'
+import { maxCopies, openReplayWorker, type ReplayWorker } from '#src/bridge/replay-worker.ts'
 import { currentCluster, onFrame } from '#src/state/cluster/cluster-store.ts'
 import { useSession } from '#src/state/storage/session.ts'
 import { dropBranch, setWatchedRehearsal, useBranches } from '#src/state/time/branches.ts'
@@ -38,7 +38,7 @@ export const noRehearsals: Rehearsals = {
 
 export const useRehearsals = create<Rehearsals>(() => noRehearsals)
 
-let worker: ReplayWorker | undefined
+const workers: ReplayWorker[] = []
 let attempts = 0
 
 restoreResults()
@@ -77,10 +77,9 @@ export async function startRehearsal(namespace: string | undefined): Promise<voi
     const base = await recording(usePlayback.getState().isPast ? nowMs : undefined)
     if (attempt !== attempts) return
     useRehearsals.setState({ base })
-    worker = openReplayWorker()
-    const { api } = worker
-    for (const scenario of scenarios) {
-      const run = await api.rehearse(base, scenario, namespace)
+    for (const result of rehearseAll(base, namespace)) {
+      const run = await result
+      if (attempt !== attempts) return
       useRehearsals.setState(({ runs }) => ({ runs: [...runs, run] }))
       const { rehearsal } = useBranches.getState()
       if (rehearsal) storeResults(rehearsal.ownBranch)
@@ -91,11 +90,23 @@ export async function startRehearsal(namespace: string | undefined): Promise<voi
   if (attempt === attempts) cancelRehearsal()
 }
 
+/** The scenarios run side by side. If there are fewer workers, a scenario waits for the one before it in its worker. */
+function rehearseAll(base: Recording, namespace: string | undefined): readonly Promise<RehearsalRun>[] {
+  const count = maxCopies()
+  const results: Promise<RehearsalRun>[] = []
+  for (const [at, scenario] of scenarios.entries()) {
+    const { api } = (workers[at % count] ??= openReplayWorker())
+    results.push(Promise.resolve(results[at - count]).then(() => api.rehearse(base, scenario, namespace)))
+  }
+  // After the first failure, nothing waits for the others.
+  void Promise.allSettled(results)
+  return results
+}
+
 /** Keeps the results that have arrived. */
 export function cancelRehearsal(): void {
   attempts++
-  worker?.terminate()
-  worker = undefined
+  for (const worker of workers.splice(0)) worker.terminate()
   useRehearsals.setState({ isRunning: false })
 }
 
