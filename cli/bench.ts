@@ -3,11 +3,13 @@
 import { cpus, totalmem } from 'node:os'
 import { measureCalls } from './bench/calls-bench.ts'
 import { measureCapacity } from './bench/capacity-bench.ts'
+import { measureClass } from './bench/class-bench.ts'
 import { measureCli, measurePublish, measureRender } from './bench/cli-bench.ts'
 import { type Comparisons, measureCold } from './bench/cold/cold-bench.ts'
 import { measureReplay } from './bench/cold/replay-bench.ts'
 import { measureDownload } from './bench/download-bench.ts'
 import { measureEditor } from './bench/editor-bench.ts'
+import { measureFeatures } from './bench/features-bench.ts'
 import { measureFirstVisits } from './bench/first-visit-bench.ts'
 import { measureHomework } from './bench/homework-bench.ts'
 import { measureHostileInput } from './bench/hostile-input-bench.ts'
@@ -30,6 +32,8 @@ const sources: readonly Source[] = [
   measureHostileInput,
   measureIdleMemory,
   measureHomework,
+  measureClass,
+  measureFeatures,
   measureCalls,
   measureSizes,
   measureDownload,
@@ -52,15 +56,19 @@ Flags:
   --peer           Also run @ngrok/webernetes, which is installed on first use
   --peer-dir DIR   The same, with the copy of the package in DIR
   --rounds N       Runs of each version, in the groups that compare two
+  --manifests A,B  The small and the large application of features, in place of generated ones
   --json           Print one JSON line per measurement: name, value, unit, goal`,
-  flags: { only: '', baseline: '', peer: false, 'peer-dir': '', rounds: '', json: false },
+  flags: { only: '', baseline: '', peer: false, 'peer-dir': '', rounds: '', manifests: '', json: false },
   async run(flags, io) {
     const cpu = cpus()[0]?.model ?? 'unknown CPU'
     if (!flags.has('json'))
       io.stdout(`${cpu}, ${cpus().length} cores, ${Math.round(totalmem() / 2 ** 30)} GiB, Node ${process.version}\n`)
     const peer = flags.has('peer') || flags.has('peer-dir') ? flags.text('peer-dir') : undefined
     const rounds = flags.has('rounds') ? flags.integer('rounds', 1, 100) : undefined
-    const comparisons = { baseline: flags.text('baseline'), peer, rounds }
+    const manifests = flags.has('manifests') ? flags.text('manifests').split(',') : []
+    if (flags.has('manifests') && manifests.length !== 2)
+      return flags.reject('manifests', 'two files, with a comma between them')
+    const comparisons = { baseline: flags.text('baseline'), peer, rounds, manifests }
     let count = 0
     for (const source of sources)
       for await (const measure of source(flags.text('only') || undefined, comparisons)) {

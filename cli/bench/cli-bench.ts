@@ -1,14 +1,14 @@
 // The real time of `wheelhouse run` and `wheelhouse render` with a small manifest, from the second run on.
-import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { program, programsOf, secondsToRun } from './cli-program.ts'
 import type { Comparisons } from './cold/cold-bench.ts'
 import { deployment } from './cold/run.ts'
 import { type Measure, median } from './measure.ts'
 
-const program = 'lib/wheelhouse.js'
 const manifest = JSON.stringify(deployment(3, 'nginx:1.27'))
+const secondsToApply = (file: string): number => secondsToRun(file, ['run', '-'], { input: manifest })
 
 export async function* measureCli(
   only: string | undefined,
@@ -16,7 +16,8 @@ export async function* measureCli(
 ): AsyncGenerator<Measure> {
   if (only !== undefined && only !== 'cli-run') return
   const sides = programsOf(baseline).map((file) => ({ file, seconds: [] as number[] }))
-  for (let round = 0; round <= rounds; round++) for (const { file, seconds } of sides) seconds.push(secondsToRun(file))
+  for (let round = 0; round <= rounds; round++)
+    for (const { file, seconds } of sides) seconds.push(secondsToApply(file))
   const [own = Number.NaN, base] = sides.map(({ seconds }) => median(seconds.slice(1)))
   yield { name: 'cli-run: time', value: own, unit: 's', goal: null }
   if (base !== undefined) yield { name: 'cli-run: time / baseline', value: own / base, unit: '×', goal: 0.75 }
@@ -37,7 +38,7 @@ export async function* measureRender(
   }))
   try {
     for (let round = 0; round <= rounds; round++) {
-      run.push(secondsToRun(program))
+      run.push(secondsToApply(program))
       for (const { view, sides } of views) {
         writeFileSync(post, `~~~wheelhouse\n# view: ${view}\n${manifest}\n~~~\n`)
         for (const { file, times } of round % 2 === 0 ? sides : sides.toReversed())
@@ -57,7 +58,7 @@ export async function* measureRender(
 
 export async function* measurePublish(only: string | undefined): AsyncGenerator<Measure> {
   if (only !== undefined && only !== 'publish') return
-  buildProgram()
+  programsOf('')
   const directory = mkdtempSync(join(tmpdir(), 'wheelhouse-publish-'))
   const post = join(directory, 'post.md')
   try {
@@ -73,28 +74,4 @@ export async function* measurePublish(only: string | undefined): AsyncGenerator<
   } finally {
     rmSync(directory, { recursive: true })
   }
-}
-
-/** This checkout's program, newly built, and the baseline's. */
-function programsOf(baseline: string): string[] {
-  if (baseline !== '' && !existsSync(join(baseline, program)))
-    throw new Error(`--baseline ${baseline} has no ${program}: run npm pack there`)
-  buildProgram()
-  return baseline === '' ? [program] : [program, join(baseline, program)]
-}
-
-function buildProgram(): void {
-  execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build', '--config', 'vite.package.config.ts'])
-}
-
-function secondsToRun(file: string, args: readonly string[] = ['run', '-']): number {
-  // Each version must run with its own defaults.
-  const env = { ...process.env, NODE_COMPILE_CACHE: undefined, NODE_OPTIONS: undefined }
-  const startMs = performance.now()
-  execFileSync(process.execPath, [file, ...args], {
-    env,
-    ...(args.includes('-') && { input: manifest }),
-    stdio: 'pipe',
-  })
-  return (performance.now() - startMs) / 1000
 }

@@ -1,8 +1,7 @@
-// An application of twelve services with unknown images.
-const serviceCount = 12
+// An application of services with unknown images.
 
 /** `calls` has, for each service, the services that its settings name. */
-export function demoManifest(calls: readonly (readonly number[])[] = []): string {
+export function demoManifest(calls: readonly (readonly number[])[] = [], serviceCount = 12): string {
   return Array.from({ length: serviceCount }, (_, at) => service(at, calls[at] ?? [])).join('---\n')
 }
 

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Browser, chromium, type Page } from 'playwright'
 import { drawn } from '../../e2e/drawn.ts'
 import type { Comparisons } from './cold/cold-bench.ts'
-import { launchOptions, serveBuild } from './in-browser.ts'
+import { launchOptions, looking, serveBuild, waitFor } from './in-browser.ts'
 import { inBothOrders, type Measure, percentile } from './measure.ts'
 import { type SlowProxy, slowProxy } from './slow-network.ts'
 
@@ -32,11 +32,6 @@ type Entrance = {
   /** The name of the entrance that the baseline takes, if it lacks this one. */
   readonly against?: string
 }
-
-// A locator backs off to half a second between its looks, which is a fifth of the result.
-const looking = { polling: 20, timeout: 120_000 }
-const waitFor = (page: Page, selector: string): Promise<unknown> =>
-  page.waitForFunction((wanted) => document.querySelector(wanted) !== null, selector, looking)
 
 const entrances: readonly Entrance[] = [
   {

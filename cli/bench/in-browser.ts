@@ -1,7 +1,7 @@
 // Serves a build and runs Chromium for the duration of a measurement.
 import { spawn } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Browser, chromium, type LaunchOptions } from 'playwright'
+import { type Browser, chromium, type LaunchOptions, type Page } from 'playwright'
 import { chromiumArgs, findChromium } from '../../scripts/chromium.mjs'
 import type { Measure } from './measure.ts'
 
@@ -14,6 +14,7 @@ declare global {
       exec(line: string, terminal?: number): Promise<number>
       setSpeed(speed: number | 'story'): Promise<void>
       now(): number
+      show(view: string): Promise<void>
       seek(atMs: number): Promise<unknown>
       play(): Promise<void>
       pause(): Promise<void>
@@ -57,6 +58,19 @@ export async function serveBuild(folder: string, port: number): Promise<{ addres
   }
   site.stop()
   throw new Error(`the server at ${site.address} did not start`)
+}
+
+/** Runs a line in the page's terminal, and throws if it fails. */
+export async function exec(page: Page, line: string): Promise<void> {
+  if ((await page.evaluate((text) => window.wheelhouse?.exec(text), line)) !== 0)
+    throw new Error(`${line.split('\n')[0]} failed`)
+}
+
+// A locator backs off to half a second between its looks, which is much of a result.
+export const looking = { polling: 20, timeout: 300_000 }
+
+export function waitFor(page: Page, selector: string): Promise<unknown> {
+  return page.waitForFunction((wanted) => document.querySelector(wanted) !== null, selector, looking)
 }
 
 export async function rendererCpuMs(browser: Browser): Promise<number> {

@@ -11,6 +11,8 @@ export type Comparisons = {
   readonly peer: string | undefined
   /** Overrides the number of runs of each version. */
   readonly rounds: number | undefined
+  /** The paths of a small and a large manifest for `features`, or none. */
+  readonly manifests: readonly string[]
 }
 
 type Size = (typeof sizes)[number]
