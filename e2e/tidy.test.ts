@@ -277,6 +277,16 @@ describe('the architecture', () => {
     expect([...drawers.map(({ path }) => path), ...sheets], 'See common/drawing/README.md').toEqual([])
   })
 
+  // With one such rule, Chromium styles the whole page again whenever the body gains or loses a child, as it does for each menu.
+  it('has no style rule for all later siblings', () => {
+    const sheets = ['src', 'embed']
+      .flatMap((top) =>
+        readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map((path) => join(top, path)),
+      )
+      .filter((path) => path.endsWith('.css') && /~\s*\*/.test(readFileSync(join(root, path), 'utf8')))
+    expect(sheets).toEqual([])
+  })
+
   it('changes a store only in the module that creates it', () => {
     const breaches = sources.flatMap(({ path, code }) =>
       [...code.matchAll(/(\w*)\s*\.setState\b|\bsetState\b[\w\s,:]*\} = (\w+)/g)]
