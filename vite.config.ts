@@ -6,6 +6,7 @@ import { article } from './build/article.ts'
 import { browserCheck } from './build/browser-check.ts'
 import { workerFiles } from './build/chunk-files.ts'
 import { pageGroups, workerGroups } from './build/chunk-groups.ts'
+import { compileHint } from './build/compile-hint.ts'
 import { converterGroups, converters } from './build/converters.ts'
 import { earlyWorker } from './build/early-worker.ts'
 import { embedElement } from './build/embed-element.ts'
@@ -103,6 +104,7 @@ export default defineConfig({
       input: { main: 'index.html', embed: 'embed/index.html', figure: 'figure.html' },
       output: {
         codeSplitting: { groups: pageGroups },
+        postBanner: compileHint,
       },
     },
   },
