@@ -10,6 +10,7 @@ import {
   useState,
 } from 'react'
 import { createPortal } from 'react-dom'
+import { withoutCredentials } from '#common/recording/credentials.ts'
 import { useClusterSwitch } from '../../bridge/cluster-switch.ts'
 import { terminalText } from '../../i18n/panels/terminal.ts'
 import { useText } from '../../i18n/text.ts'
@@ -27,6 +28,7 @@ import { Button } from '../../ui/button.tsx'
 import { classNames } from '../../ui/class-names.ts'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
 import { ToolbarSlot } from '../../ui/toolbar-slot.ts'
+import { whenIdle } from '../../ui/when-idle.ts'
 import { TerminalBar } from './terminal-bar.tsx'
 import type { TerminalScreen } from './terminal-screen.ts'
 import { TerminalSearch } from './terminal-search.tsx'
@@ -61,6 +63,8 @@ export function TerminalPanel({ footer }: Footer): ReactNode {
   // An editor of the cluster that is being left must not take the keys that are meant for the next.
   const isLeaving = useClusterSwitch((state) => state.isLeaving)
   useEffect(() => void start(), [])
+  // Enter masks the line for storage, with many patterns that compile on first use.
+  useEffect(() => whenIdle(() => withoutCredentials('kubectl')), [])
   return tab && screen ? (
     <Panel tab={isLeaving ? { ...tab, file: undefined } : tab} screen={screen} footer={footer} />
   ) : (

@@ -23,6 +23,7 @@ import { announceChanges } from '#src/ui/announce.ts'
 import { Button } from '#src/ui/button.tsx'
 import { classNames } from '#src/ui/class-names.ts'
 import { IconButton } from '#src/ui/icon-button.tsx'
+import { whenIdle } from '#src/ui/when-idle.ts'
 import type { Lesson } from '#workers/contract/lesson.ts'
 import { showProblem } from '../catalog/open-source.ts'
 import { ChangedNotice } from '../player/changed-notice.tsx'
@@ -30,6 +31,7 @@ import { usePlayer } from '../player/player-store.ts'
 import { runTalk } from '../sources/library.ts'
 import { studentLink } from '../sources/student-link.ts'
 import { useLocalize } from '../text/localize.ts'
+import { parseMarkdown } from '../text/parse-markdown.ts'
 import { conduct, perform, runInDetour } from './driver.ts'
 import { highlightSlide } from './highlight-slide.ts'
 import { holdStepFrame, useTalkFrames } from './hold-step-frame.ts'
@@ -69,6 +71,9 @@ export function TalkStage({ view, terminal, runLink, onOpenPresenter, onStage }:
   useKeys({ p: openPresenter, f: toggleFullScreen })
   const slide = slides[index]
   useEffect(() => (slide && !isDetour ? highlightSlide(slide) : undefined), [slide, isDetour])
+  const nextText = slides[index + 1]?.text
+  // The parser compiles each of its patterns on first use.
+  useEffect(() => (nextText ? whenIdle(() => parseMarkdown(nextText)) : undefined), [nextText])
   const page = slide && lesson?.pages[slide.page]
   const frame = useTalkFrames(lesson)[slide?.page ?? -1]
   useEffect(() => (page && !isDetour ? holdStepFrame(page, frame) : undefined), [page, frame, isDetour])

@@ -1,10 +1,8 @@
 // Renders a lesson's Markdown. It runs no script and loads nothing: images come from the lesson's own files.
 
-import DOMPurify from 'dompurify'
 import { strFromU8 } from 'fflate'
-import { marked } from 'marked'
 import { createElement, Fragment, type ReactNode, useMemo } from 'react'
-import { type CodeBlock, replaceCodeBlocks } from '#common/lesson/code-blocks.ts'
+import type { CodeBlock } from '#common/lesson/code-blocks.ts'
 import { joinPath, type LessonFiles } from '#common/lesson/lesson-files.ts'
 import { lessonText } from '#src/i18n/lessons/lessons.ts'
 import { useText } from '#src/i18n/text.ts'
@@ -15,6 +13,7 @@ import { ApplyAction, applyLabels } from './apply-action.tsx'
 import { BlockOutput } from './block-output.tsx'
 import { CodeAction } from './code-action.tsx'
 import { useLocalize } from './localize.ts'
+import { parseMarkdown } from './parse-markdown.ts'
 import { RecallPrompt } from './recall-prompt.tsx'
 import './markdown.css'
 
@@ -29,15 +28,6 @@ type Context = {
   readonly remoteImage: (name: string) => string
 }
 
-const policy = {
-  ALLOWED_TAGS: (
-    'a b blockquote br code dd del details div dl dt em h1 h2 h3 h4 h5 h6 hr i img kbd li mark ol p pre s span ' +
-    'strong sub summary sup table tbody td th thead tr u ul'
-  ).split(' '),
-  ALLOWED_ATTR: ['href', 'src', 'alt', 'start', 'colspan', 'rowspan', 'data-block'],
-  ALLOW_DATA_ATTR: false,
-  RETURN_DOM_FRAGMENT: true as const,
-}
 const tableParts = ['table', 'thead', 'tbody', 'tr']
 
 export function Markdown({
@@ -55,13 +45,8 @@ export function Markdown({
   const { remoteImage } = useText(lessonText).player
   const directory = 'directory' in text ? text.directory : ''
   const content = useMemo(() => {
-    const blocks: CodeBlock[] = []
-    const markdown = replaceCodeBlocks(
-      source,
-      (block, indent) => `${indent}<span data-block="${blocks.push(block) - 1}"></span>`,
-    )
-    const html = isInline ? marked.parseInline(markdown, { async: false }) : marked.parse(markdown, { async: false })
-    return childrenOf(DOMPurify.sanitize(html, policy) ?? new DocumentFragment(), {
+    const { fragment, blocks } = parseMarkdown(source, isInline)
+    return childrenOf(fragment, {
       source,
       blocks,
       files,
