@@ -114,6 +114,58 @@ test('moving and resizing keep the terminal’s text, a running vi, the editor�
   expect(await monaco?.evaluate((element) => element.isConnected)).toBe(true)
 })
 
+test('opening and closing the terminal leaves the editor’s DOM in place', async ({ page }) => {
+  await visit(page)
+  await editor(page)
+  const removals = await page.locator('.editor-host').evaluateHandle((host) => {
+    const removed: string[] = []
+    new MutationObserver((records) => {
+      for (const node of records.flatMap(({ removedNodes }) => [...removedNodes]))
+        if (node.contains(host) || (node instanceof Element && node.matches('.monaco-editor')))
+          removed.push(node.nodeName)
+    }).observe(document.body, { childList: true, subtree: true })
+    return removed
+  })
+  for (const _ of ['first', 'again']) {
+    await openAtSide(page)
+    await expect(page.getByRole('tabpanel', { name: 'Manifests' })).toBeVisible()
+    await page.locator('.dock.is-bottom').getByRole('button', { name: 'Hide the panel' }).click()
+    await expectPlace(page, 'below')
+    await expect(page.getByRole('region', { name: 'Manifests' })).toBeVisible()
+    await expect(page.getByRole('tabpanel')).toHaveCount(0)
+  }
+  expect(await removals.jsonValue()).toEqual([])
+})
+
+test('the terminal’s tab shows a press first, and keys that come before its frame keep their order', async ({
+  page,
+}) => {
+  await visit(page)
+  const tab = page.getByRole('tab', { name: 'Terminal' })
+  // The second time, the terminal has loaded, and takes the focus at once.
+  for (const word of ['first', 'again']) {
+    await tab.hover()
+    const releaseFrames = await page.evaluateHandle(() => {
+      const request = window.requestAnimationFrame
+      const held: FrameRequestCallback[] = []
+      window.requestAnimationFrame = (callback) => -held.push(callback)
+      return (): void => {
+        window.requestAnimationFrame = request
+        for (const callback of held) requestAnimationFrame(callback)
+      }
+    })
+    await page.mouse.down()
+    await page.mouse.up()
+    await expect(tab).toHaveAttribute('data-pressed')
+    await expect(page.locator('.terminal-panel')).toHaveCount(0)
+    await page.keyboard.type(`./${word}\n`)
+    await releaseFrames.evaluate((release) => release())
+    await expect(page.locator('.xterm-rows')).toContainText(`bash: ./${word}: No such file`)
+    await expect(tab).not.toHaveAttribute('data-pressed')
+    await page.locator('.dock.is-bottom').getByRole('button', { name: 'Hide the panel' }).click()
+  }
+})
+
 test('a half-typed line goes on in a phone’s layout, and after it', async ({ page }) => {
   await visit(page)
   const rows = await openAtSide(page)

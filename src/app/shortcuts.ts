@@ -8,6 +8,7 @@ import { latinKey, shortcutKey } from '../state/input/shortcut-key.ts'
 import { can } from '../state/mode/use-can.ts'
 import { enqueueRequest, takeRequests, useRequests } from '../state/requests.ts'
 import { closeOverlay, showPanel, useWorkspace } from '../state/workspace.ts'
+import { finishPress } from '../ui/answer-press.ts'
 
 type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>
 
@@ -82,6 +83,8 @@ function holdForPalette(event: KeyboardEvent): void {
 
 /** Whether the user has asked for the terminal, which will take the focus once it has loaded. */
 export function isTerminalPending(): boolean {
+  // The press that asks for it may not have been painted yet.
+  finishPress()
   const { bottom, isBottomOpen, isStage } = useWorkspace.getState()
   if (bottom !== 'terminal' || !isBottomOpen || isStage) return false
   const { terminalFocus, command = [] } = useRequests.getState()

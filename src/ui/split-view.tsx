@@ -3,8 +3,7 @@ import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels'
 import { classNames } from './class-names.ts'
 import './split-view.css'
 
-/** Two panes with a separator that can be dragged or moved with the arrow keys. */
-export function SplitView(props: {
+export type SplitViewProps = {
   readonly label: string
   readonly direction: 'row' | 'column'
   /** The size of the second pane in px. If undefined, the pane that `closes` takes the size of its content. */
@@ -15,7 +14,10 @@ export function SplitView(props: {
   readonly onResize: (size: number) => void
   readonly first: ReactNode
   readonly second: ReactNode
-}) {
+}
+
+/** Two panes with a separator that can be dragged or moved with the arrow keys. */
+export function SplitView(props: SplitViewProps): ReactNode {
   const { direction, size, min, max, closes = 'second' } = props
   const second = usePanelRef()
   const [initialSize] = useState(size ?? min)

@@ -1,5 +1,6 @@
 import * as Radix from 'radix-ui/tabs'
 import type { ReactNode } from 'react'
+import { answerPress } from './answer-press.ts'
 import './tabs.css'
 
 export type Tab<Name extends string = string> = {
@@ -25,8 +26,10 @@ export function Tabs<Name extends string>(props: {
   readonly children?: ReactNode
   /** Names a selected panel that has no tab. */
   readonly panelLabel?: string | undefined
-  readonly position?: 'top' | 'bottom'
+  /** Of the row of tabs. With `none`, the panel is a plain element, which stays in place when the row returns. */
+  readonly position?: 'top' | 'bottom' | 'none'
 }) {
+  const { position = 'top' } = props
   const strip = (
     <div className="ui-tabs-row">
       <Radix.List aria-label={props.label} className="ui-tabs-list">
@@ -38,7 +41,12 @@ export function Tabs<Name extends string>(props: {
             className="ui-tab"
             {...((tab.name !== props.selected || !props.children) && { 'aria-controls': undefined })}
             // Radix reports only changes, but a click on the selected tab opens a collapsed panel.
-            onClick={() => (props.onActivate ?? props.onSelect)(tab.name)}
+            onClick={({ currentTarget }) => {
+              const activate = (): void => (props.onActivate ?? props.onSelect)(tab.name)
+              // Opening the panel lays out the page again.
+              if (props.children) activate()
+              else answerPress(currentTarget, activate)
+            }}
             // Select on release: opening a panel on press would move the tab away from under the pointer.
             onMouseDown={(event) => event.preventDefault()}
             onMouseUp={(event) => event.currentTarget.focus()}
@@ -59,18 +67,19 @@ export function Tabs<Name extends string>(props: {
       value={props.selected}
       onValueChange={(name) => props.onSelect(name as Name)}
     >
-      {props.position !== 'bottom' && strip}
+      {position === 'top' && strip}
       {props.children && (
         <Radix.Content
           value={props.selected}
           tabIndex={undefined}
           className="ui-tabs-panel"
           {...(props.panelLabel && { 'aria-label': props.panelLabel, 'aria-labelledby': undefined })}
+          {...(position === 'none' && { role: undefined, 'aria-labelledby': undefined })}
         >
           {props.children}
         </Radix.Content>
       )}
-      {props.position === 'bottom' && strip}
+      {position === 'bottom' && strip}
     </Radix.Root>
   )
 }

@@ -4,6 +4,7 @@ import { useText } from '../../i18n/text.ts'
 import { useCan } from '../../state/mode/use-can.ts'
 import { useSelection } from '../../state/views/selection.ts'
 import { announceChanges } from '../../ui/announce.ts'
+import { nextFrame } from '../../ui/next-frame.ts'
 import type { BarContent } from './bar-content.tsx'
 import { setNoticeSlot, useBar } from './bar-store.ts'
 import './action-bar.css'
@@ -78,7 +79,8 @@ function useContent(
       if (isMenuKey || event.type === 'contextmenu' || event.type === 'pointerdown') early.current = event
       else if (/^pointer(up|cancel)$/.test(event.type) && early.current?.type === 'pointerdown')
         early.current = undefined
-      load()
+      // Requesting its many files would delay the gesture's own frame.
+      void nextFrame().then(load)
     }
     if (isNeeded) load()
     for (const type of gestures) root.addEventListener(type, onGesture, { capture: true, signal: listening.signal })

@@ -5,8 +5,9 @@ import { commonText } from '../../i18n/core/common.ts'
 import { lessonFrameText } from '../../i18n/core/lesson-frame.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCan, usePageLayout } from '../../state/mode/use-can.ts'
-import { openOverlay } from '../../state/workspace.ts'
-import { Button } from '../../ui/button.tsx'
+import type { DialogName } from '../../state/panel-names.ts'
+import { openOverlay, useWorkspace } from '../../state/workspace.ts'
+import { Button, type ButtonProps } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
 import { HeaderMenus } from './header-menus.tsx'
@@ -47,20 +48,26 @@ export function Header({ isNarrow, isSettled, timeline }: Props): ReactNode {
           <NewTabButton />
         ) : (
           !isNarrow && (
-            <Button className="header-lessons" icon={<GraduationCap />} onClick={() => openOverlay('lessons')}>
+            <OverlayButton opens="lessons" className="header-lessons" icon={<GraduationCap />}>
               {lessons}
-            </Button>
+            </OverlayButton>
           )
         )}
         {canAsk && (
-          <Button className="header-ask" variant="quiet" icon={<Search />} onClick={() => openOverlay('palette')}>
+          <OverlayButton opens="palette" className="header-ask" variant="quiet" icon={<Search />}>
             <span className={isNarrow ? 'sr-only' : undefined}>{text.actionSearch}</span>
-          </Button>
+          </OverlayButton>
         )}
         <HeaderMenus isNarrow={isNarrow} />
       </div>
     </header>
   )
+}
+
+/** It stays pressed while its dialog loads. */
+function OverlayButton({ opens, ...props }: ButtonProps & { readonly opens: DialogName }): ReactNode {
+  const isOpen = useWorkspace(({ overlay }) => overlay === opens)
+  return <Button {...props} data-pressed={isOpen || undefined} onClick={() => openOverlay(opens)} />
 }
 
 function NewTabButton() {

@@ -21,6 +21,7 @@ type Props = {
   readonly label?: string
   /** Its panel can use the free part of the row of tabs. */
   readonly hasToolbar?: boolean
+  readonly hasTabs?: boolean
 }
 
 /** The panels of one dock as tabs: the primary ones, and those that the user has opened. A lesson keeps only its own. */
@@ -32,6 +33,7 @@ export function PanelTabs({
   only,
   label: ownLabel,
   hasToolbar = dock === 'bottom',
+  hasTabs = true,
 }: Props): ReactNode {
   const text = useText(commonText)
   const [toolbar, setToolbar] = useState<HTMLElement | null>(null)
@@ -63,6 +65,7 @@ export function PanelTabs({
           label: panel.label(),
           icon: dock === 'bottom' && panel.icon,
         }))}
+        position={hasTabs ? 'top' : 'none'}
         selected={selected.name}
         onSelect={(name) => showPanel(dockOf(name), name)}
         onActivate={(name) => enterPanel(dockOf(name), name)}

@@ -1,60 +1,27 @@
-import { ChevronsDown, ChevronsUp } from 'lucide-react'
+// One tree serves every state of the side, so that opening the terminal or the details leaves the editor's DOM in place.
 import type { ReactNode } from 'react'
-import { useStore } from 'zustand'
-import { commonText } from '../../i18n/core/common.ts'
-import { useText } from '../../i18n/text.ts'
-import { buffers } from '../../state/files/buffers.ts'
-import { useEditor } from '../../state/input/editor.ts'
-import { useTerminalRoom } from '../../state/terminal-room.ts'
-import { changeWorkspace, useWorkspace } from '../../state/workspace.ts'
-import { IconButton } from '../../ui/icon-button.tsx'
+import { usePageLayout } from '../../state/mode/use-can.ts'
+import { classNames } from '../../ui/class-names.ts'
 import { SplitView } from '../../ui/split-view.tsx'
 import { PanelTabs } from './panel-tabs.tsx'
-import { useSideDockSize } from './use-dock-size.ts'
-import { usePanelScale } from './use-panel-scale.ts'
+import { usePanels } from './panels.tsx'
+import { useDetailsSplit } from './use-details-split.tsx'
+import { useDockSplit } from './use-dock-split.tsx'
 import './side-column.css'
 
-/** The side panels as tabs of one pane, above the terminal's dock. Folded, that pane leaves only its tabs. */
+/**
+ * The editor, above the terminal's `dock` if that is at the side, and else above the other side panels. A lesson's instructions
+ * need the whole column, so there the panels share one row of tabs.
+ */
 export function SideColumn({ dock }: { readonly dock: ReactNode }): ReactNode {
-  const text = useText(commonText)
-  const scale = usePanelScale()
-  const { height } = useSideDockSize()
-  const isEditorIdle = useIsEditorIdle()
-  const isFolded = useWorkspace(({ isRightOpen }) => !isRightOpen) || isEditorIdle
-  const fold = (
-    <IconButton
-      size="small"
-      label={isFolded ? text.unfoldEditor : text.foldEditor}
-      icon={isFolded ? <ChevronsDown /> : <ChevronsUp />}
-      onClick={() => changeWorkspace({ isRightOpen: isFolded, frontDock: isFolded ? 'right' : 'bottom' })}
-    />
-  )
+  const hasInstructions = usePageLayout('instructions') !== undefined
+  const hasEditor = usePanels().some(({ name }) => name === 'editor')
+  const dockSplit = useDockSplit(dock)
+  const detailsSplit = useDetailsSplit()
+  if (!dock && (hasInstructions || !hasEditor)) return <PanelTabs dock="right" />
   return (
-    <div className="dock-column side-column">
-      <SplitView
-        label={text.resizeBottom}
-        direction="column"
-        size={isFolded ? undefined : height}
-        closes="first"
-        min={110}
-        max={1000}
-        onResize={(size) => changeWorkspace({ sideDockHeight: size / scale })}
-        first={<PanelTabs dock="right" hasToolbar isClosed={isFolded} aside={fold} />}
-        second={dock}
-      />
+    <div className={classNames('dock-column', Boolean(dock) && 'side-column')}>
+      <SplitView {...(dock ? dockSplit : detailsSplit)} />
     </div>
   )
-}
-
-/** The user has turned to the terminal, and the editor has no file, or only an untouched example while the terminal needs room. */
-function useIsEditorIdle(): boolean {
-  const isEmpty = useStore(
-    buffers.store,
-    ({ files, closed, wantsExample }) => files.length === 0 && (closed.length > 0 || !wantsExample),
-  )
-  const isUntouched = useStore(buffers.store, ({ files }) => files.every(({ kept }) => !kept))
-  const isTerminalFull = useTerminalRoom(({ isFull }) => isFull)
-  const isChoosing = useEditor(({ isGalleryOpen, treeDirectory }) => isGalleryOpen || treeDirectory !== undefined)
-  const isLeft = useWorkspace(({ right, frontDock }) => right === 'editor' && frontDock === 'bottom')
-  return (isEmpty || (isUntouched && isTerminalFull)) && !isChoosing && isLeft
 }

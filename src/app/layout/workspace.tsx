@@ -17,7 +17,6 @@ import { MovablePanels, SideMovablesContext } from './movable-panels.tsx'
 import { PanelBoundary } from './panel-boundary.tsx'
 import { PanelTabs } from './panel-tabs.tsx'
 import { SideColumn } from './side-column.tsx'
-import { SidePanels } from './side-panels.tsx'
 import { StageControls } from './stage-controls.tsx'
 import { useDockHeight, useSideDockSize } from './use-dock-size.ts'
 import { usePanelScale } from './use-panel-scale.ts'
@@ -63,7 +62,7 @@ export function Workspace(): ReactNode {
         min={260}
         max={1400}
         onResize={(size) => changeWorkspace(isAtSide ? { sideDockWidth: size / scale } : { rightSize: size / scale })}
-        second={isAtSide ? <SideColumn dock={dock} /> : isRightOpen && <SidePanels />}
+        second={(isAtSide || isRightOpen) && <SideColumn dock={isAtSide && dock} />}
         first={
           <div
             className="dock-column"

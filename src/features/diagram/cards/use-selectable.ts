@@ -2,6 +2,7 @@ import type { MouseEvent } from 'react'
 import { useSpotlight } from '#src/state/narration/spotlight.ts'
 import { select, targetKey, useSelection } from '#src/state/views/selection.ts'
 import { openViewOf } from '#src/state/views/views-of.ts'
+import { answerPress } from '#src/ui/answer-press.ts'
 import type { Target } from '#workers/contract/target.ts'
 
 type SelectableProps = {
@@ -26,7 +27,10 @@ export function useSelectable(target: Target): SelectableProps {
     onClick: (event) => {
       event.stopPropagation()
       // The first click of a double click can unfold a card, which puts another object under the second.
-      if (event.detail < 2) select(target)
+      if (event.detail >= 2) return
+      // A selected machine has its whole card outlined, which its nameplate cannot show ahead.
+      if (target.type === 'machine') select(target)
+      else answerPress(event.currentTarget, () => select(target))
     },
     onDoubleClick: (event) => {
       event.stopPropagation()

@@ -7,6 +7,7 @@ import { incidentText } from '#src/i18n/lessons/incidents.ts'
 import { lessonText } from '#src/i18n/lessons/lessons.ts'
 import { useText } from '#src/i18n/text.ts'
 import { openOverlay } from '#src/state/workspace.ts'
+import { answerPress } from '#src/ui/answer-press.ts'
 import { Button } from '#src/ui/button.tsx'
 import { IconButton } from '#src/ui/icon-button.tsx'
 import { selectCatalogTab } from '../catalog/catalog-store.ts'
@@ -77,7 +78,12 @@ export function PageFooter({ lesson, attempt, page }: PageProps): ReactNode {
       )}
       <span className="lesson-spacer" />
       {/* Not `disabled`, which would drop the keyboard focus during a check. */}
-      <Button variant="primary" icon={icon} aria-disabled={isBlocked} onClick={() => isBlocked || perform()}>
+      <Button
+        variant="primary"
+        icon={icon}
+        aria-disabled={isBlocked}
+        onClick={({ currentTarget }) => isBlocked || answerPress(currentTarget, perform)}
+      >
         {label}
       </Button>
     </footer>

@@ -1,14 +1,16 @@
+import type { MouseEvent } from 'react'
 import { currentCluster } from '#src/state/cluster/cluster-store.ts'
 import { useSpotlight } from '#src/state/narration/spotlight.ts'
 import { select, targetKey, useSelection } from '#src/state/views/selection.ts'
 import { openViewOf } from '#src/state/views/views-of.ts'
+import { answerPress } from '#src/ui/answer-press.ts'
 import type { Target } from '#workers/contract/target.ts'
 
 type TargetProps = {
   readonly 'data-target': string
   readonly 'data-selected': true | undefined
   readonly 'data-spotlit': true | undefined
-  readonly onClick: () => void
+  readonly onClick: (event: MouseEvent) => void
 }
 
 /**
@@ -25,8 +27,8 @@ export function useTarget(target: Target): TargetProps {
     'data-target': key,
     'data-selected': isSelected || undefined,
     'data-spotlit': useSpotlight(({ keys }) => keys.has(key) || keys.has(alias)) || undefined,
-    onClick: () => {
-      if (!isSelected || !openViewOf(target)) select(target)
+    onClick: ({ currentTarget }) => {
+      if (!isSelected || !openViewOf(target)) answerPress(currentTarget, () => select(target))
     },
   }
 }
