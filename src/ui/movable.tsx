@@ -55,13 +55,15 @@ export class Movable {
 
   /** Brings back what a browser resets when an element leaves the document. */
   restore(): void {
+    // The content may have taken the focus by itself, as a terminal does that has just opened.
+    const isFocusLost = this.hadFocus && !this.element.contains(document.activeElement)
     if (this.#modal?.isConnected && this.#modal.open) {
       this.#modal.open = false
       this.#modal.showModal()
     }
     for (const [one, left, top] of this.#scrolled) one.scrollTo({ left, top, behavior: 'instant' })
-    if (this.hadFocus && focused instanceof HTMLElement) focused.focus({ preventScroll: true })
-    if (this.hadFocus && selected) getSelection()?.setBaseAndExtent(...selected)
+    if (isFocusLost && focused instanceof HTMLElement) focused.focus({ preventScroll: true })
+    if (this.hadFocus && focused === document.activeElement && selected) getSelection()?.setBaseAndExtent(...selected)
     this.#scrolled = []
     this.#modal = null
   }
