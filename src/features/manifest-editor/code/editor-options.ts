@@ -23,7 +23,6 @@ export function editorOptions(): monaco.editor.IStandaloneEditorConstructionOpti
     minimap: { enabled: false },
     stickyScroll: { enabled: false },
     scrollBeyondLastLine: false,
-    smoothScrolling: !isMotionReduced(),
     // A gliding caret lays out and paints the page in each frame, so it does not glide while the user types.
     cursorSmoothCaretAnimation: isMotionReduced() ? 'off' : 'explicit',
     cursorBlinking: isMotionReduced() ? 'solid' : 'smooth',

@@ -42,6 +42,7 @@ import yamlWorker from '#workers/yaml.worker.ts?worker&url'
 import { keepFindings } from '../errors/schema-findings.ts'
 import { siteUrl } from '../site-url.ts'
 import { suggestOnlyWhenTyping, tidySuggestions } from '../suggestions.ts'
+import { smoothWheel } from './smooth-wheel.ts'
 
 declare global {
   interface Window {
@@ -80,6 +81,7 @@ const forMonacoYaml: typeof monaco = {
 }
 
 monaco.editor.onDidCreateEditor(suggestOnlyWhenTyping)
+monaco.editor.onDidCreateEditor(smoothWheel)
 
 let configured: Promise<void> | undefined
 
