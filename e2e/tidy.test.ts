@@ -174,9 +174,14 @@ describe('the architecture', () => {
   })
 
   it('keeps common/ free of the front ends and the simulation', () => {
-    // The page shares the seeded RNG, so that a seed draws the same exam in every front end, the zip reader and
-    // the edit distance.
-    const lent = ['workers/simulation/random.ts', 'workers/lib/read-zip.ts', 'workers/lib/edit-distance.ts']
+    // The page shares the seeded RNG, so that a seed draws the same exam in every front end, the zip reader,
+    // the edit distance and the cache of texts.
+    const lent = [
+      'workers/simulation/random.ts',
+      'workers/lib/read-zip.ts',
+      'workers/lib/edit-distance.ts',
+      'workers/simulation/cache-by-text.ts',
+    ]
     const isAllowed = (from: string, { to, typeOnly }: Import) =>
       !tops.includes(to.split('/')[0] ?? '') ||
       to.startsWith('common/recording/') ||

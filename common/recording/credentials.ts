@@ -1,4 +1,5 @@
 // Recognizes what looks like a password, a token or a key. It decides what is ticked, warned of or masked, and never what is listed.
+import { cacheByText } from '../../workers/simulation/cache-by-text.ts'
 import {
   credentialName,
   insertedSpans,
@@ -12,6 +13,9 @@ import {
 
 /** Stands for a secret. An ellipsis stands for omitted text. */
 export const maskText = '••••'
+
+/** A mask remembers this many results, because the timeline and the views ask for each command again, even a pasted manifest. */
+export const maxMaskedTexts = 2000
 
 const credentialNames =
   /(^|\/)(\.env(\.(?!example$|sample$|template$|dist$)[\w.-]+)?|\.envrc|[._]netrc|\.git-credentials|\.pgpass|\.pypirc|\.aws\/credentials|\.docker\/config\.json|[^/]+\.(p12|pfx|jks|keystore|tfstate))$/
@@ -171,9 +175,10 @@ export function credentialValues(text: string): string[] {
 }
 
 /** The text with the mask in place of each of those values. */
-export function withoutCredentials(text: string): string {
-  return maskSpans(text, credentialSpans(text))
-}
+export const withoutCredentials: (text: string) => string = cacheByText(
+  (text) => maskSpans(text, credentialSpans(text)),
+  maxMaskedTexts,
+)
 
 /** Every line keeps its number. */
 export function maskSpans(text: string, spans: readonly Span[]): string {

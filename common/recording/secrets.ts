@@ -6,8 +6,9 @@
 
 import type { RecordedInput, SecretList } from '../../workers/contract/recording.ts'
 import type { TimedText } from '../../workers/contract/terminal.ts'
+import { cacheByText } from '../../workers/simulation/cache-by-text.ts'
 import { insertedSpans, type Span } from './credential-fields.ts'
-import { credentialSpans, credentialValues, maskSpans } from './credentials.ts'
+import { credentialSpans, credentialValues, maskSpans, maxMaskedTexts } from './credentials.ts'
 import { passwordPlaceholder } from './password-filter.ts'
 import { typedFile } from './typed-file.ts'
 
@@ -126,17 +127,17 @@ export function secretMask(values: Iterable<string>, names: ReadonlySet<string> 
   const plain = [...new Set(values)].flatMap((value) => [value, decodeText(value), ...credentialValues(value)])
   const terms = [...new Set(plain.flatMap(termsOf))].filter((term) => !isPublicValue(term, names))
   const pattern = termPattern(terms, 'gi')
-  const isEncoded = (word: string): boolean => {
+  const isEncoded: (word: string) => boolean = cacheByText((word) => {
     const text = decodeText(word)
     return text !== '' && secretSpans(text).length > 0
-  }
+  }, maxMaskedTexts)
   const secretSpans = (text: string): Span[] => [
     ...credentialSpans(text),
     ...spansOf(text, pattern),
     ...spansOf(text, base64Word, isEncoded),
     ...cutSpans(text, terms),
   ]
-  return (text) => maskSpans(text, secretSpans(text))
+  return cacheByText((text) => maskSpans(text, secretSpans(text)), maxMaskedTexts)
 }
 
 export function maskOf({ values, names }: SecretList): SecretMask {

@@ -4,6 +4,9 @@ import { useConnection } from '../state/cluster/connection.ts'
 import { delayPicture, usePictureMode } from '../state/views/picture-mode.ts'
 import { WorkerStoppedError } from './guarded-link.ts'
 
+/** After a slow query, the worker gets twice its time for the simulation, up to this much. */
+const maxRestMs = 1000
+
 /** The latest result of a query about the time shown. It is asked again after frames, with at least `minGapMs` in between. */
 export function useFrameQuery<T>(
   query: () => Promise<T>,
@@ -15,13 +18,21 @@ export function useFrameQuery<T>(
     let isMounted = true
     let isBusy = false
     let isStale = false
+    let lastCostMs = 0
+    const rest = (costMs: number): Promise<void> => {
+      // A single slow answer may only have waited for its code, or for a seek.
+      const restMs = Math.min(2 * costMs, 2 * lastCostMs, maxRestMs)
+      lastCostMs = costMs
+      return new Promise((resolve) => setTimeout(resolve, Math.max(minGapMs, restMs)))
+    }
     const ask = (): void => {
       isStale = isBusy
       if (isBusy || !isMounted) return
       isBusy = true
+      const startMs = performance.now()
       const round = query()
         .then((next) => isMounted && setResult(next), ignoreStoppedWorker)
-        .then(() => usePictureMode.getState().isOn || new Promise((resolve) => setTimeout(resolve, minGapMs)))
+        .then(() => usePictureMode.getState().isOn || rest(performance.now() - startMs))
       void delayPicture(round).finally(() => {
         isBusy = false
         if (isStale) ask()

@@ -77,7 +77,8 @@ export function assumedCalls(
   const namedKeys = keysOf(wanted)
   const shared = sharedPeers(wanted, pod, byKey)
   const isTarget = (service: Service): boolean => hasSelector(service) && !selects(service, pod)
-  const unnamed = [...byKey].flatMap(([key, one]) => (isTarget(one) && !namedKeys.includes(key) ? one : []))
+  const unnamed = (): Service[] =>
+    [...byKey].flatMap(([key, one]) => (isTarget(one) && !namedKeys.includes(key) ? one : []))
   const current = wanted.flatMap((named): AssumedCall | [] => {
     if (shared.includes(named)) return []
     const { host, source } = named
@@ -85,7 +86,7 @@ export function assumedCalls(
     const service = byKey.get(key)
     if (service) return (isTarget(service) && !clusterServices.includes(key) && callTo(key, service, named)) || []
     const missing = missingServiceOf(host, namespace, services)
-    const meant = missing && unnamed.find((one) => isMeant(one, missing, named))
+    const meant = missing && unnamed().find((one) => isMeant(one, missing, named))
     const port = named.port ?? meant?.spec.ports?.[0]?.port
     return missing && meant && port ? { service: `${missing.namespace}/${missing.name}`, host, port, source } : []
   })
@@ -154,9 +155,8 @@ function hasSelector({ spec: { type, selector = {} } }: Service): boolean {
 }
 
 export function selects(service: Service, { namespace, labels = {} }: Annotated): boolean {
-  return (
-    service.metadata.namespace === namespace &&
-    hasSelector(service) &&
-    Object.entries(service.spec.selector ?? {}).every(([key, value]) => labels[key] === value)
-  )
+  // The map asks this of every pair of a Service and a workload, so a mismatch allocates nothing.
+  const { selector } = service.spec
+  for (const key in selector) if (labels[key] !== selector[key]) return false
+  return service.metadata.namespace === namespace && hasSelector(service)
 }

@@ -6,8 +6,10 @@ import type { Problem, Sentence } from '../../contract/problems.ts'
 import type { ObjectView } from '../../contract/views.ts'
 import type { ViewContext } from './view-context.ts'
 
+const maskWithoutSecrets = secretMask([])
+
 export function secretMaskOf({ requestLog, viewState }: Pick<ViewContext, 'requestLog' | 'viewState'>): SecretMask {
-  return requestLog?.secrets.mask(viewState.objects) ?? secretMask([])
+  return requestLog?.secrets.mask(viewState.objects) ?? maskWithoutSecrets
 }
 
 export function maskValues<T extends { readonly values: object }>(sentence: T, mask: SecretMask): T {
