@@ -230,8 +230,8 @@ export const sentences = {
   }),
   otherOutages: about((name) => ({ en: `${name.en} also had an outage.`, ko: `${name.ko} 서비스도 중단되었습니다.` })),
   notReached: about((name, is) => ({
-    en: `No request reaches ${name.en}, so this count leaves out ${is('its outage', 'their outages')}. An image description can add the calls to ${is('it', 'them')}.`,
-    ko: `${name.ko} 서비스에는 요청이 가지 않으므로 그 중단은 이 수치에 반영되지 않습니다. 이미지 동작을 기술하면 호출을 추가할 수 있습니다.`,
+    en: `No request reaches ${name.en}, so this count leaves out ${is('its outage', 'their outages')}. A rehearsal makes no assumed calls, but an image description can add the calls to ${is('it', 'them')}.`,
+    ko: `${name.ko} 서비스에는 요청이 가지 않으므로 그 중단은 이 수치에 반영되지 않습니다. 리허설에서는 추정한 호출을 하지 않지만, 이미지 동작을 기술하면 호출을 추가할 수 있습니다.`,
   })),
   publishesNotReady: about((name) => ({
     en: `The Service ${name.en} sets \`publishNotReadyAddresses\`, so its requests also go to pods that are not ready.`,

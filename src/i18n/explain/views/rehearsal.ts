@@ -28,7 +28,7 @@ const en = {
   stale: 'The application has changed since these results.',
   failed: (error: string) => `The rehearsal stopped: ${error}`,
   assumed: (images: string) =>
-    `Stand-ins ran in place of ${images}. Without a description, an image is assumed to start at once, pass its probes, call nothing and stop at once on SIGTERM.`,
+    `Stand-ins ran in place of ${images}. In a rehearsal, an image without a description is assumed to start at once, pass its probes, call nothing and stop at once on SIGTERM.`,
   more: (count: number) => ` and ${count} more`,
   describe: 'Describe these images',
   simulation: 'This is a simulation. Times and counts will differ on a real cluster.',
@@ -60,7 +60,7 @@ export const rehearsalText: TextPart<typeof en> = {
     stale: '이 결과가 나온 뒤에 애플리케이션이 바뀌었습니다.',
     failed: (error) => `리허설이 중단되었습니다: ${error}`,
     assumed: (images) =>
-      `가정: ${images} 이미지는 대체 컨테이너로 실행되었습니다. 동작을 기술하지 않은 대체 컨테이너는 바로 시작하고, 프로브를 통과하며, 아무것도 호출하지 않고, SIGTERM을 받으면 바로 종료합니다.`,
+      `가정: ${images} 이미지는 대체 컨테이너로 실행되었습니다. 리허설에서는 동작을 기술하지 않은 대체 컨테이너가 바로 시작하고, 프로브를 통과하며, 아무것도 호출하지 않고, SIGTERM을 받으면 바로 종료합니다.`,
     more: (count) => ` 외 ${count}개`,
     describe: '이미지 동작 기술하기',
     simulation: '시뮬레이션 결과입니다. 실제 클러스터에서는 시간과 횟수가 다릅니다.',
