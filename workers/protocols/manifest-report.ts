@@ -12,8 +12,10 @@ export type Rejection = {
 }
 
 export type ManifestReport = {
-  /** As given to `-f`. */
+  /** As given to `-f` or `-k`. */
   readonly file: string
+  /** `file` is a directory, and `text` is what Kustomize made of it. */
+  readonly isKustomization?: boolean
   readonly text: string
   /** The namespace of documents that name none. */
   readonly namespace: string

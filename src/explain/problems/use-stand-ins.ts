@@ -10,7 +10,7 @@ type StandIns = {
   add(problems: readonly Problem[]): void
 }
 
-const appliesFile = /kubectl apply -f (?!-|https:)\S+( -n \S+)?$/
+const appliesFile = /kubectl apply -[fk] (?!-|https:)\S+( -n \S+)?$/
 
 /** Runs the commands that add stand-ins as one recorded line, so that one Undo removes them. */
 export function useStandIns(): StandIns {

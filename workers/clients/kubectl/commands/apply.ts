@@ -123,7 +123,9 @@ function reportManifests(context: Context, errors: readonly unknown[]): void {
   const fileOf = (message: string): string | undefined => files.find((file) => message.includes(file)) ?? files.at(-1)
   for (const [file, text] of context.manifests) {
     const rejections = messages.filter((message) => fileOf(message) === file).map((message) => ({ message }))
-    reportManifest(context.host, { file, text, namespace: context.client().namespace, rejections })
+    const { namespace } = context.client()
+    const isKustomization = file === context.flags.string('kustomize')
+    reportManifest(context.host, { file, text, namespace, rejections, ...(isKustomization && { isKustomization }) })
   }
 }
 

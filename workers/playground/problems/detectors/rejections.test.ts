@@ -16,3 +16,17 @@ it('ends the rejection of a bad name once the object is created under another', 
   expect(await causesAfter(send('c.yaml', 'ConfigMap', 'c'))).toEqual(['rejected'])
   expect(await causesAfter(send('d.yaml', 'Namespace', 'good-name', 'create'))).toEqual([])
 })
+
+it('applies a kustomization again with -k, which also ends the rejection of its file', async () => {
+  const run = await TestRun.start(1)
+  await run.sh(`mkdir k8s
+echo '{apiVersion: kustomize.config.k8s.io/v1beta1, kind: Kustomization, resources: [a.yaml]}' > k8s/kustomization.yaml
+echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: shop}}' > k8s/a.yaml
+kubectl apply -f k8s/kustomization.yaml; sleep 5`)
+  expect((await run.api.problems()).map(({ cause }) => cause)).toEqual(['kustomization'])
+  await run.sh('kubectl apply -k k8s/; sleep 5')
+  const problems = await run.api.problems()
+  expect(problems.map(({ standIn }) => standIn)).toEqual([expect.stringMatching(/ && kubectl apply -k k8s\/$/)])
+  await run.sh(`${problems[0]?.standIn}; sleep 5`)
+  expect(await run.api.problems()).toEqual([])
+})

@@ -69,9 +69,10 @@ function reasonIn(message: string): string {
 
 /** kubectl rejects `-n` if a document names another namespace. */
 function applyCommand(report: ManifestReport): string {
-  const { file, namespace } = report
+  const { file, namespace, isKustomization } = report
   const hasOthers = documentsOf(report).some((one) => documentKey(one, namespace).namespace !== namespace)
-  return `kubectl apply -f ${file === 'STDIN' ? '-' : quote(file)}${hasOthers ? '' : ` -n ${quote(namespace)}`}`
+  const source = `${isKustomization ? '-k' : '-f'} ${file === 'STDIN' ? '-' : quote(file)}`
+  return `kubectl apply ${source}${hasOthers ? '' : ` -n ${quote(namespace)}`}`
 }
 
 /** kubectl's errors name the object, but not its place in the file. */
@@ -107,9 +108,16 @@ function isSuperseded(
   if (object && survey.ageMs(object) < survey.context.atMs - report.atMs) return true
   return later.some(
     (one) =>
-      one.text.includes(key.name) &&
-      documentsOf(one).some((document) => keyText(documentKey(document, one.namespace)) === keyText(key)),
+      buildsFile(one, report.file) ||
+      (one.text.includes(key.name) &&
+        documentsOf(one).some((document) => keyText(documentKey(document, one.namespace)) === keyText(key))),
   )
+}
+
+/** Whether the file is in the kustomization's directory, like its `kustomization.yaml` and its patches, which are no whole objects. */
+function buildsFile({ isKustomization = false, file: directory }: ManifestReport, file: string): boolean {
+  const prefix = directory.replace(/\/?$/, '/').replace(/^\.?\/$/, '')
+  return isKustomization && file.startsWith(prefix) && (prefix !== '' || /^kustomization\.ya?ml$/.test(file))
 }
 
 /**
