@@ -23,6 +23,7 @@ import { announceChanges } from '#src/ui/announce.ts'
 import { Button } from '#src/ui/button.tsx'
 import { classNames } from '#src/ui/class-names.ts'
 import { IconButton } from '#src/ui/icon-button.tsx'
+import { nextFrame } from '#src/ui/next-frame.ts'
 import { whenIdle } from '#src/ui/when-idle.ts'
 import type { Lesson } from '#workers/contract/lesson.ts'
 import { showProblem } from '../catalog/open-source.ts'
@@ -94,6 +95,7 @@ export function TalkStage({ view, terminal, runLink, onOpenPresenter, onStage }:
     if (!isDetour) takeHeldKeys()
   }, [isDetour])
   const isFull = !isDetour && (!slide || slide.type === 'title' || slide.type === 'recap')
+  const isViewHidden = useIsViewHidden(isFull)
   const label =
     slide && ['question', 'change', 'answer', 'event', 'recap'].includes(slide.type) && text.types[slide.type]
   const heading = lesson && localize((slide?.type !== 'title' && page?.title) || lesson.title)
@@ -145,7 +147,7 @@ export function TalkStage({ view, terminal, runLink, onOpenPresenter, onStage }:
           </div>
         </div>
       </div>
-      <div className="talk-view" inert={isFull}>
+      <div className="talk-view" inert={isViewHidden}>
         {view}
       </div>
       <Controls onOpenPresenter={openPresenter} />
@@ -169,6 +171,15 @@ export function TalkStage({ view, terminal, runLink, onOpenPresenter, onStage }:
       )}
     </section>
   )
+}
+
+/** After a slide that covered it, the next one's words are painted first, and the view follows. */
+function useIsViewHidden(isCovered: boolean): boolean {
+  const [wasCovered, setWasCovered] = useState(isCovered)
+  useEffect(() => {
+    void nextFrame().then(() => setWasCovered(isCovered))
+  }, [isCovered])
+  return isCovered || wasCovered
 }
 
 const controlsShownMs = 2500
