@@ -32,7 +32,7 @@ export function useFrameQuery<T>(
       const startMs = performance.now()
       const round = query()
         .then((next) => isMounted && setResult(next), ignoreStoppedWorker)
-        .then(() => usePictureMode.getState().isOn || rest(performance.now() - startMs))
+        .then(() => (usePictureMode.getState().isOn ? undefined : rest(performance.now() - startMs)))
       void delayPicture(round).finally(() => {
         isBusy = false
         if (isStale) ask()
