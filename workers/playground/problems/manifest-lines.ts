@@ -40,10 +40,15 @@ export function documentKey({ value }: ManifestDocument, defaultNamespace: strin
   return { kind: stringAt(value, 'kind'), namespace, name: stringAt(value, 'metadata', 'name') }
 }
 
+/** Standard input and the output of Kustomize have no line that the user could open. */
+export function isOpenable({ file, isKustomization }: ManifestReport): boolean {
+  return file !== 'STDIN' && !isKustomization
+}
+
 /** The latest file that has the object wins. A field that the file lacks gives the line of its nearest parent. */
 export function sourceOf(context: ViewContext, object: ObjectKey, field: string): Problem['source'] {
   for (const report of [...context.viewState.manifests.values()].reverse()) {
-    if (report.file === 'STDIN' || !report.text.includes(object.name)) continue
+    if (!isOpenable(report) || !report.text.includes(object.name)) continue
     const document = documentsOf(report).findLast((one) => {
       const { kind, namespace, name } = documentKey(one, report.namespace)
       return kind === object.kind && name === object.name && (object.namespace === '' || namespace === object.namespace)

@@ -5,7 +5,7 @@ import type { ManifestDocument } from '#workers/clients/kubectl/resource/manifes
 import type { ManifestReport } from '#workers/protocols/manifest-report.ts'
 import { because } from '../causes/table.ts'
 import { type Finding, keyText, kubectl } from '../finding.ts'
-import { documentKey, documentsOf, sameInputMs } from '../manifest-lines.ts'
+import { documentKey, documentsOf, isOpenable, sameInputMs } from '../manifest-lines.ts'
 import { quote } from '../stand-ins.ts'
 import type { Survey } from '../survey.ts'
 
@@ -55,7 +55,7 @@ function* duplicatesIn(survey: Survey, reports: readonly ManifestReport[]): Iter
         }),
         object,
         evidence: `metadata.name: ${object.name}`,
-        ...(report.file !== 'STDIN' && { source: { file: report.file, line: document.lineOf('metadata.name') } }),
+        ...(isOpenable(report) && { source: { file: report.file, line: document.lineOf('metadata.name') } }),
         command: kubectl(
           `get ${quote(object.kind.toLowerCase())} ${quote(object.name)} -o yaml`,
           quote(object.namespace),

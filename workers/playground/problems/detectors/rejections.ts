@@ -19,7 +19,7 @@ import { because, type Diagnosis } from '../causes/table.ts'
 import { defaultLimitIn } from '../default-limit.ts'
 import { webhookConfiguration } from '../failure-basis.ts'
 import { type Finding, keyText } from '../finding.ts'
-import { documentKey, documentsOf, isDeletedSince, sameInputMs, withSyntaxLine } from '../manifest-lines.ts'
+import { documentKey, documentsOf, isDeletedSince, isOpenable, sameInputMs, withSyntaxLine } from '../manifest-lines.ts'
 import { missingObject } from '../missing-object.ts'
 import { hasRejectedField, rejectedField } from '../rejected-field.ts'
 import { definitionName, definitionStandIn, objectStandIn, quote } from '../stand-ins.ts'
@@ -51,7 +51,7 @@ export function* rejectionProblems(survey: Survey): Iterable<Finding> {
         object,
         evidence: reasonIn(rejection.message),
         command: `${applyCommand(report)} --dry-run=server`,
-        ...(line !== undefined && report.file !== 'STDIN' && { source: { file: report.file, line } }),
+        ...(line !== undefined && isOpenable(report) && { source: { file: report.file, line } }),
         ...(cause.cause !== 'rejected' &&
           document && {
             effects: [{ object, text: effectText.notApplied(`${object.kind}/${object.name}`) }],

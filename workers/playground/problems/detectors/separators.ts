@@ -6,7 +6,7 @@ import type { ObjectKey } from '#workers/contract/problems.ts'
 import type { ManifestReport } from '#workers/protocols/manifest-report.ts'
 import { because } from '../causes/table.ts'
 import { type Finding, keyText, kubectl } from '../finding.ts'
-import { documentKey, isDeletedSince } from '../manifest-lines.ts'
+import { documentKey, isDeletedSince, isOpenable } from '../manifest-lines.ts'
 import { quote } from '../stand-ins.ts'
 import type { Survey } from '../survey.ts'
 
@@ -27,7 +27,7 @@ export function* separatorProblems(survey: Survey): Iterable<Finding> {
         ...because('missing-separator', { object: `${object.kind}/${object.name}` }),
         object,
         evidence: '',
-        ...(report.file !== 'STDIN' && { source: { file: report.file, line } }),
+        ...(isOpenable(report) && { source: { file: report.file, line } }),
         command: kubectl(`get ${quote(object.kind.toLowerCase())}`, quote(object.namespace)),
       }
     }
