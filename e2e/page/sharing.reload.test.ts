@@ -100,7 +100,10 @@ it('shares the present as an exercise, whose receiver has no Undo and can show P
   const prepared = await preparePresent(choices)
   expect(prepared.differences).toEqual([])
   const exercise = { task: 'Fix <b>web</b>', hidesProblems: true }
-  const run = runOfPresent(prepared, true, exercise)
+  const selecting = { ...prepared, view: { ...prepared.view, marker: 'machine:worker-1' } }
+  expect(runOfPresent(selecting, true).view.marker).toBe('machine:worker-1')
+  const run = runOfPresent(selecting, true, exercise)
+  expect(run.view.marker).toBeUndefined()
   const { withSession } = await import('../../src/features/sessions/session-file.ts')
   const { readSessionFile } = await import('../../src/features/sessions/read-session-file.ts')
   const svg = withSession('<svg><title>Picture</title></svg>', run)

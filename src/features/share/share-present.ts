@@ -49,5 +49,8 @@ export async function preparePresent(
 }
 
 export function runOfPresent({ recording, view }: PreparedPresent, hasView: boolean, exercise?: Exercise): SharedRun {
-  return { recording, view: { ...(hasView && view), ...(exercise && { exercise }) }, name: useSession.getState().name }
+  const { marker: _, ...unselected } = view
+  // The sender has usually selected what they broke.
+  const shown = exercise?.hidesProblems ? unselected : view
+  return { recording, view: { ...(hasView && shown), ...(exercise && { exercise }) }, name: useSession.getState().name }
 }
