@@ -56,7 +56,7 @@ export function RehearsalPanel({ namespace, hasProblems }: RehearsalPanelProps):
       <p role="status" className={classNames('rehearsal-status', !progress && !notice && 'sr-only')}>
         {progress || notice || (runs.length === scenarios.length && text.finished)}
       </p>
-      {progress && <progress aria-label={progress} value={runs.length + 0.3} max={scenarios.length} />}
+      {progress && <progress aria-label={progress} />}
       {runs.length === 0 && !isRunning && (
         <p className="rehearsal-note">{hasProblems ? text.hasProblems : text.intro}</p>
       )}
