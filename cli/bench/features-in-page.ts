@@ -58,6 +58,9 @@ async function work(page: Page, { address }: Build, { manifest }: Application, t
     await skip(120_000)
   })
   await page.evaluate(() => window.wheelhouse?.setSpeed(1))
+  // Applying an application may have opened the map.
+  await page.evaluate(() => window.wheelhouse?.show('diagram'))
+  await page.locator(anyMap).first().waitFor({ state: 'detached' })
   await time('open the map', async () => {
     await page.evaluate(() => window.wheelhouse?.show('app'))
     await waitFor(page, anyMap)
