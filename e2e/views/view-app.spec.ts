@@ -3,7 +3,17 @@ import type { Locator } from '@playwright/test'
 import { zipSync } from 'fflate'
 import { violationsOf } from '../axe.ts'
 import { drawn } from '../drawn.ts'
-import { apply, chooseFromPalette, exec, expect, openExample, replaceText, test, visit } from '../visit.ts'
+import {
+  apply,
+  chooseFromPalette,
+  exec,
+  expect,
+  openExample,
+  openTerminal,
+  replaceText,
+  test,
+  visit,
+} from '../visit.ts'
 import { showView } from './views.ts'
 
 const applyBookstore = `kubectl apply -f - <<'END'\n${readFileSync('public/manifests/bookstore.yaml', 'utf8')}END`
@@ -142,8 +152,12 @@ kubectl rollout status deployment/checkout -n ${namespace}`,
   expect(isCut).toEqual([true, false])
 })
 
-test('a dropped folder offers Apply', async ({ page }) => {
+test('a dropped folder offers Apply, even beside the terminal and a selection', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
   await visit(page)
+  await openTerminal(page)
+  await page.locator(drawn.machineButton('worker-2')).click()
+  await expect(page.getByRole('button', { name: 'Drain', exact: true })).toBeVisible()
   const zip = zipSync({ 'k8s/bookstore.yaml': readFileSync('public/manifests/bookstore.yaml') })
   const dataTransfer = await page.evaluateHandle(
     (bytes) => {

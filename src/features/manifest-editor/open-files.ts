@@ -9,6 +9,7 @@ import { openFilesText } from '../../i18n/panels/open-files.ts'
 import { textOf } from '../../i18n/text.ts'
 import { buffers } from '../../state/files/buffers.ts'
 import { type NoticeOffer, setRunNotice } from '../../state/storage/session.ts'
+import { select } from '../../state/views/selection.ts'
 import { rememberBatch } from './problems.ts'
 import { chooseFiles } from './tree/choose-files.tsx'
 import type { DiskItem, Opened } from './tree/disk-item.ts'
@@ -85,6 +86,8 @@ function offerOf(line: string): NoticeOffer | undefined {
 /** A folder that can be applied is reported in the bar, with a button for that. Returns the message that is left for the caller. */
 export function offerFolder(opened: Opened): string {
   if (!opened.offer) return opened.message
+  // A selection's actions would leave the button no room.
+  select(undefined)
   setRunNotice({ type: 'files', ...opened })
   return ''
 }
