@@ -3,6 +3,8 @@ import { apply, clusterIsUp, expect, openExample, openSessions, pods, setSpeed, 
 
 test('a run survives a reload, and can be saved to a file and restored from it', async ({ page }, testInfo) => {
   await visit(page, { seed: 21 })
+  // This waits for the end of the boot. Before that, Apply would save its file in an input of its own.
+  await page.evaluate(() => window.wheelhouse.play())
   await openExample(page, 'Hello, web')
   await apply(page)
   await expect(pods(page, 'hello-web-')).toHaveCount(3, { timeout: 30_000 })
