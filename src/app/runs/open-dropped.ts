@@ -8,8 +8,9 @@ import type { Dropped } from '../../ui/dropped-items.ts'
 export async function openFolders(items: readonly Dropped[]): Promise<void> {
   // The catalog says why a zip is no lesson.
   if (useWorkspace.getState().overlay === 'lessons' && items[0]?.name.endsWith('.zip')) return openLesson(items[0])
-  const opened = await (await import('../../features/manifest-editor/open-files.ts')).openFiles(items)
-  if (opened.message !== '') setRunNotice({ type: 'files', ...opened })
+  const { openFiles, offerFolder } = await import('../../features/manifest-editor/open-files.ts')
+  const opened = await openFiles(items)
+  if (offerFolder(opened) !== '') setRunNotice({ type: 'files', ...opened })
 }
 
 export function openManifests(files: readonly File[]): Promise<void> {
