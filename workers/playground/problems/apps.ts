@@ -94,3 +94,9 @@ export function awaitsSurge({ object, desired, pods, children }: App): boolean {
   const active = children.filter(({ spec }) => spec.replicas !== 0)
   return object.kind === 'Deployment' && active.length > 1 && placed.length >= desired
 }
+
+/** A StatefulSet does not replace a pod that never became ready, even after its template is corrected. */
+export function isOutdated(owner: App['object'], pod: Pod): boolean {
+  const { status } = owner as { readonly status?: { readonly updateRevision?: string } }
+  return owner.kind === 'StatefulSet' && status?.updateRevision !== pod.metadata.labels?.['controller-revision-hash']
+}

@@ -3,7 +3,7 @@
 import { parseNotSupported } from '#workers/apimachinery/not-supported.ts'
 import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
 import type { ContainerStatus, Pod } from '#workers/apis/core/types.ts'
-import { containersOf } from '../apps.ts'
+import { containersOf, isOutdated } from '../apps.ts'
 import type { PullFault } from '../causes/containers.ts'
 import { effectText } from '../causes/effect-text.ts'
 import { because } from '../causes/table.ts'
@@ -59,12 +59,6 @@ function* examine(survey: Survey, causeOf: (subject: Subject) => ContainerCause 
         if (cause.cause === 'set-up-failed') break
       }
     }
-}
-
-/** A StatefulSet does not replace a pod that never became ready, even after its template is corrected. */
-function isOutdated(owner: Subject['app']['object'], pod: Pod): boolean {
-  const { status } = owner as { readonly status?: { readonly updateRevision?: string } }
-  return owner.kind === 'StatefulSet' && status?.updateRevision !== pod.metadata.labels?.['controller-revision-hash']
 }
 
 function notStarting(subject: Subject): ContainerCause | undefined {

@@ -6,7 +6,8 @@ import type { ConfigMap, Pod } from '#workers/apis/core/types.ts'
 import type { ObjectKey } from '#workers/contract/problems.ts'
 import { nearest } from '#workers/lib/similar-names.ts'
 import { referencesOf } from '../../references/references-of.ts'
-import type { App } from '../apps.ts'
+import { type App, isOutdated } from '../apps.ts'
+import { effectText } from '../causes/effect-text.ts'
 import { because } from '../causes/table.ts'
 import { describeCommand, type Finding, keyFor, keyText } from '../finding.ts'
 import { keysOf } from '../keys-of.ts'
@@ -14,7 +15,14 @@ import { missingObject } from '../missing-object.ts'
 import { objectStandIn } from '../stand-ins.ts'
 import type { Survey } from '../survey.ts'
 
-type Use = { readonly field: string; readonly key: string | undefined; readonly app: App; readonly target: ObjectKey }
+type Use = {
+  readonly field: string
+  readonly key: string | undefined
+  readonly app: App
+  readonly target: ObjectKey
+  /** Set if only this pod still has the reference, which the template no longer has. */
+  readonly outdated?: Pod
+}
 
 /** The object may come later in the same file. */
 const graceMs = 3000
@@ -24,20 +32,9 @@ const generatorMs = 90_000
 export function* referenceProblems(survey: Survey): Iterable<Finding> {
   const uses = survey.apps
     .filter((app) => app.isWanted && survey.ageMs(app.object) >= graceMs)
-    .flatMap((app) =>
-      referencesOf(app.object)
-        // The scheduler reports a missing claim of devices.
-        .filter(({ isOptional, kind }) => !isOptional && !kind.startsWith('ResourceClaim'))
-        .flatMap(({ kind, namespace, name, field, keys }): Use[] =>
-          (keys.length > 0 ? keys : [{ key: undefined, field }]).map((use) => ({
-            ...use,
-            app,
-            target: { kind, namespace, name },
-          })),
-        ),
-    )
+    .flatMap((app) => withOutdatedUses(app, usesIn(app, app.object)))
   for (const use of uses) {
-    const { app, target, key } = use
+    const { app, target, key, outdated } = use
     const object = survey.get<ConfigMap>(target.kind, target.namespace, target.name)
     const keys = object ? keysOf(object) : []
     if (object ? key === undefined || keys.includes(key) : isExpected(survey, use)) continue
@@ -46,8 +43,9 @@ export function* referenceProblems(survey: Survey): Iterable<Finding> {
       field: use.field,
       evidence: `${use.field}: ${object ? key : target.name}`,
       apps: [app],
-      pods: app.pods.filter((pod) => isBlockedBy(target.kind, pod)),
+      pods: outdated ? [outdated] : app.pods.filter((pod) => isBlockedBy(target.kind, pod)),
     }
+    const remedy = outdated && { advice: effectText.outdatedPod(outdated.metadata.name), standIn: undefined }
     if (object && key !== undefined) {
       const similar = nearest(key, keys)
       yield {
@@ -56,6 +54,7 @@ export function* referenceProblems(survey: Survey): Iterable<Finding> {
         subject: `${keyText(target)} ${key}`,
         field: `${base.field}.key`,
         command: describeCommand(object),
+        ...remedy,
       }
       continue
     }
@@ -67,8 +66,36 @@ export function* referenceProblems(survey: Survey): Iterable<Finding> {
       ...missingObject(survey, target, { keys: wanted, isEnvironment: use.field.includes('.envFrom') }),
       needs: wanted.length > 0 ? { keys: [...new Set(wanted)] } : undefined,
       standIn: objectStandIn(target, wanted),
+      ...remedy,
     }
   }
+}
+
+function usesIn(app: App, object: KubeObject): Use[] {
+  // The scheduler reports a missing claim of devices.
+  return referencesOf(object)
+    .filter(({ isOptional, kind }) => !isOptional && !kind.startsWith('ResourceClaim'))
+    .flatMap(({ kind, namespace, name, field, keys }): Use[] =>
+      (keys.length > 0 ? keys : [{ key: undefined, field }]).map((use) => ({
+        ...use,
+        app,
+        target: { kind, namespace, name },
+      })),
+    )
+}
+
+/** Adds the configuration that a StatefulSet's pod of an earlier revision still waits for. */
+function withOutdatedUses(app: App, current: readonly Use[]): Use[] {
+  const isCurrent = ({ target, key }: Use): boolean =>
+    current.some((one) => one.key === key && keyText(one.target) === keyText(target))
+  const earlier = app.pods
+    .filter((pod) => isOutdated(app.object, pod) && isBlockedBy('Secret', pod))
+    .flatMap((pod) =>
+      usesIn(app, pod)
+        .filter((use) => /^(ConfigMap|Secret)$/.test(use.target.kind) && !isCurrent(use))
+        .map((use) => ({ ...use, field: use.field.replace(/^spec/, app.specField), outdated: pod })),
+    )
+  return [...current, ...earlier]
 }
 
 /** Whether something is about to create the object, or its document was rejected, which is then the cause. */
