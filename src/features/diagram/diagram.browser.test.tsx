@@ -98,7 +98,8 @@ test('a click selects the Pod, and only its tile re-renders when it changes', as
   const pod = byName(/^Pod web-.*Running/)
   pod?.click()
   const uid = pod?.id.replace('object:', '') ?? ''
-  expect(useSelection.getState().target).toEqual({ type: 'object', uid })
+  expect(pod?.hasAttribute('data-pressed')).toBe(true)
+  await vi.waitFor(() => expect(useSelection.getState().target).toEqual({ type: 'object', uid }))
   // Its siblings are marked as such.
   await vi.waitFor(() => expect(host.querySelectorAll('.pod-tile.is-kin').length).toBeGreaterThan(0))
   const changed = currentCluster().objects.get(uid)
@@ -123,5 +124,5 @@ test('arrow keys navigate, and Enter selects', async () => {
   const later = diagram?.getAttribute('aria-activedescendant')
   expect(later).not.toBe(first)
   await userEvent.keyboard('{Enter}')
-  expect(useSelection.getState().target).toBeDefined()
+  await vi.waitFor(() => expect(useSelection.getState().target).toBeDefined())
 })
