@@ -30,4 +30,7 @@ kubectl apply -f k8s/kustomization.yaml; sleep 5`)
   expect(problems[0]?.source).toBeUndefined()
   await run.sh(`${problems[0]?.standIn}; sleep 5`)
   expect(await run.api.problems()).toEqual([])
+  await run.sh(`echo '{apiVersion: v1, kind: ConfigMap, metadata: {name: NOT_LISTED}}' > k8s/b.yaml
+kubectl apply -f k8s/b.yaml; sleep 5; kubectl apply -k k8s; sleep 5`)
+  expect((await run.api.problems()).map(({ cause }) => cause)).toEqual(['rejected'])
 })

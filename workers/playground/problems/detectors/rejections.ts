@@ -114,10 +114,10 @@ function isSuperseded(
   )
 }
 
-/** Whether the file is in the kustomization's directory, like its `kustomization.yaml` and its patches, which are no whole objects. */
+/** Whether the file is the `kustomization.yaml` of the directory that was applied. */
 function buildsFile({ isKustomization = false, file: directory }: ManifestReport, file: string): boolean {
   const prefix = directory.replace(/\/?$/, '/').replace(/^\.?\/$/, '')
-  return isKustomization && file.startsWith(prefix) && (prefix !== '' || /^kustomization\.ya?ml$/.test(file))
+  return isKustomization && file.startsWith(prefix) && /^kustomization\.ya?ml$/.test(file.slice(prefix.length))
 }
 
 /**
