@@ -68,6 +68,8 @@ Flags:
     const manifests = flags.has('manifests') ? flags.text('manifests').split(',') : []
     if (flags.has('manifests') && manifests.length !== 2)
       return flags.reject('manifests', 'two files, with a comma between them')
+    if (flags.has('manifests') && flags.has('only') && !flags.text('only').startsWith('features'))
+      return flags.reject('only', 'features, which is the group that reads --manifests')
     const comparisons = { baseline: flags.text('baseline'), peer, rounds, manifests }
     let count = 0
     for (const source of sources)
