@@ -26,6 +26,7 @@ type Tracked = {
   /** Undefined until its settings have been read. */
   hosts?: readonly NamedHost[]
   calls: readonly AssumedCall[]
+  isSendingCalls?: boolean
 }
 
 type StoredWarning = StandInWarning & { readonly isReported?: true }
@@ -153,12 +154,24 @@ export class StandIns {
   }
 
   #updateCalls(tracked: Tracked): void {
-    const { pod, id, hosts } = tracked
+    const { pod, hosts } = tracked
     const calls = hosts && assumedCalls(hosts, pod.metadata, this.#services.list(), tracked.calls)
     if (!calls || deepEqual(calls, tracked.calls)) return
     tracked.calls = calls
-    // The container may have been removed.
-    this.#host.spawn(() => this.#cri.act({ type: 'ExpectCalls', containerId: id, calls }).catch(() => {}))
+    if (tracked.isSendingCalls) return
+    tracked.isSendingCalls = true
+    this.#host.spawn(() => this.#sendCalls(tracked))
+  }
+
+  /** One request at a time, because two could arrive in either order. */
+  async #sendCalls(tracked: Tracked): Promise<void> {
+    let calls: readonly AssumedCall[] | undefined
+    while (calls !== tracked.calls) {
+      calls = tracked.calls
+      // The container may have been removed.
+      await this.#cri.act({ type: 'ExpectCalls', containerId: tracked.id, calls }).catch(() => {})
+    }
+    tracked.isSendingCalls = false
   }
 
   #update(tracked: Tracked, services: readonly Service[]): void {
