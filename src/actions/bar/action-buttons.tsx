@@ -31,9 +31,11 @@ export function ActionButtons({ id, target, actions, onPoint, onLeave }: Props):
   const hasPanels = useCan('openPanels')
   const { slots: wanted, hasMenu } = useSlots(id, actions, hasPanels)
   const row = useRef<HTMLDivElement>(null)
+  const actionIn = (slot: DirectAction): DirectAction =>
+    actions.find(({ name }) => name === slot.name) ?? { ...slot, isDisabled: true }
   const count = useFittingCount(
     row,
-    wanted.map(({ label }) => label),
+    wanted.map((slot) => actionIn(slot).label),
   )
   const slots = wanted.slice(0, count)
   const others = actions.filter(({ name }) => !slots.some((slot) => slot.name === name))
@@ -46,7 +48,7 @@ export function ActionButtons({ id, target, actions, onPoint, onLeave }: Props):
     <div className="bar-actions" onKeyDown={({ key }) => key === 'Escape' && onLeave()}>
       <div ref={row} className="bar-buttons">
         {slots.map((slot) => {
-          const action = actions.find(({ name }) => name === slot.name) ?? { ...slot, isDisabled: true }
+          const action = actionIn(slot)
           return (
             <button
               key={slot.name}
