@@ -40,6 +40,7 @@ test('a server is deployed and used, and its error leads to the line', { tag: '@
 
   // A page that is opened during the rollout ends on the new version.
   await replaceText(page, example.replace('Dogs', 'Owls'))
+  await expect(bar).toContainText('Changes not deployed')
   await button('Deploy').click()
   await expect(bar).not.toContainText('Changes not deployed')
   await button('Open in Browser').click()
