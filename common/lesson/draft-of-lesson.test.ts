@@ -4,6 +4,7 @@ import { draftOfLesson } from './draft-of-lesson.ts'
 import type { LessonFiles } from './lesson-files.ts'
 import { lessonTopology } from './lesson-topology.ts'
 import { readLesson } from './read-lesson.ts'
+import { trafficOf } from './run-actions.ts'
 import { addCards } from './talk/add-cards.ts'
 import { talkSlides } from './talk/slides.ts'
 import { withoutNotes } from './without-notes.ts'
@@ -63,6 +64,14 @@ it('reopens an exported lesson with its steps, and writes the same files again',
   const reopened = draftOfLesson(files)
   expect(reopened?.steps).toEqual(draft.steps)
   expect(reopened && textsOf(writeLesson(reopened))).toEqual(textsOf(files))
+})
+
+it('keeps every setting of the traffic that the page sends', () => {
+  const settings = { port: 443, host: 'shop.test', path: '/cart', service: 'cart', everyRoute: true }
+  const sent = { type: 'traffic', target: 'ingress/shop/front', perSecond: 10, ...settings } as const
+  const change = trafficOf({ ...sent, skipsDns: true })
+  const files = writeLesson({ ...draft, actions: [{ ...commandAction('', 0), ...(change && { traffic: change }) }] })
+  expect(readLesson('', files, 1).pages[0]?.traffic).toEqual([sent])
 })
 
 it('reopens a lesson of a release that wrote no revision, with its notes', () => {

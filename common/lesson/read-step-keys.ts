@@ -44,7 +44,7 @@ export function readPrediction(reader: LessonReader, field: JsonField): Quiz {
 /** `service/shop`, or an object with a `target`. */
 export function readTraffic(reader: LessonReader, field: JsonField): TrafficFault {
   const isShort = typeof field.value === 'string'
-  if (!isShort) field.only('target', 'namespace', 'perSecond', 'port', 'host', 'path')
+  if (!isShort) field.only('target', 'namespace', 'perSecond', 'port', 'host', 'path', 'service', 'everyRoute')
   const option = <T>(key: string, read: (one: JsonField) => T): T | undefined =>
     isShort ? undefined : field.get(key).optional(read)
   const matching = (pattern: RegExp, expected: string) => (one: JsonField) => {
@@ -59,6 +59,8 @@ export function readTraffic(reader: LessonReader, field: JsonField): TrafficFaul
   const port = option('port', (one) => one.integer(1, 65_535))
   const host = option('host', matching(/^\S{1,253}$/, 'a host name'))
   const path = option('path', matching(/^\/\S{0,1999}$/, 'a path that starts with /'))
+  const service = option('service', matching(/^[a-z0-9-]{1,63}$/, 'the name of a Service'))
+  const everyRoute = option('everyRoute', readFlag)
   return {
     type: 'traffic',
     target: readTarget(isShort ? field : field.get('target')).replace('/', `/${namespace}/`),
@@ -66,6 +68,8 @@ export function readTraffic(reader: LessonReader, field: JsonField): TrafficFaul
     ...(port && { port }),
     ...(host && { host }),
     ...(path && { path }),
+    ...(service && { service }),
+    ...(everyRoute && { everyRoute }),
   }
 }
 

@@ -10,7 +10,7 @@ import { hasOpenHereDocument } from './shell-lines.ts'
 import { hereDocument, quotePath, shellQuote } from './shell-quote.ts'
 
 /** The value of a step's `traffic` key. A rate of 0 stops the traffic. */
-export type StepTraffic = Omit<TrafficFault, 'type'> & { readonly namespace: string }
+export type StepTraffic = Omit<TrafficFault, 'type' | 'skipsDns'> & { readonly namespace: string }
 
 export type RunAction = {
   readonly label: string
@@ -190,7 +190,8 @@ export function trafficOf(fault: Fault): StepTraffic | undefined {
   if (fault.type === 'visits')
     return trafficOf({ type: 'traffic', target: `service/${fault.service}`, perSecond: fault.perSecond })
   if (fault.type !== 'traffic') return undefined
-  const { type: _, target, perSecond, ...options } = fault
+  // Only a rehearsal's clients skip the lookup.
+  const { type: _, skipsDns: __, target, perSecond, ...options } = fault
   const [kind, namespace = 'default', name] = target.split('/')
   return { target: `${kind}/${name}`, namespace, perSecond: Math.ceil(perSecond), ...options }
 }
