@@ -207,6 +207,8 @@ export type DeletedPod = {
 
 /** Where the clients' requests can go. */
 export type EntryView = {
+  /** What the latest traffic is sent to, as `service/default/shop`. */
+  readonly target: string
   /** The name of the Service that they reach first, or ''. */
   readonly service: string
   /** The node port that they connect to, or 0. */

@@ -89,6 +89,20 @@ it('reaches a pod of a headless Service at its target port', async () => {
   expect(await act(object('Service', 'headless'), 'Send a request')).toContain('Welcome to nginx')
 })
 
+it('offers to stop traffic in a cluster without external clients', async () => {
+  expect([...mirror.machines.values()].map(({ role }) => role)).not.toContain('visitors')
+  const press = async (label: string) => {
+    const action = actionsOf(object('Service'), mirror, actionText.en).find((one) => one.label === label)
+    if (!action || !('fault' in action)) throw new Error(`no ${label}`)
+    await playground.submit({ type: 'chaos', fault: action.fault })
+    await playground.runUntil(mirror.headMs + 2000)
+  }
+  await press('Send traffic')
+  expect(mirror.entry?.target).toBe('service/default/web')
+  await press('Stop traffic')
+  expect(mirror.entry).toBeNull()
+})
+
 it('reads, crashes, labels and deletes a pod', async () => {
   const pod = object('Pod')
   expect(await act(pod, 'Logs')).toContain('nginx')

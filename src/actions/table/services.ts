@@ -215,9 +215,8 @@ function trafficTarget({ kind, namespace, name }: ObjectView): string {
   return `${kind.toLowerCase()}/${namespace}/${name}`
 }
 
-function activeTarget({ components }: ReadonlyMirror): string {
-  const reported = [...components.values()].find(({ name }) => name === 'visitors')?.state['service']
-  return typeof reported === 'string' ? reported.replace(/^(?=[^/]*\/[^/]*$)/, 'service/') : ''
+function activeTarget({ entry }: ReadonlyMirror): string {
+  return entry?.target ?? ''
 }
 
 function objectsOf({ byPlural, objects }: ReadonlyMirror, plural: string): ObjectView[] {

@@ -15,7 +15,7 @@ export function viewEntry(state: ViewState): EntryView | null {
   if (!entry) return null
   const { address, isFailing, failingPods, clientNode, backends, target } = entry
   const [key, service] = serviceAt(state, entry) ?? []
-  if (!key || !service) return { service: '', nodePort: 0, pods: [], isFailing, rules: {} }
+  if (!key || !service) return { target, service: '', nodePort: 0, pods: [], isFailing, rules: {} }
   const ready = endpoints.of(service).pods
   const port = Number(address.split(':')[1])
   const rules: Record<string, NodeRules> = {}
@@ -32,6 +32,7 @@ export function viewEntry(state: ViewState): EntryView | null {
   }
   const known = Object.values(rules)
   return {
+    target,
     service: service.metadata.name,
     nodePort: service.spec.ports?.some(({ nodePort }) => nodePort === port) ? port : 0,
     pods: known.length > 0 ? [...new Set(known.flatMap(({ pods }) => pods))] : ready,
