@@ -57,6 +57,8 @@ test('the diagram and the bar return from another tab as they were', async ({ pa
     .tap({ position: { x: 30, y: 10 } })
   await actionBar(page).getByRole('button', { name: 'Cordon', exact: true }).tap()
   await expect(actionBar(page).getByRole('button', { name: 'Uncordon' })).toBeVisible()
+  const label = actionBar(page).getByText('Uncordon', { exact: true })
+  expect(await label.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0)
   const { screen } = await checkSettledScreen(page)
   for (const name of ['Manifests', 'Diagram']) await page.getByRole('tab', { name }).tap()
   await expect(actionBar(page).getByRole('button', { name: 'Uncordon' })).toBeVisible()

@@ -30,6 +30,8 @@ export type DirectAction = {
   /** Unique for its target. An action and its opposite share one, so that their button keeps the focus. */
   readonly name: string
   readonly label: string
+  /** The label of its opposite, if their widths differ much. The button has room for both. */
+  readonly oppositeLabel?: string
   /** Stands for the label on a button. */
   readonly symbol?: string
   /** Shown beside the object. The others are only in its menu. */

@@ -31,11 +31,9 @@ export function ActionButtons({ id, target, actions, onPoint, onLeave }: Props):
   const hasPanels = useCan('openPanels')
   const { slots: wanted, hasMenu } = useSlots(id, actions, hasPanels)
   const row = useRef<HTMLDivElement>(null)
-  const actionIn = (slot: DirectAction): DirectAction =>
-    actions.find(({ name }) => name === slot.name) ?? { ...slot, isDisabled: true }
   const count = useFittingCount(
     row,
-    wanted.map((slot) => actionIn(slot).label),
+    wanted.map(({ label }) => label),
   )
   const slots = wanted.slice(0, count)
   const others = actions.filter(({ name }) => !slots.some((slot) => slot.name === name))
@@ -48,13 +46,17 @@ export function ActionButtons({ id, target, actions, onPoint, onLeave }: Props):
     <div className="bar-actions" onKeyDown={({ key }) => key === 'Escape' && onLeave()}>
       <div ref={row} className="bar-buttons">
         {slots.map((slot) => {
-          const action = actionIn(slot)
+          const action = actions.find(({ name }) => name === slot.name) ?? { ...slot, isDisabled: true }
           return (
             <button
               key={slot.name}
               type="button"
-              className={classNames('ui-button is-normal is-small', action.symbol && 'is-symbol')}
-              data-first-label={slot.symbol ?? slot.label}
+              className={classNames(
+                'ui-button is-normal is-small',
+                action.symbol && 'is-symbol',
+                slot.oppositeLabel && 'has-opposite',
+              )}
+              data-first-label={slot.symbol ?? [slot.label, slot.oppositeLabel].join('\n').trim()}
               aria-label={action.label}
               aria-description={lineOf(action)}
               // Unlike `disabled`, this keeps the focus after Delete.

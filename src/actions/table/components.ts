@@ -63,7 +63,8 @@ function administer(
   if (daemonSets.includes(name)) {
     const patch = JSON.stringify({ spec: { template: { spec: { nodeSelector: { stopped: alive ? 'true' : null } } } } })
     const line = kubectl(system, 'patch', `daemonset/${name}`, '-p', patch)
-    return [{ ...toggle, label: alive ? text.stopEverywhere : text.start, line }, podLogs]
+    const [label, oppositeLabel] = alive ? [text.stopEverywhere, text.start] : [text.start, text.stopEverywhere]
+    return [{ ...toggle, label, oppositeLabel, line }, podLogs]
   }
   return [(name === 'registry' || name === 'cloud') && powerAction(machine, text), podLogs]
 }

@@ -14,14 +14,20 @@ export function nodeActions(
 ): ActionRows {
   const { name, node } = object
   if (!node) return []
-  const verb = node.unschedulable ? 'uncordon' : 'cordon'
+  const [verb, opposite] = node.unschedulable ? (['uncordon', 'cordon'] as const) : (['cordon', 'uncordon'] as const)
   const drain = ['drain', name, '--ignore-daemonsets', '--delete-emptydir-data']
   const hasBarePod = cluster.holds.get(node.machine ?? name)?.some((uid) => {
     const one = cluster.objects.get(uid)
     return one?.owner === '' && /^(Pending|Running)$/.test(one.pod?.phase ?? '')
   })
   return [
-    { name: 'cordon', label: text[verb], isMain: true, line: kubectl(object, verb, name) },
+    {
+      name: 'cordon',
+      label: text[verb],
+      oppositeLabel: text[opposite],
+      isMain: true,
+      line: kubectl(object, verb, name),
+    },
     {
       name: 'drain',
       label: text.drain,
