@@ -1,6 +1,6 @@
 // Gives each converter a chunk that needs none of the worker's code. The CLI can then use the page's copy: see
 // scripts/share-chunks.mjs.
-import { buildSync } from 'esbuild'
+import { build } from 'esbuild'
 import type { Plugin } from 'vite'
 
 const converter = /converters[\\/]([\d.]+)\.js$/
@@ -26,8 +26,9 @@ export function converters(): Plugin {
     name: 'wheelhouse-converters',
     load: {
       filter: { id: converter },
-      handler: (id) =>
-        buildSync({ entryPoints: [id], bundle: true, format: 'esm', external, write: false }).outputFiles[0]?.text,
+      // buildSync would wait forever if its worker thread failed.
+      handler: async (id) =>
+        (await build({ entryPoints: [id], bundle: true, format: 'esm', external, write: false })).outputFiles[0]?.text,
     },
   }
 }

@@ -2,7 +2,7 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { buildSync } from 'esbuild'
+import { build as bundle } from 'esbuild'
 import type { Plugin } from 'vite'
 import { lessonSources, siteFiles } from '../cli/site-files.ts'
 import { fileListPath } from '../common/lesson/scorm/pack-scorm.ts'
@@ -20,11 +20,11 @@ export function scormFiles(): Plugin {
     closeBundle: {
       order: 'post',
       sequential: true,
-      handler: () => {
+      handler: async () => {
         // The build has failed, and an error here would hide why.
         if (!existsSync(site)) return
         const entryPoints = [fileURLToPath(new URL('../embed/scorm/main.ts', import.meta.url))]
-        buildSync({ entryPoints, outfile: join(site, runtimePath), bundle: true, minify: true, target: 'es2022' })
+        await bundle({ entryPoints, outfile: join(site, runtimePath), bundle: true, minify: true, target: 'es2022' })
         const paths = siteFiles(site).filter((path) => !lessonSources.test(path))
         writeFileSync(join(site, fileListPath), JSON.stringify(paths))
       },
