@@ -165,6 +165,7 @@ function isReadable({ operation, apiVersion, fieldsType, fieldsV1 }: ManagedFiel
   return readFieldSet(fieldsV1 ?? {}) !== undefined
 }
 
+/** Has no fields yet. Its keys are in the order of a PendingEntry, since only earlier reads decide which of the two a write gets. */
 export function ownEntry(kind: Kind, { manager, subresource, time }: ManagedBy): ManagedFieldsEntry {
   return {
     manager: manager || 'unknown',
@@ -172,6 +173,7 @@ export function ownEntry(kind: Kind, { manager, subresource, time }: ManagedBy):
     apiVersion: apiVersionOf(kind),
     time,
     fieldsType: 'FieldsV1',
+    fieldsV1: emptySet.fieldsV1,
     ...(subresource === '' ? undefined : { subresource }),
   }
 }

@@ -62,7 +62,7 @@ describe('an entry of managedFields', () => {
   it('has the same result when computed lazily as eagerly', () => {
     const pending = replay(false)
     expect(pending.every((entry) => entry instanceof PendingEntry)).toBe(true)
-    expect(JSON.parse(JSON.stringify(pending))).toEqual(JSON.parse(JSON.stringify(replay(true))))
+    expect(JSON.stringify(pending)).toBe(JSON.stringify(replay(true)))
   })
 
   it('is copied like any other', () => {
