@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { credentialValues, withoutCredentials } from './credentials.ts'
-import { isPasswordPrompt, maskOf, maskOutput, secretMask, withSecretsOf } from './secrets.ts'
+import { isPasswordPrompt, maskOf, maskOutput, secretMask, secretsIn, withSecretsOf } from './secrets.ts'
 
 it.each([
   ['madeup4711\n', 'web/botmadeup4711/send', 'web/bot••••/send'],
@@ -282,4 +282,13 @@ it('masks what was piped to or from base64, unless it is a certificate or an err
   expect(maskOf(withSecretsOf({ values: [], names: [] }, commands))(`madeup4711 madeup0815 ${kept}`)).toBe(
     `•••• •••• ${kept}`,
   )
+})
+
+it.each([
+  [['CREATE TABLE t (n int, password text);', String.raw`\dt`, "INSERT INTO t VALUES (1, 'madeup4711');"]],
+  [['insert', 'into', 't (n, password) values', "(1, 'madeup4711');"]],
+])('finds an inserted password once its statement has been typed: %j', (lines) => {
+  const inputs = lines.map((text, atMs) => ({ atMs, type: 'stdin' as const, text }))
+  expect(secretsIn(inputs.slice(0, -1))).toEqual([])
+  expect(secretsIn(inputs)).toEqual(['madeup4711'])
 })

@@ -18,6 +18,9 @@ declare const TextDecoder: new () => { decode(bytes: Uint8Array): string }
 /** Every line of the text keeps its number. */
 export type SecretMask = (text: string) => string
 
+/** What one input holds. An INSERT may take several inputs, but one of them has its `INTO`. */
+type Findings = { readonly values: readonly string[]; readonly mayInsert: boolean }
+
 /** A shorter value, such as `80`, occurs by chance. */
 const minLength = 4
 /** A shorter value is replaced only as a whole word. */
@@ -34,7 +37,7 @@ const publicPem = /-----BEGIN (CERTIFICATE|[A-Z ]*PUBLIC KEY)/
 const structureOnly =
   /^((- )?["']?[\w./-]+["']?(: *[{[|>]?-?| *=? *[{[])|\[[\w. -]+\]|[-{}[\],;]*|-{5}(BEGIN|END) [A-Z ]+-{5})$/
 const setting = /^(?:export |- )?["']?[\w./-]+["']?(?:: +| *= *)["']?(.*?)["']?,?$/
-const valuesByInput = new WeakMap<RecordedInput, readonly string[]>()
+const findingsByInput = new WeakMap<RecordedInput, Findings>()
 const insertedByLastInput = new WeakMap<RecordedInput, readonly string[]>()
 
 /** Whether the unfinished last line of a program's output asks for a password. */
@@ -55,12 +58,19 @@ export function hiddenAnswers(input: RecordedInput): string[] {
 
 /** The secrets that inputs hold. The cluster's Secrets are known only to the worker, which adds their values. */
 export function secretsIn(inputs: readonly RecordedInput[]): string[] {
-  const own = inputs.flatMap((input) => {
-    const values = valuesByInput.get(input) ?? [...hiddenAnswers(input), ...credentialValues(textOf(input))]
-    valuesByInput.set(input, values)
-    return values
-  })
-  return [...own, ...insertedIn(inputs)]
+  const findings = inputs.map(findingsOf)
+  const own = findings.flatMap(({ values }) => values)
+  return findings.some(({ mayInsert }) => mayInsert) ? [...own, ...insertedIn(inputs)] : own
+}
+
+function findingsOf(input: RecordedInput): Findings {
+  let findings = findingsByInput.get(input)
+  if (!findings) {
+    const values = [...hiddenAnswers(input), ...credentialValues(textOf(input))]
+    findings = { values, mayInsert: /\binto\b/i.test(visibleLine(input)) }
+    findingsByInput.set(input, findings)
+  }
+  return findings
 }
 
 /** A statement may take several inputs, and an earlier one may have named its table's columns. */
