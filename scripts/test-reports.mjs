@@ -39,6 +39,34 @@ export function playwrightResults({ suites }) {
   return results
 }
 
+/** @typedef {{ file: string, ms: number }} FileTime */
+
+/**
+ * The time of each file's tests, without its imports.
+ * @returns {FileTime[]}
+ */
+export function fileTimes({ testResults, suites }) {
+  if (testResults) return testResults.map(({ name, startTime, endTime }) => ({ file: name, ms: endTime - startTime }))
+  const msOf = ({ specs = [], suites: groups = [] }) =>
+    [
+      ...specs.flatMap(({ tests }) => tests.flatMap(({ results }) => results.map(({ duration }) => duration))),
+      ...groups.map(msOf),
+    ].reduce((sum, ms) => sum + ms, 0)
+  return suites.map((suite) => ({ file: `e2e/${suite.file}`, ms: msOf(suite) }))
+}
+
+/**
+ * @param {readonly (FileTime & { step: string })[]} times
+ * @param {number} count
+ */
+export function slowestFiles(times, count) {
+  return times
+    .toSorted((a, b) => b.ms - a.ms)
+    .slice(0, count)
+    .map(({ file, ms, step }) => `${(ms / 1000).toFixed(1).padStart(7)} s  ${file} (${step})`)
+    .join('\n')
+}
+
 /**
  * The end of the log: each flaky or failed test with its error, then the counts.
  * @param {Results} results

@@ -1,16 +1,18 @@
-// `npm test [-- STEP…]`: runs the named steps, or the default ones. `npm run test:full` names the rest, except those of `test:soak`.
+// `npm test [-- STEP…]`: runs the named steps, or the default ones, which `default` also names. `npm run test:full` names the rest, except those of `test:soak`.
 // The last line is `N passed, N failed`, followed by `, N flaky` when a test needed a retry.
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative, resolve } from 'node:path'
 import { isSiteCurrent } from './build-stamp.mjs'
-import { summary } from './test-reports.mjs'
+import { fileTimes, slowestFiles, summary } from './test-reports.mjs'
 import { defaultSteps, steps } from './test-steps.mjs'
 import { root } from './tools.mjs'
 
 /** The runners' JSON reports, with the duration of every test, stay here until the next run. */
 const reports = join(root, 'node_modules', '.cache', 'test-reports')
 
-const requested = process.argv.length > 2 ? process.argv.slice(2) : defaultSteps
+const requested = (process.argv.length > 2 ? process.argv.slice(2) : ['default']).flatMap((name) =>
+  name === 'default' ? defaultSteps : name,
+)
 const unknown = requested.find((name) => !Object.hasOwn(steps, name))
 if (unknown !== undefined) {
   console.error(`error: unknown step "${unknown}". Steps: ${Object.keys(steps).join(', ')}`)
@@ -19,10 +21,12 @@ if (unknown !== undefined) {
 const selected = new Set(isSiteCurrent() ? requested : requested.flatMap((name) => [name, steps[name].needs]))
 const total = { passed: 0, flaky: [], failed: [] }
 const timings = []
+const files = []
 
 mkdirSync(reports, { recursive: true })
 await Promise.all([runLane('checks'), runLane('node')])
 await runLane(undefined)
+if (process.env.CI && files.length > 0) console.log(`\nSlowest files:\n${slowestFiles(files, 20)}`)
 console.log(`\n${timings.join('\n')}\n\n${summary(total)}`)
 process.exitCode = total.failed.length === 0 ? 0 : 1
 
@@ -47,7 +51,10 @@ async function runStep(name, { start, read }) {
   try {
     const succeeded = await start(file)
     if (!read) return succeeded ? { passed: 1 } : { failed: [name] }
-    const results = read(JSON.parse(readFileSync(file, 'utf8')))
+    const report = JSON.parse(readFileSync(file, 'utf8'))
+    const results = read(report)
+    for (const time of fileTimes(report))
+      files.push({ ...time, file: relative(root, resolve(root, time.file)), step: name })
     if (!succeeded && results.failed.length === 0) results.failed.push(`${name}: an error occurred outside the tests`)
     return results
   } catch (error) {
