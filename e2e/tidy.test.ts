@@ -119,7 +119,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     'common/recording',
   ],
   [contract]: ['common/wording'],
-  'workers/converter-entry.ts': ['workers/playground', 'workers/lessons', contract],
+  'workers/converter-entry.ts': ['common/recording', 'workers/playground', 'workers/lessons', contract],
   'workers/create-api.ts': ['workers/playground', 'workers/lessons', contract],
   'workers/cluster.worker.ts': ['workers/create-api.ts', 'workers/playground', contract, 'workers/settle.worker.ts'],
   'workers/settle.worker.ts': [],

@@ -12,9 +12,6 @@ const directory = 'workers/playground/saved/converters'
 /** Large data that the converter takes from today's build. */
 const sharedAsset = /(apis\/descriptions|programs\/generated\/(catalog|engine|packages|sqlite))\.js$/
 const earlierConverter = /converters\/[\d.]+\.js$/
-/** Release 1.2.0 imports the engine of 0.1.0 statically, which a single file would load for every run. */
-const lazyFormat1 = `export const replayFormat1 = async (...args) => (await import('./0.1.0.js')).replayFormat1(...args)`
-const virtualModules = { '\0left-out': 'export {}', '\0format-1': lazyFormat1 }
 const library = /^[@a-z][^:]*$/
 /** The lazy imports of `Playground` that opening, saving and checking a run need. The others answer the page's queries. */
 const neededByPlayground = /\/(laptop|report-machines|run-saver|problems-at)\.ts$/
@@ -57,12 +54,11 @@ async function bundle() {
       const path = id.startsWith('.') ? join(importer, '..', id).replaceAll('\\', '/') : id
       const [, shared] = sharedAsset.exec(path) ?? []
       if (shared) return { id: `../../../${shared}.js`, external: true }
-      if (path.endsWith('format-1/engine.js')) return '\0format-1'
-      if (earlierConverter.test(path) || importer === '\0format-1') return { id: `./${basename(path)}`, external: true }
+      if (earlierConverter.test(path)) return { id: `./${basename(path)}`, external: true }
       const isQuery = kind === 'dynamic-import' && importer.endsWith('/playground/playground.ts')
       return isQuery && !neededByPlayground.test(id) ? '\0left-out' : null
     },
-    load: (id) => virtualModules[id] ?? null,
+    load: (id) => (id === '\0left-out' ? 'export {}' : null),
   }
   const [{ output }] = await build({
     configFile: false,

@@ -2,9 +2,9 @@
 import type { Recording, ReleaseSpan } from '../../workers/contract/recording.ts'
 
 /** The version in package.json, without a suffix such as `-dev`. */
-export const currentRelease = '1.3.0'
+export const currentRelease = '1.4.0'
 /** The release of the latest converter. `npm run freeze` updates it. */
-export const frozenRelease = '1.2.0'
+export const frozenRelease = '1.3.0'
 
 /** The spans of a recording, which may name none or have been cut short by Undo. An appended input falls to this release. */
 export function releasesOf({ releases, programs, version, choices, inputs, base }: Recording): readonly ReleaseSpan[] {

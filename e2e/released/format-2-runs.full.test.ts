@@ -1,6 +1,6 @@
 // Runs saved by releases 0.2.0 (12b69d0), 0.3.0 (e4981b1), 0.4.0 (7d506bd), 0.5.0 (also ab1cb6d), 0.6.0 (also ff975c8),
-// 0.7.0 (also 218ec32), 1.0.0 (also cfe5aba), 1.1.0 (also b43722e), 1.2.0 (also 6509caa) and 1.3.0 have to open whole.
-// Never regenerate these files.
+// 0.7.0 (also 218ec32), 1.0.0 (also cfe5aba), 1.1.0 (also b43722e), 1.2.0 (also 6509caa) and 1.3.0 (also a2e58a1)
+// have to open whole. Never regenerate these files.
 import { readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { Recording } from '../../workers/contract/recording.ts'
@@ -37,6 +37,7 @@ const runs = {
   '1.2.0': ['sidecar-and-quota'],
   '6509caa': ['results-that-will-change'],
   '1.3.0': ['assumed-calls'],
+  a2e58a1: ['load-and-version'],
 }
 
 /** The kubelets' version in each run's checkpoint, where it is not v1.36.2. */

@@ -152,13 +152,8 @@ async function install() {
   await fill(files)
   if (await caches.has(choice)) return fill(Object.keys(optional))
   for (const file of Object.keys(optional)) if (await inOlderBuild(file)) await store(cache, file)
-  // Whoever updates may have work of an earlier release, which has to open offline too. The latest converter sorts last.
-  if (self.registration.active)
-    await fill(
-      Object.keys(optional)
-        .filter((file) => file.includes('/converter-'))
-        .slice(-1),
-    )
+  // Whoever updates may have work of any earlier release, which has to open offline too.
+  if (self.registration.active) await fill(Object.keys(optional).filter((file) => file.includes('/converter-')))
 }
 
 async function fill(wanted) {

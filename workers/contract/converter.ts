@@ -12,7 +12,7 @@ export type ConverterPlatform = {
 }
 
 export type ConvertedRun = {
-  /** The run as that release would save it after opening it. */
+  /** The run with a checkpoint of its end. That checkpoint and the run's own base are in the form that this release wrote. */
   readonly recording: Recording
   readonly replayed: Replayed
   readonly unreadable: readonly UnreadableCheckpoint[]

@@ -54,7 +54,7 @@ it('keeps the history of a run that replays to the same state, and never convert
 })
 
 it('does not load the converter for a complete checkpoint of the frozen release', async () => {
-  expect((await open(read('6509caa/runs/results-that-will-change'))).isConverted).toBe(false)
+  expect((await open(read('a2e58a1/runs/load-and-version'))).isConverted).toBe(false)
 })
 
 it('reports an earlier run whose inputs give other results in its own release', async () => {

@@ -2,14 +2,15 @@
 // so nothing is lost if today's replay of them ends otherwise.
 import { isFrozen, isWithin, unreplayedInputCount } from '#common/recording/earlier-work.ts'
 import { currentRelease, frozenRelease, releasesOf } from '#common/recording/releases.ts'
-import { migrateMachines } from '../../cluster/checkpoint/migration/migrate-machines.ts'
 import type { ConvertedRun } from '../../contract/converter.ts'
 import type { Checkpoint, Recording } from '../../contract/recording.ts'
 import { loadConverter, timeOf } from './converters/load-converter.ts'
 import type { RunDriver } from './run-driver.ts'
-import { decodeState, encodeState, hasValidChecksum } from './state-codec.ts'
+import { hasValidChecksum } from './state-codec.ts'
 
-type Driver = Pick<RunDriver, 'platform' | 'giveWay' | 'onConverting'>
+type Driver = Pick<RunDriver, 'platform' | 'onConverting'>
+
+const failure = 'this cluster was saved by an earlier release, and could not be converted'
 
 /** Rejects if the converter cannot be loaded or fails. `saved` is not changed. */
 export async function convertRun(saved: Recording, driver: Driver): Promise<ConvertedRun> {
@@ -20,24 +21,19 @@ export async function convertRun(saved: Recording, driver: Driver): Promise<Conv
     const converted = needsOnlyMark(usable, inputCount)
       ? ({ recording: usable, replayed: 'same', unreadable: [] } as const)
       : await convertInputs(usable, inputCount, driver)
-    return { ...converted, recording: await withConvertedBase(converted, usable, driver) }
+    return { ...converted, recording: withMarks(converted) }
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause)
-    throw new Error(`this cluster was saved by an earlier release, and could not be converted: ${reason}`, { cause })
+    // A converter fails with this message if the one before it has failed.
+    throw new Error(reason.startsWith(failure) ? reason : `${failure}: ${reason}`, { cause })
   }
 }
 
-/** The frozen release wrote checkpoints as today's engine does, unless a run still had the behavior of an even earlier one. */
-function isInCurrentForm(recording: Recording): boolean {
-  const releases = releasesOf(recording).map(([, release]) => release)
-  return !recording.exemptions && releases.every((release) => release === frozenRelease || !isFrozen(release))
-}
-
 /** Whether a checkpoint already has the result of the first `inputCount` inputs, so that the converter need not load. */
-function needsOnlyMark(recording: Recording, inputCount: number): boolean {
-  const latest = recording.checkpoint ?? recording.base
+function needsOnlyMark({ base, checkpoint }: Recording, inputCount: number): boolean {
+  const latest = checkpoint ?? base
   return (
-    isInCurrentForm(recording) &&
+    [base, checkpoint].every((one) => !one || isInCurrentForm(one)) &&
     latest !== undefined &&
     latest.inputCount >= inputCount &&
     hasValidChecksum(latest.state)
@@ -46,15 +42,14 @@ function needsOnlyMark(recording: Recording, inputCount: number): boolean {
 
 /** The first `inputCount` inputs go to the converter. Any later ones were made after an earlier conversion. */
 async function convertInputs(saved: Recording, inputCount: number, driver: Driver): Promise<ConvertedRun> {
-  const { inputs, checkpoint: previous, ...rest } = saved
+  const { inputs, checkpoint: __, ...rest } = saved
   const later = inputs.slice(inputCount)
   const { hash: _, ...cut } = saved
   const earlier = later[0] ? { ...cut, inputs: inputs.slice(0, inputCount), untilMs: later[0].atMs } : saved
-  const converted = await runConverter(earlier, driver)
-  const { untilMs, choices = [], programs } = converted.recording
-  const checkpoint = await migratedCheckpoint(converted.recording, driver)
-  // The cost is that of a replay from the run's own start, which the converter may have skipped.
-  const skippedCost = converted.replayed === 'restored' ? (previous?.replayCost ?? 0) : 0
+  driver.onConverting?.(0)
+  const { convert } = await loadConverter()
+  const converted = await convert(timeOf(driver.platform), earlier, (fraction) => driver.onConverting?.(fraction))
+  const { untilMs, choices = [], programs, base, checkpoint } = converted.recording
   const recording: Recording = {
     ...rest,
     version: 2,
@@ -68,48 +63,24 @@ async function convertInputs(saved: Recording, inputCount: number, driver: Drive
       ...releasesOf(converted.recording).filter(([, release]) => isFrozen(release)),
       ...releasesOf(saved).filter(([, release]) => !isFrozen(release)),
     ],
-    ...(checkpoint && { checkpoint: { ...checkpoint, inputCount, replayCost: checkpoint.replayCost + skippedCost } }),
+    ...(base && { base }),
+    ...(checkpoint && { checkpoint: { ...checkpoint, inputCount } }),
   }
   return { ...converted, recording }
 }
 
-/** A base may stand for inputs that were dropped, so it is converted as a run of its own. One that cannot be read stays as it is. */
-async function withConvertedBase(
-  { recording, unreadable }: ConvertedRun,
-  saved: Recording,
-  driver: Driver,
-): Promise<Recording> {
-  const marked = { ...recording, ...(recording.checkpoint && { checkpoint: withMark(recording.checkpoint) }) }
-  const { base } = saved
-  if (!base || !isFrozen(base.release) || unreadable.some(({ field }) => field === 'base')) return marked
-  if (isInCurrentForm(saved) || !hasValidChecksum(base.state)) return { ...marked, base: withMark(base) }
-  const start = {
-    ...saved,
-    maxReplayCost: -1,
-    inputs: saved.inputs.slice(0, base.inputCount),
-    untilMs: base.atMs,
-    checkpoint: base,
+/** The frozen release wrote checkpoints as today's engine does. */
+function isInCurrentForm({ release }: Checkpoint): boolean {
+  return release === frozenRelease || !isFrozen(release)
+}
+
+/** Marks the checkpoints as ones that today's engine reads. A base that cannot be read stays as it is. */
+function withMarks({ recording, unreadable }: ConvertedRun): Recording {
+  const { base, checkpoint } = recording
+  const isBaseRead = !unreadable.some(({ field }) => field === 'base')
+  return {
+    ...recording,
+    ...(base && isBaseRead && { base: { ...base, release: currentRelease } }),
+    ...(checkpoint && { checkpoint: { ...checkpoint, release: currentRelease } }),
   }
-  const converted = await runConverter(start, { ...driver, onConverting: () => driver.onConverting?.(1) })
-  const { state = base.state } = (await migratedCheckpoint(converted.recording, driver)) ?? {}
-  return { ...marked, base: withMark({ ...base, state }) }
-}
-
-async function runConverter(recording: Recording, driver: Driver): Promise<ConvertedRun> {
-  driver.onConverting?.(0)
-  const { convert } = await loadConverter()
-  return convert(timeOf(driver.platform), recording, (fraction) => driver.onConverting?.(fraction))
-}
-
-function withMark(checkpoint: Checkpoint): Checkpoint {
-  return { ...checkpoint, release: currentRelease }
-}
-
-/** Undefined if the state exceeds the limits of a checkpoint. */
-async function migratedCheckpoint(converted: Recording, { giveWay }: Driver): Promise<Checkpoint | undefined> {
-  const { checkpoint, topology } = converted
-  if (!checkpoint || isInCurrentForm(converted)) return checkpoint
-  const decoded = await decodeState(checkpoint.state, topology, giveWay)
-  const state = await encodeState({ ...decoded, machines: migrateMachines(decoded.machines, converted) }, giveWay)
-  return state === undefined ? undefined : { ...checkpoint, state }
 }
