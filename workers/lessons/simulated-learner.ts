@@ -170,9 +170,7 @@ export class SimulatedLearner {
 
   async takeSnapshot(page: LessonPage): Promise<void> {
     const { snapshots } = this.#platform
-    // An exam task's picture does not point at its answer.
-    const hasSubjects = page.focus.length > 0 || page.objects || (page.view && !this.#lesson.domain)
-    if (!snapshots || !hasSubjects) return
+    if (!snapshots || !hasSubjects(this.#lesson, page)) return
     const { playground, frames } = this.#cluster
     const name = parseViewName(page.view ?? '')
     // As in the page, these views are of the step.
@@ -291,15 +289,22 @@ export class SimulatedLearner {
   }
 }
 
+/** An exam task's picture does not point at its answer. */
+function hasSubjects({ domain }: Lesson, { focus, objects, view }: LessonPage): boolean {
+  return focus.length > 0 || Boolean(objects || (view && !domain))
+}
+
 async function openCluster(lesson: Lesson, platform: Platform, recording: Recording): Promise<Cluster> {
+  const keepsFrames = platform.snapshots && lesson.pages.some((page) => hasSubjects(lesson, page))
+  const skipsViews = (): boolean => !keepsFrames && !platform.onFrame
   // A paused playground fails only inside a call, which then rejects too.
-  const playground = new Playground({ ...platform, fail: () => undefined })
+  const playground = new Playground({ ...platform, skipsViews, fail: () => undefined })
   const typist = new Typist(playground, lesson)
   const frames: Frame[] = []
   const onFrame = (frame: Frame): void => {
     typist.follow(frame.terminal)
     platform.onFrame?.(frame)
-    if (platform.snapshots) frames.push({ ...frame, messages: [], trace: [], terminal: [] })
+    if (keepsFrames) frames.push({ ...frame, messages: [], trace: [], terminal: [] })
   }
   await playground.start(recording, onFrame, platform.downloader)
   return { playground, typist, frames }

@@ -24,6 +24,8 @@ export type Surroundings = {
   fail(error: unknown): void
   /** Called with each new cluster before it is powered on, for hosts that read its trace or clock. */
   onCluster?(cluster: Cluster): void
+  /** Whether the host reads only the times and terminal output of frames. Those of a paused cluster then have no views. */
+  skipsViews?(): boolean
 }
 
 /** A slice of work ends after this much real time, so that the worker stays responsive. */
@@ -437,6 +439,7 @@ export class Timekeeper {
     if (this.#goalMs !== undefined) this.#projector.dropMessages()
     else if (this.#isJump) this.#projector.sendInFlight(nowMs)
     const rate = this.#playing ? this.pacer.rate(nowMs, this.#projector.tale) : 0
+    const skipsViews = !this.#playing && this.#surroundings.skipsViews?.()
     const frame: Frame = {
       number: this.#frameNumber,
       nowMs,
@@ -456,7 +459,7 @@ export class Timekeeper {
       speed: this.pacer.speed,
       seed: simulation.seed,
       booted,
-      ...this.#projector.takeChanges(),
+      ...(skipsViews ? this.#projector.deferChanges() : this.#projector.takeChanges()),
       terminal: this.#terminal.splice(0),
     }
     const longestMs = quietFrameMs[frame.rate === 1 ? 'realTime' : 'faster']

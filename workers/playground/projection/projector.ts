@@ -62,6 +62,22 @@ type FrameChanges = Pick<
   | 'deletedPods'
 >
 
+const noChanges: Omit<FrameChanges, 'traceFallenOut'> = {
+  machines: [],
+  removedMachines: [],
+  components: [],
+  removedComponents: [],
+  objects: [],
+  removedObjects: [],
+  sandboxes: [],
+  removedSandboxes: [],
+  podSlots: [],
+  removedPodSlots: [],
+  colours: [],
+  messages: [],
+  trace: [],
+}
+
 export class Projector {
   readonly kinds = new ShownKinds()
   readonly names = new EndNames()
@@ -256,6 +272,15 @@ export class Projector {
     }
     this.dropChanges()
     return changed
+  }
+
+  /** Reports nothing. The next `takeChanges` has the views that changed meanwhile, but not the messages, lines and notes. */
+  deferChanges(): FrameChanges {
+    this.#noEffect.length = 0
+    this.#changes.messages = []
+    this.#changes.lines = []
+    this.#unshown.clear()
+    return { ...noChanges, traceFallenOut: this.#trace.fallenOut }
   }
 
   dropChanges(): void {

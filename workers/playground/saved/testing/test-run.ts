@@ -17,9 +17,14 @@ export const testPlatform: Surroundings = {
 }
 
 export class TestRun {
-  readonly api = new Playground({ ...testPlatform, onCluster: () => this.clusterCount++ })
+  readonly api = new Playground({
+    ...testPlatform,
+    onCluster: () => this.clusterCount++,
+    skipsViews: () => !this.onFrame,
+  })
   replayed: Replayed = 'unknown'
-  frame!: Frame
+  /** The latest frame. Its views are built only for `onFrame`. */
+  frame!: Pick<Frame, 'nowMs' | 'headMs' | 'recordedFromMs' | 'booted' | 'hasFileChanges'>
   onFrame: ((frame: Frame) => void) | undefined
   clusterCount = 0
   /** What the terminals have printed since the run opened, or since the last `sh`. */
