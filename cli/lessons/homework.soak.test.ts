@@ -9,8 +9,7 @@ import { readHandIn } from '../../common/lesson/homework/read-hand-in.ts'
 import { summarize } from '../../common/lesson/homework/row-summary.ts'
 import { claimsOf } from '../../common/lesson/homework/verdict.ts'
 import { verifyRuns } from '../../workers/lessons/homework/verify-runs.ts'
-import { lessonsIn } from './lesson-directory.ts'
-import { builtInLesson, habitsOf, handInOf, simulateWork, withEditedScore } from './simulated-class.ts'
+import { habitsOf, handInOf, simulateWork, withEditedScore } from './simulated-class.ts'
 import { nodePlatform } from './test-directory.ts'
 import { homeworkLesson } from './testing/homework-lesson.ts'
 
@@ -56,14 +55,3 @@ it('reports the known mistakes of a class of 30', { timeout: 600_000 }, async ()
     '학생 30,30.json,2026-03-02T09:30:00Z,3,1,2,1,0,1,verified,wrong,0,0,0,0,1,verified,wrong,0,1,0,0,1,edited,,1,0,0,0,,3,edited',
   )
 })
-
-it.for(lessonsIn('public/lessons').map(({ id }) => id))(
-  'the solution of %s is verified',
-  { timeout: 600_000 },
-  async (id) => {
-    const lesson = builtInLesson(id, 5)
-    const work = await simulateWork(lesson)
-    const scores = lesson.pages.map(({ verify }) => Number(verify !== undefined))
-    expect(await verifyRuns(nodePlatform, lesson, work.runs ?? '', claimsOf(lesson, work))).toEqual({ scores })
-  },
-)

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest'
 import { difficulties } from '../../common/lesson/incidents/incident-key.ts'
 import { type PuzzleChoice, puzzleNames } from '../../common/lesson/puzzles/puzzle-key.ts'
+import { rotatedSeeds } from '../../workers/simulation/testing/soak.ts'
 import { playPuzzle, readPuzzle } from '../testing/play-puzzle.ts'
 
-const boards = difficulties.flatMap((difficulty) => Array.from({ length: 10 }, (_, seed) => ({ difficulty, seed })))
+const seeds = rotatedSeeds(2, { first: 0, last: 9 })
+const boards = difficulties.flatMap((difficulty) => seeds.map((seed) => ({ difficulty, seed })))
 const puzzles = puzzleNames.flatMap((name): PuzzleChoice[] => [{ name }, ...boards.map((board) => ({ name, board }))])
 
 it.for(puzzles)(

@@ -7,7 +7,7 @@ import { parsePuzzleKey } from '../../common/lesson/puzzles/puzzle-key.ts'
 import { archivedPuzzles } from '../../common/lesson/puzzles/successor.ts'
 import { readLesson } from '../../common/lesson/read-lesson.ts'
 import type { Lesson } from '../../workers/contract/lesson.ts'
-import { SimulatedLearner } from '../../workers/lessons/simulated-learner.ts'
+import { type Platform, SimulatedLearner } from '../../workers/lessons/simulated-learner.ts'
 import { archivedPuzzleFiles } from './archived-puzzles.ts'
 import { lessonsIn, readLessonDirectory } from './lesson-directory.ts'
 import { readWithEditions } from './released-lessons.ts'
@@ -26,6 +26,12 @@ export type Habits = {
   readonly givesUpAt?: number | undefined
 }
 
+/** For tests that check the same play in other ways. */
+type Observer = Pick<Platform, 'onCluster'> & {
+  readonly beforeSolution?: (learner: SimulatedLearner) => Promise<void>
+  readonly afterSolution?: (learner: SimulatedLearner) => Promise<void>
+}
+
 /** With its earlier editions, so that it verifies the hand-ins of every release. */
 export function builtInLesson(id: string, seed: number): Lesson {
   const puzzle = parsePuzzleKey(id)
@@ -35,9 +41,13 @@ export function builtInLesson(id: string, seed: number): Lesson {
   return readWithEditions(id, readLessonDirectory(directory), seed)
 }
 
-export async function simulateStudent(lesson: Lesson, habits: Habits = {}): Promise<SimulatedLearner> {
+export async function simulateStudent(
+  lesson: Lesson,
+  habits: Habits = {},
+  { beforeSolution, afterSolution, ...listeners }: Observer = {},
+): Promise<SimulatedLearner> {
   const { readingMs = 10_000, wrongAnswers = [], hints = [], showMe = [], mistakes = [], givesUpAt } = habits
-  const learner = await SimulatedLearner.begin(lesson, nodePlatform)
+  const learner = await SimulatedLearner.begin(lesson, { ...nodePlatform, ...listeners })
   for (const [index, page] of lesson.pages.entries()) {
     await learner.enter(index)
     await learner.wait(readingMs)
@@ -57,8 +67,10 @@ export async function simulateStudent(lesson: Lesson, habits: Habits = {}): Prom
       await learner.dispatch({ type: 'retry' })
     }
     if (index === givesUpAt) break
+    await beforeSolution?.(learner)
     await (showMe.includes(index) ? learner.dispatch({ type: 'show-me' }) : learner.solve(page))
     if (verify) await learner.check(480_000)
+    await afterSolution?.(learner)
     for (const [at, quiz] of quizzes.entries())
       for (const choices of isWrong ? [[wrongChoice(quiz)], quiz.answers] : [quiz.answers])
         await learner.dispatch({ type: 'answer', quiz: `${index}.${at}`, choices })

@@ -19,9 +19,8 @@ export async function bundleCli(): Promise<void> {
 export async function testWithBundle(
   directories: readonly string[],
   seed: number,
-  flags: readonly string[] = [],
 ): Promise<ReadonlyMap<string, Report>> {
-  const { stdout, stderr } = await runBundle(`lesson test --json --seed=${seed}`, [...flags, ...directories])
+  const { stdout, stderr } = await runBundle(`lesson test --json --seed=${seed}`, directories)
   const reports = (stdout.match(/.+/g) ?? []).map((line) => JSON.parse(line) as Report)
   if (reports.length !== directories.length) throw new Error(`unexpected output: ${stdout}\n${stderr}`)
   const problems = stderr.split(/^ {2}(?=\S)/m)

@@ -11,6 +11,9 @@ import type { Playground } from '../../workers/playground/playground.ts'
 const steps = { en: stepsIn('en'), ko: stepsIn('ko') }
 const widths = [320, 390, 720, 1200]
 
+/** Matches the commands that have a path. */
+export const sendsRequests = /\b(curl|wget|nc|nslookup|dig|ping|can-i)\b|--as\b/
+
 export async function pathOf(playground: Playground, sinceMs: number): Promise<PathModel> {
   return (await playground.view({ type: 'path', subject: '', sinceMs })).content?.model as PathModel
 }

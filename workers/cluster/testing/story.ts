@@ -1,6 +1,6 @@
 // Plays the transcripts of scenarios/, under any seed.
 import { readdirSync, readFileSync } from 'node:fs'
-import { describe, expect, it } from 'vitest'
+import { expect } from 'vitest'
 import { settle } from '#cli/settle.ts'
 import { createCheckers } from '../checkers/checkers.ts'
 import { clients } from '../clients.ts'
@@ -73,12 +73,3 @@ export const stories: readonly Story[] = readdirSync(folder)
     const text = readFileSync(file, 'utf8')
     return { name, file, text, transcript: parseTranscript(text) }
   })
-
-/** These take minutes, so they are sharded across files that run in parallel. */
-export function endTheSameUnder(seeds: readonly number[]): void {
-  describe.each(stories)('$name', ({ transcript }) => {
-    it.each(seeds)('ends the same under seed %i', async (seed) => {
-      if (!isUpdate) await playStory(transcript, seed, true)
-    })
-  })
-}

@@ -1,4 +1,0 @@
-import { checkLessons, checkScenarios, pathLessons, pathScenarios } from './path-runs.ts'
-
-checkScenarios(pathScenarios)
-checkLessons(pathLessons)
