@@ -1,11 +1,18 @@
 // Runs saved by releases 0.2.0 (12b69d0), 0.3.0 (e4981b1), 0.4.0 (7d506bd), 0.5.0 (also ab1cb6d), 0.6.0 (also ff975c8),
 // 0.7.0 (also 218ec32), 1.0.0 (also cfe5aba), 1.1.0 (also b43722e), 1.2.0 (also 6509caa) and 1.3.0 (also a2e58a1)
 // have to open whole. Never regenerate these files.
+//
+// A converter is frozen, and converting costs more than opening. So each run is converted once, and today's engine opens the
+// result in both of its ways. The soak tests, which run before a release, also convert each from its inputs and its checkpoint.
 import { readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { readRecording } from '../../common/recording/read-recording.ts'
+import { frozenRelease } from '../../common/recording/releases.ts'
 import type { Recording } from '../../workers/contract/recording.ts'
 import { posixQuote } from '../../workers/os/shell/syntax/quoting.ts'
-import { TestRun } from '../../workers/playground/saved/testing/test-run.ts'
+import { convertRun } from '../../workers/playground/saved/convert-run.ts'
+import { TestRun, testPlatform } from '../../workers/playground/saved/testing/test-run.ts'
+import { isSoak } from '../../workers/simulation/testing/soak.ts'
 import { actualOutcome, expectedOutcome, fixture, nodeVersions } from './outcome.ts'
 
 /** A command, and what it printed in the cluster that was saved. */
@@ -50,9 +57,8 @@ const otherVersions: Readonly<Record<string, string>> = {
 /** Runs a command as the SDK's `exec` does, which recorded the probes. */
 async function outputOf(run: TestRun, line: string): Promise<{ stdout: string; stderr: string }> {
   const output = { stdout: '', stderr: '' }
-  run.onFrame = (frame) => {
-    for (const { stream, text, terminal } of frame.terminal)
-      if (!terminal && !text.startsWith('\x1b]777;')) output[stream] += text
+  run.api.onOutput = ({ stream, text, terminal }) => {
+    if (!terminal && !text.startsWith('\x1b]777;')) output[stream] += text
   }
   await run.sh(`eval ${posixQuote(line)} </dev/null`)
   return output
@@ -80,31 +86,43 @@ describe.each(Object.entries(runs).flatMap(([release, names]) => names.map((name
       }
     }
 
-    it('has its objects and output without any checkpoint, as in a link', async () => {
-      const run = await TestRun.open({ ...saved, base: undefined, checkpoint: undefined })
-      const expected = expectedOutcome(name, release)
-      // A release's Secret holds the files of its chart, and a time in milliseconds, which differs without the run's base.
-      if (withOtherReleaseSecrets.includes(name))
-        for (const id of Object.keys(expected).filter((one) => one.includes('/sh.helm.release.')))
-          Object.assign(expected[id] as object, { data: { release: expect.any(String) } })
-      await expectObjects(run, expected)
-      expect(run.replayed).toMatch(/^(same|equivalent|restored)$/)
-      await expectProbes(run)
-    })
+    // The frozen release's own checkpoints need no converter, so only a link takes its runs there.
+    const isLinkTested = isSoak || saved.checkpoint?.release === frozenRelease || name === 'helm-releases'
 
-    it('has its objects and output as it was saved', async () => {
-      const run = await TestRun.open(saved)
+    if (isLinkTested)
+      it('has its objects and output without any checkpoint, as in a link', async () => {
+        const run = await TestRun.open({ ...saved, base: undefined, checkpoint: undefined })
+        const expected = expectedOutcome(name, release)
+        // A release's Secret holds the files of its chart, and a time in milliseconds, which differs without the run's base.
+        if (withOtherReleaseSecrets.includes(name))
+          for (const id of Object.keys(expected).filter((one) => one.includes('/sh.helm.release.')))
+            Object.assign(expected[id] as object, { data: { release: expect.any(String) } })
+        await expectObjects(run, expected)
+        expect(run.replayed).toMatch(/^(same|equivalent|restored)$/)
+        await expectProbes(run)
+      })
+
+    it('has its objects and output as it was saved, and from the converted checkpoint', async () => {
+      const { recording, replayed, unreadable } = await convertRun(readRecording(saved), { platform: testPlatform })
+      expect({ replayed, unreadable }).toEqual({
+        replayed: expect.stringMatching(/^(same|equivalent|restored)$/),
+        unreadable: [],
+      })
+      const run = await TestRun.open(recording)
       expect(run.replayed).toMatch(/^(same|equivalent|restored)$/)
       if (saved.base) expect(run.frame.recordedFromMs).toBeGreaterThan(saved.base.atMs)
-      await expectObjects(run)
-      await expectProbes(run)
+      for (const opened of run.replayed === 'restored' ? [run] : [run, await TestRun.restore(recording)]) {
+        await expectObjects(opened)
+        await expectProbes(opened)
+      }
     })
 
-    it('has its objects and output when restored from its checkpoint', async () => {
-      const run = await TestRun.restore(saved)
-      await expectObjects(run)
-      await expectProbes(run)
-    })
+    if (isSoak)
+      it('has its objects and output when the converter restores its checkpoint', async () => {
+        const run = await TestRun.restore(saved)
+        await expectObjects(run)
+        await expectProbes(run)
+      })
   },
 )
 
