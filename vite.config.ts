@@ -1,7 +1,7 @@
-import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
 import { acyclicChunks } from './build/acyclic-chunks.ts'
+import { alias } from './build/alias.ts'
 import { article } from './build/article.ts'
 import { browserCheck } from './build/browser-check.ts'
 import { workerFiles } from './build/chunk-files.ts'
@@ -25,18 +25,6 @@ import { serviceWorker } from './build/service-worker.ts'
 import { splitLanguages } from './build/split-languages.ts'
 import { widgetScenes } from './build/widget-scenes.ts'
 import { xlsxFflate } from './build/xlsx-fflate.ts'
-
-export const alias = [
-  // React Flow imports the polyfill for React 18.
-  { find: /^react-compiler-runtime$/, replacement: 'react/compiler-runtime' },
-  // monaco-worker-manager imports the path that monaco-editor had before 0.56's exports map.
-  { find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' },
-  // monaco-yaml formats with Prettier (0.5 MB); we don't format with it.
-  {
-    find: /^prettier\/(standalone|plugins\/(yaml|estree))$/,
-    replacement: fileURLToPath(new URL('./src/features/manifest-editor/code/no-prettier.ts', import.meta.url)),
-  },
-]
 
 const licensePlugins = licenses()
 const clusterWorker = workerFiles()

@@ -6,8 +6,8 @@ import { playwright } from '@vitest/browser-playwright'
 import { normalizePath } from 'vite'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { alias } from './build/alias.ts'
 import { chromiumArgs, findChromium } from './scripts/chromium.mjs'
-import { alias } from './vite.config.ts'
 
 const executablePath = findChromium()
 
@@ -45,11 +45,17 @@ const needsVite = !process.argv.includes('run') || process.argv.includes('--cove
 /** In a Node.js that cannot strip types itself, a loader in each worker costs about as much as it saves. */
 const inNode = Reflect.get(process.features, 'typescript') && !needsVite ? native : transformed
 
-function rankOf({ moduleId }: TestSpecification): number {
-  // Without timings from an earlier run, Vitest starts small files last. These are small but run longest.
-  if (/(scenarios|(conformance|built-in(-tasks)?|puzzles|compatibility)\.full)\.test\.ts$/.test(moduleId)) return 0
-  // After a reset, the worker would have to import the engine and warm the JIT again.
-  return readFileSync(moduleId, 'utf8').includes('vi.resetModules') ? 2 : 1
+/** Without timings from an earlier run, Vitest starts small files last. These are small for how long they run. */
+const longestFiles =
+  /(cli\/lessons\/.*\.(full|soak)|released\/.*\.full|\.property|scenarios|(seeds|memory)\.soak|(conformance|compatibility)\.full)\.test\.ts$/
+
+/** Each change of project starts a new worker, which must import the engine and warm the JIT again. So projects are not mixed. */
+function rankOf({ moduleId, project }: TestSpecification): number {
+  // Its files are long and few, and would leave a core idle at the end.
+  if (project.name === 'reload') return 0
+  if (longestFiles.test(moduleId)) return 1
+  // After a reset, the worker would have to load the modules again.
+  return readFileSync(moduleId, 'utf8').includes('vi.resetModules') ? 3 : 2
 }
 
 class ByRank extends BaseSequencer {
@@ -93,7 +99,11 @@ export default defineConfig({
         test: {
           ...inNode,
           name: 'soak',
-          include: [`${source}/**/*.{soak,property}.test.ts`, 'cli/bridge/http-bridge.test.ts'],
+          include: [
+            `${source}/**/*.{soak,property}.test.ts`,
+            'cli/bridge/http-bridge.test.ts',
+            'e2e/released/format-2-runs.full.test.ts',
+          ],
           env: { WHEELHOUSE_SOAK: '1' },
         },
       },

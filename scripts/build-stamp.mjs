@@ -1,4 +1,5 @@
-// Records which sources dist/ was built from, so that `npm start` rebuilds only after a change.
+// Records which sources dist/ was built from, so that `npm start` and `npm test` build only after a change. The stamp has their
+// contents and relative paths, so it survives a move of the checkout and a switch of branches and back.
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,29 +13,44 @@ const inputs = [
   'public',
   'embed',
   'docs',
-  'cli/lessons',
-  'cli/site-files.ts',
+  'cli',
   'scripts',
   'build',
   'index.html',
   'figure.html',
   'vite.config.ts',
+  'tsconfig.base.json',
+  'package.json',
   'package-lock.json',
+  'LICENSE',
   'NOTICE',
 ]
+/** Tests, and what npm or a file manager leaves behind. The lockfile stands for the packages. */
+const ignored = /\.test\.tsx?$|^(node_modules|\.DS_Store)$/
+const variables = ['WHEELHOUSE_URL', 'GITHUB_REPOSITORY', 'GITHUB_SERVER_URL']
 const stampFile = join(root, 'dist', '.build-stamp')
 
-export const isSiteCurrent = () => existsSync(stampFile) && readFileSync(stampFile, 'utf8') === fingerprint()
+export const isSiteCurrent = () =>
+  existsSync(stampFile) && readFileSync(stampFile, 'utf8') === fingerprint(root, inputs)
 
-export const stampSite = () => writeFileSync(stampFile, fingerprint())
+/** Returns the function that marks dist/ as built from the sources as they are now. An edit meanwhile leaves it out of date. */
+export function prepareStamp() {
+  const stamp = fingerprint(root, inputs)
+  return () => writeFileSync(stampFile, stamp)
+}
 
-function fingerprint() {
-  const hash = createHash('sha256').update([process.env.WHEELHOUSE_URL, process.env.GITHUB_REPOSITORY].join(''))
+/**
+ * @param {string} directory
+ * @param {readonly string[]} paths files and directories in it
+ */
+export function fingerprint(directory, paths) {
+  const hash = createHash('sha256').update(JSON.stringify(variables.map((name) => process.env[name])))
   const add = (path) => {
-    const stats = statSync(path)
-    if (stats.isDirectory()) for (const name of readdirSync(path)) add(join(path, name))
-    else hash.update(`${path}:${stats.size}:${stats.mtimeMs}\n`)
+    const file = join(directory, path)
+    const stats = statSync(file)
+    if (!stats.isDirectory()) hash.update(`${path}:${stats.size}\n`).update(readFileSync(file))
+    else for (const name of readdirSync(file).sort()) if (!ignored.test(name)) add(`${path}/${name}`)
   }
-  for (const input of inputs) add(join(root, input))
+  for (const path of paths) add(path)
   return hash.digest('hex')
 }

@@ -1,7 +1,8 @@
 // The steps of scripts/test.mjs, in the order in which they start.
 
+import { execFileSync } from 'node:child_process'
 import { playwrightResults, vitestResults } from './test-reports.mjs'
-import { runAsync, typeChecks } from './tools.mjs'
+import { root, runAsync, typeChecks } from './tools.mjs'
 
 /**
  * @typedef {object} Step
@@ -24,7 +25,7 @@ const commands = (...list) => ({
 })
 
 /** @returns {Step} */
-const vitest = (project, flags, { include = [], exclude = [], node = undefined } = {}) => ({
+const vitest = (project, flags, { include = [], exclude = [], node = undefined, env = {} } = {}) => ({
   start: (report) =>
     runAsync(
       [
@@ -34,6 +35,7 @@ const vitest = (project, flags, { include = [], exclude = [], node = undefined }
       ],
       {
         NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} ${youngHeap}`,
+        ...env,
         ...(include.length > 0 && { WHEELHOUSE_INCLUDE: include.join() }),
         ...(exclude.length > 0 && { WHEELHOUSE_EXCLUDE: exclude.join() }),
       },
@@ -59,6 +61,25 @@ const longTests = ['**/*.full.*test.ts', '**/*.property.test.ts', 'cluster/*.tes
 /** These need bubblewrap, which cannot run in a default Docker container, so they have their own step. */
 const sandboxTests = ['cli/conformance/sandboxed-kubectl.test.ts']
 
+/** For the steps that `TEST_NODE` does not move to another Node.js. The sandbox holds only the system's libraries. */
+const ownNode = { node: process.execPath }
+
+/** An old Node.js loads the engine in other ways. These try each: in a unit test, behind a server, and in a page flow. */
+const smokeTests = [
+  'workers/cluster/scenarios/scenarios.test.ts',
+  'cli/site.test.ts',
+  'cli/bridge/served-cluster.test.ts',
+  'e2e/page/returning.reload.test.ts',
+]
+
+/** The commit selects the seeds, so that a failure repeats: see `rotatedSeeds`. */
+function startSoak(report) {
+  const commit = () => execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' })
+  const rotation = process.env.SOAK_ROTATION ?? String(Number.parseInt(commit().slice(0, 4), 16))
+  console.log(`To repeat these seeds, set SOAK_ROTATION=${rotation}`)
+  return vitest('soak', [allCores], { env: { SOAK_ROTATION: rotation } }).start(report)
+}
+
 const outsideUnit = [...longTests.map((pattern) => `*/${pattern}`), ...sandboxTests]
 
 /** The browser tests of safety, stored data and accessibility, of the first load and of the main tools: by tag, or by file. */
@@ -70,20 +91,18 @@ export const steps = {
   types: { lane: 'checks', ...commands(...typeChecks) },
   lint: { lane: 'checks', ...commands(['biome', 'ci', '.'], ['oxlint', '--type-aware']) },
   knip: { lane: 'checks', ...commands(['knip']) },
-  build: { lane: 'node', ...commands(['node', 'scripts/build.mjs']) },
+  build: { lane: 'node', start: () => runAsync(['node', 'scripts/build.mjs'], {}, process.execPath) },
   // No retry: a property test that fails once has found a bug.
   unit: { lane: 'node', ...vitest('node', [allCores], { exclude: outsideUnit }) },
   e2e: playwright('--grep', '@core'),
   browser: vitest('browser', ['--retry', '1']),
-  'unit-full': vitest('node', ['--project', 'reload', allCores], {
-    node: process.env.UNIT_FULL_NODE,
-    include: longTests,
-  }),
-  sandbox: vitest('node', sandboxTests),
-  package: { needs: 'build', ...vitest('package', [allCores]) },
+  'unit-full': vitest('node', ['--project', 'reload', allCores], { include: longTests }),
+  sandbox: vitest('node', sandboxTests, ownNode),
+  package: { needs: 'build', ...vitest('package', [allCores], ownNode) },
+  smoke: vitest('node', ['--project', 'reload', allCores, ...smokeTests], ownNode),
   'e2e-full': playwright('--grep', always, '--grep-invert', '@core|@soak'),
   'e2e-rest': playwright('--grep-invert', `@core|@soak|${always}`),
-  soak: { needs: 'build', ...vitest('soak', [allCores]) },
+  soak: { needs: 'build', start: startSoak, read: vitestResults },
   'soak-e2e': playwright('--grep', '@soak'),
 }
 

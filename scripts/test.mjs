@@ -18,7 +18,8 @@ if (unknown !== undefined) {
   console.error(`error: unknown step "${unknown}". Steps: ${Object.keys(steps).join(', ')}`)
   process.exit(1)
 }
-const selected = new Set(isSiteCurrent() ? requested : requested.flatMap((name) => [name, steps[name].needs]))
+const selected = new Set(requested.flatMap((name) => [name, steps[name].needs]))
+if (selected.has('build') && isSiteCurrent()) selected.delete('build')
 const total = { passed: 0, flaky: [], failed: [] }
 const timings = []
 const files = []

@@ -20,13 +20,13 @@ export function run(command, env = {}, node = process.execPath) {
 }
 
 /**
- * Like `run`, but lets other commands run meanwhile.
+ * Like `run`, but lets other commands run meanwhile. `TEST_NODE` names another Node.js for the tests.
  * @param {readonly string[]} command
  * @param {Record<string, string>} [env]
  * @param {string} [node]
  * @returns {Promise<boolean>}
  */
-export function runAsync(command, env = {}, node = process.execPath) {
+export function runAsync(command, env = {}, node = process.env.TEST_NODE ?? process.execPath) {
   return new Promise((resolve, reject) => {
     spawn(node, argumentsOf(command), optionsWith(env))
       .on('error', reject)

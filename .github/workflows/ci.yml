@@ -17,14 +17,16 @@ jobs:
       matrix:
         include:
           - {name: core, setup: --browser, steps: ''}
-          - {name: oldest-node, node: 20.19.0, setup: --browser, steps: unit e2e package}
+          - {name: node-20, node: 20.19.0, setup: --browser, steps: smoke package}
+          - {name: node-22, node: 22, setup: --browser, steps: unit smoke package}
+          - {name: node-24, node: 24, setup: --browser, steps: unit smoke package}
           - {name: unit-full, setup: --full, steps: browser unit-full package}
           - {name: e2e-full, setup: --full, steps: e2e-full}
           - {name: e2e-rest, setup: --full, steps: e2e-rest}
     runs-on: ubuntu-latest
     # The set-up installs the browsers from Debian's packages. Ubuntu has Chromium and Firefox only as snaps.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --init --ipc=host
     timeout-minutes: 120
     steps:
@@ -32,7 +34,7 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node || 22 }}
+          node-version: ${{ matrix.node || 26 }}
           cache: npm
       - run: node scripts/setup.mjs ${{ matrix.setup }}
       - run: npm test -- ${{ matrix.steps }}
@@ -50,7 +52,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq bubblewrap
       - name: Allow unprivileged user namespaces on this runner

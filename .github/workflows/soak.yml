@@ -16,7 +16,7 @@ jobs:
         step: [soak, soak-e2e]
     runs-on: ubuntu-latest
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --init --ipc=host
     timeout-minutes: 350
     steps:

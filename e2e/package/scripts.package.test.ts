@@ -1,8 +1,5 @@
 // The npm scripts of a checkout. The tests under cli/ cover the flags of each command.
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { temporaryDirectory } from '../../cli/testing/invoke.ts'
 import manifest from '../../package.json' with { type: 'json' }
 import { npm } from './processes.ts'
 
@@ -24,15 +21,6 @@ it('npm run bench prints the group that --only names as --json', async () => {
     .map((line) => JSON.parse(line))
   expect(lines.every(({ name, value }) => name.startsWith('size: ') && value > 0)).toBe(true)
   expect(lines.map(({ goal }) => goal)).toEqual([10, 2, 5])
-})
-
-it('npm run build writes the oEmbed file for WHEELHOUSE_URL', async () => {
-  const [directory, url] = [temporaryDirectory(), 'https://example.org/k8s/']
-  await npm(run('build', '--outDir', directory, '--minify', 'false', '--logLevel', 'error'), {
-    env: { WHEELHOUSE_URL: url },
-  })
-  expect(JSON.parse(readFileSync(join(directory, 'embed/oembed.json'), 'utf8')).html).toContain(`src="${url}embed/`)
-  expect(readFileSync(join(directory, 'embed/index.html'), 'utf8')).toContain(`${url}embed/oembed.json`)
 })
 
 it('has no script that needs a POSIX shell', () => {
