@@ -1,7 +1,8 @@
 // Serves the built page as a strict static host would. The end-to-end tests run under the same Content-Security-Policy.
 
-import { existsSync } from 'node:fs'
+import { existsSync, type ReadStream } from 'node:fs'
 import { createServer, type Server } from 'node:http'
+import type { Socket } from 'node:net'
 import { basename } from 'node:path'
 import sirv from 'sirv'
 import { packagePath } from './package-path.ts'
@@ -42,6 +43,9 @@ export function siteServer(directory: string, prefix: string): Server {
     if (!path.startsWith(prefix)) return void response.writeHead(404).end()
     const own = path.slice(prefix.length - 1)
     request.url = own.replace(/\/$/, '/index.html')
+    // sirv throws on some ranges, such as bytes=10-5. A server may ignore the header, and the page never needs it.
+    delete request.headers.range
+    response.on('pipe', (file: ReadStream) => closeTogether(file, request.socket))
     serve(request, response, () => {
       // Relative URLs in a directory's page need the trailing slash.
       if (/^(\/[\w-]+)+$/.test(own) && existsSync(`${directory}${own}/index.html`))
@@ -49,4 +53,11 @@ export function siteServer(directory: string, prefix: string): Server {
       else response.writeHead(404).end()
     })
   })
+}
+
+/** sirv only pipes the file: an error in reading it would end the process, and a client that hangs up would leave it open. */
+function closeTogether(file: ReadStream, socket: Socket): void {
+  const closeFile = (): void => void file.destroy()
+  socket.once('close', closeFile)
+  file.on('close', () => socket.off('close', closeFile)).on('error', () => socket.destroy())
 }
