@@ -1,7 +1,7 @@
 // The cluster of `wheelhouse serve`: opened as the page opens a run, then run against the wall clock and saved as it goes.
 import { performance } from 'node:perf_hooks'
 import { isWithin } from '../../common/recording/earlier-work.ts'
-import { Cluster } from '../../workers/cluster/cluster.ts'
+import { Cluster, type ClusterOptions } from '../../workers/cluster/cluster.ts'
 import { type TopologyKind, topologyOf } from '../../workers/cluster/topology.ts'
 import type { Downloader } from '../../workers/contract/download.ts'
 import type { Recording, UnreadableCheckpoint } from '../../workers/contract/recording.ts'
@@ -11,13 +11,13 @@ import { Laptop } from '../../workers/playground/laptop.ts'
 import type { OutsideHandlers, OutsideInput } from '../../workers/playground/outside-client.ts'
 import { decodeCheckpoint } from '../../workers/playground/saved/decode-checkpoint.ts'
 import { openRun } from '../../workers/playground/saved/open-run.ts'
-import type { Run } from '../../workers/playground/saved/run.ts'
-import type { RunDriver } from '../../workers/playground/saved/run-driver.ts'
+import { Run } from '../../workers/playground/saved/run.ts'
+import { bootLimitMs, type RunDriver } from '../../workers/playground/saved/run-driver.ts'
 import { RunSaver } from '../../workers/playground/saved/run-saver.ts'
 import { onNewRunaway, runawayMessage } from '../../workers/sdk/runaway-warnings.ts'
-import { epochMs } from '../../workers/simulation/process-host.ts'
 import { checkFlags, type GivenFlags } from '../data/check-flags.ts'
 import { DataDirectory } from '../data/data-directory.ts'
+import { maxGapMs, maxLagMs, moveToPresent, presentMs } from '../data/move-to-present.ts'
 import { settle } from '../settle.ts'
 import { ServedWorld } from './served-world.ts'
 
@@ -34,6 +34,9 @@ export type ServedOptions = {
   failed(error: unknown): void
   warn?(message: string): void
 }
+
+/** With `isBehind`, its clock cannot be brought to the present. */
+type Opened = { readonly run: Run; readonly isBehind?: boolean }
 
 /** The cluster's age when it is first served: longer than any cluster takes to boot. */
 const ageMs = 60_000
@@ -82,7 +85,6 @@ export class ServedCluster {
     const { seed, nodes, topology, warn = () => {} } = options
     const data = options.data === undefined ? undefined : new DataDirectory(options.data, warn)
     try {
-      const untilMs = data ? 0 : ageMs
       const stored = data?.read()
       if (stored) checkFlags(options.given ?? {}, stored, options.data ?? '')
       const recording: Recording = stored ?? {
@@ -90,15 +92,13 @@ export class ServedCluster {
         seed,
         topology: topologyOf(nodes, topology, options.kubernetesVersion),
         inputs: [],
-        untilMs,
+        untilMs: ageMs,
       }
-      // Clients such as k9s compute ages by their own clock. A stored run must use the page's fixed calendar instead.
-      const clockOffsetMs = data ? 0 : Date.now() - ageMs - epochMs
-      const { run, replayed, unreadable = [] } = await openRun(recording, driverFor(recording, clockOffsetMs))
-      checkBase(recording, unreadable)
-      const problems = unreadable.map(describeUnreadable)
-      if (replayed === 'different') problems.push('some stored requests have other results in this release')
-      if (problems.length > 0) data?.preserve(problems.join('; '), unreadable.length > 0 ? 'damaged' : 'original')
+      // Clients such as k9s compute ages by their own clock. A recording cannot shift its calendar: see move-to-present.ts.
+      const clockOffsetMs = data ? 0 : presentMs() - ageMs
+      const { run, isBehind = false }: Opened = !data
+        ? await openRun(recording, driverFor(recording, { clockOffsetMs }))
+        : await (stored ? openStored(stored, data, warn) : bootInPresent(recording))
       onNewRunaway(run.cluster.simulation.trace, (runaway) =>
         warn(
           `${runawayMessage(runaway)}. To stop it, ${runaway.command ? `run this against the served cluster:\n  ${runaway.command}` : 'end its process.'}`,
@@ -108,8 +108,8 @@ export class ServedCluster {
       data?.reset(await served.#recording('fresh'))
       if (data) served.#timer = setInterval(() => served.#saveSoon(), saveEveryMs)
       // Booting took real time, and so does catching up with it.
-      const lagMs = (): number => (data ? 0 : Math.max(0, Date.now() - (epochMs + clockOffsetMs + run.nowMs)))
-      if (!data) await served.world.pass(lagMs())
+      const lagMs = (): number => (isBehind ? 0 : Math.max(0, presentMs() - clockOffsetMs - run.nowMs))
+      await served.world.pass(lagMs())
       served.world.start(lagMs())
       return served
     } catch (error) {
@@ -182,6 +182,34 @@ export class ServedCluster {
   }
 }
 
+/** A replay boots at the start of the calendar, so this cluster is stored as a checkpoint from the beginning. */
+async function bootInPresent(recording: Recording): Promise<Opened> {
+  const startMs = Math.max(0, presentMs() - ageMs)
+  const driver = driverFor(recording, { issuedAtMs: startMs })
+  const cluster = driver.createCluster(startMs)
+  cluster.powerOn()
+  await driver.runTo(startMs + bootLimitMs, () => cluster.booted)
+  const run = await moveToPresent(new Run(cluster, await driver.createLaptop(cluster), recording), driverFor(recording))
+  if (!run) throw new Error('this cluster is too large for --data. Use fewer nodes')
+  return { run }
+}
+
+async function openStored(recording: Recording, data: DataDirectory, warn: (message: string) => void): Promise<Opened> {
+  const { run, replayed, unreadable = [] } = await openRun(recording, driverFor(recording))
+  checkBase(recording, unreadable)
+  const problems = unreadable.map(describeUnreadable)
+  if (replayed === 'different') problems.push('some stored requests have other results in this release')
+  if (problems.length > 0) data.preserve(problems.join('; '), unreadable.length > 0 ? 'damaged' : 'original')
+  const gapMs = presentMs() - run.nowMs
+  if (gapMs <= maxLagMs) return { run }
+  const moved = gapMs <= maxGapMs ? await moveToPresent(run, driverFor(recording)) : undefined
+  if (!moved)
+    warn(
+      `the stored cluster's clock is ${Math.round(gapMs / 86_400_000)} days behind, so clients show ages that are too high`,
+    )
+  return { run: moved ?? run, isBehind: !moved }
+}
+
 /** The base may have replaced the log. Without it or a later checkpoint, clients would write to an empty cluster. */
 function checkBase(recording: Recording, all: readonly UnreadableCheckpoint[]): void {
   const unreadable = all.find(({ field }) => field === 'base')
@@ -205,11 +233,14 @@ function saverOf(run: Run): RunSaver {
   )
 }
 
-function driverFor({ seed, topology }: Recording, clockOffsetMs: number): RunDriver {
+function driverFor(
+  { seed, topology }: Recording,
+  calendar: Pick<ClusterOptions, 'clockOffsetMs' | 'issuedAtMs'> = {},
+): RunDriver {
   let cluster: Cluster
   return {
     createCluster: (startMs) => {
-      cluster = new Cluster({ seed, topology, startMs, settle, traceCapacity, clockOffsetMs })
+      cluster = new Cluster({ seed, topology, startMs, settle, traceCapacity, ...calendar })
       return cluster
     },
     createLaptop: async (_, shells) => new Laptop(cluster, { names: () => [] }, () => {}, shells),

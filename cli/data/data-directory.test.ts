@@ -156,6 +156,7 @@ async function fillLog(cluster: BridgedCluster): Promise<void> {
 
 it('keeps a long log if the new checkpoint cannot be read, and copies that checkpoint at the next start', async () => {
   const cluster = await BridgedCluster.start(path, warn)
+  const { base } = stored()
   const { save } = RunSaver.prototype
   const spy = vi.spyOn(RunSaver.prototype, 'save').mockImplementation(async function (this: RunSaver, freshness) {
     const run = await (await save.call(this, freshness)).result
@@ -168,7 +169,7 @@ it('keeps a long log if the new checkpoint cannot be read, and copies that check
   await cluster.stop()
   spy.mockRestore()
   const original = stored()
-  expect(original.base).toBeUndefined()
+  expect(original.base).toEqual(base)
   const again = await BridgedCluster.start(path, warn)
   expect((await again.send('GET', `${api}/configmaps/big`)).status).toBe(200)
   await again.stop()

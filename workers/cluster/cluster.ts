@@ -19,6 +19,8 @@ export type ClusterOptions = SimulationOptions & {
   readonly topology: Topology
   /** Shifts the calendar of every machine, and the validity of its certificates. */
   readonly clockOffsetMs?: number
+  /** The virtual time from which the machines' certificates are valid. */
+  readonly issuedAtMs?: number
   /** Starts without machines: the caller installs those that it needs. */
   readonly isEmpty?: boolean
   /** The caller installs the pod spec checks before the first input, so boot does not wait for them. */
@@ -36,6 +38,7 @@ export class Cluster {
   /** The machines as they are now, by name; see machine-changes.ts. */
   readonly machines = new Map<string, TopologyMachine>()
   readonly #clockOffsetMs: number
+  readonly #issuedAtMs: number
   readonly #boot: BootWatch
   readonly #onLaptop = new Map(programCatalog)
   readonly #onNodes: ReadonlyMap<string, Program>
@@ -43,6 +46,7 @@ export class Cluster {
   constructor(options: ClusterOptions) {
     this.topology = options.topology
     this.#clockOffsetMs = options.clockOffsetMs ?? 0
+    this.#issuedAtMs = options.issuedAtMs ?? 0
     this.simulation = new Simulation(options)
     if (options.defersPodSpecChecks) deferPodSpecChecks()
     else void this.simulation.agenda.load(() => import('../apis/core/pod/install-spec-checks.ts'))
@@ -114,7 +118,7 @@ export class Cluster {
     )
     machine.init = new Systemd(machine)
     machine.clockOffsetMs = this.#clockOffsetMs
-    provision(machine, spec, this.topology, this.#clockOffsetMs)
+    provision(machine, spec, this.topology, this.#clockOffsetMs + this.#issuedAtMs)
     this.machines.set(spec.name, spec)
     return machine
   }

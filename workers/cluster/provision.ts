@@ -21,13 +21,14 @@ const daemons: Partial<Record<MachineRole, string>> = {
   visitors: 'visitors',
 }
 
-export function provision(machine: Machine, spec: TopologyMachine, topology: Topology, clockOffsetMs = 0): void {
+/** Its certificates are valid from `sinceEpochMs` after the start of the calendar. */
+export function provision(machine: Machine, spec: TopologyMachine, topology: Topology, sinceEpochMs = 0): void {
   const { disk } = machine
   disk.fs.storage.usedBytes += systemDiskBytes
   disk.install('/etc/hostname', `${spec.name}\n`)
   disk.install('/etc/machine-id', `${machineId(spec.name)}\n`, { mode: 0o444 })
   if (spec.image) return installSwapFile(machine)
-  for (const [path, text] of Object.entries(kubeadmFiles(spec, topology, epochMs + clockOffsetMs)))
+  for (const [path, text] of Object.entries(kubeadmFiles(spec, topology, epochMs + sinceEpochMs)))
     disk.install(path, text, privateFile.test(path) ? { mode: 0o600 } : {})
   if (isNode(spec)) disk.install(kubeletFlagsPath, `KUBELET_KUBEADM_ARGS="${kubeletFlags(spec, topology).join(' ')}"\n`)
   if (spec.runtime === 'docker') switchToDocker(machine)
