@@ -1,4 +1,4 @@
-import { quotePath, shellQuote } from '#common/lesson/shell-quote.ts'
+import { quoteListedPath, quotePath, shellQuote } from '#common/lesson/shell-quote.ts'
 import { lastPart } from '#common/recording/home-files.ts'
 import type { FileRole } from './file-role.ts'
 
@@ -12,7 +12,7 @@ export function fileCommand(
   release?: { readonly name: string; readonly namespace: string },
 ): string {
   if (role.type === 'kustomization') return `kubectl apply -k ${quotePath(role.directory)}`
-  if (role.type !== 'chart') return `kubectl apply -f ${quotePath(name)}`
+  if (role.type !== 'chart') return `kubectl apply -f ${quoteListedPath(name)}`
   const inChart = name.slice(role.directory.length).replace(/^\//, '')
   const isOverride =
     /\.ya?ml$/.test(name) && !/^((templates|charts|crds)\/|(Chart|values|requirements)\.yaml$)/.test(inChart)
@@ -23,6 +23,6 @@ export function fileCommand(
   return [
     `helm upgrade --install ${shellQuote(release?.name ?? words?.join('-') ?? 'app')} ${quotePath(role.directory)}`,
     ...(release ? [`-n ${shellQuote(release.namespace)}`] : []),
-    ...(isOverride ? [`-f ${quotePath(name)}`] : []),
+    ...(isOverride ? [`-f ${quoteListedPath(name)}`] : []),
   ].join(' ')
 }

@@ -47,3 +47,14 @@ describe('pflag', () => {
     expect(() => parseLine(['-c', '-1'], table, problem)).toThrow('strconv.ParseUint: parsing "-1": invalid syntax')
   })
 })
+
+it.each([
+  ['a,b', ['a', 'b']],
+  ['a,,', ['a', '', '']],
+  ['"shop, v2"', ['shop, v2']],
+  ['a,"b,""c""",d', ['a', 'b,"c"', 'd']],
+  ['', []],
+])('reads the list flag %s as CSV, as pflag does', (text, values) => {
+  const { flags } = parseLine([`--file=${text}`], { file: { type: 'list' } }, (message) => new Error(message))
+  expect(flags.all('file')).toEqual(values)
+})

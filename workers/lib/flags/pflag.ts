@@ -80,15 +80,22 @@ export class Flags {
     return parseDuration(this.string(name)) ?? 0
   }
 
-  /** All values; those of a `list` flag are split at commas. */
+  /** All values; those of a `list` flag are split at commas outside quotes. */
   all(name: string): readonly string[] {
     const given = this.#given.get(name)
     if (given === undefined) {
       const value = this.#table[name]?.value ?? ''
       return value === '' ? [] : value.split(',')
     }
-    return this.#table[name]?.type === 'list' ? given.flatMap((text) => (text === '' ? [] : text.split(','))) : given
+    return this.#table[name]?.type === 'list' ? given.flatMap(csvFields) : given
   }
+}
+
+/** Like pflag's readAsCSV: `a,"b,""c"""` has the fields `a` and `b,"c"`. Unlike it, a stray quote is an ordinary character. */
+function csvFields(text: string): string[] {
+  if (text === '') return []
+  const fields = `${text},`.matchAll(/"((?:[^"]|"")*)",|([^,]*),/g)
+  return [...fields].map(([, quoted, plain = '']) => quoted?.replaceAll('""', '"') ?? plain)
 }
 
 export type ParsedLine = {

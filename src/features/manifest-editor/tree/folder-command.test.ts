@@ -10,6 +10,7 @@ it.each([
   [{ 'a.yaml': of('Pod'), 'kustomization.yaml': '' }, "kubectl apply -k ~/'my app'"],
   [{ 'Chart.yaml': '', 'templates/a.yaml': of('Pod') }, "helm upgrade --install my-app ~/'my app'"],
   [{ 'chart/Chart.yaml': '', 'chart/templates/a.yaml': of('Pod') }, undefined],
+  [{ 'a,b.yaml': of('Pod'), 'package.json': '{}' }, `kubectl apply -f \\"$HOME/'my app/a,b.yaml"'`],
   [{ 'compose.yaml': 'services: {}' }, undefined],
 ])('a folder with %j is installed by %s', async (files, line) => {
   expect(

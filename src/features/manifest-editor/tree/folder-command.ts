@@ -1,6 +1,6 @@
 // The command that installs a dropped folder.
 import { decodeBytesLossy } from '#common/lesson/decode-bytes.ts'
-import { quotePath } from '#common/lesson/shell-quote.ts'
+import { quoteListedPath } from '#common/lesson/shell-quote.ts'
 
 import { comesFirst, fileCommand } from '../file-command.ts'
 
@@ -30,7 +30,7 @@ export async function folderCommand(directory: string, files: Files): Promise<st
     manifests.length === candidates.length &&
     (manifests.length > maxListed || !manifests.some(({ isFirst }) => isFirst))
   if (manifests.length === 0 || (!isWhole && manifests.length > maxListed)) return undefined
-  if (isWhole) return `kubectl apply -R -f ${quotePath(directory)}`
+  if (isWhole) return `kubectl apply -R -f ${quoteListedPath(directory)}`
   const ordered = manifests.toSorted((a, b) => Number(b.isFirst) - Number(a.isFirst))
-  return `kubectl apply ${ordered.map(({ path }) => `-f ${quotePath(`${directory}/${path}`)}`).join(' ')}`
+  return `kubectl apply ${ordered.map(({ path }) => `-f ${quoteListedPath(`${directory}/${path}`)}`).join(' ')}`
 }

@@ -1,6 +1,7 @@
 // Documents that an apply could not store. A rejection lasts until its file is applied again, the object is accepted,
 // or the object or its namespace is deleted.
 
+import { csvField } from '#common/lesson/shell-quote.ts'
 import { hasUnquotedColon } from '#common/recording/unquoted-colon.ts'
 import { stringAt } from '#workers/apimachinery/json-value.ts'
 import { parseNotSupported } from '#workers/apimachinery/not-supported.ts'
@@ -71,7 +72,7 @@ function reasonIn(message: string): string {
 function applyCommand(report: ManifestReport): string {
   const { file, namespace, isKustomization } = report
   const hasOthers = documentsOf(report).some((one) => documentKey(one, namespace).namespace !== namespace)
-  const source = `${isKustomization ? '-k' : '-f'} ${file === 'STDIN' ? '-' : quote(file)}`
+  const source = isKustomization ? `-k ${quote(file)}` : `-f ${file === 'STDIN' ? '-' : quote(csvField(file))}`
   return `kubectl apply ${source}${hasOthers ? '' : ` -n ${quote(namespace)}`}`
 }
 
