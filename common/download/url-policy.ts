@@ -22,6 +22,11 @@ export function publicHostOf(url: string): string | undefined {
   return host === undefined || localSuffix.test(host) || wildcardDns.test(host) ? undefined : host
 }
 
+/** Whether a host can mean another machine in the simulation than in the user's network: an address, a short or a reserved name. */
+export function isLocalHost(host: string): boolean {
+  return publicHostOf(`https://${host}/`) === undefined || /(^|\.)example(\.(com|net|org))?$/.test(host)
+}
+
 /** Where a browser can read the same file: unlike kubernetes.io and github.com, this host allows cross-origin requests. */
 export function sourceUrlOf(url: string): string {
   return url

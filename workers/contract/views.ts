@@ -98,6 +98,8 @@ export type ObjectView = {
   readonly service?: ServiceView
   /** `system`, or the add-on that it came with. Absent if the user made it. */
   readonly origin?: string
+  /** The host names that an Ingress or a route serves. One can begin with `*.`. */
+  readonly hosts?: readonly string[]
   /** What people look for first, such as an image or a host, in the API's words. */
   readonly fact?: string
   /** Why a workload cannot create its pods, in the API's words. */

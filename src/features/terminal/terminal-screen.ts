@@ -5,9 +5,11 @@ import { SearchAddon } from '@xterm/addon-search'
 import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { WebLinksAddon } from '@xterm/addon-web-links'
 import { type ITheme, Terminal } from '@xterm/xterm'
+import { currentCluster } from '../../state/cluster/cluster-store.ts'
 import { openInBrowser } from '../../state/input/browser-request.ts'
 import { useEditor } from '../../state/input/editor.ts'
 import { takeHeldKeys } from '../../state/input/held-keys.ts'
+import { isClusterUrl } from './is-cluster-url.ts'
 import { bufferKeys } from './key-buffer.ts'
 import '@xterm/xterm/css/xterm.css'
 import type { TerminalId } from '#workers/contract/terminal.ts'
@@ -211,9 +213,8 @@ function handlesKey(event: KeyboardEvent, terminal: Terminal, session: TerminalS
 }
 
 function openLink(_: MouseEvent, uri: string): void {
-  const isSimulated = /^https?:\/\/(localhost|[\d.]+)([:/]|$)/.test(uri)
-  if (isSimulated && useEditor.getState().hasWorkspace && can('seeCluster')) openInBrowser(uri)
-  else window.open(uri, '_blank', 'noopener,noreferrer')
+  if (!isClusterUrl(uri, currentCluster().objects.values())) window.open(uri, '_blank', 'noopener,noreferrer')
+  else if (useEditor.getState().hasWorkspace && can('seeCluster')) openInBrowser(uri)
 }
 
 function themeOf(colour: (token: string) => string): ITheme {

@@ -73,6 +73,7 @@ export function viewObject(known: KnownObject, kinds: ShownKinds, endpoints: Ser
     ...revision(object),
     ...viewReplicas(object),
     ...workload(object),
+    ...servedHosts(object),
     ...wording?.viewEdit(known),
     ...wording?.viewSelector(object),
     ...wording?.viewFailure(object),
@@ -268,4 +269,14 @@ function targetOf({ name = '', port, nodePort, targetPort = port }: ServicePort,
   const numbers = resolved.flatMap((each) => (each.startsWith(`${name} `) ? [each.slice(name.length + 1)] : []))
   const number = typeof targetPort === 'string' && numbers.length === 1 ? ` (${numbers[0]})` : ''
   return `${nodePort ? `${nodePort} → ` : ''}${port} → ${targetPort}${number}`
+}
+
+function servedHosts(object: KubeObject): Pick<ObjectView, 'hosts'> {
+  if (object.kind !== 'Ingress' && !object.kind?.endsWith('Route')) return {}
+  const names = [
+    ...listAt(object, 'spec', 'hostnames'),
+    ...listAt(object, 'spec', 'rules').map((rule) => at(rule, 'host')),
+  ]
+  const hosts = names.filter((name) => typeof name === 'string')
+  return hosts.length > 0 ? { hosts } : {}
 }
