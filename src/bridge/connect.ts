@@ -5,6 +5,7 @@ import clusterWorker from '../../workers/cluster.worker.ts?worker&url'
 import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import type { ProgramMark } from '../../workers/contract/recording.ts'
 import type { SharingApi } from '../../workers/contract/sharing.ts'
+import { missingWorker } from '../state/cluster/connection.ts'
 import { pageDownloader } from './downloads.ts'
 import { moduleWorker } from './module-worker.ts'
 
@@ -59,7 +60,7 @@ export function openWorker(): ClusterLink {
       onProgram: (handler) => worker.addEventListener('message', ({ data }) => handler(data.program), { signal }),
       // The event has no message when the script itself could not be fetched.
       onCrash: (handler) =>
-        worker.addEventListener('error', ({ message }) => handler(message ?? 'Failed to fetch the worker script'), {
+        worker.addEventListener('error', ({ message }) => handler(message ?? missingWorker), {
           signal,
         }),
       openBeside: () => (clustersLeft > 0 && !hasRunPrograms && open.has(port1) ? openCluster() : undefined),

@@ -1,9 +1,9 @@
 import { lazy, type ReactNode } from 'react'
-import { needsConversion } from '#common/recording/earlier-work.ts'
 import { BarNotice } from '../../actions/bar/bar-notice.tsx'
 import { LastingNotice } from '../../actions/bar/lasting-notice.tsx'
 import { snapshot, stopWorker } from '../../bridge/commands.ts'
 import { dropLastInput, lastInputOf } from '../../features/sessions/drop-last-input.ts'
+import { mayBeInputFault } from '../../features/sessions/may-be-input-fault.ts'
 import { openFresh, retryOpening } from '../../features/sessions/open-run.ts'
 import { ReloadButton, SaveButton } from '../../features/sessions/problem-notices.tsx'
 import { useSizeWarning } from '../../features/sessions/size-guard.ts'
@@ -108,8 +108,7 @@ function Stopped({ why, message }: StoppedProps): ReactNode {
   const text = useText(recoveryText)
   const isChunkMissing = isLoadFailure(message)
   const run = snapshot()
-  // An earlier release's run needs its converter, whatever its inputs are.
-  const last = isChunkMissing && needsConversion(run) ? undefined : lastInputOf(run)
+  const last = mayBeInputFault(run, message) ? lastInputOf(run) : undefined
   const isBoot = run.untilMs === 0
   const reason = why === 'canceled' && isBoot ? text.bootCanceled : why ? text.stopped[why] : app.failed
   const startFresh = (): void => {

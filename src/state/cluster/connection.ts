@@ -40,6 +40,9 @@ export function reportOpeningProgress(progress: number | undefined): void {
   useConnection.setState({ progress })
 }
 
+/** The failure of a worker that never started, so that no input can be its cause. */
+export const missingWorker = 'Failed to fetch the worker script'
+
 /** Only an error's message leaves the worker. */
 export function isWasmFailure(message: string): boolean {
   return message.includes('wasm-unsafe-eval')
