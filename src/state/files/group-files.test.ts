@@ -19,6 +19,11 @@ it.each([
     ['.gitignore', 'keep.log', 'a.log ignored', 'x/build/ ignored'],
   ],
   [
+    'rules that differ in case',
+    { '.gitignore': 'build', 'Build/a': '', 'build/a': '' },
+    ['.gitignore', 'Build/', 'build/ ignored'],
+  ],
+  [
     'the nearest rule',
     { '.gitignore': '*.txt', 'a/.gitignore': '!*.txt\n/own', 'a/b.txt': '', 'a/own': '', own: '', 'b/b.txt': '' },
     ['.gitignore', 'a/', 'own', 'a/own ignored', 'b/b.txt ignored'],

@@ -23,7 +23,10 @@ export async function groupFiles(files: readonly OfferedFile[]): Promise<FileGro
   const rules = new Map<string, Ignore>()
   for (const { name, text } of files)
     if (/(^|\/)\.gitignore$/.test(name))
-      rules.set(name.slice(0, -'.gitignore'.length), ignore({ allowRelativePaths: true }).add(await text()))
+      rules.set(
+        name.slice(0, -'.gitignore'.length),
+        ignore({ allowRelativePaths: true, ignorecase: false }).add(await text()),
+      )
   const groups = new Map<string, FileGroup & { readonly paths: string[] }>()
   for (const file of files) {
     const ignored = ignoredPart(file.name, rules)
