@@ -7,6 +7,7 @@ import { readManifests } from '../../workers/clients/kubectl/resource/manifest-r
 import type { DirectorySource, Report, Source } from '../../workers/sdk/api.ts'
 import { decodeContent, sourceName } from '../../workers/sdk/install/read-source.ts'
 import { type Flags, OperandError, UsageError } from '../flags.ts'
+import { readLimited } from '../read-limited.ts'
 
 type Found = { sources: Source[]; readonly skipped: Report['coverage']['skipped'] }
 
@@ -32,7 +33,7 @@ function readOperand(path: string, flags: Flags, found: Found): void {
     if (statSync(path).isDirectory()) readDirectory(path, flags, isRecursive, own)
     else if (['Chart.yaml', ...kustomizationNames].includes(basename(path)))
       readDirectory(dirname(path), flags, false, own)
-    else own.sources.push({ file: path, content: readFileSync(path) })
+    else own.sources.push({ file: path, content: readLimited(path) })
   } catch (error) {
     const { code, message, path: failed = path } = error as NodeJS.ErrnoException
     throw new OperandError(`cannot read ${failed}: ${code === 'ENOENT' ? 'no such file or directory' : message}`)
@@ -57,7 +58,7 @@ function readDirectory(directory: string, flags: Flags, isRecursive: boolean, fo
         found.skipped.push({ file, reason: isRecursive ? 'installed packages' : 'a subdirectory. Add -R to read it' })
     } else if (/\.(ya?ml|json)$/.test(entry.name)) {
       if (built?.tool === 'kustomize' && Object.hasOwn(built.files, entry.name)) continue
-      const content = readFileSync(file)
+      const content = readLimited(file)
       if (!built || /^apiVersion: *["']?wheelhouse\//m.test(decodeContent(content)))
         found.sources.push({ file, content })
       else if (built.tool === 'kustomize') found.skipped.push({ file, reason: 'the kustomization does not list it' })
@@ -68,7 +69,7 @@ function readDirectory(directory: string, flags: Flags, isRecursive: boolean, fo
 
 function readBuilt(directory: string, flags: Flags): DirectorySource | undefined {
   const contents = (paths: Iterable<string>): DirectorySource['files'] =>
-    Object.fromEntries([...paths].map((path) => [relative(directory, path).replaceAll(sep, '/'), readFileSync(path)]))
+    Object.fromEntries([...paths].map((path) => [relative(directory, path).replaceAll(sep, '/'), readLimited(path)]))
   if (kustomizationIn(directory))
     return { tool: 'kustomize', directory, files: contents(kustomizeFiles(directory, new Set())) }
   if (!existsSync(join(directory, 'Chart.yaml'))) return undefined
@@ -77,7 +78,7 @@ function readBuilt(directory: string, flags: Flags): DirectorySource | undefined
     tool: 'helm',
     directory,
     files: contents(chartFiles(directory, ignoredBy(directory), [])),
-    values: [...flags.list('f'), ...flags.list('values')].map((path) => readFileSync(path)),
+    values: [...flags.list('f'), ...flags.list('values')].map((path) => readLimited(path)),
     ...(flags.has('set') && { set: [flags.list('set').join()] }),
     ...(flags.has('release') && { release: flags.text('release') }),
   }
@@ -117,7 +118,7 @@ function kustomizeFiles(directory: string, files: Set<string>): Set<string> {
   const visit = (file: string, hasPaths: boolean): void => {
     if (files.has(file)) return
     files.add(file)
-    const text = decodeContent(readFileSync(file))
+    const text = decodeContent(readLimited(file))
     if (!hasPaths && !/^apiVersion: builtin/m.test(text)) return
     for (const word of readManifests(text).documents.flatMap(({ value }) => stringsIn(value))) {
       const path = resolve(directory, word.replace(/^[\w.-]+=/, ''))

@@ -1,6 +1,6 @@
 // The flags of `run` and `check` that set up and pace the cluster, and how `run` reads its manifests.
 
-import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { readdirSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -15,6 +15,7 @@ import { isImageDescription } from '../../workers/well-known/is-image-descriptio
 import { allowDownloads } from '../allow-download.ts'
 import type { Io } from '../command.ts'
 import { asUsage, type FlagDefaults, type Flags, OperandError, UsageError } from '../flags.ts'
+import { readLimited } from '../read-limited.ts'
 import { clusterFlags, clusterOptions } from './cluster-flags.ts'
 
 type Manifest = {
@@ -94,11 +95,11 @@ async function readManifests(path: string, isRecursive: boolean, io: Io): Promis
     // kubectl splits the value of -f at commas and expands patterns.
     return files.map((file) => ({
       name: basename(file).replace(/[,'"*?[\]\\]/g, '_'),
-      content: readFileSync(file),
+      content: readLimited(file),
     }))
   } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException
-    throw new OperandError(`cannot read ${path}: ${code === 'ENOENT' ? 'no such file or directory' : message}`)
+    const { code, message, path: failed = path } = error as NodeJS.ErrnoException
+    throw new OperandError(`cannot read ${failed}: ${code === 'ENOENT' ? 'no such file or directory' : message}`)
   }
 }
 

@@ -40,6 +40,9 @@ export function throwAll(errors: readonly unknown[]): void {
   if (errors.length > 1) throw new ErrorList(errors)
 }
 
+/** One of the simulation's limits. The places that led to it would hide it, so {@link within} adds none. */
+export class LimitError extends CommandError {}
+
 export function fail(message: string, code = 1): never {
   throw new CommandError(`error: ${message}`, code)
 }
@@ -49,7 +52,7 @@ export function within<T>(place: string, act: () => T): T {
   try {
     return act()
   } catch (error) {
-    if (!(error instanceof CommandError)) throw error
+    if (!(error instanceof CommandError) || error instanceof LimitError) throw error
     return fail(`${place}${error.message.replace(/^error: /, '')}`)
   }
 }

@@ -4,6 +4,9 @@ import { isObject } from '../../apimachinery/json-value.ts'
 import { invalidBase64Field } from '../../clients/kubectl/resource/manifest-reader.ts'
 import type { RejectedFault } from './causes/documents.ts'
 
+/** etcd's default for --max-request-bytes. */
+const maxObjectBytes = 1.5 * 2 ** 20
+
 export function rejectedField(
   message: string,
   document: unknown,
@@ -25,7 +28,11 @@ export function rejectedField(
   const unset = /(apiVersion|kind) not set/.exec(message)?.[1]
   if (unset || message.includes('name may not be empty')) return { fault: 'required', field: unset ?? 'metadata.name' }
   const [, field = '', detail = ''] = /is invalid:[\s*[]*(?!patch:)([a-z][^\s:]*): (.*)/.exec(message) ?? []
-  if (message.includes('metadata.annotations: Too long')) return { fault: 'too-large', field: '' }
+  if (/etcdserver: request is too large|Request entity too large: limit/.test(message))
+    return { fault: 'too-large-to-store', field: '' }
+  // Server-side apply needs no annotation, but helps only with an object that etcd can store.
+  if (message.includes('metadata.annotations: Too long'))
+    return { fault: JSON.stringify(document).length > maxObjectBytes ? 'too-large-to-store' : 'too-large', field: '' }
   if (detail.includes('does not match template')) return { fault: 'selector', field }
   if (/is immutable|may not change|updates to statefulset spec/.test(detail)) return { fault: 'immutable', field }
   return { fault: /^Required value(,|$)/.test(detail) ? 'required' : 'other', field }

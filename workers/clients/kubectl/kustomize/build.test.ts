@@ -326,3 +326,14 @@ subjects: [{kind: ServiceAccount, name: robot}]
     )
   })
 })
+
+it('leads with its limit when bases are nested too deeply', async () => {
+  const levels = Array.from({ length: 22 }, (_, level) => [
+    `l${level}/kustomization.yaml`,
+    `resources: [../l${level + 1}]`,
+  ])
+  const { stderr } = await build(Object.fromEntries(levels), 'l0')
+  expect(stderr).toMatch(
+    /^error: kustomizations are nested too deeply: the limit is 20 levels, and \S+\/l21 is below that\n$/,
+  )
+})

@@ -7,7 +7,7 @@ import { withAt } from '#workers/apimachinery/with-at.ts'
 import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
 import type { Host } from '#workers/simulation/host.ts'
 import { absolutePath } from '../config/kubeconfig.ts'
-import { CommandError, fail, within } from '../errors.ts'
+import { CommandError, fail, LimitError, within } from '../errors.ts'
 import { readManifests } from '../resource/manifest-reader.ts'
 import { annotated, joined, withGenerators, withTransformers } from './build-metadata.ts'
 import { type Built, fromObject, remembering } from './built.ts'
@@ -136,7 +136,10 @@ function chooseTypes({ host, isOpen, schema }: Place, path: string, value: JsonO
 /** A component continues from its parent's layers; any other kustomization starts empty. */
 function buildFolder(place: Place, path: string, value: JsonObject, before: Layers): Layers {
   const { host, above } = place
-  if (above.length > maxDepth) fail(`kustomizations are nested too deeply: the limit is ${maxDepth} levels`)
+  if (above.length > maxDepth)
+    throw new LimitError(
+      `error: kustomizations are nested too deeply: the limit is ${maxDepth} levels, and ${path} is below that`,
+    )
   checkPatches(value)
   const inside = { ...place, above: [...above, path] }
   const folder = folderAt(host, path, place.isOpen)
@@ -163,7 +166,7 @@ function buildFolder(place: Place, path: string, value: JsonObject, before: Laye
   layers = { ...layers, built: withGenerators(generated, configuredIn) }
   for (const component of texts(value, 'components'))
     layers = within('accumulating components: ', () => withComponent(inside, path, component, layers))
-  if (layers.built.length > maxObjects) fail(`too many resources: the limit is ${maxObjects}`)
+  if (layers.built.length > maxObjects) throw new LimitError(`error: too many resources: the limit is ${maxObjects}`)
   const types = place.schema.types ?? builtInTypes
   let changed = transformed(folder, value, layers, types)
   for (const field of ['transformers', 'validators'])

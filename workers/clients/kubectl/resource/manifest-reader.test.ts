@@ -29,6 +29,14 @@ describe('a manifest', () => {
     expect(errorOf('a: [1')?.message).not.toBe('unexpected EOF')
   })
 
+  // Like YAMLOrJSONDecoder in apimachinery v0.36.0. kubectl 1.32 has no such fallback.
+  it('that is JSON with a trailing comma is read as YAML', () => {
+    expect(readManifests('{"kind": "A", "list": [1,],}')).toMatchObject({
+      documents: [{ value: { kind: 'A', list: [1] } }],
+      errors: [],
+    })
+  })
+
   it('may contain several documents, and empty ones are skipped', () => {
     const { documents } = readManifests('# only a comment\n---\nkind: A\n---\n\n---\n\nkind: B\n')
     expect(documents.map(({ index, line, value }) => [index, line, value['kind']])).toEqual([

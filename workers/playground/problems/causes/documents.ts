@@ -3,7 +3,16 @@ import { defineCause } from './cause.ts'
 import { code, codeList, didYouMean, koreanKind } from './wording.ts'
 
 export type RejectedFault =
-  'unknown' | 'required' | 'immutable' | 'selector' | 'unquoted' | 'base64' | 'too-large' | 'simulated' | 'other'
+  | 'unknown'
+  | 'required'
+  | 'immutable'
+  | 'selector'
+  | 'unquoted'
+  | 'base64'
+  | 'too-large'
+  | 'too-large-to-store'
+  | 'simulated'
+  | 'other'
 
 const rejectionAdvice: Partial<Record<RejectedFault, Sentence>> = {
   unknown: { en: 'Check its spelling and its indentation.', ko: '철자와 들여쓰기를 확인하세요.' },
@@ -15,6 +24,10 @@ const rejectionAdvice: Partial<Record<RejectedFault, Sentence>> = {
   immutable: {
     en: 'Keep its previous value or, if you need the new one, replace the object.',
     ko: '이전 값을 그대로 쓰거나, 새 값이 필요하면 오브젝트를 다시 만드세요.',
+  },
+  'too-large-to-store': {
+    en: 'It exceeds the limit of 1.5 MiB for an object. Split it, or keep the data in a volume or an image.',
+    ko: '오브젝트 크기 한도인 1.5 MiB를 넘습니다. 오브젝트를 나누거나 데이터를 볼륨 또는 이미지에 두세요.',
   },
   'too-large': {
     en: 'It is too large for client-side apply, which copies it into an annotation. Use `kubectl apply --server-side`.',
