@@ -4,6 +4,7 @@ import type { Fault, TrafficFault } from '../../workers/contract/fault.ts'
 import type { RecordedInput } from '../../workers/contract/recording.ts'
 import type { TerminalOutput } from '../../workers/contract/terminal.ts'
 import { homeArchive } from '../recording/home-files.ts'
+import { mayBePassword } from '../recording/secrets.ts'
 import { isUnusedSave } from '../recording/unread-drafts.ts'
 import { isChange } from './engine/learner-inputs.ts'
 import { hasOpenHereDocument } from './shell-lines.ts'
@@ -54,10 +55,9 @@ export function runActions(inputs: readonly RecordedInput[], outputs: readonly T
     switch (input.type) {
       case 'exec': {
         const answers = typedInto(inputs, index)
-        const lines = answers.map((answer) => (answer.isHidden ? '…' : answer.text.replace(/\n$/, '')))
+        const lines = answers.map((answer) => (mayBePassword(answer) ? '…' : answer.text.replace(/\n$/, '')))
         const label = [input.line, ...lines.filter((line) => !isEditorMessage(line))].join(' ⏎ ')
-        if (answers.some(({ isHidden }) => isHidden))
-          return action(label).map((one) => ({ ...one, needsPassword: true }))
+        if (answers.some(mayBePassword)) return action(label).map((one) => ({ ...one, needsPassword: true }))
         if (lines.length === 0) return action(input.line, input.line)
         const [first, ...rest] = withInputAsDocuments(input.line, answers) ?? []
         if (first === undefined || rest.length === 0) return action(input.line, first)

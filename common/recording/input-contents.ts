@@ -85,12 +85,6 @@ function loginsWithPassword(inputs: readonly RecordedInput[]): string[] {
     .map(({ command }) => `${command} …`)
 }
 
-/** The files of the zipped directories. */
-export async function archivedFiles(inputs: readonly RecordedInput[]): Promise<InputFile[]> {
-  const archives = inputs.filter((input) => input.type === 'file' && input.name.endsWith('/'))
-  return (await Promise.all(archives.map(filesOf))).flat()
-}
-
 async function filesOf(input: RecordedInput): Promise<readonly InputFile[]> {
   switch (input.type) {
     case 'apply':

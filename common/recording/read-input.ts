@@ -98,6 +98,7 @@ function readAction(value: unknown, at: string, machines: MachineNames): Recorde
         text: textAt(input, 'text', at, limits.inputLength),
         ...terminal,
         ...(own(input, 'isHidden') !== undefined && { isHidden: flagAt(input, 'isHidden', at) }),
+        ...(own(input, 'isUnprompted') !== undefined && { isUnprompted: flagAt(input, 'isUnprompted', at) }),
         ...(own(input, 'wrote') !== undefined && { wrote: readAddress(input['wrote'], `${at}.wrote`) }),
       }
     case 'script':

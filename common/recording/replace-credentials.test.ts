@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest'
-import { replaceCredentials } from './replace-credentials.ts'
+import { type KnownSecrets, replaceCredentials } from './replace-credentials.ts'
+
+const replaced = <T>(subject: T, known?: KnownSecrets) => replaceCredentials(subject, known).subject
 
 it.each([
   ['PASSWORD=kelp-71 mysql -pkelp-71; mysql -pkelp-72', 'PASSWORD=sample01 mysql -psample01; mysql -psample02'],
@@ -8,8 +10,8 @@ it.each([
   ["TOKEN='p@ss w'; psql postgres://app:p%40ss%20w@db/app", "TOKEN='sample01'; psql postgres://app:sample01@db/app"],
   ['TOKEN=kelp-71; curl web/kelp-71; echo sample01', 'TOKEN=sample02; curl web/sample02; echo sample01'],
   [
-    'create secret generic db --from-literal=user=deckhand --from-literal=url=mysql://deckhand:kelp-71@db --from-literal=key=reef-42',
-    'create secret generic db --from-literal=user=deckhand --from-literal=url=mysql://deckhand:sample01@db --from-literal=key=sample02',
+    'create secret generic db --from-literal=user=deckhand --from-literal=url=mysql://deckhand:kelp-71@db --from-literal=token=reef-42',
+    'create secret generic db --from-literal=user=deckhand --from-literal=url=mysql://deckhand:sample01@db --from-literal=token=sample02',
   ],
   [
     `kind: Secret\ndata:\n  password: ${btoa('kelp-71\n')}\n  port: ${btoa('5432')}\n---\nPGPASSWORD=kelp-71`,
@@ -23,14 +25,14 @@ it.each([
   ['kubeadm token create abcdef.0123456789abcdef', 'kubeadm token create 000001.sample01xxxxxxxx'],
   ['secretKeyRef: {name: db, key: password}', 'secretKeyRef: {name: db, key: password}'],
 ])('replaces the credentials of %j', (text, expected) => {
-  expect(replaceCredentials(text, { names: ['postgres'] })).toBe(expected)
+  expect(replaced(text, { isPublic: (value) => value === 'postgres' })).toBe(expected)
 })
 
 it('replaces the fields of objects, also in their last applied configuration', () => {
   const objects = (password: string, key: string) => {
     const secret = {
       kind: 'Secret',
-      data: { host: btoa('tide'), key: btoa(key), url: btoa(`pg://a:${password}@tide`) },
+      data: { host: btoa('tide'), token: btoa(key), url: btoa(`pg://a:${password}@tide`) },
     }
     const env = [
       { name: 'DB_PASSWORD', value: `${password} ` },
@@ -41,7 +43,7 @@ it('replaces the fields of objects, also in their last applied configuration', (
       { env, secret: 'db', automountServiceAccountToken: false },
     ]
   }
-  expect(replaceCredentials(objects('kelp-71', 'reef-42'))).toEqual(objects('sample02', 'sample01'))
+  expect(replaced(objects('kelp-71', 'reef-42'))).toEqual(objects('sample02', 'sample01'))
 })
 
 it('replaces what only the other arguments or the name of a header give away', () => {
@@ -52,7 +54,7 @@ it('replaces what only the other arguments or the name of a header give away', (
     readinessProbe: { httpGet: { httpHeaders: [{ name: 'Authorization', value: `Bearer ${third}` }] } },
     env: [{ name: 'NEO4J_AUTH', value: `neo4j/${fourth}` }],
   })
-  expect(replaceCredentials(container('admin', 'ab1', 'kelp-71', 'reef-42'))).toEqual(
+  expect(replaced(container('admin', 'ab1', 'kelp-71', 'reef-42'))).toEqual(
     container('sample01', 'sample02', 'sample03', 'sample04'),
   )
 })
@@ -63,7 +65,7 @@ it('replaces what only the name of a section or a list gives away', () => {
     apiKeys: [second],
     cache: { key: 'users' },
   })
-  expect(replaceCredentials(values('kelp-71', 'reef-42'))).toEqual(values('sample01', 'sample02'))
+  expect(replaced(values('kelp-71', 'reef-42'))).toEqual(values('sample01', 'sample02'))
 })
 
 it('keeps the references to a key that a chart names in a field such as secretKey', () => {
@@ -72,18 +74,21 @@ it('keeps the references to a key that a chart names in a field such as secretKe
     { name: 'JOB_SECRET', valueFrom: { secretKeyRef: { name: 'jobs', key: 'JOB_SECRET' } } },
     { values: { existingSecretKey: 'JOB_SECRET', secretKey: field } },
   ]
-  expect(replaceCredentials(objects('kelp-71', 'JOB_SECRET'))).toEqual(objects('sample01', 'sample02'))
+  expect(replaced(objects('kelp-71', 'JOB_SECRET'), { isPublic: (value) => value === 'JOB_SECRET' })).toEqual(
+    objects('sample01', 'sample02'),
+  )
 })
 
-it('keeps a certificate, also if a Secret has had another one', () => {
-  const certificate = (body: string) => `-----BEGIN CERTIFICATE-----\n${body}\n-----END CERTIFICATE-----\n`
-  const secret = { kind: 'Secret', data: { 'ca.pem': btoa(certificate('MIIBnew')) } }
-  const values = [certificate('MIIBold'), `note\n${certificate('MIIBother')}`]
-  expect(replaceCredentials(secret, { values })).toEqual(secret)
+it('replaces a number in the field of a credential, and keeps a credential that is released', () => {
+  const values = { password: 739_184, token: 'kelp-71', port: 5432 }
+  expect(replaced(values, { released: new Set(['kelp-71']) })).toEqual({ ...values, password: 'sample01' })
 })
 
 it('replaces known values and answers that no field names', () => {
   expect(
-    replaceCredentials(['echo reef-42 > key', 'ab\n', 'cd ab'], { values: ['reef-42\n'], answers: ['ab'] }),
-  ).toEqual(['echo sample01 > key', 'sample02\n', 'cd ab'])
+    replaced(['echo reef-42 > key', 'ab\n', 'cd ab'], {
+      recurring: new Map([['reef-42', 'hidden_1']]),
+      answers: ['ab'],
+    }),
+  ).toEqual(['echo hidden_1 > key', 'sample01\n', 'cd ab'])
 })

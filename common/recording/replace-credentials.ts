@@ -1,18 +1,22 @@
-// Gives credentials made-up values, for what leaves the user's hands and must still run. What is only looked at is masked instead.
+// Gives recognized credentials made-up values, for what leaves the user's hands and must still run. What is only looked at is masked
+// instead. This is the first step of workers/playground/share/values, which also replaces what is not recognized.
 
 import { strFromU8, strToU8 } from 'fflate'
-import type { SecretList } from '../../workers/contract/recording.ts'
 import { isCredentialList, isCredentialName, isNestedCredential, type Span } from './credential-fields.ts'
 import { argumentSpans, credentialSpans, replaceSpans, spansInParts } from './credentials.ts'
-import { base64Word, decodeText, isPublicValue, partsOf, spansOf, termPattern } from './secrets.ts'
+import { base64Word, decodeText, isPublicValue, spansOf, termPattern } from './secrets.ts'
 
 declare const btoa: (bytes: string) => string
 
-export type KnownSecrets = Partial<SecretList> & {
+export type KnownSecrets = {
+  /** Further values to replace wherever they occur, with their replacements. */
+  readonly recurring?: ReadonlyMap<string, string>
   /** Passwords that no field names, such as the answers to prompts. A text that is one of them is replaced, however short. */
   readonly answers?: readonly string[]
-  /** A Secret's entry under one of these keys is replaced whole, even if it is only a setting. */
-  readonly keys?: readonly string[]
+  /** The credentials that stay as they are. */
+  readonly released?: ReadonlySet<string>
+  /** Such a credential is replaced only in its own field. */
+  readonly isPublic?: (value: string) => boolean
 }
 
 type Fields = Readonly<Record<string, unknown>>
@@ -22,9 +26,6 @@ type Fields = Readonly<Record<string, unknown>>
  */
 type Visit = (text: string, key?: string, spans?: readonly Span[]) => string
 
-/** An application needs such an entry of a Secret as it is. */
-const settingKey = /(user(name)?|host(name)?|port|database|db|name(space)?|env(ironment)?|level|mode|region|\.crt)$/i
-const publicPem = /^(?:\s*-----BEGIN (CERTIFICATE|[A-Z ]*PUBLIC KEY)-----[^-]+-----END \1-----)+$/
 const trailingSpace = /(?:\s|\\[nr])*$/
 const canonicalBase64 = /^(?:[A-Za-z\d+/]{4})*(?:[A-Za-z\d+/]{4}|[A-Za-z\d+/]{3}=|[A-Za-z\d+/]{2}==)$/
 const bootstrapToken = /^[a-z\d]{6}\.[a-z\d]{16}$/
@@ -34,9 +35,8 @@ const minKeyLength = 24
 /**
  * A copy of a text, or of any JSON value such as a list of objects or inputs, with `sample01`, `sample02` and so on for its credentials.
  *
- * It replaces the value of each field that is named like a credential, each credential that a text gives away by its form, and a
- * Secret's entries other than settings such as a user or a host. Where such a value or a `known` one recurs outside a field, it
- * is replaced too, unless it is short, a common word, one of `known.names` or a key of a Secret or a ConfigMap:
+ * It replaces the value of each field that is named like a credential, and each credential that a text gives away by its form.
+ * Where such a value recurs outside a field, it is replaced too, unless it is short, a common word or public:
  * a password `postgres` leaves the image alone.
  *
  * Within one call:
@@ -47,26 +47,23 @@ const minKeyLength = 24
  *
  * A hash no longer matches its password, and the replacement of a private key is no valid key.
  */
-export function replaceCredentials<T>(subject: T, known: KnownSecrets = {}): T {
-  const replacer = new Replacer(JSON.stringify(subject), {
-    ...known,
-    names: [...(known.names ?? []), ...dataKeysIn(subject)],
-  })
+export function replaceCredentials<T>(
+  subject: T,
+  known: KnownSecrets = {},
+): { subject: T; replacements: ReadonlyMap<string, string> } {
+  const replacer = new Replacer(JSON.stringify(subject), known)
   walk(subject, (text, key, spans) => replacer.collect(text, key, spans))
   replacer.addKnown()
-  return walk(subject, (text, key, spans) => replacer.replace(text, key, spans)) as T
-}
-
-/** A reference to such a key must keep naming it, even if a chart has it in a field such as `secretKey`. */
-function dataKeysIn(value: unknown): string[] {
-  if (typeof value !== 'object' || value === null) return []
-  const { kind, data, stringData } = value as Fields
-  if (kind !== 'Secret' && kind !== 'ConfigMap') return Object.values(value).flatMap(dataKeysIn)
-  return [data, stringData].flatMap((entries) => Object.keys(entries ?? {}))
+  const replaced = walk(subject, (text, key, spans) => replacer.replace(text, key, spans)) as T
+  return { subject: replaced, replacements: replacer.replacements }
 }
 
 function walk(value: unknown, visit: Visit, key?: string, parent = ''): unknown {
   if (typeof value === 'string') return visit(value, key)
+  if (typeof value === 'number' && isCredentialName(key ?? '')) {
+    const replaced = visit(String(value), key)
+    return replaced === String(value) ? value : replaced
+  }
   if (isTextList(value))
     return isCredentialList(parent) ? value.map((item) => visit(item, 'password')) : walkArguments([], value, visit)
   if (Array.isArray(value)) return value.map((item) => walk(item, visit))
@@ -102,18 +99,15 @@ function mapFields(fields: object, map: (name: string, value: unknown) => unknow
 class Replacer {
   readonly #original: string
   readonly #known: KnownSecrets
-  readonly #names: ReadonlySet<string>
   /** Decoded, and without trailing whitespace. */
   readonly #values = new Set<string>()
-  readonly #settings = new Set<string>()
-  readonly #replacements = new Map<string, string>()
+  readonly replacements = new Map<string, string>()
   #pattern = /(?!)/g
   #count = 0
 
   constructor(original: string, known: KnownSecrets) {
     this.#original = original
     this.#known = known
-    this.#names = new Set(known.names)
   }
 
   collect(text: string, key?: string, known: readonly Span[] = []): string {
@@ -124,8 +118,14 @@ class Replacer {
 
   addKnown(): void {
     for (const value of this.#known.answers ?? []) this.#add(value)
-    for (const value of this.#known.values ?? []) if (!this.#settings.has(value.trim())) this.#add(value, '')
-    const terms = [...this.#values].filter((value) => !isPublicValue(value, this.#names) && !/^\d{1,5}$/.test(value))
+    for (const [value, replacement] of this.#known.recurring ?? [])
+      if (!this.#has(value)) {
+        this.#values.add(value)
+        this.replacements.set(value, replacement)
+      }
+    const terms = [...this.#values].filter(
+      (value) => !isPublicValue(value) && !this.#known.isPublic?.(value) && !/^\d{1,5}$/.test(value),
+    )
     const encoded = terms.filter((term) => !/\p{Surrogate}/u.test(term)).map((term) => encodeURIComponent(term))
     // A key of YAML stays, whatever the password is.
     this.#pattern = new RegExp(`(?:${termPattern([...terms, ...encoded], '').source})(?!:\\s)`, 'g')
@@ -149,15 +149,10 @@ class Replacer {
     return [...(isField && !/^(true|false|\$\(\w+\))?$/.test(text) ? [own] : []), ...known, ...credentialSpans(text)]
   }
 
-  /** False for an entry of a Secret of which nothing, or only a part, is secret. */
+  /** An entry of a Secret that is not named like a credential is replaced only if its value is known as one. */
   #isWhole(value: string, secretKey: string | undefined): boolean {
-    return (
-      (secretKey === undefined ||
-        isCredentialName(secretKey) ||
-        this.#known.keys?.includes(secretKey) ||
-        !this.#settings.has(plainOf(value))) &&
-      this.#has(value)
-    )
+    const isNamed = secretKey === undefined || isCredentialName(secretKey)
+    return this.#has(value) && (isNamed || !this.#known.isPublic?.(plainOf(value)))
   }
 
   #has(value: string): boolean {
@@ -166,19 +161,10 @@ class Replacer {
 
   #add(written: string, secretKey?: string): void {
     const value = plainOf(written)
-    if (value === '' || this.#values.has(value)) return
-    if (secretKey !== undefined && this.#known.keys?.includes(secretKey)) this.#values.add(value)
-    else if (secretKey === undefined || isCredentialName(secretKey)) {
-      if (credentialSpans(value).some(({ from, to }) => to - from < value.length)) this.collect(value)
-      else this.#values.add(value)
-    } else if (settingKey.test(secretKey) || publicPem.test(value) || isPublicValue(value, this.#names))
-      this.#settings.add(value)
-    else if (credentialSpans(value).length > 0) this.collect(value)
-    else
-      for (const part of partsOf(value)) {
-        const [, host = '', rest = part] = /^\w+:\/\/([^/?]*)\/?(.*)$/.exec(part) ?? []
-        if (!this.#names.has(host.replace(/[.:].*/, '')) && !isPublicValue(rest, this.#names)) this.#values.add(rest)
-      }
+    if (value === '' || this.#values.has(value) || this.#known.released?.has(value)) return
+    const isNamed = secretKey === undefined || isCredentialName(secretKey)
+    if (credentialSpans(value).some(({ from, to }) => !isNamed || to - from < value.length)) this.collect(value)
+    else if (isNamed) this.#values.add(value)
   }
 
   #inside(word: string): string {
@@ -197,8 +183,8 @@ class Replacer {
     // The password of Basic authentication is also used without its user.
     const [, user, password = ''] = /^([\w.@-]+:)(.+)$/.exec(plain) ?? []
     if (user && this.#values.has(password)) return user + this.#replacementOf(password) + space
-    const replacement = this.#replacements.get(plain) ?? this.#invent(plain)
-    this.#replacements.set(plain, replacement)
+    const replacement = this.replacements.get(plain) ?? this.#invent(plain)
+    this.replacements.set(plain, replacement)
     return replacement + space
   }
 

@@ -2,7 +2,7 @@
 //
 // An answer that the terminal hid, a Secret's value, and a credential in a command, a file or an output are masked wherever an
 // audience looks: on slides, in captions, on the timeline, in pictures and in problems. What must still run gets other values
-// instead: see replace-credentials.ts. e2e/runs/secrets.full.test.ts lists every output.
+// instead: see workers/playground/share/values. e2e/runs/secrets.full.test.ts lists every output.
 
 import type { RecordedInput, SecretList } from '../../workers/contract/recording.ts'
 import type { TimedText } from '../../workers/contract/terminal.ts'
@@ -48,6 +48,17 @@ export function isPasswordPrompt(line: string): boolean {
 /** The line that an input typed, or '' if it typed none or the terminal hid it. */
 export function visibleLine(input: RecordedInput): string {
   return input.type === 'exec' ? input.line : input.type === 'stdin' && !input.isHidden ? input.text : ''
+}
+
+/** What an audience may see of it. */
+export function publicLine(input: RecordedInput): string {
+  return input.type === 'stdin' && input.isUnprompted ? '' : visibleLine(input)
+}
+
+/** For what has to repeat a program's input. A single word that no known prompt asked for is no command and no line of a file. */
+export function mayBePassword(input: RecordedInput): boolean {
+  if (input.type !== 'stdin') return false
+  return input.isHidden === true || (input.isUnprompted === true && /^(?!exit\s)\S{3,}[^\s:]\n$/.test(input.text))
 }
 
 /** The lines that the terminal hid, unless they were replaced before they were recorded. */
@@ -109,9 +120,9 @@ export function withSecretsOf(
 }
 
 /** Whether a value gives nothing away. `names` are those of objects and images, which a picture shows in any case. */
-export function isPublicValue(value: string, names: ReadonlySet<string>): boolean {
+export function isPublicValue(value: string, names?: ReadonlySet<string>): boolean {
   const name = value.replace(/(\.[\w-]+\.svc(\.cluster\.local)?)?(:\d+)?$/, '')
-  return value.length < minLength || commonWord.test(value) || names.has(name)
+  return value.length < minLength || commonWord.test(value) || names?.has(name) === true
 }
 
 /** Matches any of these terms, and a short one only where it is neither a part of a name nor a port. */
@@ -188,7 +199,7 @@ export function decodeText(word: string): string {
 }
 
 /** The values in JSON or in a file of settings, without their keys and punctuation. Other text counts line by line. */
-export function partsOf(value: string): string[] {
+function partsOf(value: string): string[] {
   const leaves = jsonLeaves(value).filter((leaf) => leaf.length >= minLength)
   if (leaves.length > 0) return leaves.flatMap(partsOf)
   const lines = value

@@ -94,7 +94,8 @@ it('shares the present as an exercise, whose receiver has no Undo and can show P
   await sender.exec('echo ahoy > open.txt; echo mine > closed.txt; kubectl run web --image=nginx:no-such-tag; sleep 30')
   const { preparePresent, runOfPresent, shareableFiles } = await import('../../src/features/share/share-present.ts')
   expect((await shareableFiles()).all).toEqual(expect.arrayContaining(['closed.txt', 'open.txt']))
-  const choices = { files: ['open.txt'], withheldKeys: [] }
+  const choices = { files: ['open.txt'], released: [] }
+  expect((await shareableFiles()).examples).not.toContain('open.txt')
   const canceled = new AbortController()
   await expect(preparePresent(choices, canceled.signal, () => canceled.abort())).rejects.toThrow()
   const prepared = await preparePresent(choices)
@@ -110,8 +111,16 @@ it('shares the present as an exercise, whose receiver has no Undo and can show P
   expect(svg).not.toContain('<b>')
   expect(readSessionFile(svg, 'a.svg')).toMatchObject({ recording: run.recording, view: { exercise } })
 
+  const lacking = runOfPresent(
+    { ...prepared, differences: [{ type: 'missing-objects', names: ['Ingress a/b'] }] },
+    false,
+    exercise,
+  )
+  const told = await sender.reopen(await (await links()).packRun(lacking))
+  expect(await runNotice()).toMatchObject({ type: 'opened', missing: ['Ingress a/b'] })
+
   const seesCauses = async () => (await import('../../src/state/mode/use-can.ts')).can('seeCauses')
-  const receiver = await sender.reopen(await (await links()).packRun(run))
+  const receiver = await told.reopen(await (await links()).packRun(run))
   // Only a replay that differs gets a notice in front of the task.
   expect([await runNotice(), await seesCauses()]).toEqual([undefined, false])
   const { planMove } = await import('../../src/bridge/undo/plan-move.ts')

@@ -92,7 +92,7 @@ async function lengthOf(recording: Recording): Promise<number> {
 
 async function shopRun(): Promise<TestRun> {
   const run = await TestRun.start(3)
-  await run.api.submit({ type: 'save', name: 'shop.yaml', text: shop })
+  await run.api.submit({ type: 'save', name: 'shop.yaml', text: shop, isExample: true })
   await run.sh('kubectl apply -f shop.yaml; sleep 30')
   return run
 }

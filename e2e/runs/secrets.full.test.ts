@@ -1,7 +1,7 @@
 // Plants a value in each way that a credential can enter a run, and looks for it in every output.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { strFromU8, strToU8, zipSync } from 'fflate'
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { playFigure } from '../../cli/render/play-figure.ts'
 import { invoke, temporaryDirectory } from '../../cli/testing/invoke.ts'
@@ -12,10 +12,10 @@ import type { Slide } from '../../common/lesson/talk/slides.ts'
 import { parseViewName } from '../../common/lesson/view-name.ts'
 import { writeLesson } from '../../common/lesson/write-lesson.ts'
 import { inputContents } from '../../common/recording/input-contents.ts'
+import { maskOf } from '../../common/recording/secrets.ts'
 import { topologyOf } from '../../common/recording/topologies.ts'
 import { withoutUnreadDrafts } from '../../common/recording/unread-drafts.ts'
 import { maskedSlide, talkMask } from '../../src/features/lessons/talk/masked-talk.ts'
-import { hasLockedCredentials, withMadeUpCredentials } from '../../src/features/share/fence-recording.ts'
 import { runFence } from '../../src/features/share/run-fence.ts'
 import { playerText } from '../../src/i18n/core/player.ts'
 import { logOutput } from '../../src/state/input/command-log.ts'
@@ -64,6 +64,9 @@ beforeAll(async () => {
   printed = frames.flatMap(({ terminal }) => terminal)
   run.onFrame = undefined
 }, 120_000)
+
+const figureOf = async (one: Recording): Promise<Recording> =>
+  (await run.api.figureRun(one, [])).recording ?? expect.unreachable('no figure')
 
 const fenceOf = (one: Recording): string => {
   const fence = runFence({ ...one, topology: topologyOf(1, 'single', undefined, 'page') })
@@ -128,12 +131,12 @@ const outputs: Readonly<Record<string, Output>> = {
   'a fence': {
     kind: 'masked',
     sources: ['src/features/share/embed-panel.tsx', 'embed/figure-editor/'],
-    make: () => fenceOf(withMadeUpCredentials(scripted, secrets)),
+    make: async () => fenceOf(await figureOf(scripted)),
     shows: /POSTGRES_PASSWORD=sample01/,
   },
   'a fence with a recording': {
     kind: 'masked',
-    make: () => withMadeUpCredentials(recording, secrets),
+    make: () => figureOf(recording),
     shows: /password = sample\d\d/,
   },
   'a live figure, and the stills of render and publish': {
@@ -279,28 +282,74 @@ it('lists every source that hands something out among the outputs', () => {
 
 it('a fence and a recording with made-up credentials still run', { timeout: 120_000 }, async () => {
   const { problems, cues } = await playFigure(
-    parseFence(`# reveal: yes\n${fenceOf(withMadeUpCredentials(scripted, secrets))}`),
+    parseFence(`# reveal: yes\n${fenceOf(await figureOf(scripted))}`),
     '',
     playerText.en,
   )
   expect(problems).toEqual([])
   expect(JSON.stringify(cues)).toMatch(/ann +\| sample\d\d/)
-  expect(await hasLockedCredentials(recording, secrets)).toBe(false)
-  const again = await TestRun.open(withMadeUpCredentials(recording, secrets))
+  const again = await TestRun.open(await figureOf(recording))
   const resultsOf = ({ inputs }: Pick<Recording, 'inputs'>): unknown => inputs.map(({ result }) => result)
   expect(resultsOf(await again.api.recording())).toEqual(resultsOf(recording))
   expect(again.output).toContain('Login Succeeded')
 })
 
-it('a copied folder with a credential gets no fence with a recording', async () => {
+it('a figure has the values of a copied folder replaced, and a key store gets no figure', async () => {
   const withFile = (name: string, text: string): Recording => ({
     ...recording,
     inputs: [
       { atMs: 1, type: 'file', name: 'app/', base64: btoa(strFromU8(zipSync({ [name]: strToU8(text) }), true)) },
     ],
   })
-  expect(await hasLockedCredentials(withFile('app.ini', 'password = made-up-71\n'), secrets)).toBe(true)
-  expect(await hasLockedCredentials(withFile('app.ini', 'color = blue\n'), secrets)).toBe(false)
+  const { inputs } = await figureOf(withFile('app.ini', 'salt = made-up-71\nport = 80\n'))
+  const [{ base64 = '' } = {}] = inputs.filter((input) => input.type === 'file')
+  expect(strFromU8(unzipSync(strToU8(atob(base64), true))['app.ini'] ?? new Uint8Array())).toMatch(
+    /^salt = hidden_\d+\nport = 80\n$/,
+  )
+  expect((await run.api.figureRun(withFile('keys.p12', '\0'), [])).recording).toBeUndefined()
+})
+
+it('a figure has no value of a manifest or of a command that is not known to be harmless', async () => {
+  const own = await TestRun.start(1)
+  await own.sh(
+    "kubectl apply -f - <<'END'\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {salt: kestrel}\nEND",
+  )
+  await own.sh('kubectl create configmap b --from-literal=pepper=marlin --from-literal=level=debug')
+  const { recording: figure } = await own.api.figureRun(await own.api.recording(), [])
+  expect(JSON.stringify(figure?.inputs)).toMatch(/salt: hidden_\d.*pepper=hidden_\d --from-literal=level=debug/)
+})
+
+it('shows an audience what was typed to a program only after a prompt that asks for no password', async () => {
+  const own = await TestRun.start(1)
+  await own.sh('kubectl run pg --image=postgres:17 --env=POSTGRES_PASSWORD=made-up-tide --expose --port=5432; sleep 40')
+  await own.converse('kubectl run c -it --restart=Never --image=postgres:17 -- psql -h pg -U postgres', 'made-up-tyda')
+  await own.converse('read -p "Token? " token', 'made-up-reef')
+  await own.converse(
+    'kubectl run d -it --rm --restart=Never --image=busybox -- sh',
+    'echo first',
+    'echo second',
+    'exit',
+  )
+  const saved = await own.api.recording()
+  const shown = JSON.stringify([
+    await prepareTalk(testPlatform, saved, 0).then(({ slides }) => slides),
+    saved.inputs.map(describeInput),
+    runActions(saved.inputs),
+    await own.api.timeline(0, saved.untilMs, 10),
+    await own.api.figureRun(saved, []).then((figure) => figure.recording),
+  ])
+  expect(shown).not.toMatch(/made-up-(tyda|reef)/)
+  expect(saved.inputs.map(describeInput)).toEqual(expect.arrayContaining(['echo first', 'echo second']))
+})
+
+it('masks no word of a name, because the name shows elsewhere', async () => {
+  const own = await TestRun.start(1)
+  await own.sh(
+    'kubectl create secret generic bookshop-main-db --from-literal=password=bookshop --from-literal=b=main-db',
+  )
+  expect(maskOf(await own.api.secrets())('bookshop-main-db has password=bookshop')).toBe(
+    'bookshop-main-db has password=••••',
+  )
 })
 
 it('masks a password that was typed ahead of its prompt, and names the commands with a hidden answer', async () => {

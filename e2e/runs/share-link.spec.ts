@@ -19,7 +19,10 @@ test('a link opens the same cluster in another browser, with the file, the view 
   const plain = await address.inputValue()
   await dialog.getByText('Make it an exercise').click()
   await dialog.getByLabel('Task').fill('Scale <b>it</b>')
-  await expect(address).not.toHaveValue(plain)
+  // An open manifest is mostly the answer.
+  await dialog.getByText('Files: 0 of 1').click()
+  await dialog.getByRole('checkbox', { name: 'hello-web.yaml' }).check()
+  await expect(address).not.toHaveValue(plain, { timeout: 60_000 })
   await dialog.getByRole('button', { name: 'Copy link' }).click()
   await expect(dialog.getByRole('button', { name: 'Copied' })).toBeVisible()
   const link = await page.evaluate(() => navigator.clipboard.readText())

@@ -1,6 +1,6 @@
 // The files that the editor shows. See "Files" in docs/contributing/architecture.md.
 import type { Recording, SaveOrigin, SecretList } from './recording.ts'
-import type { PresentData } from './sharing.ts'
+import type { FigureRun, PresentData, ReleasedValues } from './sharing.ts'
 
 export type FileAddress = {
   /** A path, which is relative if it is in the home directory. */
@@ -94,4 +94,6 @@ export type FilesApi = {
   secrets(): Promise<SecretList>
   /** The cluster as it is now, with these files of the laptop, for `stagePresent`. */
   present(files: readonly string[]): Promise<PresentData>
+  /** A recording of the open run with placeholders for its values, for a figure. */
+  figureRun(recording: Recording, released: ReleasedValues): Promise<FigureRun>
 }

@@ -77,6 +77,8 @@ export type RecordedInput = {
       readonly terminal?: TerminalId
       /** The terminal did not show it, because a program had asked for a password. */
       readonly isHidden?: boolean
+      /** No known prompt had asked for it, so it may be a password, and no audience sees it. */
+      readonly isUnprompted?: boolean
       /** The file that vi or nano has saved on it, named as in `save`. */
       readonly wrote?: { readonly name: string; readonly machine?: string }
     }

@@ -31,14 +31,28 @@ export type ShareDifference =
         | 'unreadable-files'
         /** Workloads whose pods run other images. */
         | 'other-revision'
+        /** Workloads whose settings name other Services. */
+        | 'other-calls'
       readonly names: readonly string[]
     }
   | { readonly type: 'readiness'; readonly name: string; readonly sender: number; readonly receiver: number }
   | { readonly type: 'missing-problem' | 'extra-problem'; readonly title: Sentence }
 
+/** `owner` is an object, a Helm release or a file. `field` is a variable or a key, and '' for a whole file. */
+export type ValuePlace = { readonly owner: string; readonly field: string }
+
+/** The values that the sender shares as written. */
+export type ReleasedValues = readonly string[] | 'all'
+
+export type SharedValues = {
+  /** The values that get a placeholder unless they are released. `#` stands for all comments. */
+  readonly replaced: readonly { readonly value: string; readonly places: readonly ValuePlace[] }[]
+  /** The scripts and configurations that go as written, but for the credentials that are recognized in them. */
+  readonly programs: readonly (ValuePlace & { readonly text: string })[]
+}
+
 export type StageOptions = {
-  /** Keys of Secrets whose values are replaced although they are no credentials. */
-  readonly withheldKeys: readonly string[]
+  readonly released: ReleasedValues
   /** The UID of the selected object. */
   readonly selected?: string | undefined
 }
@@ -47,11 +61,15 @@ export type StagedPresent = {
   readonly recording: Recording
   readonly differences: readonly ShareDifference[]
   readonly objectCount: number
-  readonly hasReplacedCredentials: boolean
-  /** The keys of Secrets whose values go as they are, wholly or in part, unless they are withheld. */
-  readonly plainKeys: readonly { readonly key: string; readonly secrets: readonly string[] }[]
+  readonly values: SharedValues
   /** The UID that the selected object has in the recording. */
   readonly selected?: string | undefined
+}
+
+export type FigureRun = {
+  /** Without checkpoints, which would still hold the real values. Undefined if the run has a key store, or a file that cannot be read. */
+  readonly recording: Recording | undefined
+  readonly values: SharedValues
 }
 
 export type SharingApi = {

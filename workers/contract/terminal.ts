@@ -26,7 +26,7 @@ export type TimedText = { readonly atMs: number; readonly text: string }
 
 export type TerminalEvent =
   | { readonly type: 'exec'; readonly line: string }
-  | { readonly type: 'stdin'; readonly text: string; readonly isHidden?: boolean }
+  | { readonly type: 'stdin'; readonly text: string; readonly isHidden?: boolean; readonly isUnprompted?: boolean }
   /** `directory` is the shell's working directory as a prompt shows it, unless that is `~`. */
   | { readonly type: 'exit'; readonly code: number; readonly directory?: string }
   /** A program within the running line, such as a shell behind ssh, has printed this prompt and waits for a command. */

@@ -18,7 +18,7 @@ export class CommandLog {
   readonly #lines: LoggedLine[] = []
 
   add({ text, event, terminal = 0 }: TerminalOutput, atMs: number): void {
-    if (event?.type === 'exec' || (event?.type === 'stdin' && !event.isHidden))
+    if (event?.type === 'exec' || (event?.type === 'stdin' && !event.isHidden && !event.isUnprompted))
       this.#lines.push({ atMs, terminal, text: event.type === 'exec' ? event.line : event.text, output: '' })
     if (this.#lines.length > maxLines) this.#lines.shift()
     const line = this.#lines.findLast((one) => one.terminal === terminal)

@@ -2,6 +2,14 @@
 import { isPasswordPrompt } from '../../common/recording/secrets.ts'
 
 const maxPromptLength = 200
+/** The prompts of shells and database clients, with their continuations, and the questions that have no secret answer. */
+const harmlessPrompt = /(?:[>#$] |[[(]y(?:es)?\/no?\b.*[\])][?:]? ?|\b(?:user ?name|login)(?: \(.*\))?: )$/i
+/** A shell that was attached to has printed its first prompt before that. */
+const opensShell = /\s(?:\/(?:usr\/)?bin\/)?(?:ba|a|z)?sh\s*$/
+/** vi and nano send their commands as JSON. */
+const editorMessage = /^\{"\w+":.*\}\n?$/
+// biome-ignore lint/suspicious/noControlCharactersInRegex: terminal escape sequences.
+const escapeSequence = /\u001b\[[\d;?]*[A-Za-z]/g // oxlint-disable-line no-control-regex
 
 export class HiddenInput {
   /** The output since the last newline or input. */
@@ -11,6 +19,7 @@ export class HiddenInput {
   #isUnanswered = false
   /** The next input is a command for a shell behind ssh, or for a database client. */
   #awaitsCommand = false
+  #isAtFirstPrompt = false
   /** Marks the latest input of the running command. */
   #markLatest: (() => void) | undefined
 
@@ -18,12 +27,24 @@ export class HiddenInput {
     return isPasswordPrompt(this.#tail)
   }
 
+  /** A command begins. */
+  start(line: string): void {
+    this.#isAtFirstPrompt = opensShell.test(line)
+  }
+
+  /** Whether `text`, typed now, follows no prompt that is known not to ask for a password. A prompt can be lost, as before an attach. */
+  isUnprompted(text: string): boolean {
+    const isKnown =
+      this.#awaitsCommand || this.#isAtFirstPrompt || harmlessPrompt.test(this.#tail.replace(escapeSequence, ''))
+    return !isKnown && /[^\p{Cc}\s]/u.test(text) && !editorMessage.test(text)
+  }
+
   /** Returns whether the input that is typed now is hidden. `mark` is called if it is, or later if it was typed ahead of its prompt. */
   type(mark: () => void): boolean {
     const isHidden = this.#isEchoOff || isPasswordPrompt(this.#tail)
     if (isHidden) mark()
     this.#markLatest = this.#awaitsCommand ? undefined : mark
-    this.#isUnanswered = this.#awaitsCommand = false
+    this.#isUnanswered = this.#awaitsCommand = this.#isAtFirstPrompt = false
     this.#tail = ''
     return isHidden
   }

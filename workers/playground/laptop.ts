@@ -32,7 +32,7 @@ import type { Input, Recorder } from './recorder.ts'
 import { registerImage } from './register-image.ts'
 import { runScript } from './run-script.ts'
 import type { SavedFlow, SavedShell } from './saved/saved-state.ts'
-import { Terminal } from './terminal.ts'
+import { type MarkInput, Terminal } from './terminal.ts'
 import type { TrafficGenerator } from './traffic/traffic-generator.ts'
 import { maskFrame } from './views/secret-mask.ts'
 
@@ -130,8 +130,8 @@ export class Laptop {
     return terminal
   }
 
-  /** Performs an input, whether it is live or replayed. `onHidden` is called if it answers a password prompt. */
-  perform(input: Input, handlers?: OutsideHandlers, onHidden?: () => void): Outcome<unknown> {
+  /** Performs an input, whether it is live or replayed. `mark` is told if it may be a password. */
+  perform(input: Input, handlers?: OutsideHandlers, mark?: MarkInput): Outcome<unknown> {
     // A machine forgets its watchers when it loses power, so this one is renewed.
     this.#stopExpiringImages?.()
     this.#stopExpiringImages = expireDescribedImages(this.#cluster)
@@ -150,7 +150,7 @@ export class Laptop {
       case 'interrupt':
         return this.#terminal(input.terminal).interrupt()
       case 'stdin':
-        return this.#terminal(input.terminal).input(input.text, onHidden)
+        return this.#terminal(input.terminal).input(input.text, mark)
       case 'close-terminal':
         return this.#terminal(input.terminal).close()
       case 'script':

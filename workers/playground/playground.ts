@@ -50,6 +50,7 @@ import { openRun } from './saved/open-run.ts'
 import type { Run } from './saved/run.ts'
 import { type RunDriver, warmUpMs } from './saved/run-driver.ts'
 import type { RunSaver } from './saved/run-saver.ts'
+import type { Present } from './share/present.ts'
 import type { StoryPlayer } from './story/story-player.ts'
 import type { FlowLog } from './traffic/flow-log.ts'
 import { maskProblem } from './views/secret-mask.ts'
@@ -299,6 +300,11 @@ export class Playground implements ClusterApi {
   async present(files: readonly string[]): ReturnType<ClusterApi['present']> {
     const { collectPresent } = await import('./share/collect-present.ts')
     return this.#running().time.inTurn(() => collectPresent(this.#opened(), this.#running().projector, files))
+  }
+
+  async figureRun(...[recording, released]: Parameters<ClusterApi['figureRun']>): ReturnType<ClusterApi['figureRun']> {
+    const { figureRun } = await import('./share/figure-run.ts')
+    return figureRun(recording, { ...((await this.present([])) as Present), released })
   }
 
   /** Undefined until the run is open. */

@@ -67,10 +67,10 @@ export class Recorder {
     if (input?.type === 'stdin' && wrote.name.length <= limits.pathLength) this.#inputs[index] = { ...input, wrote }
   }
 
-  /** Notes that the input answered a password prompt. */
-  setHidden(index: number): void {
+  /** Notes that the input is or may be a password. */
+  mark(index: number, marks: { readonly isHidden?: true; readonly isUnprompted?: true }): void {
     const input = this.#inputs[index]
-    if (input?.type === 'stdin') this.#inputs[index] = { ...input, isHidden: true }
+    if (input?.type === 'stdin') this.#inputs[index] = { ...input, ...marks }
   }
 
   #describe(input: RecordedInput, field: string): string {

@@ -26,6 +26,9 @@ import { Transcript } from './transcript.ts'
 const newShell: ShellSnapshot = { script: '', history: [] }
 const done: Outcome<void> = { result: Promise.resolve() }
 
+export type InputMarks = { readonly isHidden?: true; readonly isUnprompted?: true }
+export type MarkInput = (marks: InputMarks) => void
+
 export class Terminal {
   readonly passwords = new PasswordFilter()
   readonly #hidden = new HiddenInput()
@@ -108,18 +111,22 @@ export class Terminal {
     this.#unfinished.add(finish)
     this.#openedUrl = undefined
     this.#awaitedPassword = undefined
+    this.#hidden.start(line)
     this.#emit({ type: 'exec', line })
     this.#send('exec', line, (session) => session.run(line, finish))
     if (!this.#process?.alive) finish(255)
     return outcome
   }
 
-  /** `onHidden` is called if the text answers a password prompt: at once, or later if it was typed ahead. */
-  input(text: string, onHidden: () => void = () => undefined): Outcome<void> {
-    const isHidden = this.#hidden.type(onHidden)
+  /** `mark` is told if the text may be a password, and if it answers a password prompt: at once, or later if it was typed ahead. */
+  input(text: string, mark: MarkInput = () => undefined): Outcome<void> {
+    const mayBeSecret = this.#hidden.isUnprompted(text)
+    const isHidden = this.#hidden.type(() => mark({ isHidden: true }))
+    const isUnprompted = mayBeSecret && !isHidden
+    if (isUnprompted) mark({ isUnprompted })
     this.#prompts.clear()
-    this.#emit({ type: 'stdin', text, ...(isHidden && { isHidden }) })
-    this.#send('stdin', isHidden ? '…' : text, (session) => session.stdin(text))
+    this.#emit({ type: 'stdin', text, ...(isHidden && { isHidden }), ...(isUnprompted && { isUnprompted }) })
+    this.#send('stdin', isHidden || isUnprompted ? '…' : text, (session) => session.stdin(text))
     return done
   }
 

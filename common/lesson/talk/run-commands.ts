@@ -1,7 +1,7 @@
 // Reads a run's terminals as a list of commands, each with what the terminal showed for it.
 import type { RecordedInput } from '#workers/contract/recording.ts'
 import type { TerminalOutput, TimedText } from '#workers/contract/terminal.ts'
-import { visibleLine } from '../../recording/secrets.ts'
+import { publicLine } from '../../recording/secrets.ts'
 
 export type RunCommand = {
   /** Of the input that began it. */
@@ -52,7 +52,8 @@ export function runCommands(
     } else if (event.type !== 'close') {
       const [index, input] = typed.shift() ?? []
       if (index === undefined || !input) continue
-      const line = visibleLine(input).replace(/\n$/, '')
+      // An earlier release's input has no mark of its own.
+      const line = event.type === 'stdin' && event.isUnprompted ? '' : publicLine(input).replace(/\n$/, '')
       const [client] = (event.type === 'stdin' && clientPrompt.exec(prompt ?? current?.output.at(-1)?.text ?? '')) || []
       const command: RunCommand = { index, line, output: [], result: input.result, ...(client && { prompt: client }) }
       terminal.prompt = undefined

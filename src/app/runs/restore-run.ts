@@ -107,11 +107,12 @@ export async function runOfLink(hash: string, fresh: Recording): Promise<FirstRu
         await settleOn({ view })
         if (script) return runScript(script)
         // An exercise's task needs the room.
-        if (view.exercise && replayed !== 'different') return
+        if (view.exercise && !view.missing && replayed !== 'different') return
         const actions = actionsIn(recording.inputs).length
         setRunNotice({
           type: 'opened',
           from: 'link',
+          missing: view.missing,
           name,
           actions,
           replayed,

@@ -102,6 +102,7 @@ function fakeApi(kind: string): ClusterApi {
     exportFiles: async () => [],
     chartRelease: async () => undefined,
     present: async () => ({ seed: 1 }),
+    figureRun: async (recording) => ({ recording, values: { replaced: [], programs: [] } }),
     secrets: async () => ({ values: [], names: [] }),
     sharedContents: async () => ({ files: [], images: [], credentials: [] }),
     exec: () => Promise.reject(new Error('The fake cluster has no shell.')),

@@ -183,6 +183,7 @@ async function open(
       actions: actionsIn(run.recording.inputs).length,
       replayed,
       gap: historyGapOf(run.recording, replayed),
+      missing: run.view.missing,
       previous,
     })
   } else await returnIfCanceled(previous, request)

@@ -15,6 +15,8 @@ import { MovedDialog } from './moved-dialog.tsx'
 import { openSession } from './open-run.ts'
 import { UnsavedRunDialog } from './unsaved-run-dialog.tsx'
 
+const maxMissing = 4
+
 /** Reports the result of opening a run, or offers the previous one. */
 export function SessionNotice() {
   const notice = useSession((session) => session.notice)
@@ -28,7 +30,7 @@ function Notice({ notice }: { readonly notice: RunNotice }) {
   const hasUnreadableCheckpoint = useRunProblems(({ original }) => original !== undefined)
   switch (notice.type) {
     case 'opened': {
-      const { previous, replayed, gap } = notice
+      const { previous, replayed, gap, missing = [] } = notice
       const result = [
         text.replayed[replayed](text.actions(notice.actions)),
         historyFromMs > 0 ? text.historyFrom(timeText(historyFromMs, 0)) : replayed !== 'different' && text.fullHistory,
@@ -40,12 +42,13 @@ function Notice({ notice }: { readonly notice: RunNotice }) {
       const sentences = [
         text.opened[notice.from](notice.name),
         ...(hasUnreadableCheckpoint || hasNoHistory ? [] : result),
+        missing.length > 0 && text.missing(missing.slice(0, maxMissing).join(', '), missing.length - maxMissing),
         previous && text.ownKept,
       ]
       return (
         <Message
-          isPassing={!previous}
-          isBad={replayed === 'different' && !hasUnreadableCheckpoint}
+          isPassing={!previous && missing.length === 0}
+          isBad={missing.length > 0 || (replayed === 'different' && !hasUnreadableCheckpoint)}
           message={sentences.filter(Boolean).join(' ')}
         >
           {previous && (

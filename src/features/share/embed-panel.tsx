@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { editorPage, fenceHash } from '#common/figure/editor-link.ts'
 import { writeFence } from '#common/figure/fence.ts'
 import type { SharedContents } from '#workers/contract/files.ts'
+import type { ReleasedValues, SharedValues } from '#workers/contract/sharing.ts'
 import { filesApi } from '../../bridge/commands.ts'
 import { shareRun } from '../../bridge/files/share-run.ts'
 import { listCluster } from '../../explain/files/shared-cluster.tsx'
@@ -12,15 +13,15 @@ import { useText } from '../../i18n/text.ts'
 import { currentCluster } from '../../state/cluster/cluster-store.ts'
 import { homeView, useShownView } from '../../state/views/shown-view.ts'
 import { Toggle } from '../../ui/toggle.tsx'
-import { hasLockedCredentials, withMadeUpCredentials } from './fence-recording.ts'
 import { runFence } from './run-fence.ts'
 import { longestLink, packRun } from './run-link.ts'
+import { ValueList } from './value-list.tsx'
 
 /** The run as the text of a fence, in the forms that it allows. */
 type Fences = {
   readonly commands: string | undefined
   readonly recording: string | undefined
-  readonly isReplaced?: boolean
+  readonly values?: SharedValues
   readonly isLocked?: boolean
 }
 
@@ -29,17 +30,22 @@ export function EmbedPanel(): ReactNode {
   const text = useText(embedPanelText)
   const [fences, setFences] = useState<Fences>()
   const [isExact, setIsExact] = useState(false)
-  useEffect(
-    () => void fencesOfRun().then(setFences, () => setFences({ commands: undefined, recording: undefined })),
-    [],
-  )
+  const [released, setReleased] = useState<ReleasedValues>([])
+  useEffect(() => {
+    let isCurrent = true
+    void fencesOfRun(released)
+      .catch(() => ({ commands: undefined, recording: undefined }))
+      .then((made) => isCurrent && setFences(made))
+    return () => {
+      isCurrent = false
+    }
+  }, [released])
   if (!fences) return null
-  const { commands, recording, isReplaced, isLocked } = fences
+  const { commands, recording, values, isLocked } = fences
   const source = isExact ? recording : (commands ?? recording)
   return (
     <div className="embed-panel">
       <p>{text.intro}</p>
-      {source !== undefined && isReplaced && <p>{text.replaced}</p>}
       {source !== undefined && <textarea readOnly rows={10} aria-label={text.fence} value={source} />}
       {commands === undefined ? (
         <p>{recording ? text.onlyRecording : isLocked ? text.locked : text.runTooLong}</p>
@@ -50,6 +56,7 @@ export function EmbedPanel(): ReactNode {
           </Toggle>
         )
       )}
+      {values && <ValueList values={values} released={released} onRelease={setReleased} />}
       {source !== undefined && source === recording && <SharedList list={listFiles} />}
       <a
         className="ui-button is-primary is-medium"
@@ -68,11 +75,10 @@ async function listFiles(): Promise<SharedContents> {
   return { ...(await listCluster()), credentials: [] }
 }
 
-async function fencesOfRun(): Promise<Fences> {
+async function fencesOfRun(released: ReleasedValues): Promise<Fences> {
   const { recording: original, view } = await shareRun()
-  const secrets = await filesApi().secrets()
-  const recording = withMadeUpCredentials(original, secrets)
-  const isLocked = await hasLockedCredentials(original, secrets)
+  const { recording, values } = await filesApi().figureRun(original, released)
+  if (!recording) return { commands: undefined, recording, values, isLocked: true }
   const src = await packRun({ recording, view, name: '' })
   const { name } = useShownView.getState()
   const shown = name === homeView ? {} : { view: name }
@@ -82,11 +88,10 @@ async function fencesOfRun(): Promise<Fences> {
     : runFence({ ...original, inputs: recording.inputs }, [...currentCluster().objects.values()])
   return {
     commands: script && writeFence({ ...script, attributes: { ...shown, ...script.attributes } }),
-    isReplaced: JSON.stringify(recording.inputs) !== JSON.stringify(original.inputs),
-    isLocked,
+    values,
     // Without its checkpoint, a run whose first inputs are gone would be another cluster.
     recording:
-      isLocked || original.base?.inputCount === 0 || src.length > longestLink
+      original.base?.inputCount === 0 || src.length > longestLink
         ? undefined
         : writeFence({ attributes: { ...shown, src }, blocks: [] }),
   }

@@ -30,6 +30,9 @@ export type RunSavers = {
 
 type Packed = { readonly link: string; readonly run: SharedRun; readonly omitted?: readonly string[] }
 
+/** Slack cuts a longer message. */
+const longestChatLink = 4000
+
 export function LinkPanel(savers: RunSavers): ReactNode {
   const text = useText(shareText)
   const [isLesson] = useState(() => currentRun().activity !== undefined)
@@ -39,7 +42,7 @@ export function LinkPanel(savers: RunSavers): ReactNode {
     () => useExercise.getState().exercise ?? { task: '', hidesProblems: false },
   )
   const isPast = usePlayback(({ isPast }) => isPast)
-  const present = usePresent(!hasHistory && !isLesson)
+  const present = usePresent(!hasHistory && !isLesson, exercise.task.trim() !== '' || exercise.hidesProblems)
   const prepared = !hasHistory && present.progress.type === 'ready' ? present.progress.prepared : undefined
   const pack = useMemo((): (() => Promise<Packed>) | undefined => {
     if (hasHistory) return () => linkOfRun(hasView)
@@ -51,13 +54,13 @@ export function LinkPanel(savers: RunSavers): ReactNode {
   const packed = usePacked(pack, hasHistory || prepared)
   const { link = '', run, omitted = [] } = packed === 'failed' ? {} : (packed ?? {})
   const isTooLong = link.length > longestLink
+  const isTooLongForChat = link.length > longestChatLink && !isTooLong
   const facts = run && [
     prepared
       ? text.objects(prepared.objectCount)
       : text.holds(text.actions(actionsIn(run.recording.inputs).length), timeText(run.recording.untilMs, 0)),
     !isTooLong && text.size(sizeText(link.length), sizeText(longestLink)),
     run.view.atMs !== undefined && text.atMoment(timeText(run.view.atMs, 1)),
-    prepared?.hasReplacedCredentials && text.replacedCredentials,
   ]
   return (
     <div className="share">
@@ -67,7 +70,14 @@ export function LinkPanel(savers: RunSavers): ReactNode {
         {prepared && isPast && <p className="share-trouble">{text.notThePast}</p>}
         {prepared && prepared.differences.length > 0 && <Differences differences={prepared.differences} />}
         {packed === 'failed' && <p role="alert">{text.failed}</p>}
-        {run && <Address link={link} />}
+        {isTooLongForChat && <p className="share-trouble">{text.tooLongForChat}</p>}
+        {run && <Address link={link} isPrimary={!isTooLongForChat} />}
+        <SaveButtons
+          {...savers}
+          run={run}
+          isPrimary={link.length > longestChatLink}
+          hasPicture={!hasHistory && !isLesson}
+        />
         {facts && <p className="share-facts">{facts.filter(Boolean).join(' · ')}</p>}
         <Toggle checked={hasHistory} onChange={setHasHistory}>
           {text.withHistory}
@@ -78,7 +88,6 @@ export function LinkPanel(savers: RunSavers): ReactNode {
           {text.withView}
         </Toggle>
         {!hasHistory && <PresentOptions present={present} exercise={exercise} onExercise={setExercise} />}
-        <SaveButtons {...savers} run={run} isPrimary={isTooLong} hasPicture={!hasHistory && !isLesson} />
       </div>
       {run && <Code link={link} />}
     </div>
@@ -103,7 +112,7 @@ function Preparation({ present: { progress, cancel, choose } }: { readonly prese
   )
 }
 
-function Address({ link }: { readonly link: string }): ReactNode {
+function Address({ link, isPrimary }: { readonly link: string; readonly isPrimary: boolean }): ReactNode {
   const text = useText(shareText)
   const field = useRef<HTMLInputElement>(null)
   if (link.length > longestLink)
@@ -115,7 +124,7 @@ function Address({ link }: { readonly link: string }): ReactNode {
   return (
     <div className="share-address">
       <input ref={field} readOnly aria-label={text.address} value={link} onFocus={(event) => event.target.select()} />
-      <CopyButton link={link} field={field} />
+      <CopyButton link={link} field={field} isPrimary={isPrimary} />
     </div>
   )
 }
@@ -123,7 +132,9 @@ function Address({ link }: { readonly link: string }): ReactNode {
 function CopyButton({
   link,
   field,
+  isPrimary,
 }: {
+  readonly isPrimary: boolean
   readonly link: string
   readonly field: { readonly current: HTMLInputElement | null }
 }) {
@@ -141,7 +152,11 @@ function CopyButton({
   }
   return (
     <>
-      <Button variant="primary" icon={state === 'copied' ? <Check /> : <Copy />} onClick={() => void copy()}>
+      <Button
+        variant={isPrimary ? 'primary' : 'normal'}
+        icon={state === 'copied' ? <Check /> : <Copy />}
+        onClick={() => void copy()}
+      >
         {state === 'copied' ? text.copied : text.copy}
       </Button>
       <span className="sr-only" role="status">

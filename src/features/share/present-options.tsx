@@ -4,40 +4,41 @@ import { useText } from '../../i18n/text.ts'
 import { type Exercise, maxTaskLength } from '../../state/exercise.ts'
 import { Toggle } from '../../ui/toggle.tsx'
 import type { PresentState } from './use-present.ts'
+import { ValueList } from './value-list.tsx'
 import '../../explain/files/file-lists.css'
 
-type Item = { readonly name: string; readonly note?: string; readonly isTicked: boolean }
-
-/** What goes along with the present: values of Secrets, files, and a task. */
+/** What goes along with the present: values, files, and a task. */
 export function PresentOptions(props: {
   readonly present: PresentState
   readonly exercise: Exercise
   readonly onExercise: (exercise: Exercise) => void
 }): ReactNode {
   const { exercise, onExercise } = props
-  const { files, plainKeys, choices, choose } = props.present
+  const { files, values, choices, choose } = props.present
   const text = useText(shareText)
-  if (!choices) return null
-  const { withheldKeys } = choices
-  const toggled = (names: readonly string[], name: string): string[] =>
-    names.includes(name) ? names.filter((one) => one !== name) : [...names, name]
+  if (!files) return null
+  const toggle = (name: string): void =>
+    choose({
+      files: choices.files.includes(name) ? choices.files.filter((one) => one !== name) : [...choices.files, name],
+    })
   return (
     <>
-      <TickList
-        isOpen
-        title={text.plainKeys}
-        items={plainKeys.map(({ key, secrets }) => ({
-          name: key,
-          note: secrets.join(', '),
-          isTicked: !withheldKeys.includes(key),
-        }))}
-        onToggle={(key) => choose({ withheldKeys: toggled(withheldKeys, key) })}
-      />
-      <TickList
-        title={text.files(choices.files.length, files.length)}
-        items={files.map((name) => ({ name, isTicked: choices.files.includes(name) }))}
-        onToggle={(name) => choose({ files: toggled(choices.files, name) })}
-      />
+      <ValueList values={values} released={choices.released} onRelease={(released) => choose({ released })} />
+      {files.length > 0 && (
+        <details className="share-options">
+          <summary>{text.files(choices.files.length, files.length)}</summary>
+          <ul className="file-list">
+            {files.map((name) => (
+              <li key={name}>
+                <label>
+                  <input type="checkbox" checked={choices.files.includes(name)} onChange={() => toggle(name)} />
+                  <code>{name}</code>
+                </label>
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
       <details className="share-options">
         <summary>{text.exercise.title}</summary>
         <label className="share-task">
@@ -57,29 +58,5 @@ export function PresentOptions(props: {
         </Toggle>
       </details>
     </>
-  )
-}
-
-function TickList(props: {
-  readonly title: string
-  readonly isOpen?: boolean
-  readonly items: readonly Item[]
-  readonly onToggle: (name: string) => void
-}): ReactNode {
-  if (props.items.length === 0) return null
-  return (
-    <details className="share-options" open={props.isOpen}>
-      <summary>{props.title}</summary>
-      <ul className="file-list">
-        {props.items.map(({ name, note, isTicked }) => (
-          <li key={name}>
-            <label>
-              <input type="checkbox" checked={isTicked} onChange={() => props.onToggle(name)} />
-              <code>{name}</code> {note && <small translate="no">{note}</small>}
-            </label>
-          </li>
-        ))}
-      </ul>
-    </details>
   )
 }

@@ -70,6 +70,8 @@ const en = {
     changed: 'A replay in this version of Wheelhouse gave other results than those that were saved.',
     earlier: 'The cluster was restored from a checkpoint when it was opened before.',
   },
+  missing: (names: string, more: number) =>
+    `It lacks objects that the sender’s cluster has: ${names}${more > 0 ? ` and ${more} more` : ''}.`,
   ownKept: 'Your previous cluster is saved.',
   backToOwn: 'Return to it',
   incompleteLink: 'This link was cut off or changed on its way. Ask for the whole link, or for the cluster as a file.',
@@ -158,6 +160,8 @@ const ko: Translated<typeof en> = {
     changed: '이 버전의 Wheelhouse에서 재생한 결과가 저장된 결과와 달랐습니다.',
     earlier: '이전에 열 때 체크포인트에서 복원된 클러스터입니다.',
   },
+  missing: (names, more) =>
+    `보낸 사람의 클러스터에 있는 다음 오브젝트가 없습니다: ${names}${more > 0 ? ` 외 ${more}개` : ''}.`,
   ownKept: '이전 클러스터는 저장되어 있습니다.',
   backToOwn: '돌아가기',
   incompleteLink: '링크가 전달되는 중에 잘렸거나 바뀌었습니다. 전체 링크나 클러스터 파일을 요청하세요.',

@@ -35,7 +35,7 @@ export function logOutput(
   const line =
     event?.type === 'exec'
       ? event.line
-      : event?.type === 'stdin' && last?.isDone !== false && !event.isHidden && event.text
+      : event?.type === 'stdin' && last?.isDone !== false && !event.isHidden && !event.isUnprompted && event.text
   if (line) return [...log, { terminal, line: line.trimEnd(), output: '', isDone: false }].slice(-maxCommands)
   if (!last || event?.type === 'stdin') return log
   if (event?.type === 'prompt') {

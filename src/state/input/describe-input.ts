@@ -14,7 +14,7 @@ export function describeInput(input: RecordedInput | undefined): string {
     case 'exec':
       return withoutCredentials(input.line).slice(0, maxLength)
     case 'stdin':
-      if (input.isHidden) return '…'
+      if (input.isHidden || input.isUnprompted) return '…'
       // vi and nano send their commands as JSON.
       if (input.text.startsWith('{"save":')) return ':w'
       return input.text.startsWith('{"quit":') ? ':q' : withoutCredentials(input.text).trim().slice(0, maxLength)

@@ -25,6 +25,8 @@ export type PageView = {
   readonly atMs?: number
   /** It takes effect when the session is entered, before anything is drawn. */
   readonly exercise?: Exercise
+  /** The sender's objects that a shared cluster lacks. */
+  readonly missing?: readonly string[]
 }
 /** The laptop's files that are open in the editor. */
 export type TabsView = { readonly names: readonly string[]; readonly active: string }

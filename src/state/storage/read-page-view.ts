@@ -11,7 +11,8 @@ export function readPageView(value: unknown): PageView {
   if (typeof value !== 'object' || value === null) return {}
   const { camera, grouping, tabs, file, right, bottom, marker, atMs, view } = value as Readonly<Record<string, unknown>>
   const place = readCamera(camera)
-  const exercise = readExercise((value as { readonly exercise?: unknown }).exercise)
+  const { exercise: task, missing } = value as Readonly<Record<string, unknown>>
+  const exercise = readExercise(task)
   const { name, text } = (typeof file === 'object' && file !== null ? file : {}) as Readonly<Record<string, unknown>>
   const { names, active } = (tabs ?? {}) as Readonly<Record<string, unknown>>
   return {
@@ -21,6 +22,7 @@ export function readPageView(value: unknown): PageView {
       }),
     ...(place && { camera: place }),
     ...(exercise && { exercise }),
+    ...(Array.isArray(missing) && { missing: missing.filter((one) => isText(one, longest.key)) }),
     ...(isGrouping(grouping) && { grouping }),
     ...(isText(name, longest.name) && isText(text, longest.text) && { file: { name, text } }),
     ...(isText(view, 600) && { view }),

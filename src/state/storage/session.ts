@@ -49,6 +49,8 @@ export type RunNotice =
       readonly actions: number
       readonly replayed: Replayed
       readonly gap: HistoryGap | undefined
+      /** The sender's objects that a shared cluster lacks. */
+      readonly missing?: readonly string[] | undefined
       /** The user's previous session, which remains saved. */
       readonly previous: SessionHead | undefined
     }

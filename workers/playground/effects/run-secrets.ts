@@ -53,5 +53,18 @@ export class RunSecrets {
 
 function namesOf(object: KubeObject): string[] {
   const images = object.kind === 'Pod' ? ((object as Pod).spec?.containers ?? []).map(({ image = '' }) => image) : []
-  return [object.metadata.name, ...images.flatMap((image) => image.split(/[/:@]/))]
+  return [object.metadata.name, ...images.flatMap((image) => image.split(/[/:@]/))].flatMap(wordRuns)
+}
+
+/** Each run of words in a name. A mask inside `shop-db` would tell whoever sees that name elsewhere that the password is `shop`. */
+function wordRuns(name: string): string[] {
+  const words = name.split(/(?=[-._])/)
+  return words.flatMap((_, from) =>
+    words.slice(from).map((__, length) =>
+      words
+        .slice(from, from + length + 1)
+        .join('')
+        .replace(/^[-._]/, ''),
+    ),
+  )
 }

@@ -1,5 +1,5 @@
 // What the timeline's track draws: the user's changes, and the results of the generated requests.
-import { type SecretMask, visibleLine } from '#common/recording/secrets.ts'
+import { publicLine, type SecretMask } from '#common/recording/secrets.ts'
 import type { RecordedInput } from '../../contract/recording.ts'
 import type { Landmark, TimelineView } from '../../contract/timeline.ts'
 import type { FlowLog } from '../traffic/flow-log.ts'
@@ -21,7 +21,7 @@ export function changesIn(
     .slice(-maxChanges)
     .map((input) => {
       if (input.type === 'exec') return { ...input, line: mask(input.line) }
-      if (input.type === 'stdin') return { ...input, text: mask(visibleLine(input)) }
+      if (input.type === 'stdin') return { ...input, text: mask(publicLine(input)) }
       return input.type === 'apply' ? { ...input, text: '' } : input.type === 'file' ? { ...input, base64: '' } : input
     })
 }

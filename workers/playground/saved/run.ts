@@ -14,6 +14,7 @@ import type { Outcome } from '../outcome.ts'
 import type { OutsideHandlers } from '../outside-client.ts'
 import { watchSetup } from '../projection/watch-setup.ts'
 import { type Input, Recorder } from '../recorder.ts'
+import type { InputMarks } from '../terminal.ts'
 import { NeededChoices } from './needed-choices.ts'
 import { PromptResults } from './prompt-results.ts'
 import { activeLinkFaults } from './saved-state.ts'
@@ -98,10 +99,10 @@ export class Run {
   perform(input: Input, handlers?: OutsideHandlers): Outcome<unknown> {
     const { recorder } = this
     const index = recorder.inputs.length
-    const marks: { isHidden?: boolean } = {}
-    const onHidden = (): void => {
-      marks.isHidden = true
-      recorder.setHidden(index)
+    const marks: InputMarks = {}
+    const mark = (more: InputMarks): void => {
+      Object.assign(marks, more)
+      recorder.mark(index, more)
     }
     const ownHandlers: OutsideHandlers = {
       onResponse: (response) => {
@@ -111,9 +112,7 @@ export class Run {
       onEvent: (event) => handlers?.onEvent(event),
       onEnd: (error) => handlers?.onEnd(error),
     }
-    const outcome = this.laptop.effects.changes.track(input, index, () =>
-      this.laptop.perform(input, ownHandlers, onHidden),
-    )
+    const outcome = this.laptop.effects.changes.track(input, index, () => this.laptop.perform(input, ownHandlers, mark))
     const recordResult = recorder.add({ ...input, atMs: this.nowMs, ...marks })
     void outcome.result.then(recordResult)
     this.laptop.onPerformed?.(index, input, outcome)

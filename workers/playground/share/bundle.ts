@@ -1,21 +1,22 @@
-// Everything of the user's that goes into a shared cluster, with made-up credentials.
-import { replaceCredentials } from '#common/recording/replace-credentials.ts'
+// Everything of the user's that goes into a shared cluster, with placeholders for the values that are not known to be harmless.
 import { decodeBase64, encodeBase64 } from '../../apimachinery/base64.ts'
-import { deepEqual } from '../../apimachinery/deep-equal.ts'
 import { at, type JsonObject, stringAt } from '../../apimachinery/json-value.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
+import { printManifest } from '../../apimachinery/yaml-printer.ts'
 import type { Release } from '../../clients/helm/release/release.ts'
 import { decodeRelease } from '../../clients/helm/release/storage.ts'
-import { readManifests } from '../../clients/kubectl/resource/manifest-reader.ts'
-import type { StagedPresent } from '../../contract/sharing.ts'
-import { groupBy } from '../../lib/group-by.ts'
+import type { ReleasedValues, SharedValues } from '../../contract/sharing.ts'
 import { readCertificate } from '../../lib/x509/certificate.ts'
 import { issueKeyPair, privateKeyPem } from '../../lib/x509/issue.ts'
 import { newModulus } from '../../lib/x509/keys.ts'
+import { equivalentAnnotation } from '../../protocols/helm.ts'
 import { addOnChart } from './add-ons.ts'
 import { isCarried, isHelmRecord } from './carried-objects.ts'
-import { isSetByUser, manifestOf, without } from './manifest-of.ts'
+import { isSetByUser, manifestOf, without, withoutDefaults } from './manifest-of.ts'
 import { byId, idOf, labelOf, type Present } from './present.ts'
+import { mapEntries, mapFields, mapValues, type Visitor } from './values/map-fields.ts'
+import { mapFile, objectsIn } from './values/map-file.ts'
+import { replaceValues } from './values/replace-values.ts'
 import { revisionOf, templateOf, workloadsIn } from './workloads.ts'
 
 export type Bundle = Pick<Present, 'images' | 'clusterDescription' | 'faults' | 'files'> & {
@@ -27,16 +28,17 @@ export type Bundle = Pick<Present, 'images' | 'clusterDescription' | 'faults' | 
   readonly releases: readonly Release[]
 }
 
-export type Bundled = Pick<StagedPresent, 'hasReplacedCredentials' | 'plainKeys'> & {
+export type Bundled = {
   readonly bundle: Bundle
+  readonly values: SharedValues
   /** The Secrets whose certificate is new. */
   readonly reissued: readonly string[]
 }
 
 const privateKey = /^\s*-----BEGIN [A-Z ]*PRIVATE KEY-----/
-const madeUp = /^sample\d+[A=]*\s*$/
 
-export function bundleOf(present: Present, withheldKeys: readonly string[]): Bundled {
+/** `installed` are the objects of a new cluster with the same add-ons. */
+export function bundleOf(present: Present, released: ReleasedValues, installed: readonly KubeObject[] = []): Bundled {
   const { objects, images, clusterDescription, faults, files } = present
   const stored = byId(objects)
   const carried = objects
@@ -57,28 +59,41 @@ export function bundleOf(present: Present, withheldKeys: readonly string[]): Bun
     faults,
     files,
   }
-  const replaced = replaceCredentials(original, { ...present.secrets, keys: withheldKeys })
+  const drafts = files.flatMap(({ text }) => objectsIn(text))
+  const { subject: replaced, values } = replaceValues(original, mapBundle, { ...present, released, installed, drafts })
   const secrets = manifests.filter(([, { kind }]) => kind === 'Secret')
   const keys = [...new Set(secrets.flatMap(([, secret]) => entriesOf(secret).map(([, text]) => text)))]
   const renewed = secrets.map(
     ([id, secret]) => [id, withNewKeys(secret, replaced.manifests[id] ?? secret, keys)] as const,
   )
-  const plain = renewed.flatMap(([, secret]) =>
-    entriesOf(secret)
-      .filter(([key, text]) => withheldKeys.includes(key) || isPlain(secret, key, text))
-      .map(([key]) => ({ key, secret: labelOf(secret).replace('Secret ', '') })),
-  )
+  const shared = { ...Object.fromEntries(manifests), ...replaced.manifests, ...Object.fromEntries(renewed) }
   return {
     bundle: {
       ...replaced,
-      manifests: { ...Object.fromEntries(manifests), ...replaced.manifests, ...Object.fromEntries(renewed) },
+      manifests: shared,
+      releases: replaced.releases.map((release) => ({ ...release, manifest: releaseManifest(release, shared) })),
     },
-    hasReplacedCredentials: !deepEqual(original, replaced),
-    plainKeys: [...groupBy(plain, ({ key }) => key)].map(([key, own]) => ({
-      key,
-      secrets: own.map(({ secret }) => secret),
-    })),
+    values,
     reissued: secrets.flatMap(([, secret]) => (certificateOf(secret) ? labelOf(secret).replace('Secret ', '') : [])),
+  }
+}
+
+function mapBundle(bundle: Bundle, visitor: Visitor): Bundle {
+  const { manifests, templates, releases, files } = bundle
+  return {
+    ...bundle,
+    manifests: mapEntries(manifests, (_, manifest) => mapFields(manifest, visitor)),
+    templates: mapEntries(templates, (id, template) => {
+      // A revision's name is that of its workload, and a hash.
+      const name = id.replace(/^.*\/|-[^-]*$/g, '')
+      const workload = Object.values(manifests).find((one) => one.metadata.name === name && at(one, 'spec', 'template'))
+      return mapFields({ kind: workload?.kind, metadata: { name }, template }, visitor).template
+    }),
+    releases: releases.map((release) => ({
+      ...release,
+      config: mapValues(release.config, visitor, { owner: `Helm ${release.name}`, field: '' }),
+    })),
+    files: files.map((file) => ({ ...file, text: mapFile(file.name, file.text, visitor) })),
   }
 }
 
@@ -99,46 +114,43 @@ function portableManifest(
   return manifest
 }
 
-/** Without the chart's files, which an upgrade brings again, and without the objects that have been deleted since. */
+/** Without what an upgrade brings again: the chart's files and its default values. */
 function releasesIn(objects: readonly KubeObject[]): Release[] {
-  const live = new Set(objects.map(({ kind, metadata }) => `${kind}/${metadata.name}`))
-  const exists = (text: string): boolean =>
-    readManifests(text).documents.some(({ value }) =>
-      live.has(`${stringAt(value, 'kind')}/${stringAt(value, 'metadata', 'name')}`),
-    )
   const all = objects
     .filter(isHelmRecord)
     .flatMap(decodeRelease)
     .sort((a, b) => a.version - b.version)
   return [...new Map(all.map((release) => [`${release.namespace}/${release.name}`, release])).values()]
     .filter(({ info }) => info.status !== 'uninstalled')
-    .map(({ labels: _, hooks: __, ...release }) => ({
-      ...release,
-      info: { ...release.info, notes: undefined },
-      chart: {
-        ...release.chart,
-        templates: [],
-        files: [],
-        schema: null,
-        values: addOnChart(release) ? {} : release.chart.values,
-      },
-      manifest: addOnChart(release)
-        ? ''
-        : release.manifest
-            ?.split(/^(?=---$)/m)
-            .filter(exists)
-            .join(''),
-    }))
+    .map(({ labels: _, hooks: __, manifest: ___, info, chart, ...release }) => {
+      const { apiVersion, name, version, appVersion, annotations } = chart.metadata
+      const metadata = {
+        apiVersion,
+        name,
+        version,
+        appVersion,
+        annotations: without(annotations, (key) => key !== equivalentAnnotation),
+      }
+      return {
+        ...release,
+        // The description of a failure quotes manifests.
+        info: { ...info, notes: undefined, description: info.status === 'deployed' ? info.description : '' },
+        chart: { ...chart, metadata, templates: [], files: [], schema: null, values: {} },
+      } as Release
+    })
+}
+
+/** It is made of the shared objects, so that it has no earlier value. An add-on is installed again, and needs none. */
+function releaseManifest(release: Release, manifests: Bundle['manifests']): string {
+  const isOwn = ({ metadata: { annotations } }: KubeObject): boolean =>
+    annotations?.['meta.helm.sh/release-name'] === release.name &&
+    annotations['meta.helm.sh/release-namespace'] === release.namespace
+  const own = addOnChart(release) ? [] : Object.values(manifests).filter(isOwn)
+  return own.map((one) => `---\n${printManifest(JSON.parse(JSON.stringify(withoutDefaults(one))))}`).join('')
 }
 
 function entriesOf(secret: KubeObject): (readonly [key: string, text: string])[] {
   return Object.entries(at(secret, 'data') ?? {}).map(([key, value]) => [key, decodeBase64(String(value)) ?? ''])
-}
-
-function isPlain(secret: KubeObject, key: string, text: string): boolean {
-  const isMadeAnew =
-    privateKey.test(text) || (key === 'tls.crt' && certificateOf(secret)) || /^\.docker(cfg|configjson)$/.test(key)
-  return text !== '' && !isMadeAnew && !madeUp.test(text) && !madeUp.test(stringAt(secret, 'data', key))
 }
 
 /** Only if the Secret also has a key. */

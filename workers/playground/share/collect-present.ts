@@ -7,7 +7,7 @@ import type { Simulation } from '../../simulation/simulation.ts'
 import { isClusterDescription } from '../../well-known/cluster-description.ts'
 import { readDiskFile } from '../files/read-disk-file.ts'
 import { userFileSystem } from '../files/user-file-system.ts'
-import { findProblems } from '../problems/find-problems.ts'
+import { findProblems, findWarnings } from '../problems/find-problems.ts'
 import type { Projector } from '../projection/projector.ts'
 import type { Run } from '../saved/run.ts'
 import { maskProblem } from '../views/secret-mask.ts'
@@ -34,6 +34,8 @@ export async function collectPresent(run: Run, projector: Projector, names: read
   )
   const isNode = ({ name }: Machine): boolean =>
     !/^(laptop|registry|cloud)$/.test(cluster.machines.get(name)?.role ?? '')
+  const problems = findProblems(context)
+  const reported = JSON.stringify([...problems, ...findWarnings(context)]).match(/[a-z][a-z\d.-]*[a-z\d]/g)
   return {
     seed: simulation.seed,
     topology: { ...cluster.topology, machines: [...cluster.machines.values()] },
@@ -46,7 +48,9 @@ export async function collectPresent(run: Run, projector: Projector, names: read
     files,
     namespace: namespaceOf(simulation),
     secrets: secrets.list(projector.live),
-    problems: findProblems(context).map((problem) => maskProblem(problem, secrets.mask(projector.live))),
+    samples: recorder.inputs.flatMap((input) => (input.type === 'save' && input.isExample ? input.text : [])),
+    reportedWords: [...new Set(reported)],
+    problems: problems.map((problem) => maskProblem(problem, secrets.mask(projector.live))),
     ageMs: nowMs - (recorder.inputs[0]?.atMs ?? 0),
     omissions: [
       ...omissionsOf(run, objects),

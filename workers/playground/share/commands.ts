@@ -24,7 +24,14 @@ export function write(verb: 'apply' | 'replace --save-config', manifests: readon
       return 'kubectl apply --server-side --force-conflicts --field-manager=helm'
     return JSON.stringify(manifest).length > maxClientSideLength ? 'kubectl apply --server-side' : `kubectl ${verb}`
   }
-  return [...groupBy(manifests, commandFor)].map(([command, own]) => withDocuments(command, own.map(shortened)))
+  return [...groupBy(manifests, commandFor)].map(([command, own]) =>
+    retried(withDocuments(command, own.map(shortened))),
+  )
+}
+
+/** The sender's cluster has accepted these objects, so a refusal is most likely that of a webhook which does not answer yet. */
+function retried(command: string): string {
+  return `for s in 2 4 8 16 0; do { ${command}\n} && break; sleep $s; done`
 }
 
 function shortened(manifest: KubeObject): unknown {
@@ -33,7 +40,7 @@ function shortened(manifest: KubeObject): unknown {
 }
 
 export function patch(object: KubeObject, fields: unknown): string {
-  return `kubectl patch ${reference(object)} --type=merge -p ${shellQuote(JSON.stringify(fields))}`
+  return retried(`kubectl patch ${reference(object)} --type=merge -p ${shellQuote(JSON.stringify(fields))}`)
 }
 
 export function remove(object: KubeObject): string {

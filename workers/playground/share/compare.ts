@@ -3,8 +3,11 @@
 import { createMergePatch } from '../../apimachinery/create-merge-patch.ts'
 import { deepEqual } from '../../apimachinery/deep-equal.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
+import type { ConfigMap, Pod, Service } from '../../apis/core/types.ts'
 import type { Problem } from '../../contract/problems.ts'
 import type { ShareDifference } from '../../contract/sharing.ts'
+import { assumedCalls } from '../../well-known/assumed-calls.ts'
+import { namedHosts } from '../../well-known/named-hosts.ts'
 import { originOf } from '../projection/origin-of.ts'
 import type { Bundle } from './bundle.ts'
 import { hasStableName, isFinished, isUsers } from './carried-objects.ts'
@@ -43,6 +46,32 @@ export function compareWorkloads(sender: readonly KubeObject[], receiver: readon
         .map(([own]) => labelOf(own.object)),
     ),
   ]
+}
+
+/** Workloads that are assumed to call other Services, as when a host was inside a value that has been replaced. */
+export function compareCalls(sender: readonly KubeObject[], receiver: readonly KubeObject[]): ShareDifference[] {
+  const theirs = callsIn(receiver)
+  return named(
+    'other-calls',
+    [...callsIn(sender)].flatMap(([label, calls]) => ((theirs.get(label) ?? calls) === calls ? [] : label)),
+  )
+}
+
+function callsIn(objects: readonly KubeObject[]): ReadonlyMap<string, string> {
+  const stored = byId(objects)
+  const services = objects.filter((one): one is Service => one.kind === 'Service')
+  const callsOf = ({ metadata, spec }: Pod): string[] => {
+    const hosts = namedHosts(
+      spec,
+      (name, kind) => stored.get(` ${kind} ${metadata.namespace}/${name}`) as ConfigMap | undefined,
+    )
+    return assumedCalls(hosts, metadata, services).map(({ service, port }) => `${service}:${port}`)
+  }
+  return new Map(
+    [...workloadsIn(objects).values()]
+      .filter(({ pods }) => pods.length > 0)
+      .map(({ object, pods }) => [labelOf(object), [...new Set(pods.flatMap(callsOf))].sort().join()]),
+  )
 }
 
 export function compareProblems(sender: readonly Problem[], receiver: readonly Problem[]): ShareDifference[] {

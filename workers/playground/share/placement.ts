@@ -3,6 +3,7 @@ import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
 import type { Pod, PodTemplateSpec } from '../../apis/core/types.ts'
 import { podTemplateHash } from '../../apis/pod-template-hash.ts'
 import type { RecordedChoice } from '../../contract/recording.ts'
+import { originOf } from '../projection/origin-of.ts'
 import type { Bundle } from './bundle.ts'
 import { byId, idOf } from './present.ts'
 import { revisionOf, workloadsIn } from './workloads.ts'
@@ -10,17 +11,21 @@ import { revisionOf, workloadsIn } from './workloads.ts'
 /** Each pod adds about 15 characters to a link. The scheduler places those of a larger cluster by itself. */
 const maxPods = 300
 
-export function placementOf(objects: readonly KubeObject[], bundle: Bundle): RecordedChoice[] {
+/** The pods of add-ons are placed first, before it is known which values the others have. */
+export function placementOf(objects: readonly KubeObject[], bundle: Bundle, ofAddOns: boolean): RecordedChoice[] {
   const stored = byId(objects)
-  const pods = [...workloadsIn(objects)]
-    .flatMap(([id, { object, pods }]) => (bundle.manifests[id] && object.kind !== 'DaemonSet' ? pods : []))
+  const workloads = [...workloadsIn(objects)].flatMap(([id, one]) =>
+    bundle.manifests[id] && one.object.kind !== 'DaemonSet' ? one : [],
+  )
+  if (workloads.flatMap(({ pods }) => pods).length > maxPods) return []
+  const pods = workloads
+    .flatMap(({ object, pods }) => ((originOf(object, object) !== undefined) === ofAddOns ? pods : []))
     .toSorted((a, b) => rankOf(a) - rankOf(b))
-  if (pods.length > maxPods) return []
   const names: RecordedChoice[] = []
   const nodes: RecordedChoice[] = []
   for (const pod of pods) {
     const { namespace, generateName } = pod.metadata
-    const name = sharedPodName(pod, stored, bundle)
+    const name = ofAddOns ? pod.metadata.name : sharedPodName(pod, stored, bundle)
     if (generateName && controllerOf(pod)?.kind !== 'StatefulSet')
       names.push([0, `name pods/${namespace}/${name.slice(0, -5)}`, name.slice(-5)])
     if (pod.spec.nodeName) nodes.push([0, `node ${namespace}/${name}`, pod.spec.nodeName])
@@ -28,7 +33,7 @@ export function placementOf(objects: readonly KubeObject[], bundle: Bundle): Rec
   return [...names, ...nodes]
 }
 
-/** A replaced credential changes the hash of its template. */
+/** A replaced value changes the hash of its template. */
 export function sharedPodName(pod: Pod, stored: ReadonlyMap<string, KubeObject>, { templates }: Bundle): string {
   const { name, labels } = pod.metadata
   const revision = revisionOf(pod, stored)

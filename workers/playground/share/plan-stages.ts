@@ -3,7 +3,7 @@
 import { quotePath, shellQuote } from '#common/lesson/shell-quote.ts'
 import { createMergePatch } from '../../apimachinery/create-merge-patch.ts'
 import { deepEqual } from '../../apimachinery/deep-equal.ts'
-import { at, type JsonObject, stringAt } from '../../apimachinery/json-value.ts'
+import { at, type JsonObject, listAt, stringAt } from '../../apimachinery/json-value.ts'
 import { controllerOf, type KubeObject } from '../../apimachinery/object.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import type { Fault } from '../../contract/fault.ts'
@@ -33,7 +33,10 @@ const podSecurityLabel = 'pod-security.kubernetes.io/enforce'
 const scalableKind = /^(Deployment|ReplicaSet|ReplicationController)$/
 
 /** What the cluster needs before it can be compared with the present. */
-export function planAddOns({ addOnUrls }: Present, { images, clusterDescription, releases }: Bundle): Stage[] {
+export function planAddOns(
+  { addOnUrls, objects: stored }: Present,
+  { images, clusterDescription, releases }: Bundle,
+): Stage[] {
   const installs = [
     ...addOnUrls.map((url) => `kubectl apply --server-side -f ${url}`),
     ...releases.flatMap(installChart),
@@ -47,8 +50,33 @@ export function planAddOns({ addOnUrls }: Present, { images, clusterDescription,
     )
   return [
     { inputs: [...images.map((image): Input => ({ type: 'image', ...image })), ...script(descriptions)] },
-    { inputs: script(installs), isReached: isUp },
+    { inputs: script(installs), isReached: (objects) => isUp(objects) && haveWebhooksStarted(objects, stored) },
   ]
+}
+
+/** Whether each webhook that answers in the sender's cluster has its certificate and a ready endpoint here too. */
+function haveWebhooksStarted(objects: readonly KubeObject[], sender: readonly KubeObject[]): boolean {
+  const expected = webhooksIn(sender)
+  return [...webhooksIn(objects)].every(([name, answers]) => answers || !expected.get(name))
+}
+
+function webhooksIn(objects: readonly KubeObject[]): ReadonlyMap<string, boolean> {
+  const isServed = (service: unknown): boolean =>
+    objects.some(
+      (one) =>
+        one.kind === 'EndpointSlice' &&
+        one.metadata.namespace === at(service, 'namespace') &&
+        one.metadata.labels?.['kubernetes.io/service-name'] === at(service, 'name') &&
+        listAt(one, 'endpoints').some((endpoint) => at(endpoint, 'conditions', 'ready') === true),
+    )
+  return new Map(
+    objects.flatMap((one) =>
+      listAt(one, 'webhooks').map((webhook) => [
+        `${idOf(one)} ${stringAt(webhook, 'name')}`,
+        stringAt(webhook, 'clientConfig', 'caBundle') !== '' && isServed(at(webhook, 'clientConfig', 'service')),
+      ]),
+    ),
+  )
 }
 
 /** `baseline` is the new cluster with its add-ons. */
@@ -147,7 +175,10 @@ export function planStages(present: Present, bundle: Bundle, baseline: Present):
       ]),
     },
     start(placed.filter((one) => !isAdmitted(one))),
-    { inputs: script(admission.length > 0 ? [...write('apply', admission), 'sleep 2'] : []) },
+    {
+      inputs: script(admission.length > 0 ? [...write('apply', admission), 'sleep 2'] : []),
+      isReached: (objects) => haveWebhooksStarted(objects, present.objects) || placed.some(isAdmitted),
+    },
     start(placed.filter(isAdmitted)),
     {
       inputs: [],

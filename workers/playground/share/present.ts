@@ -33,6 +33,10 @@ export type Present = {
   /** Of kubectl's current context. */
   readonly namespace: string
   readonly secrets: SecretList
+  /** The texts of our own examples that the run has had. */
+  readonly samples: readonly string[]
+  /** The lowercase words of the problems and warnings, before they were masked. */
+  readonly reportedWords: readonly string[]
   readonly problems: readonly Problem[]
   /** The virtual time since the first input. */
   readonly ageMs: number

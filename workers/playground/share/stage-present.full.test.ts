@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest'
+import { topologyOf } from '../../cluster/topology.ts'
 import type { TrafficFault } from '../../contract/fault.ts'
 import type { StagedPresent } from '../../contract/sharing.ts'
+import { caseCount } from '../../simulation/testing/soak.ts'
 import { TestRun } from '../saved/testing/test-run.ts'
+import { write } from './commands.ts'
 import { share } from './testing/share-run.ts'
 
 const database = `kubectl apply -f - <<'END'
@@ -165,6 +168,33 @@ describe('a shared cluster', { timeout: 60_000 }, () => {
     ).toContain('REVISION: 3')
   })
 
+  it.each(Array.from({ length: caseCount({ normal: 2, soak: 40 }) }, (_, at) => 112_889_022 + at))(
+    'has an Ingress that a webhook admits, with seed %i',
+    async (seed) => {
+      const sender = await TestRun.open({ version: 2, seed, topology: topologyOf(3), inputs: [], untilMs: 0 })
+      await sender.sh(
+        'helm install ingress-nginx ingress-nginx --repo https://kubernetes.github.io/ingress-nginx -n ingress-nginx --create-namespace --wait',
+      )
+      await sender.sh(`${web}; kubectl create ingress web --class=nginx --rule='shop.test/*=web:80'; sleep 10`)
+      const { differences, values } = await share(sender)
+      expect([differences, values]).toEqual([[], { replaced: [], programs: [] }])
+    },
+  )
+
+  it('retries what a webhook refuses while it starts', async () => {
+    const policy = `kubectl apply -f - <<'END'
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: absent}
+webhooks:
+  - {name: absent.example.com, sideEffects: None, admissionReviewVersions: [v1], clientConfig: {service: {name: none, namespace: default}},
+     rules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]}
+END`
+    const run = await runOf(policy, 'sleep 3; { sleep 9; kubectl delete validatingwebhookconfiguration absent; } &')
+    const [command = ''] = write('apply', [{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'late' } }])
+    expect(await run.sh(command)).toMatch(/failed calling webhook.*configmap\/late created/s)
+  })
+
   it('names a built image, an edit on a node, and what fails without them', async () => {
     const sender = await runOf(
       "mkdir app; printf 'FROM nginx\\nCOPY Dockerfile /\\n' > app/Dockerfile; docker build -t mine:1 app",
@@ -254,15 +284,18 @@ describe('a shared cluster', { timeout: 60_000 }, () => {
       "echo 'echo ahoy' > run.sh; chmod +x run.sh; echo private > notes.txt",
     )
     await sender.api.submit({ type: 'image', name: 'shop/api:2', labels: { 'wheelhouse/port': '8080' } })
-    const shared = await share(sender, ['run.sh'], ['region'])
-    expect(shared.plainKeys.map(({ key }) => key).sort()).toEqual(['region', 'user'])
-    const again = await share(await receive(shared), ['run.sh'])
+    const shared = await share(sender, ['run.sh'], ['purser'])
+    expect(shared.values.replaced.map(({ places }) => places.map(({ field }) => field))).toEqual([
+      ['password'],
+      ['region'],
+    ])
+    const again = await share(await receive(shared), ['run.sh'], ['purser'])
     expect(again.differences).toEqual([])
     expect(again.recording.inputs).toContainEqual(expect.objectContaining({ name: 'docker.io/shop/api:2' }))
     const receiver = await receive(again)
     const values = `kubectl get secret db -o go-template='{{range .data}}[{{base64decode .}}]{{end}}'`
     expect(await receiver.sh(`./run.sh; cat notes.txt; ${values}`)).toMatch(
-      /^ahoy\n.*No such file.*\n\[sample\d+\n\]\[sample\d+\]\[purser\]$/,
+      /^ahoy\n.*No such file.*\n\[sample\d+\n\]\[hidden_\d+\]\[purser\]$/,
     )
   })
 })

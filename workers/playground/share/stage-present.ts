@@ -9,7 +9,7 @@ import type { Simulation } from '../../simulation/simulation.ts'
 import type { Surroundings } from '../playback/timekeeper.ts'
 import { Playground } from '../playground.ts'
 import { type Bundle, bundleOf } from './bundle.ts'
-import { compareMachines, compareObjects, compareProblems, compareWorkloads } from './compare.ts'
+import { compareCalls, compareMachines, compareObjects, compareProblems, compareWorkloads } from './compare.ts'
 import { placementOf, sharedPodName } from './placement.ts'
 import { deletedConfig, planAddOns, planStages, type Stage } from './plan-stages.ts'
 import { byId, idOf, labelOf, named, type Present } from './present.ts'
@@ -25,19 +25,21 @@ const patienceMs = { least: 90_000, most: 660_000 }
 export async function stagePresent(
   platform: Pick<Surroundings, 'settle' | 'nowMs' | 'pause'>,
   data: PresentData,
-  { withheldKeys, selected }: StageOptions,
+  { released, selected }: StageOptions,
   onProgress: (fraction: number) => unknown = () => undefined,
 ): Promise<StagedPresent> {
   const present = data as Present
-  const { bundle, reissued, ...credentials } = bundleOf(present, withheldKeys)
-  const choices = placementOf(present.objects, bundle)
+  for (const { apiVersion = '', kind = '' } of present.objects) await findKindOf(apiVersion, kind)?.open?.()
+  const first = bundleOf(present, released)
   const trial = new Trial(platform)
-  await trial.start(present, choices)
-  for (const { apiVersion = '', kind = '' } of Object.values(bundle.manifests))
-    await findKindOf(apiVersion, kind)?.open?.()
+  await trial.start(present, placementOf(present.objects, first.bundle, true))
   onProgress(0.2)
-  for (const stage of planAddOns(present, bundle)) await trial.perform(stage)
+  for (const stage of planAddOns(present, first.bundle)) await trial.perform(stage)
   const baseline = await trial.present()
+  // Only the new cluster shows which values come with an add-on.
+  const hasInstalled = baseline.objects.some((one) => first.bundle.manifests[idOf(one)])
+  const { bundle, reissued, values } = hasInstalled ? bundleOf(present, released, baseline.objects) : first
+  trial.reuse(placementOf(present.objects, bundle, false))
   const stages = planStages(present, bundle, baseline)
   for (const [index, stage] of stages.entries()) {
     onProgress(0.3 + (0.4 * index) / stages.length)
@@ -46,9 +48,10 @@ export async function stagePresent(
   await trial.awaitAgreement(present, (fraction) => onProgress(0.7 + 0.3 * fraction))
   const received = await trial.present()
   return {
-    recording: await trial.finish(choices),
+    recording: await trial.finish(),
     differences: [
       ...compareWorkloads(present.objects, received.objects),
+      ...compareCalls(present.objects, received.objects),
       ...compareProblems(present.problems, received.problems),
       ...compareObjects(present, bundle, baseline, received),
       ...present.omissions,
@@ -57,13 +60,14 @@ export async function stagePresent(
       ...named('new-certificates', reissued),
     ],
     objectCount: Object.keys(bundle.manifests).length,
-    ...credentials,
+    values,
     selected: counterpartOf(selected, present, bundle, received),
   }
 }
 
 class Trial {
   readonly #playground: Playground
+  readonly #choices: RecordedChoice[] = []
   #simulation!: Simulation
 
   constructor({ settle, nowMs, pause }: Pick<Surroundings, 'settle' | 'nowMs' | 'pause'>) {
@@ -85,8 +89,15 @@ class Trial {
 
   async start({ seed, topology }: Present, choices: readonly RecordedChoice[]): Promise<void> {
     await this.#playground.start({ version: 2, seed, topology, inputs: [], untilMs: 0 })
-    this.#simulation.choices.reuse(choices)
+    this.reuse(choices)
     await this.#advance()
+  }
+
+  reuse(choices: readonly RecordedChoice[]): void {
+    const { choices: own } = this.#simulation
+    const made = new Set(own.made.map(([, key, value]) => `${key} ${value}`))
+    this.#choices.push(...choices)
+    own.reuse(this.#choices.filter(([, key, value]) => !made.has(`${key} ${value}`)))
   }
 
   async present(): Promise<Present> {
@@ -123,10 +134,10 @@ class Trial {
   }
 
   /** A last input that does nothing marks where the receiver's history begins. */
-  async finish(choices: readonly RecordedChoice[]): Promise<Recording> {
+  async finish(): Promise<Recording> {
     await this.#playground.submit({ type: 'save', name: '', text: '', isStaged: true })
     // The seed gives all other choices again.
-    return { ...(await this.#playground.recording(undefined, 'none')), choices }
+    return { ...(await this.#playground.recording(undefined, 'none')), choices: this.#choices }
   }
 
   /** Whole seconds keep the recording short. */

@@ -1,4 +1,4 @@
-import type { StagedPresent } from '#workers/contract/sharing.ts'
+import type { ReleasedValues, StagedPresent } from '#workers/contract/sharing.ts'
 import { type TestRun, testPlatform } from '../../saved/testing/test-run.ts'
 import { stagePresent } from '../stage-present.ts'
 
@@ -6,7 +6,7 @@ import { stagePresent } from '../stage-present.ts'
 export async function share(
   run: TestRun,
   files: readonly string[] = [],
-  withheldKeys: readonly string[] = [],
+  released: ReleasedValues = [],
 ): Promise<StagedPresent> {
-  return stagePresent(testPlatform, JSON.parse(JSON.stringify(await run.api.present(files))), { withheldKeys })
+  return stagePresent(testPlatform, JSON.parse(JSON.stringify(await run.api.present(files))), { released })
 }
