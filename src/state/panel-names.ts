@@ -24,6 +24,7 @@ export type DialogName =
   | 'share'
   | 'picture'
   | 'sessions'
+  | 'student'
   | 'builder'
   | 'new-cluster'
   | 'lessons'

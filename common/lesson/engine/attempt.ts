@@ -86,7 +86,7 @@ export type Attempt = {
   readonly exam: 'running' | 'review' | undefined
   /** The lesson is being presented, which is no progress of anyone's. */
   readonly isTalk?: boolean
-  /** The ID of the other student's homework that it belongs to, on a shared computer. */
+  /** Release 1.3.0 marked another student's so. The page does not open it until it has moved to that student's storage. */
   readonly setAside?: string | undefined
 }
 

@@ -6,6 +6,8 @@ import { lessonFrameText } from '../../i18n/core/lesson-frame.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCan, usePageLayout } from '../../state/mode/use-can.ts'
 import type { DialogName } from '../../state/panel-names.ts'
+import { readLocal } from '../../state/storage/local-json.ts'
+import { useStudent } from '../../state/student.ts'
 import { openOverlay, useWorkspace } from '../../state/workspace.ts'
 import { Button, type ButtonProps } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
@@ -15,6 +17,10 @@ import { Logo } from './logo.tsx'
 
 const UndoButtons = lazy(async () => ({
   default: (await import('../../features/timeline/undo-buttons.tsx')).UndoButtons,
+}))
+
+const StudentButton = lazy(async () => ({
+  default: (await import('../../features/lessons/student/student-button.tsx')).StudentButton,
 }))
 
 /** `isSettled`: the first load is over. */
@@ -30,6 +36,9 @@ export function Header({ isNarrow, isSettled, timeline }: Props): ReactNode {
   const hasCatalog = useCan('openCatalog')
   const canLeave = useCan('manageSessions')
   const canAsk = useCan('pressShortcuts') && canLeave
+  const isNamed = useStudent(({ name }) => name !== '')
+  const isStudent = isNamed || (hasInstructions && readLocal('wheelhouse.assignments') !== undefined)
+  const student = <LazyBoundary>{isStudent && <StudentButton />}</LazyBoundary>
   return (
     <header className="header">
       <div className="header-brand">
@@ -43,7 +52,9 @@ export function Header({ isNarrow, isSettled, timeline }: Props): ReactNode {
         </div>
       )}
       {canControlTime && <Transport>{!(isNarrow && hasInstructions) && timeline}</Transport>}
+      {isNarrow && student}
       <div className="header-tools">
+        {!isNarrow && student}
         {!hasCatalog ? (
           <NewTabButton />
         ) : (

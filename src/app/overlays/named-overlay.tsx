@@ -14,6 +14,9 @@ const overlays: Readonly<Record<DialogName, ComponentType<OverlayProps>>> = {
   sessions: lazy(async () => ({
     default: (await import('../../features/sessions/sessions-dialog.tsx')).SessionsDialog,
   })),
+  student: lazy(async () => ({
+    default: (await import('../../features/lessons/student/student-dialog.tsx')).StudentDialog,
+  })),
   builder: lazy(async () => ({ default: (await import('../../features/builder/builder-dialog.tsx')).BuilderDialog })),
   'new-cluster': lazy(async () => ({ default: (await import('./new-cluster-overlay.tsx')).NewClusterOverlay })),
   lessons: lazy(async () => {

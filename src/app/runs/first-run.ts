@@ -27,19 +27,24 @@ import {
   setRunNotice,
   useSession,
 } from '../../state/storage/session.ts'
+import { greetStudent, otherStudents, useStudent } from '../../state/student.ts'
 import { savedBranches } from '../../state/time/branches.ts'
 import { dismissWelcome, hasOwnWork, useWelcome } from '../../state/welcome.ts'
+import { openOverlay } from '../../state/workspace.ts'
 import { defaultRecording } from './default-recording.ts'
 import type { FirstRun } from './restore-run.ts'
 import { shopRun } from './shop-run.ts'
 
 export async function firstRun(): Promise<FirstRun> {
+  greetStudent(runOfEntry() === undefined)
   addEventListener('pagehide', handOverRun)
   // On a slow device, the first command can end before the first autosave.
   onInput(() => {
     openedId = useSession.getState().id
     journalRun(snapshot())
   })
+  if (localKeys().includes('wheelhouse.set-aside-work'))
+    await (await import('../../features/sessions/storage/migrate-set-aside.ts')).migrateSetAside().catch(reportError)
   const hasEarlierBuffers = localKeys().some((key) => key.startsWith('wheelhouse.files'))
   const recovered = hasEarlierBuffers && (await (await import('./recover-files.ts')).recoverFiles().catch(reportError))
   const { recording, settle } = await chooseRun()
@@ -70,8 +75,11 @@ async function chooseRun(): Promise<FirstRun> {
   if (/[?&](seed|topology|workers|kubernetes|fake)\b/.test(search)) return { recording: fresh }
   const firstScreen = async (): Promise<FirstRun> => ({ recording: await shopRun(fresh) })
   // A view's address, such as `?view=service:shop`, is about the first screen.
-  const resumes = lastSession() && viewOf(search) === undefined && can('manageSessions')
-  return resumes ? (await import('./resume-last.ts')).resumeLast(firstScreen) : firstScreen()
+  if (viewOf(search) !== undefined || !can('manageSessions')) return firstScreen()
+  // Several students use this computer, and the last one's cluster must not open for the next.
+  const isAnyone = !useStudent.getState().isConfirmed && otherStudents().length > 0
+  if (isAnyone) openOverlay('student')
+  return lastSession() ? (await import('./resume-last.ts')).resumeLast(firstScreen, isAnyone) : firstScreen()
 }
 
 /** The last session that opened successfully. */

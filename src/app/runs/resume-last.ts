@@ -10,12 +10,12 @@ import { type FirstRun, runOfSession } from './restore-run.ts'
 /** In trace records: a replay that takes about as long as a first visit. Longer work resumes from its checkpoint. */
 const maxReplayCost = 10_000
 
-/** `otherwise` gives the first screen. */
-export async function resumeLast(otherwise: () => Promise<FirstRun>): Promise<FirstRun> {
+/** `otherwise` gives the first screen. With `onlyOffers`, no cluster opens unasked. */
+export async function resumeLast(otherwise: () => Promise<FirstRun>, onlyOffers: boolean): Promise<FirstRun> {
   const heads = await listSessions().catch(() => [])
   const own = await findOwn(heads)
   const hasCrashed = own !== undefined && (await didCrashWhileOpening(own.id))
-  const asksFirst = document.querySelector('meta[name="wheelhouse-resume"][content="ask"]') !== null
+  const asksFirst = onlyOffers || document.querySelector('meta[name="wheelhouse-resume"][content="ask"]') !== null
   const resumed = own && !hasCrashed && !asksFirst && (await runOfSession(own.id, { headMs: 0 }, '', maxReplayCost))
   // Later work on someone's link is only offered. So is a lesson, to a user who has no cluster.
   const latest = heads.find(({ id, actions }) => id === own?.id || (actions > 0 && !(own && activityOf(id))))

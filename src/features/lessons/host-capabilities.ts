@@ -19,7 +19,7 @@ const rules = {
   leaveAssignment: ({ isPackage }) => !isPackage,
   /** Keep several assignments, and remove one. */
   manageAssignments: ({ isPackage }) => !isPackage,
-  /** Ask whose homework the browser holds. A package has a storage for each student. */
+  /** Show the student's name, and change the student. A package has a storage for each student. */
   changeStudent: ({ isPackage }) => !isPackage,
   shareBoard: ({ isPackage }) => !isPackage,
   /** Send the score to an LMS. It replaces the hand-in file, and Show me lowers it. */

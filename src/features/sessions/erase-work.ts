@@ -1,9 +1,11 @@
-// Removes all that the page has stored in this browser, for the next person at a shared computer.
+// Removes the student's work from this browser, for the next person at a shared computer. What all students share goes with the last.
 import { snapshot } from '../../bridge/commands.ts'
-import { loadFirstScreen } from '../../state/route/navigate.ts'
+import { loadPage } from '../../state/route/navigate.ts'
 import { watchLocal } from '../../state/storage/local-json.ts'
+import { ownScope, scoped, scopeOf } from '../../state/storage/student-scope.ts'
+import { otherStudents } from '../../state/student.ts'
 import { continueInCopy, currentWriter, keepSession } from './keep-session.ts'
-import { emptyDatabases, eraseScopes, removeKeys } from './storage/erase-storage.ts'
+import { emptyDatabase, emptyDatabases, eraseScopes, removeKeys } from './storage/erase-storage.ts'
 import { readItem, writeItem } from './storage/session-keys.ts'
 
 /** Changes with each erasure, so that the other tabs do not store their work again. */
@@ -17,7 +19,8 @@ export async function eraseWork(): Promise<void> {
   currentWriter().stop()
   clear(() => localStorage)
   writeItem(erasedKey, String(Date.now()))
-  const failure = (await Promise.allSettled([emptyDatabases(), eraseScopes(() => true)])).find(
+  const shared = otherStudents().length > 0 ? [] : [emptyDatabases(), eraseScopes(() => true)]
+  const failure = (await Promise.allSettled([emptyDatabase(scoped('wheelhouse')), ...shared])).find(
     (one) => one.status === 'rejected',
   )
   if (!failure) return restart(true)
@@ -47,10 +50,14 @@ function restart(clearsShared: boolean): void {
     if (clearsShared) clear(() => localStorage)
     clear(() => sessionStorage)
   })
-  loadFirstScreen()
+  loadPage()
 }
 
 /** Other sites may share the origin. */
 function clear(storage: () => Storage): void {
-  removeKeys(storage, (key) => key.startsWith('wheelhouse.') && key !== erasedKey)
+  const isLast = otherStudents().length === 0
+  removeKeys(
+    storage,
+    (key) => key.startsWith('wheelhouse.') && key !== scoped(erasedKey) && (isLast || scopeOf(key) === ownScope),
+  )
 }

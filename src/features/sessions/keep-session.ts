@@ -12,6 +12,7 @@ import { copyDraft } from '../../state/lessons/lesson-drafts.ts'
 import { readLocal, watchLocal, writeLocal } from '../../state/storage/local-json.ts'
 import { markRunUnsaved } from '../../state/storage/page-problems.ts'
 import { currentPageView } from '../../state/storage/page-view.ts'
+import { requestPersistentStorageSilently } from '../../state/storage/persistent-storage.ts'
 import { useRunProblems } from '../../state/storage/run-problems.ts'
 import {
   continueAsCopy,
@@ -152,6 +153,7 @@ function update(): boolean {
   const { writer, run, files, summary } = open
   const { name } = useSession.getState()
   if (!run || !(writer.latest || name !== '' || hasWork(run.recording))) return false
+  requestPersistentStorageSilently()
   const isFirst = !writer.latest
   const inputs = actionsIn(ownInputs(run.recording))
   const head = {

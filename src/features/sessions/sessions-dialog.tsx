@@ -104,6 +104,9 @@ export function SessionsDialog(props: { readonly onClose: () => void }): ReactNo
         )}
         <div className="sessions-buttons">
           <p className="sessions-note">{text.storage}</p>
+          <Button size="small" onClick={() => openOverlay('student')}>
+            {text.changeStudent}
+          </Button>
           <EraseButton onErase={eraseWork} />
         </div>
       </div>

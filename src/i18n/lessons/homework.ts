@@ -43,17 +43,7 @@ const en = {
     removed: "This lesson is no longer stored. Open the assignment's link again in a new tab.",
     examRunning: 'Finish the exam before you hand in. Its tasks are included once they are graded.',
   },
-  earlier: {
-    question: 'Is this your work?',
-    detail:
-      'This browser has homework from an earlier visit. If you start as another student, it is kept apart from yours.',
-    continue: (name: string) => (name === '' ? 'Continue the earlier work' : `Continue as ${name}`),
-    start: 'Start as another student',
-    change: 'Change the student',
-  },
   handIn: {
-    name: 'Your name',
-    id: 'Student ID (optional)',
     preparing: 'Collecting your work…',
     contains: 'The file contains',
     contents: [
@@ -235,16 +225,7 @@ const ko: typeof en = {
     removed: '이 레슨이 저장되어 있지 않습니다. 새 탭에서 과제 링크를 다시 여세요.',
     examRunning: '제출하기 전에 시험을 끝내세요. 채점이 끝난 문제만 파일에 들어갑니다.',
   },
-  earlier: {
-    question: '본인의 작업인가요?',
-    detail: '이 브라우저에 이전 방문 때 하던 과제가 있습니다. 다른 학생으로 시작하면 그 작업은 따로 보관됩니다.',
-    continue: (name) => (name === '' ? '이전 작업 이어서 하기' : `${name} 님의 작업 이어서 하기`),
-    start: '다른 학생으로 시작',
-    change: '학생 바꾸기',
-  },
   handIn: {
-    name: '이름',
-    id: '학번 (선택)',
     preparing: '작업 내용을 모으는 중…',
     contains: '파일에 들어가는 내용',
     contents: [

@@ -59,7 +59,14 @@ const en = {
     unsaved:
       'Browser storage is full or unavailable. This import lasts until you close the page. Earlier imports are kept.',
   },
-  homework: { tab: 'Homework', assign: 'Assign homework', results: 'Class results', handIn: 'Hand in' },
+  homework: {
+    tab: 'Homework',
+    assign: 'Assign homework',
+    results: 'Class results',
+    handIn: 'Hand in',
+    mayBeDeleted: 'This browser may delete your work between visits.',
+    saveSoFar: 'Save the hand-in so far',
+  },
   player: {
     opening: 'Opening the lesson…',
     settingUp: 'Setting up the cluster…',
@@ -475,7 +482,14 @@ const ko: typeof en = {
     unsaved:
       '브라우저 저장 공간이 가득 찼거나 사용할 수 없습니다. 이번에 가져온 레슨은 페이지를 닫으면 사라지고, 이전에 가져온 레슨은 유지됩니다.',
   },
-  homework: { tab: '과제', assign: '과제 만들기', results: '학급 결과', handIn: '제출하기' },
+  homework: {
+    tab: '과제',
+    assign: '과제 만들기',
+    results: '학급 결과',
+    handIn: '제출하기',
+    mayBeDeleted: '이 브라우저는 다음 방문 전에 작업을 지울 수 있습니다.',
+    saveSoFar: '지금까지의 제출 파일 저장',
+  },
   player: {
     opening: '레슨을 여는 중…',
     settingUp: '클러스터를 준비하는 중…',

@@ -33,10 +33,11 @@ const en = {
   notRenamed: 'The name could not be saved.',
   storage:
     'Clusters stay in this browser until you delete them. A browser may clear its storage, so save important ones as files.',
+  changeStudent: 'Change the student',
   erase: {
     title: 'Erase my work',
     detail:
-      'This deletes all your clusters, files, lessons, progress, homework, exams, command history and preferences from this browser, in every tab. It cannot be undone.',
+      'This deletes all your clusters, files, lessons, progress, homework, exams and command history from this browser, in every tab. Other students’ work stays. It cannot be undone.',
     confirm: 'Erase everything',
     failed: (cause: string) =>
       `Not everything was erased (${cause}). Clear this site's data in the browser's settings.`,
@@ -125,10 +126,11 @@ const ko: Translated<typeof en> = {
   notRenamed: '이름을 저장하지 못했습니다.',
   storage:
     '클러스터는 직접 삭제할 때까지 이 브라우저에 남습니다. 브라우저가 저장 공간을 비울 수 있으니 중요한 것은 파일로 저장하세요.',
+  changeStudent: '학생 바꾸기',
   erase: {
     title: '내 작업 지우기',
     detail:
-      '이 브라우저의 모든 탭에서 클러스터, 파일, 레슨, 진행 상황, 시험, 명령 기록, 환경 설정을 삭제합니다. 되돌릴 수 없습니다.',
+      '이 브라우저의 모든 탭에서 클러스터, 파일, 레슨, 진행 상황, 과제, 시험, 명령 기록을 삭제합니다. 다른 학생의 작업은 남습니다. 되돌릴 수 없습니다.',
     confirm: '모두 지우기',
     failed: (cause) => `일부를 지우지 못했습니다(${cause}). 브라우저 설정에서 이 사이트의 데이터를 삭제하세요.`,
   },

@@ -6,7 +6,7 @@ export function navigate(route: Pick<Route, 'lesson' | 'step' | 'isTalk'> | Pick
   enqueueRequest('route', route)
 }
 
-/** Loads the page anew at the site's own address. */
-export function loadFirstScreen(): void {
-  location.replace(location.pathname)
+/** Loads the page anew, by default at the site's own address. */
+export function loadPage(query = ''): void {
+  location.replace(location.pathname + query)
 }

@@ -1,6 +1,7 @@
 // JSON values in localStorage, which all tabs share. A tab never writes back a copy that it read earlier: it passes a change, which is
-// applied to what is stored at that moment.
+// applied to what is stored at that moment. Keys are those of the page's student; see student-scope.ts.
 import { reportUnsavedKeys } from './page-problems.ts'
+import { scoped, unscoped } from './student-scope.ts'
 
 /** Must be pure, because it runs again if it could not be saved and another tab has written since. */
 type Change = (stored: unknown) => unknown
@@ -14,12 +15,21 @@ export function readLocal(key: string): unknown {
   return current(key).value
 }
 
+export function readOfStudent(key: string, scope: string): unknown {
+  return parse(storedText(key, scope))
+}
+
 /** Includes the keys that could not be saved. */
 export function localKeys(): string[] {
+  return [...new Set([...storedKeys().flatMap((key) => unscoped(key) ?? []), ...pending.keys()])]
+}
+
+/** Of all students, with their prefixes. */
+export function storedKeys(): string[] {
   try {
-    return [...new Set([...Object.keys(localStorage), ...pending.keys()])]
+    return Object.keys(localStorage)
   } catch {
-    return [...pending.keys()]
+    return []
   }
 }
 
@@ -36,8 +46,9 @@ export function writeLocal(key: string, value: unknown): boolean {
 
 /** Calls `listener` when another tab changes a matching key. Returns a function that unsubscribes. */
 export function watchLocal(wanted: string | RegExp, listener: () => void): () => void {
-  const onStorage = ({ key }: StorageEvent): void => {
-    if (key === null || (typeof wanted === 'string' ? key === wanted : wanted.test(key))) listener()
+  const onStorage = (event: StorageEvent): void => {
+    const key = event.key && unscoped(event.key)
+    if (key === null || (typeof wanted === 'string' ? key === wanted : wanted.test(key ?? ''))) listener()
   }
   globalThis.addEventListener?.('storage', onStorage)
   return () => globalThis.removeEventListener?.('storage', onStorage)
@@ -63,17 +74,17 @@ function save(key: string, entry: Pending): boolean {
 
 function store(key: string, value: unknown): boolean {
   try {
-    if (value === undefined) localStorage.removeItem(key)
-    else localStorage.setItem(key, JSON.stringify(value))
+    if (value === undefined) localStorage.removeItem(scoped(key))
+    else localStorage.setItem(scoped(key), JSON.stringify(value))
     return true
   } catch {
     return false
   }
 }
 
-function storedText(key: string): string | null {
+function storedText(key: string, scope?: string): string | null {
   try {
-    return localStorage.getItem(key)
+    return localStorage.getItem(scoped(key, scope))
   } catch {
     return null
   }

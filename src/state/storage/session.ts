@@ -4,6 +4,7 @@ import type { HistoryGap } from '#common/recording/history-gap.ts'
 import type { Replayed } from '#workers/contract/recording.ts'
 import { withoutView } from '../route/route.ts'
 import { readLocal, writeLocal } from './local-json.ts'
+import { scoped } from './student-scope.ts'
 import { readTabValue, writeTabValue } from './tab-json.ts'
 
 export type SessionHead = {
@@ -86,15 +87,15 @@ export function newSessionId(): string {
 /** The key in localStorage of a session's unsaved text in vi and nano. */
 export const swapKey = (id: string): string => `wheelhouse.swap.${id}`
 
-const lastKey = 'wheelhouse.last-session'
+export const lastSessionKey = 'wheelhouse.last-session'
 
 /** Stores the newest session's summary separately, so that a first visit need not open the database. */
 export function rememberLast(session: SessionHead | undefined): void {
-  writeLocal(lastKey, session)
+  writeLocal(lastSessionKey, session)
 }
 
 export function lastSession(): SessionHead | undefined {
-  return readSessionHead(readLocal(lastKey))
+  return readSessionHead(readLocal(lastSessionKey))
 }
 
 /** Validates a stored value. Undefined if it is not a session summary. */
@@ -149,7 +150,10 @@ export function rememberTab(id: string, left?: LeftRun): boolean {
   try {
     const { search, hash } = location
     const { name } = useSession.getState()
-    sessionStorage.setItem(tabKey, JSON.stringify({ id, name, search, hash, ...(left && { left }) } satisfies Tab))
+    sessionStorage.setItem(
+      scoped(tabKey),
+      JSON.stringify({ id, name, search, hash, ...(left && { left }) } satisfies Tab),
+    )
     return true
   } catch {
     return false

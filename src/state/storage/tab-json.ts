@@ -1,8 +1,9 @@
-// JSON values in sessionStorage, which belong to one tab and survive its reloads.
+// JSON values in sessionStorage, which belong to one tab and survive its reloads. Keys are those of the page's student.
+import { scoped } from './student-scope.ts'
 
 export function readTabValue(key: string): unknown {
   try {
-    return JSON.parse(sessionStorage.getItem(key) ?? 'null') ?? undefined
+    return JSON.parse(sessionStorage.getItem(scoped(key)) ?? 'null') ?? undefined
   } catch {
     return undefined
   }
@@ -11,8 +12,8 @@ export function readTabValue(key: string): unknown {
 /** Undefined removes the key. */
 export function writeTabValue(key: string, value: unknown): void {
   try {
-    if (value === undefined) sessionStorage.removeItem(key)
-    else sessionStorage.setItem(key, JSON.stringify(value))
+    if (value === undefined) sessionStorage.removeItem(scoped(key))
+    else sessionStorage.setItem(scoped(key), JSON.stringify(value))
   } catch {
     // Storage is unavailable or full, and the caller continues without it.
   }

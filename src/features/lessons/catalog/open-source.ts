@@ -65,7 +65,7 @@ export async function lessonOfLink(): Promise<Link | undefined> {
     return link(await importTree(async () => treeOf(title.en, files)))
   }
   if (query.has('exam')) return showCatalog({ tab: 'exam', examLink: readExamLink(query) })
-  if (!wanted) return showCatalog({})
+  if (!wanted) return showCatalog(query.get('lessons') === 'homework' ? { tab: 'homework' } : {})
   const name = withoutPunctuation(wanted)
   const successor = successorOf(name, options.seed)
   if (successor && !options.isTalk && !(await hasWorkOn(name))) return link(successor)

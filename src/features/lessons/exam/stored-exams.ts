@@ -29,7 +29,7 @@ export type Exam = ExamLink & {
   readonly avoidsRepeats?: boolean
   /** It was begun for an assignment, and outlasts that assignment's removal from the list. */
   readonly isAssigned?: boolean
-  /** The ID of the other student's work that it belongs to. */
+  /** Release 1.3.0 marked another student's so. It stays hidden until migrate-set-aside.ts has moved it. */
   readonly setAside?: string | undefined
   /** In real time, so the clock runs while the page is closed. */
   readonly endsAt: number
@@ -89,18 +89,6 @@ export function selectExam(next: Exam | undefined): void {
 
 export function forgetExam(exam: Exam): void {
   updateKept((kept) => kept.filter((one) => !isSame(one, exam)))
-}
-
-/** Sets the student's homework exams aside as `leftId`, and brings back those of `wantedId`. */
-export function exchangeExams(leftId: string, wantedId: string | undefined): void {
-  const current = currentExam()
-  if (current && isHomework(current)) selectExam(undefined)
-  updateKept((kept) =>
-    kept.map((exam) => {
-      if (exam.setAside === undefined) return isHomework(exam) ? { ...exam, setAside: leftId } : exam
-      return exam.setAside === wantedId ? { ...exam, setAside: undefined } : exam
-    }),
-  )
 }
 
 function isExamOf(link: ExamLink, exam: ExamLink & Pick<Exam, 'avoidsRepeats'>): boolean {

@@ -28,6 +28,7 @@ import { removeAssignment } from './assignment-store.ts'
 import { HandInDialog } from './hand-in-dialog.tsx'
 import { itemTitle } from './item-title.ts'
 import { keysOfSource } from './lesson-source.ts'
+import { StorageNote } from './storage-note.tsx'
 import { useMinutes } from './use-minutes.ts'
 
 export function AssignmentList({ assignment }: { readonly assignment: Assignment }): ReactNode {
@@ -64,6 +65,7 @@ export function AssignmentList({ assignment }: { readonly assignment: Assignment
           )
         })}
       </ol>
+      <StorageNote onSave={() => setIsHandingIn(true)} />
       {isHandingIn && <HandInDialog assignment={assignment} onClose={() => setIsHandingIn(false)} />}
     </section>
   )

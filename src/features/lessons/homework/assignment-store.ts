@@ -46,6 +46,13 @@ export async function assignedRelease(lesson: string, seed: number, task?: numbe
   return assignments.find((one) => one.seed + (task ?? 0) === seed)?.release
 }
 
+/** The newest assignment that has a lesson with this seed. */
+export async function assignmentOf(lesson: string, seed: number | undefined): Promise<Assignment | undefined> {
+  // `assignmentsOf` changes the seed, and keeps the list of items.
+  const found = (await assignmentsOf(lesson)).find((one) => one.seed === seed)
+  return useAssignments.getState().assignments.find(({ items }) => items === found?.items)
+}
+
 /** The assignments that have a lesson, each with the lesson's seed in place of its own. */
 export async function assignmentsOf(lesson: string): Promise<Assignment[]> {
   const sources = [await sourceOf(lesson)]

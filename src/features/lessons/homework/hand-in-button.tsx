@@ -12,13 +12,17 @@ import { LazyBoundary } from '#src/ui/lazy-boundary.tsx'
 import { selectCatalogTab } from '../catalog/catalog-store.ts'
 import { hostAllows, scormLaunch } from '../host-capabilities.ts'
 import { usePlayer } from '../player/player-store.ts'
-import { assignedSeed } from './assignment-store.ts'
+import { mustAskStudent } from './ask-student.ts'
+import { assignedSeed, assignmentOf } from './assignment-store.ts'
+import { StorageNote } from './storage-note.tsx'
 import { useIsAssigned } from './use-is-assigned.ts'
 
 const HandInDialog = lazy(async () => ({ default: (await import('./hand-in-dialog.tsx')).HandInDialog }))
 
-/** `open` hands in the open lesson, or shows the assignment that it belongs to. A package has one assignment, which it hands in. Render `dialog`. */
-export function useHandIn(): { readonly open: () => Promise<void>; readonly dialog: ReactNode } {
+type HandInControl = Readonly<Record<'open' | 'openForm', () => Promise<void>>> & { readonly dialog: ReactNode }
+
+/** `open` hands in the open lesson, or shows the assignment that it belongs to. A package has one assignment, which it hands in. `openForm` goes straight to the assignment's file. Render `dialog`. */
+export function useHandIn(): HandInControl {
   const [form, setForm] = useState<{ readonly assignment?: Assignment }>()
   const close = (): void => setForm(undefined)
   const open = async (): Promise<void> => {
@@ -29,17 +33,23 @@ export function useHandIn(): { readonly open: () => Promise<void>; readonly dial
     selectCatalogTab('homework')
     openOverlay('lessons')
   }
+  const openForm = async (): Promise<void> => {
+    const { key = '', seed } = usePlayer.getState().attempt ?? {}
+    const assignment = await assignmentOf(key, seed)
+    if (assignment && hostAllows('handInAssignment') && !(await mustAskStudent())) setForm({ assignment })
+    else await open()
+  }
   const dialog = form && (
     <LazyBoundary onError={close}>
       <HandInDialog assignment={form.assignment} onClose={close} />
     </LazyBoundary>
   )
-  return { open, dialog }
+  return { open, openForm, dialog }
 }
 
 export function HandInButton({ attempt }: { readonly attempt: Attempt }): ReactNode {
   const { handIn } = useText(lessonText).homework
-  const { open, dialog } = useHandIn()
+  const { open, openForm, dialog } = useHandIn()
   const isAssigned = useIsAssigned(attempt)
   if (hostAllows('reportScore')) return null
   return (
@@ -52,6 +62,7 @@ export function HandInButton({ attempt }: { readonly attempt: Attempt }): ReactN
       >
         {handIn}
       </Button>
+      {isAssigned && <StorageNote onSave={() => void openForm()} />}
       {dialog}
     </div>
   )

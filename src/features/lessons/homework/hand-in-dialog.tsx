@@ -20,8 +20,10 @@ import { inputContents } from '#common/recording/input-contents.ts'
 import { SharedList } from '#src/explain/files/shared-list.tsx'
 import { homeworkText } from '#src/i18n/lessons/homework.ts'
 import { lessonText } from '#src/i18n/lessons/lessons.ts'
+import { studentText } from '#src/i18n/panels/student.ts'
 import { useText } from '#src/i18n/text.ts'
-import { writeLocal } from '#src/state/storage/local-json.ts'
+import { confirmStudent, nameStudent, useStudent } from '#src/state/student.ts'
+import { openOverlay } from '#src/state/workspace.ts'
 import { Button } from '#src/ui/button.tsx'
 import { Dialog } from '#src/ui/dialog.tsx'
 import { saveText } from '#src/ui/save-file.ts'
@@ -29,7 +31,6 @@ import { version as release } from '../../../../package.json'
 import { hostAllows, scormLaunch } from '../host-capabilities.ts'
 import { useLmsReport } from '../scorm/lms-report.ts'
 import { useLocalize } from '../text/localize.ts'
-import { idKey, nameKey, storedText } from './earlier-work.ts'
 import { itemTitle } from './item-title.ts'
 import { keysOfSource } from './lesson-source.ts'
 import { type CollectedWork, collectWork, gradedLessons } from './student-work.ts'
@@ -41,9 +42,18 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
   const lessonLabels = useText(lessonText)
   const text = useText(homeworkText).handIn
   const localize = useLocalize()
-  const student = scormLaunch()?.student
-  const [name, setName] = useState(() => student?.name.slice(0, homeworkLimits.nameLength) || storedText(nameKey))
-  const [id, setId] = useState(() => student?.id.slice(0, homeworkLimits.nameLength) || storedText(idKey))
+  const labels = useText(studentText)
+  const launched = scormLaunch()?.student
+  const owner = useStudent()
+  const [typedName, setName] = useState(launched?.name.slice(0, homeworkLimits.nameLength) || owner.name)
+  const [typedId, setId] = useState(launched?.id.slice(0, homeworkLimits.nameLength) || owner.studentId)
+  // Work that has an owner cannot be handed in under another name.
+  const { name: ownName, studentId: ownId } = hostAllows('changeStudent') ? owner : { name: '', studentId: '' }
+  const [name, id] = [ownName || typedName, ownId || typedId]
+  const change = (): void => {
+    onClose()
+    openOverlay('student')
+  }
   const [collected, setCollected] = useState<readonly CollectedWork[]>()
   const [error, setError] = useState<string>()
   const [openedAt] = useState(() => new Date().toISOString())
@@ -75,8 +85,9 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
     } catch (failure) {
       return setError(localize((failure as HandInError).text))
     }
-    writeLocal(nameKey, handIn.student)
-    writeLocal(idKey, studentId)
+    nameStudent({ name: handIn.student, studentId: studentId ?? '' })
+    // The next person may take over this tab.
+    confirmStudent(false)
     // Any site may embed a lesson, and a sandboxed frame cannot tell which one does.
     if (isToHost) window.parent.postMessage({ type: handInFormat, fileName, handIn: JSON.parse(content) }, '*')
     else saveText(fileName, content, 'application/json')
@@ -100,24 +111,29 @@ export function HandInDialog({ assignment, onClose }: Props): ReactNode {
           deliver(hasHost)
         }}
       >
+        <div className="lesson-row is-bottom">
+          <label className="lesson-field">
+            {labels.name}
+            <input
+              className="lesson-input"
+              required
+              pattern=".*\S.*"
+              autoComplete="name"
+              maxLength={homeworkLimits.nameLength}
+              readOnly={ownName !== ''}
+              value={name}
+              onChange={({ target }) => setName(target.value)}
+            />
+          </label>
+          {ownName !== '' && <Button onClick={change}>{labels.change}</Button>}
+        </div>
         <label className="lesson-field">
-          {text.name}
-          <input
-            className="lesson-input"
-            required
-            pattern=".*\S.*"
-            autoComplete="name"
-            maxLength={homeworkLimits.nameLength}
-            value={name}
-            onChange={({ target }) => setName(target.value)}
-          />
-        </label>
-        <label className="lesson-field">
-          {text.id}
+          {labels.id}
           <input
             className="lesson-input"
             autoComplete="off"
             maxLength={homeworkLimits.nameLength}
+            readOnly={ownId !== ''}
             value={id}
             onChange={({ target }) => setId(target.value)}
           />

@@ -31,8 +31,8 @@ import { changeWorkspace, closeOverlay, useWorkspace } from '#src/state/workspac
 import type { Lesson } from '#workers/contract/lesson.ts'
 import type { Recording } from '#workers/contract/recording.ts'
 import { useProgress } from '../catalog/progress.ts'
+import { askBeforeHomework } from '../homework/ask-student.ts'
 import { assignedSeed } from '../homework/assignment-store.ts'
-import { askBeforeHomework } from '../homework/earlier-work.ts'
 import { isSiteLesson, loadSiteCatalog, runTalk, useLibrary } from '../sources/library.ts'
 import { localize } from '../text/localize.ts'
 import { currentLesson, lessonOfAttempt, lessonToBegin } from './attempt-lesson.ts'
@@ -55,15 +55,7 @@ import { isLive, reportFailure } from './run-control.ts'
 import { runHost } from './run-host.ts'
 import { leaveStage } from './stage.ts'
 import { applySpeedReset, endStepSpeed } from './step-speed.ts'
-import {
-  findAttempts,
-  forgetAttempt,
-  isProgressSetAside,
-  loadAttempt,
-  removeAttempt,
-  saveAttempt,
-  saveProgress,
-} from './stored-attempt.ts'
+import { findAttempts, forgetAttempt, loadAttempt, removeAttempt, saveAttempt, saveProgress } from './stored-attempt.ts'
 
 type Options = {
   readonly seed?: number | undefined
@@ -142,7 +134,7 @@ export async function prepareLesson(key: string, options: Options): Promise<Prep
   const open = usePlayer.getState()
   const isOpen =
     step !== undefined && open.attempt?.key === key && !open.attempt.exam && isTalk === Boolean(open.attempt.isTalk)
-  const isHomework = assigned !== undefined && (seed === assigned || isProgressSetAside(key))
+  const isHomework = assigned !== undefined && seed === assigned
   const [homework] = isHomework ? findAttempts([key], assigned) : []
   const storedId = examTask === undefined && !isTalk ? (homework ?? useProgress.getState()[key])?.sessionId : undefined
   const earlierId = isOpen && (seed ?? open.attempt?.seed) === open.attempt?.seed ? open.sessionId : storedId
@@ -155,7 +147,7 @@ export async function prepareLesson(key: string, options: Options): Promise<Prep
       step !== undefined && (pageOfStep(own, step) !== undefined || pageOfStep(lesson, step) === undefined)
     return isLinked || attempt.seed === assigned || solvedCount(own, attempt) < own.pages.length
   }
-  const isWanted = earlierId && earlier && !earlier.setAside && !isFresh && (seed ?? earlier.seed) === earlier.seed
+  const isWanted = earlierId && earlier && !isFresh && (seed ?? earlier.seed) === earlier.seed
   const saved = isWanted && (await isUnfinished(earlierId, earlier)) ? earlier : undefined
   const keepsOrder = examTask === undefined && (await assignedSeed(key, saved?.seed ?? ownSeed)) !== undefined
   return {
@@ -285,8 +277,8 @@ function openRequestedStep(): void {
 }
 
 /** An earlier attempt at homework may be the best one. */
-async function removeUnlessHomework(sessionId: string, { key, seed, setAside }: Attempt): Promise<void> {
-  if (!setAside && (await assignedSeed(key, seed)) === undefined) await removeAttempt(sessionId)
+async function removeUnlessHomework(sessionId: string, { key, seed }: Attempt): Promise<void> {
+  if ((await assignedSeed(key, seed)) === undefined) await removeAttempt(sessionId)
 }
 
 /** Leaves the lesson, and goes on with its run as an ordinary session. */

@@ -11,7 +11,7 @@ export type StoredAttempt = { readonly sessionId: string; readonly attempt: Atte
 
 export function loadAttempt(sessionId: string): Attempt | undefined {
   const attempt = readLocal(attemptKey(sessionId)) as Attempt | undefined
-  return typeof attempt?.key === 'string' && Array.isArray(attempt.entries) ? attempt : undefined
+  return typeof attempt?.key === 'string' && Array.isArray(attempt.entries) && !attempt.setAside ? attempt : undefined
 }
 
 export function storedAttempts(): StoredAttempt[] {
@@ -58,20 +58,11 @@ export function saveProgress(sessionId: string, lesson: Lesson, isNewAttempt = f
   const attempt = loadAttempt(sessionId)
   if (!attempt || !isProgress(attempt)) return
   const [solved, total] = [solvedCount(lesson, attempt), lesson.pages.length]
-  updateProgress(
-    attempt.key,
-    { solved, total, isDone: solved === total, sessionId },
-    isNewAttempt || isProgressSetAside(attempt.key),
-  )
+  updateProgress(attempt.key, { solved, total, isDone: solved === total, sessionId }, isNewAttempt)
 }
 
-/** Whether a lesson's progress is that of another student's attempt. */
-export function isProgressSetAside(lesson: string): boolean {
-  return loadAttempt(useProgress.getState()[lesson]?.sessionId ?? '')?.setAside !== undefined
-}
-
-function isProgress({ exam, isTalk, setAside }: Attempt): boolean {
-  return !exam && !isTalk && setAside === undefined
+function isProgress({ exam, isTalk }: Attempt): boolean {
+  return !exam && !isTalk
 }
 
 /** The session stays. */

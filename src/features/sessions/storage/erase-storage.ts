@@ -36,7 +36,7 @@ function keysOf(storage: () => Storage): string[] {
 }
 
 /** Deleting a database would wait for every tab that has it open. */
-async function emptyDatabase(name: string): Promise<void> {
+export async function emptyDatabase(name: string): Promise<void> {
   const db = await openExisting(name)
   if (!db) return
   await new Promise<void>((resolve, reject) => {

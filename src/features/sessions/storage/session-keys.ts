@@ -1,4 +1,5 @@
 // A session's items in localStorage. Unlike in local-json.ts, a write that fails is not retried, because it may be stale by then.
+import { scoped } from '#src/state/storage/student-scope.ts'
 
 /** The token of the tab that may write the session. */
 export const ownerKey = (id: string): string => `wheelhouse.owner.${id}`
@@ -9,7 +10,7 @@ export const openingKey = (id: string): string => `wheelhouse.opening.${id}`
 
 export function readItem(key: string): string | undefined {
   try {
-    return localStorage.getItem(key) ?? undefined
+    return localStorage.getItem(scoped(key)) ?? undefined
   } catch {
     return undefined
   }
@@ -18,8 +19,8 @@ export function readItem(key: string): string | undefined {
 /** Undefined removes the item. False if storage is full or unavailable. */
 export function writeItem(key: string, text: string | undefined): boolean {
   try {
-    if (text === undefined) localStorage.removeItem(key)
-    else localStorage.setItem(key, text)
+    if (text === undefined) localStorage.removeItem(scoped(key))
+    else localStorage.setItem(scoped(key), text)
     return true
   } catch {
     return false

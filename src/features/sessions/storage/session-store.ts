@@ -3,6 +3,7 @@
 import type { SavedFiles } from '#src/state/files/file-buffer.ts'
 import type { PageView } from '#src/state/storage/page-view.ts'
 import { readSessionHead, type SessionHead } from '#src/state/storage/session.ts'
+import { scoped } from '#src/state/storage/student-scope.ts'
 import type { SavedBranches } from '#src/state/time/branches.ts'
 import type { Recording } from '#workers/contract/recording.ts'
 
@@ -18,15 +19,16 @@ export type Session = {
 }
 
 type StoredRun = Readonly<Record<string, unknown>>
+type Change = (heads: IDBObjectStore, runs: IDBObjectStore) => void
 
 const [heads, runs] = ['heads', 'runs'] as const
 
 let opened: Promise<IDBDatabase | undefined> | undefined
 
 /** Undefined where there is no storage, as in a sandboxed frame. */
-function openDatabase(): Promise<IDBDatabase | undefined> {
+function openDatabase(scope?: string): Promise<IDBDatabase | undefined> {
   return new Promise<IDBDatabase | undefined>((resolve) => {
-    const request = indexedDB.open('wheelhouse', 1)
+    const request = indexedDB.open(scoped('wheelhouse', scope), 1)
     request.onupgradeneeded = () => {
       request.result.createObjectStore(heads, { keyPath: 'id' })
       request.result.createObjectStore(runs)
@@ -86,11 +88,7 @@ export async function storedHeads(): Promise<SessionHead[]> {
 
 /** The run is as it was stored, by any release. */
 export async function storedSession(id: string): Promise<{ head: SessionHead; run: StoredRun } | undefined> {
-  const found = await withDatabase((db) => {
-    const transaction = db.transaction([heads, runs])
-    return Promise.all([heads, runs].map(async (name) => respond(transaction.objectStore(name).get(id))))
-  })
-  const [stored, run] = found ?? []
+  const [stored, run] = (await withDatabase((db) => readBoth(db, id))) ?? []
   const head = readSessionHead(stored)
   return head && { head, run: run ?? {} }
 }
@@ -124,20 +122,49 @@ export function deleteStoredSession(id: string): Promise<boolean> {
   })
 }
 
+/** Copies sessions, as they are stored, from one student's database to another's. Rejects if that fails. */
+export async function copySessions(ids: readonly string[], fromScope: string, toScope: string): Promise<void> {
+  for (const id of ids) {
+    const [head, run] = await inScope(fromScope, (db) => readBoth(db, id))
+    if (head) await inScope(toScope, (db) => commit(db, (to, toRuns) => void [to.put(head), toRuns.put(run, id)]))
+  }
+}
+
+export async function deleteSessions(ids: readonly string[], scope: string): Promise<void> {
+  await inScope(scope, (db) =>
+    commit(db, (...stores) => {
+      for (const store of stores) for (const id of ids) store.delete(id)
+    }),
+  )
+}
+
+async function inScope<T>(scope: string, use: (db: IDBDatabase) => Promise<T>): Promise<T> {
+  const db = await openDatabase(scope)
+  if (!db) throw new Error('the database cannot be opened')
+  return use(db).finally(() => db.close())
+}
+
+function readBoth(db: IDBDatabase, id: string): Promise<StoredRun[]> {
+  const transaction = db.transaction([heads, runs])
+  return Promise.all([heads, runs].map(async (name) => respond(transaction.objectStore(name).get(id))))
+}
+
 /** Resolves with whether the transaction has been committed. `act` runs again if its first transaction is aborted. */
-async function write(act: (heads: IDBObjectStore, runs: IDBObjectStore) => void): Promise<boolean> {
-  const commit = (db: IDBDatabase): Promise<boolean> =>
-    new Promise((resolve, reject) => {
-      const transaction = db.transaction([heads, runs], 'readwrite')
-      transaction.oncomplete = () => resolve(true)
-      transaction.onabort = () => reject(transaction.error)
-      try {
-        act(transaction.objectStore(heads), transaction.objectStore(runs))
-      } catch {
-        transaction.abort()
-      }
-    })
-  return (await withDatabase(commit).catch(() => false)) ?? false
+async function write(act: Change): Promise<boolean> {
+  return (await withDatabase((db) => commit(db, act)).catch(() => false)) ?? false
+}
+
+function commit(db: IDBDatabase, act: Change): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    const transaction = db.transaction([heads, runs], 'readwrite')
+    transaction.oncomplete = () => resolve(true)
+    transaction.onabort = () => reject(transaction.error)
+    try {
+      act(transaction.objectStore(heads), transaction.objectStore(runs))
+    } catch {
+      transaction.abort()
+    }
+  })
 }
 
 function respond<T>(request: IDBRequest<T>): Promise<T> {
