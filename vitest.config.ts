@@ -108,6 +108,15 @@ export default defineConfig({
         },
       },
       { extends: true, test: { ...transformed, name: 'reload', include: [`${source}/**/*.reload.test.ts`] } },
+      {
+        extends: true,
+        test: {
+          ...transformed,
+          name: 'soak-reload',
+          include: [`${source}/**/*.property.reload.test.ts`],
+          env: { WHEELHOUSE_SOAK: '1' },
+        },
+      },
       { test: { ...inNode, name: 'package', include: ['e2e/**/*.package.test.ts'], hookTimeout: 300_000 } },
       {
         extends: true,

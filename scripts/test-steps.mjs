@@ -77,7 +77,7 @@ function startSoak(report) {
   const commit = () => execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' })
   const rotation = process.env.SOAK_ROTATION ?? String(Number.parseInt(commit().slice(0, 4), 16))
   console.log(`To repeat these seeds, set SOAK_ROTATION=${rotation}`)
-  return vitest('soak', [allCores], { env: { SOAK_ROTATION: rotation } }).start(report)
+  return vitest('soak', ['--project', 'soak-reload', allCores], { env: { SOAK_ROTATION: rotation } }).start(report)
 }
 
 const outsideUnit = [...longTests.map((pattern) => `*/${pattern}`), ...sandboxTests]

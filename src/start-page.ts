@@ -24,7 +24,10 @@ import { speak } from './state/wording.ts'
 export async function startPage(link: () => ClusterLink): Promise<{ readonly settled: Promise<void> }> {
   listenToLessons()
   const { recording, settle } = await firstRun()
-  followRoute(async (run) => (await import('./app/runs/open-place.ts')).reopenRun(run))
+  followRoute({
+    reopen: async (run) => (await import('./app/runs/open-place.ts')).reopenRun(run),
+    enterStep: async (step, isLookup) => (await import('./app/lessons.ts')).returnToStep(step, isLookup),
+  })
   const wouldCrashAgain =
     recording.untilMs > 0 &&
     useWelcome.getState().stage === 'none' &&

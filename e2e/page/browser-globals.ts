@@ -6,11 +6,16 @@ import { loadOnce } from './load-once.ts'
 /** What outlasts a tab. */
 export type Profile = { readonly localStorage: Storage; readonly indexedDB: IDBFactory }
 
+type HistoryEntry = { readonly state: unknown; readonly href: string }
+
 /** What outlasts a reload. */
 export type Tab = {
   readonly sessionStorage: Storage
   readonly location: URL
   historyState: unknown
+  /** The history entries before and after the current one. */
+  readonly behind: HistoryEntry[]
+  readonly ahead: HistoryEntry[]
   /** The addresses that the page has asked the browser to load. The test decides when that happens. */
   readonly loads: string[]
 }
@@ -21,6 +26,8 @@ export const newTab = (address: string): Tab => ({
   sessionStorage: memoryStorage(),
   location: new URL(address, 'http://localhost/'),
   historyState: null,
+  behind: [],
+  ahead: [],
   loads: [],
 })
 
@@ -54,6 +61,16 @@ export function browserGlobals(profile: Profile, tab: Tab, events: EventTarget):
     tab.historyState = structuredClone(state)
     tab.location.href = new URL(address, tab.location).href
   }
+  const current = (): HistoryEntry => ({ state: tab.historyState, href: tab.location.href })
+  const go = (delta: number): void => {
+    const [from, to] = delta < 0 ? [tab.behind, tab.ahead] : [tab.ahead, tab.behind]
+    if (Math.abs(delta) > from.length) return
+    for (const { state, href } of from.splice(-Math.abs(delta)).reverse()) {
+      to.push(current())
+      writeEntry(state, '', href)
+    }
+    events.dispatchEvent(new Event('popstate'))
+  }
   return {
     ...profile,
     sessionStorage: tab.sessionStorage,
@@ -65,7 +82,14 @@ export function browserGlobals(profile: Profile, tab: Tab, events: EventTarget):
       get state() {
         return tab.historyState
       },
-      pushState: writeEntry,
+      pushState(state: unknown, title: string, address: string) {
+        tab.behind.push(current())
+        tab.ahead.length = 0
+        writeEntry(state, title, address)
+      },
+      go,
+      back: () => go(-1),
+      forward: () => go(1),
       replaceState: writeEntry,
     },
     window: globalThis,

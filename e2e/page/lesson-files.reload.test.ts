@@ -33,7 +33,7 @@ it('offers back the edits that the next step, trying again and Show me replace',
     await eventually(async () => expect(await page.exec('grep -q mine shop.yaml', 1)).toBe(0))
   }
   await append('image:', ' #mine')
-  await player.skipStep()
+  player.openPage(1)
   await player.entered(1)
   await restore()
   await player.showSolution()
@@ -42,6 +42,19 @@ it('offers back the edits that the next step, trying again and Show me replace',
   await eventually(() => expect(page.buffers.store.getState().files[0]?.text).toContain('# terminal'))
   await player.tryAgain()
   expect(offered()?.text).toContain('# terminal')
+})
+
+it('carries the edits of a program over Skip, and leaves the skipped step as it was', async () => {
+  const page = await openPage('?lesson=own-server&seed=1')
+  const { player, editor, append } = await enter(page, 'server.js')
+  await append('response.end', ' //mine')
+  await player.enterStep(4)
+  await player.entered(3)
+  await eventually(() => expect(editor.active().text).toMatch(/redis.*\/\/mine/s))
+  await player.enterStep(1)
+  await player.entered(0)
+  await editor.shows('//mine')
+  expect(editor.active().text).not.toContain('redis')
 })
 
 it('keeps unapplied edits over a reload, but does not undo a later command or a reset', async () => {

@@ -19,11 +19,13 @@ import { takeSession } from '../features/sessions/keep-session.ts'
 import { continueSession, openFresh } from '../features/sessions/open-run.ts'
 import { loadSession } from '../features/sessions/storage/load-session.ts'
 import { removeSession } from '../features/sessions/storage/manage-sessions.ts'
+import { asLookup } from '../state/route/history.ts'
 import type { Route } from '../state/route/route.ts'
 import { changeWorkspace, openOverlay } from '../state/workspace.ts'
 import { type FirstRun, runOfSession } from './runs/restore-run.ts'
 import { returnToPlayground } from './runs/return-to-playground.ts'
 
+export { returnToStep } from '../features/lessons/player/enter-step.ts'
 export { abortSetUp, leaveLesson } from '../features/lessons/player/player.ts'
 
 setRunHost({
@@ -46,7 +48,7 @@ export function followSession(): Promise<void> {
 }
 
 export function openLesson(key: string, { step, isTalk = false }: Route): Promise<void> {
-  return startLesson(key, { isTalk, isLookup: true, ...(step !== undefined && { step }) }).catch(showProblem)
+  return asLookup(() => startLesson(key, { isTalk, isLookup: true, step })).catch(showProblem)
 }
 
 /** Starts the first lesson of the site's course. */

@@ -81,6 +81,8 @@ export type Attempt = {
   readonly skipFrom?: number | undefined
   /** Pages that the learner has solved in another run. They count as progress, but this run earns no grade for them. */
   readonly doneBefore?: readonly number[]
+  /** Shared by the attempts between which the learner has moved, each of which holds the work on some of the pages. */
+  readonly group?: string
   readonly isConcealed: boolean
   /** `running` while the attempt is a task of an exam, and `review` afterwards. */
   readonly exam: 'running' | 'review' | undefined

@@ -83,9 +83,7 @@ function apply(lesson: Lesson, state: LessonState, run: Run, event: LessonEvent)
       return reconcile(lesson, last?.skip && last.skip.inputCount === undefined ? onNewRun(canceled) : canceled, run)
     }
     case 'done-elsewhere':
-      return only(
-        changed({ doneBefore: [...new Set([...(attempt.doneBefore ?? []), ...Array(event.untilPage).keys()])] }),
-      )
+      return only(changed({ doneBefore: [...new Set([...(attempt.doneBefore ?? []), ...event.pages])] }))
     case 'try': {
       const { experiment } = attempt.entries[page] ?? {}
       const isOffered =

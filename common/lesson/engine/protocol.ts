@@ -74,7 +74,7 @@ export type LearnerEvent =
   | { readonly type: 'skip-to'; readonly page: number }
   | { readonly type: 'cancel-skip' }
   /** The pages before this one were finished on another computer. */
-  | { readonly type: 'done-elsewhere'; readonly untilPage: number }
+  | { readonly type: 'done-elsewhere'; readonly pages: readonly number[] }
   /** Plays the solved page again with a value of its control. Undefined returns to the learner's own run. */
   | { readonly type: 'try'; readonly value: number | undefined }
   /** Accepts the warnings of the page's set-up. */

@@ -3,7 +3,7 @@
 import type { Lesson, LessonScript } from '#workers/contract/lesson.ts'
 import type { RecordedInput } from '#workers/contract/recording.ts'
 import { type Attempt, changeEntry, forgetFrom, isSolved } from './attempt.ts'
-import { branchPoint } from './learner-inputs.ts'
+import { branchPoint, isOwnChange } from './learner-inputs.ts'
 import type { LessonState, Run, Step } from './protocol.ts'
 import { abandonFrom, transcript } from './step-history.ts'
 
@@ -39,7 +39,7 @@ export function reconcileSkip(lesson: Lesson, state: LessonState, run: Run): Ste
     // Cancel has left the run inside a solution.
     return last.skip && takeBack(lesson, state, run, index)
   }
-  if (lesson.pages[index]?.verify ? attempt.passed.includes(index) : last.isStarted) return undefined
+  if (leadsOn(lesson, attempt, index)) return undefined
   // The solution is written for the cluster as the page began.
   if (!state.isRewound && branchPoint(run.inputs, last.result.inputCount)) return takeBack(lesson, state, run, index)
   const play = { sinceMs: last.result.readyAtMs, hasForeground: !last.isStarted, made: madeBefore(attempt, index) }
@@ -98,10 +98,31 @@ export function madeBefore({ entries }: Attempt, page: number): readonly string[
   return entries[page - 1]?.skip?.made ?? []
 }
 
-function hasWorkFrom({ pages }: Lesson, { entries, passed }: Attempt, { inputs }: Run, index: number): boolean {
-  return entries.some(({ result, skip }, page) => {
-    if (page < index || skip || !result) return false
-    const own = inputs.slice(result.inputCount, entries[page + 1]?.from.inputCount)
-    return passed.includes(page) || transcript(own, pages[page]) !== ''
-  })
+/** Whether a page opens without a rewind, and without a solution that is not already being played. */
+export function needsNoSolution(lesson: Lesson, attempt: Attempt, page: number): boolean {
+  const { entries, skipFrom } = attempt
+  if (skipFrom !== undefined && page >= entries.length) return page === attempt.page
+  if (page < entries.length) return !entries[page]?.skip || !lesson.pages[page]?.verify
+  return page === entries.length && (page === 0 || leadsOn(lesson, attempt, page - 1))
+}
+
+/** Whether the learner has passed a page, or run, changed or saved anything while it was the last. */
+export function hasWorkOn(
+  { pages }: Lesson,
+  { entries, passed }: Attempt,
+  inputs: readonly RecordedInput[],
+  index: number,
+): boolean {
+  const [page, entry] = [pages[index], entries[index]]
+  if (!page || !entry?.result || entry.skip) return false
+  const own = inputs.slice(entry.result.inputCount, entries[index + 1]?.from.inputCount)
+  return passed.includes(index) || transcript(own, page) !== '' || own.some((input) => isOwnChange(input, page))
+}
+
+function hasWorkFrom(lesson: Lesson, attempt: Attempt, { inputs }: Run, index: number): boolean {
+  return attempt.entries.some((_, page) => page >= index && hasWorkOn(lesson, attempt, inputs, page))
+}
+
+function leadsOn({ pages }: Lesson, { entries, passed }: Attempt, page: number): boolean {
+  return pages[page]?.verify ? passed.includes(page) : entries[page]?.isStarted === true
 }

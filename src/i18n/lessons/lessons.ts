@@ -204,6 +204,9 @@ const en = {
       wasSkipped:
         'This step was skipped, and the cluster is at a later one. If you do it now, your later work stays as a branch.',
       doStep: 'Do this step',
+      backTo: (title: string) => `Back to “${title}”`,
+      backToCatalog: 'Back to Lessons',
+      backToCluster: 'Back to your cluster',
       unknown: (step: number | string) =>
         Number.isInteger(step)
           ? `This lesson has no step ${step}.`
@@ -624,6 +627,9 @@ const ko: typeof en = {
       wasSkipped:
         '건너뛴 단계이며, 클러스터는 이후 단계의 상태입니다. 지금 이 단계를 하면 이후 작업은 분기로 보관됩니다.',
       doStep: '이 단계 하기',
+      backTo: (title) => `돌아가기: ${title}`,
+      backToCatalog: '레슨 목록으로 돌아가기',
+      backToCluster: '내 클러스터로 돌아가기',
       unknown: (step) =>
         Number.isInteger(step)
           ? `이 레슨에는 ${step}단계가 없습니다.`

@@ -2,11 +2,26 @@
 //
 // Another run and a view that the user chose each add an entry. So does a layer over the place: a dialog, the stage or a phone's
 // panel. Everything else replaces the entry. A step belongs to its run and not to an entry, so Back never returns to an earlier step.
+// A look-up is the exception: it always adds an entry, which says where it began.
 // A new entry discards those ahead, so a dialog is no layer while Forward leads to a place.
 //
 // Closing a layer does not go back, because a traversal is asynchronous and would race with what the user chose in the dialog.
 // Its entry is spent instead: the next entry takes its position, and Back passes over it.
 import type { PhoneTab } from '../panel-names.ts'
+
+type Step = number | string | undefined
+
+/** Where a look-up began. The entry at `index` may not say, because a spent entry has taken the changes since. */
+export type Lookup = {
+  readonly index: number
+  readonly run: string
+  readonly step: Step
+  /** Of the step, lesson or exam. */
+  readonly title: string | undefined
+  readonly hasCatalog: boolean
+  /** What is looked up. The look-up ends when the page goes on to another activity. */
+  readonly shown: { readonly activity: string | undefined; readonly step: Step }
+}
 
 export type Entry = {
   /** The key of a visited run. */
@@ -22,6 +37,7 @@ export type Entry = {
   readonly isStage?: boolean
   /** The page has moved on to a place whose entry the browser refused. */
   readonly isBehind?: boolean
+  readonly lookup?: Lookup | undefined
 }
 
 /** The page after a change. */
@@ -47,6 +63,8 @@ type Traversal = {
   /** `reopen` switches to the entry's run, `show` restores its view and layers, and `skip` goes back once more. */
   readonly action: 'none' | 'reopen' | 'show' | 'skip'
   readonly entry: Entry
+  /** What to open then, if the move leaves a look-up or enters it again. */
+  readonly resume?: { readonly step: Step; readonly hasCatalog?: boolean } | undefined
 }
 
 /** Whatever layers the page opens with belong to its first entry. */
@@ -78,11 +96,13 @@ export function planTraversal(before: Entry, target: Entry | 'link' | 'anchor', 
   const added = { run: '', index: index + 1, layers }
   if (target === 'anchor') return { action: 'none', entry: { ...added, lastPlace: index, below: layers } }
   if (target === 'link') return { action: 'reopen', entry: { ...added, lastPlace: added.index } }
-  const entry = { ...target, lastPlace }
-  if (target.run !== run) return { action: 'reopen', entry }
+  const origin = before.lookup?.index === target.index ? before.lookup : undefined
+  const resume = origin ?? (target.lookup?.index === index ? target.lookup.shown : undefined)
+  const entry = { ...target, run: origin?.run ?? target.run, lastPlace }
+  if (entry.run !== run) return { action: 'reopen', entry, resume }
   if (isSpent(before) && target.index === index - 1)
     return { action: 'skip', entry: { ...before, index: target.index, below: target.below } }
-  return { action: 'show', entry }
+  return { action: 'show', entry, resume }
 }
 
 function isSpent({ layers, below = -1 }: Entry): boolean {

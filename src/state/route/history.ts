@@ -7,14 +7,17 @@ import { enqueueRequest, takeRequests } from '../requests.ts'
 import { newSessionId, rememberTab, useSession } from '../storage/session.ts'
 import { homeView, openView, showStepView, useShownView } from '../views/shown-view.ts'
 import { isPhone } from '../window-layout.ts'
-import { changeWorkspace, useWorkspace } from '../workspace.ts'
-import { type Entry, firstEntry, planTraversal, planWrite } from './history-rules.ts'
-import { markExamLeft, usePlace } from './place.ts'
+import { changeWorkspace, openOverlay, useWorkspace } from '../workspace.ts'
+import { type Entry, firstEntry, type Lookup, planTraversal, planWrite } from './history-rules.ts'
+import { markExamLeft, publishLookup, usePlace } from './place.ts'
 import { addressOf, isLessonLink, isRunLink, viewOf, withoutView } from './route.ts'
 import { activityOf, asLeft, storeVisit, type VisitedRun, visitedRuns } from './visited-runs.ts'
 
-/** Opens the run of the entry that the browser has gone to, or else what the address names. */
-type Reopen = (run: VisitedRun | undefined) => Promise<void>
+type Opener = {
+  /** Opens the run of the entry that the browser has gone to, or else what the address names. */
+  reopen(run: VisitedRun | undefined): Promise<void>
+  enterStep(step: number | string, isLookup: boolean): Promise<void>
+}
 
 let run: VisitedRun
 let entry: Entry
@@ -24,6 +27,8 @@ let fragment = ''
 let traversals = 0
 let queue = Promise.resolve()
 let awaited: { readonly entry: Entry; readonly arrive: () => void } | undefined
+/** Where a look-up has been asked for, until the page has left that place. */
+let leaving: Omit<Lookup, 'index' | 'shown'> | undefined
 
 function browserEntry(): Entry | undefined {
   return (history.state as { wheelhouse?: Entry } | null)?.wheelhouse
@@ -46,7 +51,7 @@ export function watchForTraversal(): () => boolean {
 }
 
 /** Call once, when the first run has its session. */
-export function followRoute(reopen: Reopen): void {
+export function followRoute(opener: Opener): void {
   const first = browserEntry() ?? firstEntry
   takeRun(first.run, true)
   showEntry(first, false)
@@ -57,7 +62,7 @@ export function followRoute(reopen: Reopen): void {
   const traverse = (): void => {
     traversals++
     queue = queue
-      .then(() => restore(reopen))
+      .then(() => restore(opener))
       .catch(reportError)
       .then(() => {
         traversals--
@@ -67,6 +72,22 @@ export function followRoute(reopen: Reopen): void {
   // A new fragment has no state yet, and the browser must first scroll to it.
   addEventListener('popstate', () => browserEntry() && traverse())
   addEventListener('hashchange', () => browserEntry() || traverse())
+}
+
+/** Runs `open`, which goes to a lesson. That gets an entry of its own, from which Back returns to the current step and dialog. */
+export async function asLookup(open: () => Promise<void>): Promise<void> {
+  const { lesson } = usePlace.getState()
+  const title = lesson?.sessionId === run.sessionId ? lesson.titles[0] : undefined
+  const hasCatalog = useWorkspace.getState().overlay === 'lessons'
+  const origin = { run: run.key, step: shownStep(), title, hasCatalog }
+  leaving = origin
+  await open().finally(() => {
+    if (leaving === origin) leaving = undefined
+  })
+}
+
+export function returnFromLookup(): void {
+  if (entry.lookup) history.go(entry.lookup.index - entry.index)
 }
 
 /** Call before another run replaces the current one, and when the page is unloaded. */
@@ -109,13 +130,13 @@ function isLinkFragment(): boolean {
 }
 
 /** Resolves when the page has switched to the entry's run, or has failed to. It does not wait for the replay. */
-async function restore(reopen: Reopen): Promise<void> {
+async function restore({ reopen, enterStep }: Opener): Promise<void> {
   const plan = planTraversal(entry, browserEntry() ?? (isLinkFragment() ? 'link' : 'anchor'), run.key)
   entry = plan.entry
   if (plan.action === 'reopen') {
     await new Promise<void>((arrive, fail) => {
       awaited = { entry, arrive }
-      reopen(runOfEntry()).then(arrive, fail)
+      reopen(visitedRuns().find(({ key }) => key === entry.run)).then(arrive, fail)
     }).finally(() => {
       awaited = undefined
     })
@@ -126,6 +147,8 @@ async function restore(reopen: Reopen): Promise<void> {
     fragment = isLinkFragment() ? location.hash : ''
     showEntry(entry)
   }
+  if (plan.resume?.hasCatalog) openOverlay('lessons')
+  if (plan.resume?.step !== undefined) await enterStep(plan.resume.step, entry.lookup !== undefined)
 }
 
 function showEntry(target: Entry, closesDialog = true): void {
@@ -151,25 +174,46 @@ function commit(isNewPlace: boolean): void {
   if (!can('writeAddress')) return
   const { overlay, isStage, phone } = useWorkspace.getState()
   const panel = isPhone() && phone !== 'diagram' && phone !== 'lesson' ? phone : undefined
+  const begun = leaving && !isAt(leaving) ? leaving : undefined
+  if (begun) leaving = undefined
   const plan = planWrite(entry, {
     run: run.key,
-    isNewPlace,
+    isNewPlace: isNewPlace || begun !== undefined,
     hasDialog: Boolean(overlay),
     isStage,
     panel,
     isFramed: self !== top,
   })
+  const next = { ...plan.entry, lookup: lookupOf(begun && { ...begun, index: plan.entry.index - 1 }) }
   const { pathname, search, hash } = location
   const query = queryOfPlace(id, plan.isNewPlace).replace(/\?$/, '')
-  const isWritten = (): boolean => JSON.stringify(plan.entry) === JSON.stringify(browserEntry())
+  const isWritten = (): boolean => JSON.stringify(next) === JSON.stringify(browserEntry())
   try {
     if (query + fragment !== search + hash || !isWritten())
-      history[plan.method]({ wheelhouse: plan.entry }, '', pathname + query + fragment)
+      history[plan.method]({ wheelhouse: next }, '', pathname + query + fragment)
   } catch {
     // A sandboxed frame allows no changes. Browsers also limit their rate: Safari throws, and Chromium ignores the call.
   }
-  entry = isWritten() ? plan.entry : plan.ifRefused
+  entry = isWritten() ? next : plan.ifRefused
   if (withoutView(query) + fragment !== withoutView(search) + hash) rememberTab(id)
+  publishLookup(entry.lookup)
+}
+
+/** A look-up lasts until the page is back where it began, or in another activity. A frame has no entry to return to. */
+function lookupOf(begun: Omit<Lookup, 'shown'> | undefined): Lookup | undefined {
+  const origin = begun ?? (entry.lookup?.shown.activity === run.activity ? entry.lookup : undefined)
+  if (!origin || isAt(origin) || self !== top) return undefined
+  return { ...origin, shown: { activity: run.activity, step: shownStep() } }
+}
+
+function isAt(place: Pick<Lookup, 'run' | 'step'>): boolean {
+  return place.run === run.key && place.step === shownStep()
+}
+
+/** A talk keeps its own place. */
+function shownStep(): Lookup['step'] {
+  const { sessionId, route } = usePlace.getState().lesson ?? {}
+  return sessionId === run.sessionId && !route?.isTalk ? route?.step : undefined
 }
 
 function queryOfPlace(sessionId: string, isNewPlace: boolean): string {

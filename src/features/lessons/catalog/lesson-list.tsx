@@ -6,7 +6,6 @@ import { useText } from '#src/i18n/text.ts'
 import { bestAnswers, type Match } from '#src/search/search-index.ts'
 import { useSearch } from '#src/search/use-search.ts'
 import { navigate } from '#src/state/route/navigate.ts'
-import { closeOverlay } from '#src/state/workspace.ts'
 import { startLesson } from '../player/player.ts'
 import { useLocalize } from '../text/localize.ts'
 import { cardFinder } from './card-finder.ts'
@@ -45,14 +44,7 @@ function Steps(props: { readonly heading: string; readonly matches: readonly Mat
       <ol className="catalog-cards">
         {props.matches.map(({ document: { url, title, answer, source, place, stepNumber } }) => (
           <li key={url}>
-            <button
-              type="button"
-              className="catalog-answer"
-              onClick={() => {
-                closeOverlay()
-                navigate({ ...place })
-              }}
-            >
+            <button type="button" className="catalog-answer" onClick={() => navigate({ ...place })}>
               <strong>{title}</strong>
               <span className="catalog-card-text">{answer}</span>
               <small>{text.catalog.stepOf(source, stepNumber ?? 1)}</small>

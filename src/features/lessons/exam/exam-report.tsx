@@ -5,11 +5,11 @@ import { passingPercent } from '#common/lesson/exam.ts'
 import { examQuery } from '#common/lesson/exam-draws/exam-link.ts'
 import { lessonText } from '#src/i18n/lessons/lessons.ts'
 import { useText } from '#src/i18n/text.ts'
+import { navigate } from '#src/state/route/navigate.ts'
 import { timeText } from '#src/state/time/time-text.ts'
 import { Badge } from '#src/ui/badge.tsx'
 import { Button } from '#src/ui/button.tsx'
 import { showProblem } from '../catalog/open-source.ts'
-import { startLesson } from '../player/player.ts'
 import { useLocalize } from '../text/localize.ts'
 import { reviewTask, scoreOf } from './exam.ts'
 import { formatLabel } from './format-label.ts'
@@ -73,8 +73,8 @@ function TaskResult({ task, index }: { readonly task: Task; readonly index: numb
   const title = useLocalize()(task.title)
   const { key, sessionId, result, spentMs } = task
   const action = sessionId ? text.review : text.practice
-  const practice = (): Promise<void> => startLesson(key, { isLookup: true })
-  const open = (): void => void (sessionId ? reviewTask(index) : practice()).catch(showProblem)
+  const practice = (): void => navigate({ lesson: key })
+  const open = (): void => (sessionId ? void reviewTask(index).catch(showProblem) : practice())
   return (
     <li className="exam-result">
       <span className={result?.score === 1 ? 'lesson-number is-done' : 'lesson-number'}>{index + 1}</span>
@@ -94,12 +94,7 @@ function TaskResult({ task, index }: { readonly task: Task; readonly index: numb
           {action}
         </Button>
         {sessionId && result?.score !== 1 && (
-          <Button
-            size="small"
-            variant="quiet"
-            aria-label={`${text.retry}: ${title}`}
-            onClick={() => void practice().catch(showProblem)}
-          >
+          <Button size="small" variant="quiet" aria-label={`${text.retry}: ${title}`} onClick={practice}>
             {text.retry}
           </Button>
         )}
@@ -120,13 +115,7 @@ function Recommended({ exam, cards }: Props): ReactNode {
     <div className="exam-recommended">
       <span>{text.recommended}</span>
       {gains.map(({ key, title, points }) => (
-        <Button
-          key={key}
-          size="small"
-          variant="quiet"
-          icon={<BookOpen />}
-          onClick={() => void startLesson(key, { isLookup: true }).catch(showProblem)}
-        >
+        <Button key={key} size="small" variant="quiet" icon={<BookOpen />} onClick={() => navigate({ lesson: key })}>
           {text.gain(localize(title), points)}
         </Button>
       ))}

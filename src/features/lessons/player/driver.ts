@@ -18,6 +18,7 @@ import { pageLayout } from '#src/state/mode/use-can.ts'
 import { dismissNotice, leaveBranch, useBranches } from '#src/state/time/branches.ts'
 import { compareBranch } from '#src/state/views/shown-view.ts'
 import type { Lesson } from '#workers/contract/lesson.ts'
+import { endLookup } from './lookup.ts'
 import { holdPicture, isPausedUntilInput, pauseUntilInput } from './pause-until-input.ts'
 import { commitEngineState, usePlayer } from './player-store.ts'
 import { isLive, reportFailure, restoreBranch, returnToPresent, rewind } from './run-control.ts'
@@ -70,6 +71,9 @@ export function storeAttempt(before: Attempt, attempt: Attempt): void {
   const { sessionId, lesson } = usePlayer.getState()
   saveChange(sessionId, before, attempt)
   if (lesson) saveProgress(sessionId, lesson)
+  // Whoever solves a step is working on the lesson.
+  const hasSolved = attempt.passed.length > before.passed.length || attempt.answers !== before.answers
+  if (hasSolved && !attempt.exam && !attempt.isTalk) endLookup(attempt.key)
 }
 
 /** A solution, as typed into a new terminal. */

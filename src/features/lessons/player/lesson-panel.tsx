@@ -41,6 +41,7 @@ import { ChangedNotice } from './changed-notice.tsx'
 import { EditionNotice } from './edition-notice.tsx'
 import { enterStep, skipStep } from './enter-step.ts'
 import { LeaveButton } from './leave-button.tsx'
+import { LookupReturn } from './lookup-return.tsx'
 import { resetPage, reveal, tryAgain } from './page-actions.ts'
 import { PageBody, type PageProps } from './page-body.tsx'
 import { openCatalog, PageFooter } from './page-footer.tsx'
@@ -93,6 +94,7 @@ export function LessonPanel(): ReactNode {
         </button>
       )}
       {!isPhone && header}
+      <LookupReturn />
       <BackToEditing />
       <LmsNotice />
       <section

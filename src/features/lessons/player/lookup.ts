@@ -1,5 +1,5 @@
 // Keeps the learner's place in the course while they look something up in a lesson.
-import { type Attempt, isSolved } from '#common/lesson/engine/attempt.ts'
+import { type Attempt, isDone } from '#common/lesson/engine/attempt.ts'
 import { stepOfPage } from '#common/lesson/step-number.ts'
 import type { Lesson } from '#workers/contract/lesson.ts'
 import { updateProgress, useProgress } from '../catalog/progress.ts'
@@ -12,11 +12,17 @@ export function beginLookup(key: string, lesson: Lesson, saved: Attempt | undefi
   updateProgress(key, { total: progress?.total ?? lesson.pages.length, beforeLookup })
 }
 
-/** Returns the step at which the learner goes on, if a look-up has led away from it. */
-export function endLookup(key: string, lesson: Lesson, saved: Attempt | undefined): number | undefined {
+export function isLookedUp(key: string): boolean {
+  return useProgress.getState()[key]?.beforeLookup !== undefined
+}
+
+/** The step at which the learner goes on, if a look-up has led away from it. */
+export function stepBeforeLookup(key: string, lesson: Lesson, saved: Attempt | undefined): number | undefined {
   const before = useProgress.getState()[key]?.beforeLookup
-  if (!before) return undefined
-  updateProgress(key, { beforeLookup: undefined })
-  const page = lesson.pages.findIndex((_, index) => saved && index >= before.page && !isSolved(lesson, saved, index))
+  const page = lesson.pages.findIndex((_, at) => before && saved && at >= before.page && !isDone(lesson, saved, at))
   return page < 0 ? undefined : stepOfPage(lesson, page)
+}
+
+export function endLookup(key: string): void {
+  if (isLookedUp(key)) updateProgress(key, { beforeLookup: undefined })
 }

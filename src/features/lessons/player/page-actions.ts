@@ -8,7 +8,7 @@ import type { CheckResult } from '#workers/contract/lesson.ts'
 import { dispatch, whenSetUp } from './driver.ts'
 import { dismissPlayerError, usePlayer } from './player-store.ts'
 import { reportFailure } from './run-control.ts'
-import { keepingEdits, offerLater, setAsideEdits, typedText } from './step-file.ts'
+import { keepingEdits, setAsideEdits, typedText } from './step-file.ts'
 
 async function act(event: LessonEvent): Promise<void> {
   dismissPlayerError()
@@ -31,7 +31,6 @@ export function skipTo(page: number): void {
     .slice(Math.max(0, attempt.entries.length - 1), page)
     .flatMap(({ file }) => file?.name ?? [])
   const own = lesson.pages[page]?.file
-  offerLater(attempt.page, page)
   for (const name of new Set(names)) if (name !== own?.name) setAsideEdits(lesson, name, page)
   const skip = (): Promise<void> => act({ type: 'skip-to', page })
   void (own ? keepingEdits(lesson, page, skip, true) : skip()).catch(reportFailure)

@@ -16,7 +16,8 @@ import { useAllowsShowMe } from '../homework/use-allows-show-me.ts'
 import { useIsAssigned } from '../homework/use-is-assigned.ts'
 import { hostAllows } from '../host-capabilities.ts'
 import { isImported } from '../sources/library.ts'
-import { check, openPage, showHint, showSolution, tryAgain } from './page-actions.ts'
+import { nextStep } from './enter-step.ts'
+import { check, showHint, showSolution, tryAgain } from './page-actions.ts'
 import type { PageProps } from './page-body.tsx'
 import { startLesson } from './player.ts'
 import { usePlayer } from './player-store.ts'
@@ -47,7 +48,7 @@ export function PageFooter({ lesson, attempt, page }: PageProps): ReactNode {
         perform: () => void check(),
       }
     if (!isDone) return { label: text.player.toQuestion, icon: <ArrowDown />, perform: showOpenQuestion }
-    if (index < lesson.pages.length - 1) return next(text.player.next, () => openPage(index + 1))
+    if (index < lesson.pages.length - 1) return next(text.player.next, () => void nextStep().catch(showProblem))
     if (isAssigned || !hostAllows('leaveAssignment')) return next(text.homework.tab, () => openCatalog('homework'))
     if (parseIncidentKey(attempt.key)) return next(another, () => openCatalog('incidents'))
     if (nextKey) return next(text.player.nextLesson, () => void startLesson(nextKey).catch(showProblem))

@@ -35,10 +35,10 @@ import { askBeforeHomework } from '../homework/ask-student.ts'
 import { assignedSeed } from '../homework/assignment-store.ts'
 import { isSiteLesson, loadSiteCatalog, runTalk, useLibrary } from '../sources/library.ts'
 import { localize } from '../text/localize.ts'
+import { attemptForStep, doneInGroup } from './attempt-for-step.ts'
 import { currentLesson, lessonOfAttempt, lessonToBegin } from './attempt-lesson.ts'
 import { dispatch, storeAttempt, whenSetUp } from './driver.ts'
-import { applyRequest, type StepRequest } from './enter-step.ts'
-import { beginLookup, endLookup } from './lookup.ts'
+import { beginLookup, endLookup, stepBeforeLookup } from './lookup.ts'
 import { isPausedUntilInput, pauseUntilInput } from './pause-until-input.ts'
 import {
   abandonSetUp,
@@ -54,8 +54,19 @@ import {
 import { isLive, reportFailure } from './run-control.ts'
 import { runHost } from './run-host.ts'
 import { leaveStage } from './stage.ts'
+import { applyRequest, type StepRequest } from './step-request.ts'
 import { applySpeedReset, endStepSpeed } from './step-speed.ts'
-import { findAttempts, forgetAttempt, loadAttempt, removeAttempt, saveAttempt, saveProgress } from './stored-attempt.ts'
+import {
+  findAttempts,
+  forgetAttempt,
+  loadAttempt,
+  othersInGroup,
+  removeAttempt,
+  type StoredAttempt,
+  saveAttempt,
+  saveChange,
+  saveProgress,
+} from './stored-attempt.ts'
 
 type Options = {
   readonly seed?: number | undefined
@@ -150,33 +161,45 @@ export async function prepareLesson(key: string, options: Options): Promise<Prep
   const isWanted = earlierId && earlier && !isFresh && (seed ?? earlier.seed) === earlier.seed
   const saved = isWanted && (await isUnfinished(earlierId, earlier)) ? earlier : undefined
   const keepsOrder = examTask === undefined && (await assignedSeed(key, saved?.seed ?? ownSeed)) !== undefined
+  const isCourse = examTask === undefined && !isTalk
+  const { isLookup = step !== undefined && !isResumed } = options
+  const wanted = step ?? (isCourse && !isLookup ? stepBeforeLookup(key, lesson, saved) : undefined)
+  const from = saved && earlierId ? { sessionId: earlierId, attempt: saved } : undefined
+  const isMoving = from && wanted !== undefined && isCourse && !keepsOrder && !isResumed
+  const own = isMoving ? await lessonOfAttempt(from) : { lesson, files }
+  const target = isMoving ? await attemptForStep(own.lesson, from, wanted) : from
   return {
     lesson,
-    savedSessionId: saved && earlierId,
+    savedSessionId: target?.sessionId,
     enter() {
-      const { isLookup = step !== undefined && !isResumed } = options
-      const isCourse = examTask === undefined && !isTalk
       if (isCourse && isLookup) beginLookup(key, lesson, saved)
-      const left = isCourse && !isLookup ? endLookup(key, lesson, saved) : undefined
-      const wanted = step ?? left
+      else if (isCourse) endLookup(key)
       if (wanted !== undefined) requested = { key, step: wanted, isResumed, keepsOrder }
     },
     begin() {
       const sessionId = newSessionId()
-      const { recording, entries } = given ? { recording: given, entries: [] } : startingPoint(lesson)
+      const { recording, entries } = given ? { recording: given, entries: [] } : startingPoint(own.lesson)
       begunSessionId = sessionId
       // A link or an assignment has asked for another seed, which is no request to restart.
       keptSessionId = isWanted || isFresh ? undefined : storedId
       saveAttempt(sessionId, {
-        ...newAttempt(key, lesson, examTask !== undefined),
+        ...newAttempt(key, own.lesson, examTask !== undefined),
         entries,
-        ...(isSiteLesson(key) && { edition: editionId(files) }),
+        ...(isSiteLesson(key) && { edition: editionId(own.files) }),
         ...(isTalk && { isTalk }),
+        ...(isMoving && target !== from && joinGroup(from, pageOfStep(own.lesson, wanted) ?? 0)),
       })
       const name = examTask === undefined ? localize(lesson.title) : textOf(lessonText).exam.sessionName(examTask)
       return { sessionId, name, recording }
     },
   }
+}
+
+/** The fields of a new attempt that opens `page` beside the one that the learner leaves. */
+function joinGroup({ sessionId, attempt }: StoredAttempt, page: number): Partial<Attempt> {
+  const { group = sessionId, skipFrom = attempt.page } = attempt
+  saveChange(sessionId, attempt, { group })
+  return { group, page, skipFrom }
 }
 
 /** An empty run, or the one in which a standby has already set up the first page. */
@@ -251,6 +274,8 @@ export async function followSession(): Promise<void> {
     if (!attempt.isTalk) requestPersistentStorage()
     const isNew = attempt.entries.length === 0 || id === begunSessionId
     if (id === begunSessionId) begunSessionId = ''
+    const pages = doneInGroup(lesson, { sessionId: id, attempt })
+    if (pages.length > 0) void dispatch({ type: 'done-elsewhere', pages })
     saveProgress(id, lesson, isNew)
     // The lesson may have lost pages since the attempt began.
     void dispatch({ type: 'open', page: attempt.page })
@@ -258,7 +283,8 @@ export async function followSession(): Promise<void> {
     // A new attempt replaces the one before, so that the list of sessions has each edition of a lesson once.
     if (earlierId && earlierId !== id && earlierId !== keptSessionId && isNew) {
       const earlier = loadAttempt(earlierId)
-      if (earlier && earlier.edition === attempt.edition && !isOutdated(lesson, earlier))
+      const isBeside = attempt.group !== undefined
+      if (earlier && !isBeside && earlier.edition === attempt.edition && !isOutdated(lesson, earlier))
         void removeUnlessHomework(earlierId, earlier).catch(reportFailure)
     }
     await resumeOnCluster()
@@ -277,8 +303,9 @@ function openRequestedStep(): void {
 }
 
 /** An earlier attempt at homework may be the best one. */
-async function removeUnlessHomework(sessionId: string, { key, seed }: Attempt): Promise<void> {
-  if ((await assignedSeed(key, seed)) === undefined) await removeAttempt(sessionId)
+async function removeUnlessHomework(sessionId: string, attempt: Attempt): Promise<void> {
+  if ((await assignedSeed(attempt.key, attempt.seed)) !== undefined) return
+  for (const one of [{ sessionId }, ...othersInGroup({ sessionId, attempt })]) await removeAttempt(one.sessionId)
 }
 
 /** Leaves the lesson, and goes on with its run as an ordinary session. */

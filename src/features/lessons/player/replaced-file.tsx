@@ -13,10 +13,16 @@ import { restoreReplaced } from './step-file.ts'
 export function ReplacedFile(): ReactNode {
   const text = useText(lessonText).player
   const lesson = usePlayer((player) => player.lesson)
-  const page = usePlayer(({ attempt }) => attempt?.page)
-  const replaced = useStore(buffers.store, ({ closed }) => closed.find(({ replacedOn = -1 }) => replacedOn === page))
-  const hasFile = useLesson(({ file }) => file !== undefined)
-  if (useStepText() === replaced?.text || !lesson || !hasFile || !replaced) return null
+  const page = usePlayer(({ attempt }) => attempt?.page ?? 0)
+  const fileName = useLesson(({ file }) => file?.name)
+  // An earlier page shows the file as a later one has left it.
+  const replaced = useStore(
+    buffers.store,
+    ({ closed }) =>
+      closed.find(({ replacedOn }) => replacedOn === page) ??
+      closed.findLast(({ replacedOn = -1, name }) => replacedOn > page && name === fileName),
+  )
+  if (useStepText() === replaced?.text || !lesson || !fileName || !replaced) return null
   return (
     <details className="lesson-box">
       <summary>{text.fileReplaced}</summary>

@@ -1,7 +1,14 @@
 // What the player needs from other features. src/app/lessons.ts provides it.
 
+import type { SavedFiles } from '#src/state/files/file-buffer.ts'
 import type { SavedBranches } from '#src/state/time/branches.ts'
 import type { Recording } from '#workers/contract/recording.ts'
+
+type StoredRun = {
+  readonly recording: Recording
+  readonly futures: SavedBranches
+  readonly files?: SavedFiles | undefined
+}
 
 type RunHost = {
   /** Stores the current run and starts another as a new session. */
@@ -10,7 +17,7 @@ type RunHost = {
   /** False if the session is gone. */
   resume(sessionId: string): Promise<boolean>
   /** Reads a stored session without opening it. Undefined if it is gone. */
-  load(sessionId: string): Promise<{ readonly recording: Recording; readonly futures: SavedBranches } | undefined>
+  load(sessionId: string): Promise<StoredRun | undefined>
   remove(sessionId: string): Promise<void>
 }
 

@@ -9,9 +9,11 @@ import { openOverlay } from '#src/state/workspace.ts'
 import { announceText } from '#src/ui/announce.ts'
 import { Button } from '#src/ui/button.tsx'
 import { dispatch } from './driver.ts'
+import { cancelSkip } from './enter-step.ts'
 import { repeatSetUp } from './page-actions.ts'
 import { leaveLesson } from './player.ts'
 import { usePlayer } from './player-store.ts'
+import { reportFailure } from './run-control.ts'
 
 /** Shown in place of a page until it is set up and the learner has seen its problems. */
 export function SetUpStatus({ isExam = false }: { readonly isExam?: boolean }): ReactNode {
@@ -74,7 +76,7 @@ export function SettingUp({ isExam }: { readonly isExam: boolean }): ReactNode {
           max={page + 1}
           value={entries.filter(({ result }) => result).length || undefined}
         />
-        <Button size="small" onClick={() => void dispatch({ type: 'cancel-skip' })}>
+        <Button size="small" onClick={() => void cancelSkip().catch(reportFailure)}>
           {text.cancel}
         </Button>
       </div>

@@ -85,20 +85,30 @@ export async function keepingEdits(
   await replaceText(text)
 }
 
+/**
+ * Call before leaving for a new attempt. The result gives the program there the learner's edits too, or offers them back if they
+ * conflict with `page`'s version.
+ */
+export function editsToCarry(lesson: Lesson): ((page: number) => Promise<void>) | undefined {
+  const [given, edited] = [useLesson.getState().file, stepBuffer()]
+  if (!given || !edited || !isProgram(given.name) || isSupplied(lesson, edited)) return undefined
+  return async (page) => {
+    const { carryEdits } = await import('#common/lesson/carry-edits.ts')
+    await refreshFiles()
+    const shown = stepBuffer()
+    if (shown?.name !== edited.name || !isSupplied(lesson, shown)) return
+    const text = carryEdits(given.text, edited.text, shown.text)
+    if (text === undefined) buffers.setAside({ ...edited, replacedOn: page })
+    else await replaceText(text)
+  }
+}
+
 /** Keeps a copy of a file that the learner has edited, for `page` to offer back. Returns its buffer. */
 export function setAsideEdits(lesson: Lesson, name: string, page: number): FileBuffer | undefined {
   const buffer = stepBuffer(name)
   if (!buffer || isSupplied(lesson, buffer)) return undefined
   buffers.setAside({ ...buffer, replacedOn: page })
   return buffer
-}
-
-/** What a skipped page offered back stays on offer on the page that the skip leads to. */
-export function offerLater(skipped: number, page: number): void {
-  for (const file of buffers.store.getState().closed.filter(({ replacedOn }) => replacedOn === skipped)) {
-    buffers.dropClosed(file.id)
-    buffers.setAside({ ...file, replacedOn: page })
-  }
 }
 
 /** Puts the learner's version back, and offers the text that this replaces in turn if that was edited too. */
@@ -128,7 +138,7 @@ export async function replaceText(text: string): Promise<void> {
   await saveFiles()
 }
 
-function isSupplied({ pages }: Lesson, { text, supplied }: FileBuffer): boolean {
+export function isSupplied({ pages }: Lesson, { text, supplied }: FileBuffer): boolean {
   return supplied === checksumOf(text) || pages.some(({ file }) => file?.text === text || file?.solution === text)
 }
 

@@ -32,6 +32,11 @@ export function findAttempts(keys: readonly string[], seed: number): StoredAttem
     .sort((a, b) => Number(isCurrent(b)) - Number(isCurrent(a)) || b.attempt.passed.length - a.attempt.passed.length)
 }
 
+export function othersInGroup({ sessionId, attempt: { group } }: StoredAttempt): StoredAttempt[] {
+  if (group === undefined) return []
+  return storedAttempts().filter((one) => one.attempt.group === group && one.sessionId !== sessionId)
+}
+
 export function saveAttempt(sessionId: string, attempt: Attempt): void {
   writeLocal(attemptKey(sessionId), attempt)
 }

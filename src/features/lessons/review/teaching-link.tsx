@@ -4,7 +4,6 @@ import { lessonText } from '#src/i18n/lessons/lessons.ts'
 import { useText } from '#src/i18n/text.ts'
 import { type Remedy, remedyFor, stepsForTask, taskSteps } from '#src/search/task-steps.ts'
 import { navigate } from '#src/state/route/navigate.ts'
-import { closeOverlay } from '#src/state/workspace.ts'
 import type { Condition } from '#workers/contract/lesson.ts'
 import { useExam } from '../exam/exam.ts'
 import { hostAllows } from '../host-capabilities.ts'
@@ -49,12 +48,8 @@ function TeachingLink({ type, place }: Exclude<Remedy, { type: 'solution' }>): R
   const card = useLibrary(({ siteCards }) => siteCards.find(({ key }) => key === place.lesson))
   const isInExam = useExam(({ exam }) => exam !== undefined && exam.phase !== 'finished')
   if (!card || isInExam || !hostAllows('leaveAssignment')) return null
-  const open = (): void => {
-    closeOverlay()
-    navigate(place)
-  }
   return (
-    <button type="button" className="teaching-link" onClick={open}>
+    <button type="button" className="teaching-link" onClick={() => navigate(place)}>
       <GraduationCap aria-hidden="true" />
       {(type === 'taught' ? text.taughtIn : text.nearestLesson)(localize(card.title))}
     </button>
