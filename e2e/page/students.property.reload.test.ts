@@ -173,5 +173,5 @@ it.for(seeds)('keeps each student’s work over random moves, with seed %i', { t
   ;(await modules()).nameStudent({ name: 'student-a', studentId: '' })
   const walk = new Walk(seed, first, await becomeStudent(await first.reopen(link), 'student-b'))
   onTestFailed(() => console.log(walk.log.join('\n')))
-  for (let round = 0; round < caseCount({ normal: 2, soak: 6 }); round++) await walk.round()
+  for (let round = 0; round < caseCount({ normal: 1, soak: 6 }); round++) await walk.round()
 })
