@@ -38,8 +38,7 @@ test('a link opens a step, whose control quotes its own run, and a skipped step 
   expect(await exec(page, `test "$(kubectl get pdb shop -o jsonpath='{.spec.minAvailable}')" = 1`)).toBe(0)
 
   await numberOf(page, 1).click()
-  await expect(page.locator('.lesson-skipped')).toContainText('This step was skipped')
-  await button(page, 'Do this step').click()
+  await isAt(page, 1)
   await expect(page.locator('.lesson-prediction')).toBeVisible(slow)
   await expect(numberOf(page, 2)).toHaveAccessibleName(/Done$/)
 })

@@ -7,6 +7,7 @@ import { zipFiles } from '../../common/lesson/archive.ts'
 import { readCard } from '../../common/lesson/catalog.ts'
 import { currentDraw } from '../../common/lesson/exam-draws/exam-link.ts'
 import { type HandIn, handInText } from '../../common/lesson/homework/hand-in.ts'
+import { readableRuns } from '../../common/lesson/homework/packed-runs.ts'
 import { readHandIn } from '../../common/lesson/homework/read-hand-in.ts'
 import { violationsOf } from '../axe.ts'
 import { exec, expect, test, visit } from '../visit.ts'
@@ -227,6 +228,55 @@ test('neither a second tab nor a restart lowers what is handed in', { tag: '@alw
   await expectHandIn(page, '0/3')
 })
 
+test('a hand-in has its own student’s work and name, in one tab and in two', { tag: '@always' }, async ({
+  page,
+  context,
+  baseURL,
+}) => {
+  test.slow()
+  await publishLesson(context)
+  await context.addInitScript(() => Object.assign(navigator.storage ?? {}, { persist: async () => false }))
+  const link = `?assignment=A&seed=7&item=${encodeURIComponent(`${baseURL}course.zip#settings`)}`
+  const start = async (tab: Page, line: string): Promise<void> => {
+    await button(tab, /^Start: /).click(slow)
+    await expect(tab.locator('.lesson')).toHaveAttribute('data-ready', 'true', slow)
+    await tab.evaluate(() => window.wheelhouse.setSpeed(5))
+    await exec(tab, line)
+  }
+  const openForm = async (tab: Page): Promise<void> => {
+    await button(tab, 'Lesson options').click()
+    await tab.getByRole('menuitem', { name: 'Hand in' }).click()
+    await button(tab, 'Save the hand-in so far').click()
+  }
+  const saved = async (tab: Page): Promise<unknown[]> => {
+    const file = await download(tab, 'Save the file')
+    const { student, lessons } = readHandIn(file.name, file.buffer)
+    return [student, ...(JSON.stringify(lessons.map(({ runs }) => readableRuns(runs))).match(/echo by-\w+/g) ?? [])]
+  }
+  await page.goto(link)
+  await start(page, 'echo by-first')
+
+  const second = await context.newPage()
+  await second.goto(link)
+  await button(second, 'Start as another student').click(slow)
+  await second.getByLabel('Your name').fill('Student 2')
+  expect(await violationsOf(second)).toEqual([])
+  await second.keyboard.press('Enter')
+  await start(second, 'echo by-second')
+  await expect(second.getByRole('banner').getByRole('button', { name: 'Student 2 Change' })).toBeVisible()
+  await openForm(second)
+  await expect(second.getByLabel('Your name')).not.toBeEditable()
+  expect(await saved(second)).toEqual(['Student 2', 'echo by-second'])
+  await second.close()
+
+  await openForm(page)
+  await page.getByLabel('Your name').fill('Student 1')
+  expect(await saved(page)).toEqual(['Student 1', 'echo by-first'])
+  await page.goto(link)
+  await button(page, 'Continue as Student 2').click(slow)
+  await expect(page.getByRole('dialog').getByRole('button', { name: 'Student 2 Change' })).toBeVisible(slow)
+})
+
 test('an embedded lesson sends the hand-in to its host page', { tag: '@always' }, async ({ page, baseURL }) => {
   const index = {
     title: 'Quiz',
@@ -354,6 +404,7 @@ test("a teacher's own lesson is included in the assignment, and is verified with
   await exec(student, 'kubectl delete configmap menu')
   await expect(onward).toHaveText('Homework', slow)
   await onward.click()
+  await button(student, 'Continue as Student 1').click()
   await expect(student.locator('.homework-assignment')).toBeVisible()
   await home.close()
 

@@ -25,4 +25,6 @@ test('a lost point leads to its step once the exam is over, and never before @al
   await links.first().click()
   await expect(page).toHaveURL(/lesson=helm-charts&step=fill-in-the-blanks/, slow)
   await expect(page.locator('.lesson-prediction')).toContainText('Who fills in the blanks?', slow)
+  await button('Back to “Exam”').click()
+  await expect(links).toHaveCount(4, slow)
 })

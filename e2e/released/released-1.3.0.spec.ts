@@ -79,6 +79,7 @@ test('browser-storage.json has its terminal’s text, its credentials and its ro
 test('attempt-storage.json is found by assignment-link.txt, and has its pod', async ({ page }) => {
   await savedFiles('1.3.0', 'attempt-storage.json').restoreStorage(page)
   await page.goto(linkIn('assignment-link.txt'))
+  await page.getByRole('button', { name: 'Continue as Student 1' }).click(slow)
   await expect(page.locator('.homework-assignment')).toContainText(/Your first pod.*In progress, 1\/5/s, slow)
   await page.getByRole('button', { name: /^Continue: / }).click()
   await isReady(page)
