@@ -13,7 +13,7 @@ export function StorageNote({ onSave }: { readonly onSave: () => void }): ReactN
   useEffect(requestPersistentStorage, [])
   if (!isRefused || hostAllows('reportScore')) return null
   return (
-    <div className="lesson-row">
+    <div className="lesson-row homework-storage">
       <span className="catalog-note">{text.mayBeDeleted}</span>
       <Button size="small" icon={<Download />} onClick={onSave}>
         {text.saveSoFar}
