@@ -187,7 +187,11 @@ const outputs: Readonly<Record<string, Output>> = {
   'a link, a QR code, Share as a file and an SVG with the cluster': {
     kind: 'masked',
     sources: ['src/features/share/share-present.ts'],
-    make: async () => share(run, await run.api.userFiles()),
+    make: async () => {
+      const { values: listed, ...shared } = await share(run, await run.api.userFiles())
+      // The dialog names a replaced value by its places.
+      return [shared, listed.programs, listed.replaced.map(({ places }) => places)]
+    },
     shows: /POSTGRES_PASSWORD.{1,30}(sample|c2FtcGxl)/,
   },
   'a link with the history, and the player’s API': {

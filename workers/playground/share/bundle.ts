@@ -135,7 +135,7 @@ function releasesIn(objects: readonly KubeObject[]): Release[] {
         ...release,
         // The description of a failure quotes manifests.
         info: { ...info, notes: undefined, description: info.status === 'deployed' ? info.description : '' },
-        chart: { ...chart, metadata, templates: [], files: [], schema: null, values: {} },
+        chart: { ...chart, metadata, templates: [], files: [], schema: null, values: null },
       } as Release
     })
 }

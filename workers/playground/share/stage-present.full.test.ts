@@ -219,7 +219,7 @@ END`
     const wait = { name: 'wait', image: 'busybox', command: ['sh', '-c', 'until nc -z db 6379; do sleep 2; done'] }
     const sender = await runOf(
       'kubectl create deployment db --image=redis:7; kubectl expose deployment db --port=6379',
-      'kubectl create secret generic web --from-literal=user=ann --from-literal=password=tide-table-77',
+      'kubectl create secret generic web --from-literal=user=web --from-literal=password=tide-table-77',
       'kubectl create deployment web --image=nginx; kubectl set env deployment/web --from=secret/web',
       `kubectl patch deployment web -p '${JSON.stringify({ spec: { template: { spec: { initContainers: [wait] } } } })}'`,
       `sleep 60; kubectl patch secret web -p '{"data":{"password":null}}'`,

@@ -31,7 +31,10 @@ export async function upgrade(
   const reuses = flags.bool('reuse-values') || flags.bool('reset-then-reuse-values') || Object.keys(typed).length === 0
   const resets = flags.bool('reset-values')
   const given = reuses && !resets ? coalesceTables(typed, configOf(current)) : typed
-  const chart = flags.bool('reuse-values') && !resets ? { ...loaded, values: computedValues(current) } : loaded
+  // A shared cluster stores a release without its chart, so the new chart's defaults stand in for the old ones.
+  const hasChart = current.chart.values !== null || current.chart.templates.length > 0
+  const chart =
+    flags.bool('reuse-values') && !resets && hasChart ? { ...loaded, values: computedValues(current) } : loaded
   const rendered = await renderRelease(context, {
     chart: resolveDependencies(chart, given),
     given,

@@ -17,6 +17,7 @@ const words = new Set(
   trace debug info notice warn warning error fatal verbose json yaml text console stdout stderr
   dev development local staging prod production testing utc gmt utf-8 utf8 utf8mb4 c.utf-8 en_us.utf-8
   http https grpc tcp udp tls dns env file memory host hostname server address addr endpoint port localhost svc cluster api
+  get head post put patch delete options
   root trust md5 scram-sha-256 disable allow prefer require master primary replica standalone
   run start serve runserver manage.py flask uvicorn gunicorn sleep infinity`.split(/\s+/),
 )

@@ -39,6 +39,8 @@ export function replaceValues<T>(
 ): { subject: T; values: SharedValues } {
   const { harmless, idle, taken } = survey(subject, map, context)
   const released = new Set(context.released === 'all' ? [] : context.released)
+  // A recognized credential is listed by what its base64 stands for.
+  const isReleased = (value: string): boolean => released.has(value) || released.has(decodeText(value).trimEnd())
   const placeholderByValue = new Map<string, string>()
   let count = 0
   const placeholderOf = (value: string): string => {
@@ -52,7 +54,7 @@ export function replaceValues<T>(
   const recurring = new Map<string, string>()
   const finderOf = (isSecret: boolean): ValueReplacer =>
     new ValueReplacer(harmless, {
-      isKept: (value) => released.has(value),
+      isKept: (value) => isReleased(value),
       placeholderOf(value) {
         if (value !== comments && (isSecret || distinctive.test(value))) recurring.set(value, placeholderOf(value))
         return '0'
@@ -95,7 +97,7 @@ export function replaceValues<T>(
   const code = interpreted.join('\n')
   const replacer = new ValueReplacer(harmless, {
     isKept: (value) =>
-      released.has(value) || (value !== comments && code.includes(value) && termPattern([value], '').test(code)),
+      isReleased(value) || (value !== comments && code.includes(value) && termPattern([value], '').test(code)),
     placeholderOf(value) {
       note(value)
       return value === comments ? '' : placeholderOf(value)
