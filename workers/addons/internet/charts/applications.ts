@@ -1,11 +1,14 @@
 // Web servers and a cache, with the value names of the charts that they stand for.
 import {
   type ChartSource,
+  claimSpec,
   fullName,
   header,
+  indented,
   namespace,
   nameValues,
   optional,
+  persistenceValues,
   podValues,
   service,
   when,
@@ -178,6 +181,18 @@ ${probe('httpGet: {path: /readyz, port: http}')}`,
   },
 }
 
+/**
+ * The chart of Wheelhouse 1.3 had no volume, so `--reuse-values` gives no `persistence`. A StatefulSet cannot get claim templates
+ * later, so such a release has its claim as a separate object.
+ */
+const redisStorage = `{{- $storage := .Values.master.persistence | default (dict "enabled" true "size" "8Gi") }}
+{{- $isEnabled := ne (toString $storage.enabled) "false" }}
+{{- $running := (lookup "apps/v1" "StatefulSet" .Release.Namespace (print (include "fullname" .) "-master")).spec }}
+{{- $hasOwnClaim := and $isEnabled (not $storage.existingClaim) }}
+{{- $isSeparate := and $running (not $running.volumeClaimTemplates) (not (contains "emptyDir" (toJson $running))) }}
+`
+const redisClaim = `redis-data-${fullName}-master-0`
+
 export const redis: ChartSource = {
   description: 'A single Redis server with a password',
   files: {
@@ -198,7 +213,7 @@ master:
     type: ClusterIP
     ports:
       redis: 6379
-`,
+${indented(2, persistenceValues)}`,
     'templates/secret.yaml': when(
       '.Values.auth.enabled',
       `{{- $existing := lookup "v1" "Secret" .Release.Namespace (include "fullname" .) }}
@@ -206,16 +221,26 @@ ${header('Secret')}data:
   redis-password: {{ .Values.auth.password | toString | b64enc | default (dig "data" "redis-password" (randAlphaNum 10 | b64enc) $existing) | quote }}
 `,
     ),
-    'templates/master.yaml': `${workload({
+    'templates/master.yaml': `${redisStorage}${workload({
       kind: 'StatefulSet',
       name: `${fullName}-master`,
       component: 'master',
       values: '.Values.master',
-      spec: `replicas: 1\nserviceName: ${fullName}-master\n`,
+      spec: `replicas: 1\nserviceName: ${fullName}-master\n${when('and $hasOwnClaim (not $isSeparate)', `volumeClaimTemplates:\n  - metadata: {name: redis-data}\n${indented(4, claimSpec('$storage'))}`)}`,
+      pod: `{{- if not $isEnabled }}
+volumes:
+  - {name: redis-data, emptyDir: {}}
+{{- else if or $storage.existingClaim $isSeparate }}
+volumes:
+  - name: redis-data
+    persistentVolumeClaim:
+      claimName: {{ if $storage.existingClaim }}{{ $storage.existingClaim }}{{ else }}${redisClaim}{{ end }}
+{{- end }}
+`,
       container: `name: redis
 image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+args: [redis-server, --appendonly, "yes", --save, ""{{ if .Values.auth.enabled }}, --requirepass, $(REDIS_PASSWORD){{ end }}]
 {{- if .Values.auth.enabled }}
-args: [redis-server, --requirepass, $(REDIS_PASSWORD)]
 env:
   - name: REDIS_PASSWORD
     valueFrom:
@@ -224,8 +249,10 @@ env:
 ports:
   - name: redis
     containerPort: 6379
+volumeMounts:
+  - {name: redis-data, mountPath: /data}
 ${probe('tcpSocket: {port: redis}')}`,
-    })}---\n${service(`${fullName}-master`, 'master', '.Values.master.service', ['redis', '{{ .Values.master.service.ports.redis }}'])}`,
+    })}${when('and $hasOwnClaim $isSeparate', `---\n${header('PersistentVolumeClaim', redisClaim)}  annotations: {helm.sh/resource-policy: keep}\n${claimSpec('$storage')}`)}---\n${service(`${fullName}-master`, 'master', '.Values.master.service', ['redis', '{{ .Values.master.service.ports.redis }}'])}`,
     'templates/NOTES.txt': `Redis is at ${fullName}-master.${namespace}.svc.cluster.local.
 ${when('.Values.auth.enabled', `To print its password:\n  kubectl --namespace ${namespace} get secret ${fullName} -o jsonpath='{.data.redis-password}' | base64 -d\n`)}`,
   },

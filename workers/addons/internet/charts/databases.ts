@@ -2,11 +2,13 @@
 // Unlike those, they run the official images, and an init script creates the user.
 import {
   type ChartSource,
+  claimSpec,
   fullName,
   header,
   indented,
   namespace,
   nameValues,
+  persistenceValues,
   podValues,
   service,
   when,
@@ -53,12 +55,7 @@ ${podValues}service:
     ${name}: ${port}
   nodePorts:
     ${name}: ""
-persistence:
-  enabled: true
-  existingClaim: ""
-  storageClass: ""
-  size: 8Gi
-`
+${persistenceValues}`
   return `${nameValues}
 image:
   # Only its major and minor version are used. Defaults to the chart's appVersion.
@@ -81,15 +78,6 @@ function serverOf(database: Database, values: string, component: string): string
   const { name, repository, port, hasPrimary, mountPath, env, userScript } = database
   const storage = `${values}.persistence`
   const ifOwnClaim = (text: string): string => when(`and ${storage}.enabled (not ${storage}.existingClaim)`, text)
-  const claimSpec = `spec:
-  accessModes: [ReadWriteOnce]
-  resources:
-    requests:
-      storage: {{ ${storage}.size | quote }}
-  {{- with ${storage}.storageClass }}
-  storageClassName: {{ ternary "" . (eq . "-") | quote }}
-  {{- end }}
-`
   const secrets = forPasswords(
     database,
     ([key, , target]) => `- name: ${target}\n  valueFrom:\n    secretKeyRef: {name: {{ $secret }}, key: ${key}}\n`,
@@ -100,7 +88,7 @@ function serverOf(database: Database, values: string, component: string): string
     component,
     values,
     spec: hasPrimary
-      ? `replicas: 1\nserviceName: ${headlessName(database)}\n${ifOwnClaim(`volumeClaimTemplates:\n  - metadata: {name: data}\n${indented(4, claimSpec)}`)}`
+      ? `replicas: 1\nserviceName: ${headlessName(database)}\n${ifOwnClaim(`volumeClaimTemplates:\n  - metadata: {name: data}\n${indented(4, claimSpec(storage))}`)}`
       : 'replicas: 1\nstrategy: {type: Recreate}\n',
     pod: `volumes:
 {{- if not ${storage}.enabled }}
@@ -128,7 +116,7 @@ volumeMounts:
 ${ifScript('  - {name: init, mountPath: /docker-entrypoint-initdb.d}\n')}`,
   })
   const [file = '', script = ''] = userScript ?? []
-  const claim = hasPrimary ? '' : ifOwnClaim(`---\n${header('PersistentVolumeClaim')}${claimSpec}`)
+  const claim = hasPrimary ? '' : ifOwnClaim(`---\n${header('PersistentVolumeClaim')}${claimSpec(storage)}`)
   return (
     server +
     claim +
@@ -184,7 +172,7 @@ export const postgresql: ChartSource = chartOf({
   env: variable('PGDATA', '"/bitnami/postgresql/data"') + variable('POSTGRES_DB', '$auth.database'),
   userScript: [
     'user.sh',
-    `quote="'"\npsql -U postgres -c "CREATE USER \\"{{ $auth.username }}\\" WITH PASSWORD '\${USER_PASSWORD//$quote/$quote$quote}'"\n`,
+    `quote="'"\npsql -U postgres -c "CREATE USER \\"{{ $auth.username }}\\" WITH PASSWORD '\${USER_PASSWORD//$quote/$quote$quote}'"\n{{- if $auth.database }}\npsql -U postgres -d "$POSTGRES_DB" -c 'GRANT ALL ON SCHEMA public TO "{{ $auth.username }}" WITH GRANT OPTION'\n{{- end }}\n`,
   ],
 })
 

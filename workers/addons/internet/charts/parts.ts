@@ -125,6 +125,21 @@ export const podValues = 'podAnnotations: {}\npodLabels: {}\nnodeSelector: {}\na
 
 export const nameValues = 'nameOverride: ""\nfullnameOverride: ""\ncommonLabels: {}\n'
 
+/** `storage` is the path of the values with `size` and `storageClass`. */
+export function claimSpec(storage: string): string {
+  return `spec:
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests:
+      storage: {{ ${storage}.size | quote }}
+  {{- with ${storage}.storageClass }}
+  storageClassName: {{ ternary "" . (eq . "-") | quote }}
+  {{- end }}
+`
+}
+
+export const persistenceValues = 'persistence:\n  enabled: true\n  existingClaim: ""\n  storageClass: ""\n  size: 8Gi\n'
+
 type Port = readonly [name: string, port: string, nodePortPath?: string]
 
 /** `values` is the path of the values with `type` and `annotations`. Each port targets the container port of its name. */
