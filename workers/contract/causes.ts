@@ -1,6 +1,7 @@
 // The causes of a trace record.
 
 import type { Target } from './target.ts'
+import type { ObjectName } from './view-models/object-name.ts'
 import type { TraceLine } from './views.ts'
 
 /** The causal chain that led to a trace record. */
@@ -16,7 +17,11 @@ export type Why = {
   readonly spans: readonly CauseSpan[]
   /** The line of the user's manifest that caused it. */
   readonly manifest?: { readonly file: string; readonly line: number }
+  /** Where the calls of the object's workload are failing now. */
+  readonly failingCalls?: readonly FailingCall[]
 }
+
+export type FailingCall = ObjectName & { readonly hasNoReadyPod: boolean }
 
 export type CauseStep = TraceLine & {
   readonly fact: Fact

@@ -74,6 +74,11 @@ it('drafts a description from the arrows', async () => {
 it('spreads a failure through stand-ins and a proxy, and says what it assumes', async () => {
   await run.sh('kubectl scale deployment db --replicas=0; sleep 10')
   expect(await statusOf('proxy', 'web', 'api', 'right', 'left')).toBe('502 502 502 502 502')
+  await statusOf('web')
+  const written = [...(await run.api.viewContext()).recent(120_000)].find(
+    (record) => record.type === 'write' && record.ref.kind === 'Deployment' && record.ref.name === 'web',
+  )
+  expect((await run.api.why(written?.id ?? 0)).failingCalls).toMatchObject([{ name: 'db', hasNoReadyPod: true }])
   const said = await run.sh('kubectl exec client -- curl -si api; kubectl logs deployment/api')
   expect(said).toContain('the stand-in assumes a call to db:6379, because DB_URL names it')
   expect(said).not.toContain('planted-password')

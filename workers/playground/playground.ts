@@ -472,7 +472,11 @@ export class Playground implements ClusterApi {
   async why(record: number): Promise<Why> {
     const { projector } = this.#running()
     const { explainCauses } = await import('./explain/causes/causes.ts')
-    return explainCauses(record, projector, this.#run?.recorder.inputs ?? [])
+    const { failingCalls } = await import('./explain/causes/failing-calls.ts')
+    return {
+      ...explainCauses(record, projector, this.#run?.recorder.inputs ?? []),
+      failingCalls: failingCalls(await this.viewContext(), projector.archive.find(record)),
+    }
   }
 
   async describeRecord(record: number): Promise<CauseStep | undefined> {

@@ -35,6 +35,11 @@ export function CauseList(
   const visible = visibleSteps(answer.steps, depth)
   return (
     <div className="why-list">
+      {answer.failingCalls?.map(({ kind, namespace, name, hasNoReadyPod }) => (
+        <p className="why-note" key={`${kind}/${namespace}/${name}`}>
+          {(hasNoReadyPod ? text.callsFindNoPod : text.callsFail)(`${kind} ${name}`)}
+        </p>
+      ))}
       {answer.origin === 'cluster' && <p className="why-note">{text.cluster}</p>}
       {answer.origin === 'unknown' && <p className="why-note">{text.unknown}</p>}
       {answer.origin === 'forgotten' && <p className="why-note">{text.partly}</p>}

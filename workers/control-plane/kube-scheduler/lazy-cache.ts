@@ -1,7 +1,9 @@
 // A lazily loaded part of the scheduler with its own informers. It is loaded, and its informers are synced, when the
 // first pod needs it.
+
 import type { InformerFactory } from '../../client-go/informer-factory.ts'
 import type { Host } from '../../simulation/host.ts'
+import { keepCause } from '../../simulation/keep-cause.ts'
 
 export class LazyCache<T> {
   readonly #host: Host
@@ -23,7 +25,7 @@ export class LazyCache<T> {
 
   /** Calls `run` once the part is loaded and its informers have synced. */
   whenReady(run: () => void): void {
-    if (this.#waiting.push(run) > 1) return
+    if (this.#waiting.push(keepCause(this.#host, run)) > 1) return
     this.#host.spawn(async () => {
       const part = await this.#host.load(this.#code)
       this.#informers.start()

@@ -1,11 +1,13 @@
 // Ensures that a container's image is present, according to its pull policy. Pulls are serialized by default, with backoff after
 // failures. Like pkg/kubelet/images/image_manager.go.
+
 import { goDuration } from '../../apimachinery/go-duration.ts'
 import { parseImageReference } from '../../apimachinery/image-reference.ts'
 import type { Container, Pod } from '../../apis/core/types.ts'
 import type { Image, PodSandboxConfig } from '../../protocols/cri.ts'
 import { outdatedImagePath } from '../../protocols/registry.ts'
 import type { Host, Signal } from '../../simulation/host.ts'
+import { waitBehind } from '../../simulation/keep-cause.ts'
 import { type CriClient, CriError } from './cri-client.ts'
 import { ItemBackOff } from './item-back-off.ts'
 import type { PodEvents } from './pod/pod-events.ts'
@@ -156,7 +158,7 @@ export class ImageManager {
     }
     const turn = this.#host.signal()
     this.#queue.push(turn)
-    await turn.wait()
+    await waitBehind(this.#host, turn.wait())
   }
 
   #giveTurn(): void {

@@ -1,11 +1,13 @@
 // ConfigMaps and Secrets referenced by this node's pods. Each has its own watch while a pod needs it. Like
 // pkg/kubelet/util/manager watch-based manager.
+
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Resource } from '../../apimachinery/resource.ts'
 import { isApiError, type RestClient } from '../../client-go/rest-client.ts'
 import type { KubeApi } from '../../protocols/kube-api.ts'
 import type { Timer } from '../../simulation/agenda.ts'
 import type { ClientStream, Host, Signal } from '../../simulation/host.ts'
+import { waitBehind } from '../../simulation/keep-cause.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 
 type Entry = {
@@ -84,7 +86,7 @@ export class WatchedObjects {
     const signal = this.#host.signal()
     entry.waiters.push(signal)
     const timer = this.#host.clock.after(syncTimeoutMs, () => signal.notify())
-    await signal.wait()
+    await waitBehind(this.#host, signal.wait())
     timer.cancel()
     const kind = entry.resource.plural.slice(0, -1)
     if (!entry.synced) throw new NotSyncedError(`failed to sync ${kind} cache: timed out waiting for the condition`)

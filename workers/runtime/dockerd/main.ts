@@ -10,6 +10,7 @@ import { binaryVersion } from '../../os/packages/binary-version.ts'
 import { findGroup, findUser } from '../../os/users/accounts.ts'
 import type { Containerd, ContainerdCall, ContainerdResponse } from '../../protocols/containerd.ts'
 import type { Host, Program } from '../../simulation/host.ts'
+import { keepCause } from '../../simulation/keep-cause.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
 import { criAddress } from '../../well-known/cri-endpoint.ts'
 import { readDaemonConfig } from './daemon-config.ts'
@@ -85,7 +86,7 @@ export const dockerd: Program = async (host) => {
               }
             : inDockerWords(response),
         )
-      return waiting ? void waiting.push(forward) : forward()
+      return waiting ? void waiting.push(keepCause(host, forward)) : forward()
     },
     (exit) =>
       host.spawn(async () => {

@@ -1,5 +1,6 @@
 // Charges a write to every matching ResourceQuota before it is stored, and rejects it if one would be exceeded. The
 // quota controller releases the usage of deleted objects. Like apiserver/pkg/admission/plugin/resourcequota.
+
 import type { Status } from '#workers/apimachinery/meta-types.ts'
 import type { KubeObject } from '#workers/apimachinery/object.ts'
 import { addQuantities, compareQuantities, formatQuantity, type Quantity } from '#workers/apimachinery/quantity.ts'
@@ -7,6 +8,7 @@ import { forbiddenStatus } from '#workers/apimachinery/status-error.ts'
 import { type Amounts, amountsOf } from '#workers/apis/core/pod/pod-amounts.ts'
 import { computeUsage, concernedNames, quotaMatches, usageOf } from '#workers/apis/core/resource-quota/usage.ts'
 import type { Pod, ResourceQuota } from '#workers/apis/core/types.ts'
+import { keepCause } from '#workers/simulation/keep-cause.ts'
 import { reject, StatusError } from '../status-error.ts'
 import type { AdmissionPlugin, Attributes, Lookup } from './admission.ts'
 
@@ -25,7 +27,7 @@ export const plugin: Omit<AdmissionPlugin, 'name'> = {
 }
 
 /** Pending charges by namespace. They run one at a time, to avoid conflicts. */
-const queues = new WeakMap<Lookup, Map<string, Waiter[]>>()
+const queues = new WeakMap<Lookup, Map<string, (() => void)[]>>()
 
 type Waiter = {
   readonly attributes: Attributes
@@ -34,23 +36,18 @@ type Waiter = {
 }
 
 function enqueue(waiter: Waiter, lookup: Lookup): void {
-  const byNamespace = queues.get(lookup) ?? new Map<string, Waiter[]>()
+  const byNamespace = queues.get(lookup) ?? new Map<string, (() => void)[]>()
   queues.set(lookup, byNamespace)
   const { namespace } = waiter.attributes
   const queue = byNamespace.get(namespace) ?? []
   byNamespace.set(namespace, queue)
-  queue.push(waiter)
-  if (queue.length === 1) chargeFirst(queue, lookup)
-}
-
-function chargeFirst(queue: Waiter[], lookup: Lookup): void {
-  const [waiter] = queue
-  if (!waiter) return
-  chargeOne(waiter, lookup, (rejection) => {
-    queue.shift()
-    waiter.onResponse(rejection)
-    chargeFirst(queue, lookup)
-  })
+  const charge = (): void =>
+    chargeOne(waiter, lookup, (rejection) => {
+      queue.shift()
+      waiter.onResponse(rejection)
+      queue[0]?.()
+    })
+  if (queue.push(keepCause(lookup.host, charge)) === 1) charge()
 }
 
 type Charge = { readonly quota: ResourceQuota; readonly used: Readonly<Record<string, string>> }

@@ -24,7 +24,7 @@ export function explainCauses(id: number, projector: Projector, inputs: readonly
   const { archive } = projector
   const asked = archive.find(id)
   const chain: TraceRecord[] = []
-  /** What the steps that a timer started differ in. */
+  /** What the steps differ in that do not follow from the step before. */
   const timed = new Map<number, Partial<CauseStep>>()
   let poll: ReturnType<typeof polledChange>
   let at = asked?.type === 'write' ? beforeHeartbeats(asked, archive).id : id
@@ -42,6 +42,8 @@ export function explainCauses(id: number, projector: Projector, inputs: readonly
       })
     at = poll?.read === at ? poll.write : (noticed?.id ?? earlierRecord(found, projector))
   }
+  const next = dropEarlierWrites(chain)
+  if (next) timed.set(next.id, { isSilence: false, isPolled: false, isAgain: false })
   const [first] = chain
   const manifest = first && manifestLine(chain, inputs)
   return {
@@ -53,6 +55,28 @@ export function explainCauses(id: number, projector: Projector, inputs: readonly
     spans: first ? spansOf(chain, projector) : [],
     ...(manifest ? { manifest } : {}),
   }
+}
+
+/**
+ * kubectl and Helm write one object after another, so each waits behind those before it. Removes their exchanges from the chain,
+ * and returns the request that now follows the gap.
+ */
+function dropEarlierWrites(chain: TraceRecord[]): TraceRecord | undefined {
+  const requests = chain.filter(
+    (record): record is Message =>
+      record.type === 'message' &&
+      record.protocol === 'kube-api' &&
+      record.part === 'request' &&
+      /^(kubectl|helm)$/.test(record.from.program),
+  )
+  const earlier = requests.slice(0, -1).findLastIndex(({ payload }) => (payload as KubeApiRequest).method !== 'GET')
+  const [first, next] = [requests[0], requests[earlier + 1]]
+  if (earlier < 0 || !first || !next) return undefined
+  const [from, to] = [chain.indexOf(first), chain.indexOf(next)]
+  // The client has reacted to a change, and not only waited for a response.
+  if (chain.slice(from, to).some(({ type }) => type === 'write')) return undefined
+  chain.splice(from, to - from)
+  return next
 }
 
 function earlierRecord(record: TraceRecord, projector: Projector): number {
