@@ -3,7 +3,13 @@
 // Another version for an existing tag can stop a stored database, so see "Changing the simulation" in docs/contributing/recording-format.md.
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
-import { isPublished, type PublishedTags, shapeOf, versionOfTag } from '../workers/addons/registry/published-tags.ts'
+import {
+  isPublished,
+  numberIn,
+  type PublishedTags,
+  shapeOf,
+  versionOfTag,
+} from '../workers/addons/registry/published-tags.ts'
 import { compareVersions } from '../workers/lib/compare-versions.ts'
 
 const modeled =
@@ -37,7 +43,26 @@ function historyOf(name: string): Map<string, string> {
   return history
 }
 
-function summarize(history: ReadonlyMap<string, string>): PublishedTags {
+/** A line that the library file still lists may go on for this many releases. */
+const headroom = 12
+
+function limitsOf(name: string, tags: readonly string[]): string {
+  const git = (...args: string[]): string => execFileSync('git', ['-C', clone ?? '', ...args], { encoding: 'utf8' })
+  const file = git('ls-tree', 'HEAD', `library/${name}`) && git('show', `HEAD:library/${name}`)
+  const current = imagesIn(file.replace(/^/gm, '+')).flat()
+  const last = new Map<string, number>()
+  for (const parts of tags.map((tag) => numberIn(tag).split('.')))
+    for (const depth of [1, 2].filter((one) => one < parts.length)) {
+      const line = `${parts.slice(0, depth).join('.')}.`
+      last.set(line, Math.max(last.get(line) ?? 0, Number(parts[depth])))
+    }
+  return [...last]
+    .map(([line, number]) => line + (number + (current.some((tag) => tag.startsWith(line)) ? headroom : 0)))
+    .sort(compareVersions)
+    .join(' ')
+}
+
+function summarize(name: string, history: ReadonlyMap<string, string>): PublishedTags {
   const tags = [...history.keys()].sort((a, b) => a.split('-').length - b.split('-').length || (a < b ? -1 : 1))
   const numbers = tags.flatMap((tag) => /^\d{1,2}(\.\d+|(?=$|-|beta|rc))/.exec(tag)?.[0] ?? []).sort(compareVersions)
   const shapes = (words: string[]): string => [...new Set(words.map(shapeOf))].sort().join(' ')
@@ -47,6 +72,7 @@ function summarize(history: ReadonlyMap<string, string>): PublishedTags {
     rest: shapes(tags.flatMap((tag) => tag.split('-').slice(1))),
     lastMinors: Object.fromEntries(numbers.map((one) => [Number.parseInt(one, 10), Number(one.split('.')[1] ?? 0)])),
     oldest: numbers.find((one) => one.includes('.')) ?? '',
+    limits: limitsOf(name, tags),
     versions,
   }
   for (const tag of tags) {
@@ -60,7 +86,7 @@ function summarize(history: ReadonlyMap<string, string>): PublishedTags {
 }
 
 const histories = modeled.split(' ').map((name) => [name, historyOf(name)] as const)
-const tables = Object.fromEntries(histories.map(([name, history]) => [name, summarize(history)]))
+const tables = Object.fromEntries(histories.map(([name, history]) => [name, summarize(name, history)]))
 for (const [name, history] of histories) {
   const table = tables[name]
   const refused = [...history.keys()].filter((tag) => !table || !isPublished(table, tag, []))

@@ -17,7 +17,7 @@ export type RehearsalPlan = {
 export const rehearsalFlags: FlagDefaults = { rehearse: false, 'fail-on': 'stuck' }
 
 export const rehearsalUsage = `  --rehearse[=LIST]     Also rehearse these scenarios (default rollout,drain,node-failure)
-  --fail-on LIST        Also fail on not-ready (a workload), not-checked (a finding) or warning.
+  --fail-on LIST        Also fail on not-ready (a workload), not-checked (a finding), warning or note.
                         With --rehearse, also on degraded or outage (that outcome or a worse one), or not-rehearsed`
 
 const failingOutcomes = new Map<string, readonly RehearsalOutcome[]>([

@@ -1,8 +1,9 @@
-// Whether `wheelhouse check` passes, and the sentence that says so. "No problems found" stands alone only if everything ran.
+// Whether `wheelhouse check` passes, and the sentence that says so. "No problems found" stands alone only if everything ran,
+// and nothing has a note.
 import type { Rehearsal, Report } from '../../workers/sdk/api.ts'
 
 /** The values of `--fail-on` that need no rehearsal. */
-export const reportConditions = ['not-ready', 'not-checked', 'warning'] as const
+export const reportConditions = ['not-ready', 'not-checked', 'warning', 'note'] as const
 export type ReportCondition = (typeof reportConditions)[number]
 
 export type Verdict = {
@@ -24,12 +25,12 @@ const outcomeText = {
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 
 export function checkVerdict(
-  { problems, errors, notChecked, warnings, coverage }: Report,
+  { problems, errors, notChecked, warnings, notes, coverage }: Report,
   failedRehearsals: Verdict['failedRehearsals'],
   failOn: readonly ReportCondition[],
 ): Verdict {
   const { ready, notReady, idle } = coverage.workloads
-  const found = { 'not-ready': notReady, 'not-checked': notChecked, warning: warnings }
+  const found = { 'not-ready': notReady, 'not-checked': notChecked, warning: warnings, note: notes }
   const failedOn = failOn.filter((condition) => found[condition].length > 0)
   const count = problems.length + errors.length
   const reservations = [
@@ -37,6 +38,7 @@ export function checkVerdict(
       `${notReady.length} of ${counted(ready.length + notReady.length + idle.length, 'workload')} did not become ready`,
     notChecked.length > 0 && `${counted(notChecked.length, 'finding')} could not be checked`,
     failedOn.includes('warning') && `the report has ${counted(warnings.length, 'warning')}`,
+    notes.length > 0 && `a real cluster may behave differently (${counted(notes.length, 'note')})`,
     ...failedRehearsals.map(({ scenario, outcome }) => `the ${scenario} rehearsal ${outcomeText[outcome]}`),
   ].flatMap((one) => one || [])
   const but = reservations.length > 0 ? `, but ${new Intl.ListFormat('en').format(reservations)}` : ''

@@ -12,6 +12,7 @@ import { moveNames } from '../../common/lesson/read-step-keys.ts'
 import { viewSyntax } from '../../common/lesson/view-name.ts'
 import { topologyKinds } from '../../common/recording/topologies.ts'
 import { verbs } from '../../embed/protocol.ts'
+import { formerNotes } from '../../workers/playground/problems/causes/notes.ts'
 import { causes } from '../../workers/playground/problems/causes/table.ts'
 import { lostSinceRelease, shapeOf } from './released-surface.ts'
 
@@ -32,7 +33,7 @@ function sdkNames(): string[] {
 it('keeps every released name', async () => {
   const names: Record<string, readonly string[]> = {
     aspect: aspects,
-    cause: Object.keys(causes),
+    cause: [...Object.keys(causes), ...formerNotes],
     lesson: [...lessonsIn('public/lessons').map(({ id }) => id), ...puzzleSection().lessons.map(({ key }) => key)],
     'lesson key': lessonKeys.split(' '),
     move: moveNames,

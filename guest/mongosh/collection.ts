@@ -118,7 +118,7 @@ export function collectionMethods(database: string, name: string): object {
     },
     getIndexes: () => decode(encode(storage('listIndexes').indexes)),
     drop: () => {
-      server('authorize', 'drop')
+      server('authorize', 'drop', database)
       flush()
       server('writeCollection', database, name, '')
       return true

@@ -38,8 +38,10 @@ export function databaseOf(name: string): object {
       for (const collection of collectionNames(name, 'dropDatabase')) server('writeCollection', name, collection, '')
       return { ...ok, dropped: name }
     },
-    createUser: ({ user, pwd }: Credentials) =>
-      user && pwd && server('createUser', user, pwd, name) ? ok : server('unsupported', 'This use of db.createUser()'),
+    createUser: ({ user, pwd, roles = [] }: Credentials & { readonly roles?: unknown }) =>
+      user && pwd && server('createUser', user, pwd, name, JSON.stringify(roles))
+        ? ok
+        : server('unsupported', 'This use of db.createUser()'),
     auth: (first: string | Credentials, password = '') => {
       const { user, pwd } = typeof first === 'string' ? { user: first, pwd: password } : first
       if (!server('logIn', user, pwd, name)) throw shellError('Authentication failed.')
@@ -57,14 +59,14 @@ function collectionOf(database: string, name: string): object {
   )
 }
 
-function list(command: string): StoredCollection[] {
-  server('authorize', command)
+function list(command: string, database = ''): StoredCollection[] {
+  server('authorize', command, database)
   flush()
   return server('listCollections')
 }
 
 function collectionNames(database: string, command = 'listCollections'): string[] {
-  return list(command).flatMap((one) => (one.database === database ? one.name : []))
+  return list(command, database).flatMap((one) => (one.database === database ? one.name : []))
 }
 
 export function show(database: string, what: string): unknown {

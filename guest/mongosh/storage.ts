@@ -9,7 +9,7 @@ const idIndex: Index = { v: 2, key: { _id: 1 }, name: '_id_' }
 const opened = new Map<string, Storage>()
 
 export function open(database: string, name: string, command: string): Storage {
-  server('authorize', command)
+  server('authorize', command, database)
   if (name.startsWith('system.') || database === 'local') server('unsupported', `The system collection ${name}`)
   const key = `${database}.${name}`
   const storage = opened.get(key) ?? new Storage(database, name)

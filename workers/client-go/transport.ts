@@ -15,7 +15,7 @@ type ReadFile = (path: string) => string
 /** All nodes share one copy of the CA. */
 const decode = memoizeText((data) => decodeBase64(data) ?? failConfig('illegal base64 data in kubeconfig'), 100)
 
-/** Unlike client-go: a cluster without a certificate authority is not verified, and its users need no key. */
+/** Without a certificate authority, a client trusts only the public ones, which have signed no server here. */
 export function transportOf(
   url: string,
   cluster: KubeconfigEntry,
@@ -35,9 +35,9 @@ export function transportOf(
   if (authorities !== undefined && !readCertificate(authorities))
     failConfig('unable to load root certificates: unable to parse bytes as PEM block')
   const identity = identityOf(user, read, authorities !== undefined || isInsecure)
-  if (authorities === undefined) return { identity }
+  if (authorities === undefined && (isInsecure || !url.startsWith('https:'))) return { identity }
   const serverName = textField(cluster, 'tls-server-name') || url.replace(/^\w+:\/\//, '').replace(/[:/].*/, '')
-  return { identity, handshake: { serverName, authorities } }
+  return { identity, handshake: { serverName, authorities: authorities ?? '' } }
 }
 
 function identityOf(user: KubeconfigEntry, read: ReadFile, needsKey: boolean): RestConfig['identity'] {

@@ -118,7 +118,11 @@ const busyboxComponents: Readonly<Record<string, ImageFiles>> = {
   },
 }
 
-/** Undefined for any other image. Unlike the real images, which are mostly distroless, these have a shell. */
+/** `component:release`. The control plane's images had a shell until 1.18. */
+const distroless = /^(kube-(apiserver|controller-manager|scheduler):(?!v1\.1[0-8]\.)|coredns:|metrics-server:)/
+const withoutTools = memoize((distribution: Distribution) => systemImage(distribution, []))
+
+/** Undefined for any other image. Unlike the real images, those that `distroless` does not list all have a shell. */
 export function componentContents(image: StoredImage): ImageContents | undefined {
   if (
     image.standIn ||
@@ -140,8 +144,9 @@ export function componentContents(image: StoredImage): ImageContents | undefined
       ...entrypointFile(image, [component], release),
       ...extra,
     }
+    const userland = distroless.test(`${component}:${release}`) ? withoutTools : userlands.debian
     return {
-      root: buildImage(files, extra ? userlands.busybox(busybox) : userlands.debian(debian)),
+      root: buildImage(files, extra ? userlands.busybox(busybox) : userland(debian)),
       component,
       commands: {},
       idleCpuMillis,

@@ -159,7 +159,7 @@ host all all all md5 # not trust`,
       'mysql absent': /Unknown database/,
       'mysql --defaults-file=/absent': /Could not open required defaults file/,
     },
-    log: /Privileges are not enforced/,
+    log: /ready for connections/,
   },
   'mongo-loopback': { image: 'mongo:3.6', args: ['sh', '-c', 'mongod'], checks: { 'mongo $IP:27017': /ECONNREFUSED/ } },
   'redis-acl': {
@@ -193,6 +193,7 @@ host all all all md5 # not trust`,
 DROP DATABASE IF EXISTS app; CREATE DATABASE /*!32312 IF NOT EXISTS*/ \`app\` /*!40100 DEFAULT CHARACTER SET utf8mb4 */; USE app;
 CREATE USER 'exporter'@'localhost' IDENTIFIED BY 'e';
 CREATE USER 'app'@'%' IDENTIFIED BY 'secret'; CREATE USER 'app'@'localhost' IDENTIFIED BY 'secret';
+GRANT ALL ON app.* TO 'app'@'%';
 INSERT INTO a VALUES ('it\\'s; fine');
 DELIMITER $$
 CREATE PROCEDURE p() BEGIN SELECT 1; END$$

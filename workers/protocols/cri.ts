@@ -77,6 +77,7 @@ export type ContainerConfig = {
     /** Its pod is not restarted when it succeeds. */
     readonly mayComplete?: boolean
     readonly isOnlyContainer?: boolean
+    readonly hasEnvFrom?: boolean
     /** What it calls while it serves the user's own request. */
     readonly calls?: readonly AssumedCall[]
   }

@@ -14,11 +14,11 @@ export type Script = {
 export type StoredCollection = { readonly database: string; readonly name: string; readonly bytes: number }
 
 export type ShellCalls = {
-  /** Fails if the command needs a login. */
-  authorize(command: string): void
+  /** Fails if the command needs a login or a role. */
+  authorize(command: string, database: string): void
   logIn(user: string, password: string, database: string): boolean
-  /** Returns false if the simulation cannot create the account. */
-  createUser(user: string, password: string, database: string): boolean
+  /** Returns false if the simulation cannot create the account. `roles` is JSON. */
+  createUser(user: string, password: string, database: string, roles: string): boolean
   listCollections(): StoredCollection[]
   /** '' stands for no collection, also when it is written. */
   readCollection(database: string, name: string): string

@@ -9,14 +9,7 @@ export type CommandCause = {
     | 'unchecked-schema'
     | 'partial-name-lookup'
     | 'search-domain-lookup'
-    | 'unfollowed-redirect'
-    | 'no-shell-in-image'
-    | 'unverified-server'
-    | 'unchecked-ssh-key'
-    | 'unpublished-chart-version'
     | 'assumed-chart-version'
-    | 'missing-apt-key'
-    | 'etcd-listen-address'
   readonly subject: string
 }
 
@@ -52,6 +45,7 @@ export type ReportedCause = (
   | { readonly type: 'empty-host-path'; readonly directory: string }
   | { readonly type: 'unchecked-privileges'; readonly user: string }
   | { readonly type: 'ignored-init-error'; readonly error: string }
+  | { readonly type: 'incomplete-init'; readonly script: string }
   | { readonly type: 'skipped-init-statement'; readonly statement: string }
   | CommandCause
 ) & {

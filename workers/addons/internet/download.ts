@@ -35,7 +35,16 @@ export function matchDownload({ url: pattern, latest }: Download, url: string): 
   const match = candidates.map((one) => expression.exec(one)).find((one) => one !== null)
   if (!match) return undefined
   const tagged = new RegExp(versionPattern).exec(match.groups?.['ref'] ?? '')?.[0]
-  return { ...match.groups, url, version: match.groups?.['version'] ?? tagged ?? latest ?? '' }
+  const version = match.groups?.['version'] ?? tagged ?? latest ?? ''
+  return latest && !mayBeReleased(version, latest) ? undefined : { ...match.groups, url, version }
+}
+
+/** The catalog has no release history, so this excludes only a version far beyond `latest`, or beyond any project's older lines. */
+function mayBeReleased(version: string, latest: string): boolean {
+  const [major = 0, minor = 0, patch = 0] = version.split(/\D/).map(Number)
+  const [lastMajor = 0, lastMinor = 0, lastPatch = 0] = latest.split('.').map(Number)
+  const maxMinor = major === lastMajor ? lastMinor + 8 : major < lastMajor ? 30 : 2
+  return major <= lastMajor + 1 && minor <= maxMinor && patch <= Math.max(lastPatch + 10, 40)
 }
 
 /** The host names that a pattern stands for. */

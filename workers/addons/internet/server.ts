@@ -19,6 +19,9 @@ import { findRealFile, type RealFile } from './real-downloads.ts'
 const documentationExample =
   /^((k8s|kubernetes)\.io|raw\.githubusercontent\.com\/kubernetes\/website\/.*)\/examples\/.*[^/]$/
 const registryHosts = /^(registry\.k8s\.io|(k8s\.)?gcr\.io|(registry-1\.|index\.)?docker\.io|quay\.io|ghcr\.io)$/
+/** GitHub serves these through a redirect. Unlike there, one host has the content of all, under the same path. */
+const redirected = /^github\.com\/[^/]+\/[^/]+\/(releases\/(latest\/)?download|raw|archive)\//
+const assetHost = 'release-assets.githubusercontent.com'
 const siteHosts = catalog.map(hostPattern)
 const responseMs = 40
 
@@ -33,7 +36,9 @@ function embeddedAddress(name: string): string | undefined {
 
 function addressOf(name: string): string | undefined {
   if (registryHosts.test(name)) return registryAddress
-  return name === indexHost || siteHosts.some((pattern) => pattern.test(name)) ? webAddress : undefined
+  return name === indexHost || name === assetHost || siteHosts.some((pattern) => pattern.test(name))
+    ? webAddress
+    : undefined
 }
 
 export function serveQuery(exchange: ServerExchange<Dns>): void {
@@ -48,7 +53,7 @@ export async function serveRequest(host: Host, exchange: ServerExchange<Http>): 
   const { path, headers } = exchange.request
   const [file = '', query = ''] = path.split('?')
   const name = (headers['host'] ?? '').toLowerCase().replace(/:\d+$/, '')
-  const url = name + file.replace(/%3A/gi, ':').replace(/\/{2,}/g, '/')
+  const url = (name === assetHost ? 'github.com' : name) + file.replace(/%3A/gi, ':').replace(/\/{2,}/g, '/')
   // An entry may load more code.
   const simulated = await host.load(async () =>
     name === indexHost ? index() : ((await simulatedFile(url, query)) ?? (await checksum(url))),
@@ -57,7 +62,10 @@ export async function serveRequest(host: Host, exchange: ServerExchange<Http>): 
     simulated === undefined || documentationExample.test(url)
       ? await findRealFile(host, exchange, simulated !== undefined)
       : {}
-  const response = respond(exchange.request, name + file, { ...real, body: real.body ?? simulated })
+  const response =
+    simulated !== undefined && name !== assetHost && redirected.test(url)
+      ? { status: 302, headers: { location: `https://${assetHost}${path}`, 'content-length': '0' }, body: '' }
+      : respond(exchange.request, name + file, { ...real, body: real.body ?? simulated })
   host.clock.after(responseMs, () => exchange.respond(response))
 }
 

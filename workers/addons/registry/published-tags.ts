@@ -1,5 +1,6 @@
 // The tags of an official image, from a summary of all that it has published. Every published tag exists, and so does any other
-// combination of their parts, because the image goes on publishing. A misspelled part does not.
+// combination of their parts, because the image goes on publishing. A misspelled part does not, nor does a version beyond
+// the end of its release line.
 import { compareVersions } from '../../lib/compare-versions.ts'
 
 /** An entry of official-tags.json, which scripts/gen-official-images.ts writes. */
@@ -10,6 +11,8 @@ export type PublishedTags = {
   readonly oldest: string
   /** By major version. */
   readonly lastMinors: Readonly<Record<string, number>>
+  /** The highest version that each release line can have: `5.7` excludes 5.8, and `5.7.44` excludes 5.7.45. */
+  readonly limits: string
   /** The versions that do not follow from the tag itself, or from a shorter one. */
   readonly versions: Readonly<Record<string, string>>
 }
@@ -39,7 +42,10 @@ export function isPublished(table: PublishedTags, tag: string, codeNames: readon
   const lastMajor = Math.max(...Object.keys(table.lastMinors).map(Number))
   // After Redis 8 come 9 and 10, but nginx stays at 1 and Python at 3.
   const isUpcoming = lastMajor > 3 && major > lastMajor && major <= lastMajor + majorHeadroom
+  const isBeyond = (limit: string): boolean =>
+    number.startsWith(limit.replace(/\d+$/, '')) && compareVersions(number, `${limit}.Infinity`) > 0
   return (
+    !table.limits.split(' ').some(isBeyond) &&
     (major in table.lastMinors || isUpcoming) &&
     minor <= Math.max(...Object.values(table.lastMinors)) + minorHeadroom &&
     compareVersions(`${number}.Infinity`, table.oldest) >= 0

@@ -23,7 +23,7 @@ const exists = (name: string): boolean => configOf(name) !== undefined
 it.each(
   `a/b:nonroot a/b:no-cache a/b:notes a/b:not-ready
   mongo:3.6.5-jessie ubuntu:bionic ubuntu:resolute python:slim-buster mysql:26 postgres:19beta3 redis:32bit clickhouse
-  postgres:20-forky redis:9.2-alpine3.30 nginxinc/nginx-unprivileged:1.27-alpine3.20 nginx:anything@
+  nginx:1.27.5 mysql:5.7.44 postgres:17.14 postgres:20-forky redis:9.2-alpine3.30 nginxinc/nginx-unprivileged:1.27-alpine3.20 nginx:anything@
   nginx:1.25-alpine3.18-slim nginx:1.31 redis:8.10.1-alpine postgres:15-alpine python:3.12-slim-bullseye node:lts-alpine
   debian:bookworm-20240110 rabbitmq:3-management example/app:dev example/app:sha-4f2a9c1 quay.io/a/b:2024.1
   registry.k8s.io/metrics-server/metrics-server:v0.9.0`.split(/\s+/),
@@ -32,6 +32,7 @@ it.each(
 it.each(
   `a/b:not-a-version a/b:notreal a/b:does_not_exist a/b:no-tag
   ubuntu:bionik ubuntu:bookworm postgres:16-slim postgres:61 mysql:7 python:3.12-silm nginx:128 nginx:1.27- redis:constructor
+  nginx:1.27.77 nginx:1.14.3-alpine mysql:5.8 mysql:5.7.45 redis:5.1 postgres:11.30 python:2.7.19
   ngnix nginx:1.91 nginx:1.161 nginx:2.0 nginx:alpin nginx:sometag example/app:does-not-exist example/app:v999
   registry.k8s.io/kube-schedulr:v1.36.2 registry.k8s.io/kube-scheduler:v1.40.0 gcr.io/google-samples/kubernetes-bootcamp:v10`.split(
     /\s+/,

@@ -1,16 +1,8 @@
-// Unlike etcd, a member accepts connections on addresses that its flags do not list. Problems reports the first.
-import type { Host } from '../../simulation/host.ts'
 import type { EtcdConfig } from './config.ts'
 
-const loopback = /(^|\/)(127\.|localhost|\[::1)/
-
-/** Returns a function to call with each client's address. It reports the first that the real etcd would have refused. */
-export function watchClients(host: Host, { flags }: EtcdConfig, flag: string): (address: string) => void {
-  const [url = '', other] = flags.all(flag)
-  let isSettled = other !== undefined || /\/(0\.0\.0\.0|\[::\])?:/.test(url)
-  return (address) => {
-    if (isSettled || loopback.test(url) === loopback.test(address)) return
-    isSettled = true
-    host.trace.reportCause({ type: 'etcd-listen-address', subject: `--${flag}=${url}` })
-  }
+/** The address to listen on. Unlike etcd: with several addresses or a host name, a member listens on all. */
+export function bindAddress({ flags }: EtcdConfig, flag: string): string | undefined {
+  const hosts = flags.all(flag).map((url) => url.replace(/^\w+:\/\/|:\d+$/g, '').replace(/^localhost$/, '127.0.0.1'))
+  const [first = ''] = hosts
+  return /^[1-9][\d.]+$/.test(first) && hosts.every((one) => one === first) ? first : undefined
 }

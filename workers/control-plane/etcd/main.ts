@@ -8,12 +8,13 @@ import { binaryVersion } from '../../os/fs/binary-version.ts'
 import type { Etcd, EtcdMember } from '../../protocols/etcd.ts'
 import type { Http } from '../../protocols/http.ts'
 import type { Host, Program, ServerExchange } from '../../simulation/host.ts'
+import { keepCause } from '../../simulation/keep-cause.ts'
 import { Lazy } from '../../simulation/lazy.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import { bootstrap } from './bootstrap.ts'
 import { addressOf, type EtcdConfig, etcdConfig, implementedFlags } from './config.ts'
 import { etcdError } from './etcd-error.ts'
-import { watchClients } from './listen-address.ts'
+import { bindAddress } from './listen-address.ts'
 import { createLog } from './log.ts'
 import { raftIdOf } from './member-id.ts'
 import { none } from './raft/message.ts'
@@ -100,17 +101,15 @@ async function connect(server: EtcdServer, known: readonly EtcdMember[]): Promis
 /** Client connections wait until this member has published its name or timed out. */
 function serveClients(server: EtcdServer): void {
   const { host, config } = server
-  let held: ServerExchange<Etcd>[] | undefined = []
+  let held: (() => void)[] | undefined = []
   const open = () => {
     const waiting = held ?? []
     held = undefined
-    for (const exchange of waiting) serve(server, exchange)
+    for (const goOn of waiting) goOn()
   }
   const address = bindAddress(config, 'listen-client-urls')
-  const seeClient = watchClients(host, config, 'listen-client-urls')
   const serveOrHold = (exchange: ServerExchange<Etcd>): void => {
-    seeClient(exchange.peer.address)
-    if (held) held.push(exchange)
+    if (held) held.push(keepCause(host, () => serve(server, exchange)))
     else serve(server, exchange)
   }
   host.network.listen<Etcd>('etcd', config.clientPort, serveOrHold, address)
@@ -132,12 +131,6 @@ function serveClients(server: EtcdServer): void {
   watchLeader(server)
   publish(server, open)
   host.clock.after(readyMs, open)
-}
-
-/** Loopback if the flag names nothing else. Unlike etcd: without the flag, every address. */
-function bindAddress({ flags }: EtcdConfig, flag: string): string | undefined {
-  const isLocal = flags.has(flag) && flags.all(flag).every((url) => /\/\/(127\.0\.0\.1|localhost):/.test(url))
-  return isLocal ? '127.0.0.1' : undefined
 }
 
 /** Publishes this member's name and client URLs to the cluster; retries until it succeeds. */

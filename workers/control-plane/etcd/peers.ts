@@ -8,7 +8,7 @@ import type { ClientStream, ServerExchange } from '../../simulation/host.ts'
 import { handshake } from './api/connect.ts'
 import { peerAddressOf } from './config.ts'
 import { etcdError } from './etcd-error.ts'
-import { watchClients } from './listen-address.ts'
+import { bindAddress } from './listen-address.ts'
 import type { LocalMember } from './local-member.ts'
 import { raftIdOf } from './member-id.ts'
 import type { Reply } from './proposals.ts'
@@ -48,11 +48,13 @@ export class Peers {
 
   constructor(server: PeerServer) {
     this.#server = server
-    const seePeer = watchClients(server.host, server.config, 'listen-peer-urls')
-    server.host.network.listen<RaftProtocol>('raft', server.config.peerPort, (exchange) => {
-      seePeer(exchange.peer.address)
-      this.#serve(exchange)
-    })
+    const address = bindAddress(server.config, 'listen-peer-urls')
+    server.host.network.listen<RaftProtocol>(
+      'raft',
+      server.config.peerPort,
+      (exchange) => this.#serve(exchange),
+      address,
+    )
     server.host.clock.every(1000, () => this.#hangUpOnSilence())
   }
 

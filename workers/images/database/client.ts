@@ -9,6 +9,7 @@ import type { Host } from '../../simulation/host.ts'
 import { NetworkError, type NetworkErrorCode } from '../../simulation/network-error.ts'
 import { type AwaitedInput, awaitedInputTopic } from '../../well-known/prompt-report.ts'
 import type { ContainerContext } from '../behavior.ts'
+import { scriptDirectory } from './init-scripts.ts'
 import { noRows, type Reply, type Request, socketAddress } from './server.ts'
 
 /** With `socket`, the client uses that Unix socket. A timeout of 0 leaves it to the network. */
@@ -69,7 +70,9 @@ export function excuseMissingTable(host: Host, context: ContainerContext, query:
   const table = /^ERROR.*? (?:relation|Table) ["'](.+)["'] does(?: not|n't) exist/.exec(error)?.[1]
   const { isOneOff, stdin, expectations } = context.config
   const isProbe = expectations?.probeCommands.some((words) => words.join(' ').includes(query))
-  if (!table || host.stdio.isTerminal || (context.isExec(host) ? !isProbe : isOneOff || stdin)) return
+  // No application runs before an init script.
+  const isServer = host.fs.tryReaddir(scriptDirectory).length > 0
+  if (!table || host.stdio.isTerminal || (context.isExec(host) ? !isProbe : isOneOff || stdin || isServer)) return
   const message = `The table ${table} may be missing only because a stand-in replaces the program that creates it`
   host.trace.gap({ kind: 'guess', feature: `The missing table ${table}`, message })
 }

@@ -29,6 +29,8 @@ export async function runInitScripts(host: Host, options: InitOptions): Promise<
   const { isNew, endpoint, store, log } = options
   let current: string | undefined
   const interrupted = host.resume('init-script', () => current)
+  const { failedScript } = store.catalog
+  if (failedScript) host.trace.reportCause({ type: 'incomplete-init', script: failedScript })
   if (!isNew && interrupted === undefined) return 0
   const all = host.fs
     .tryReaddir(scriptDirectory)
@@ -52,7 +54,9 @@ export async function runInitScripts(host: Host, options: InitOptions): Promise<
   for (const path of paths) {
     current = path
     const code = await runScript(host, path, options, skipped)
-    if (code !== 0) return code
+    if (code === 0) continue
+    store.update({ failedScript: path })
+    return code
   }
   current = undefined
   store.skipped = undefined

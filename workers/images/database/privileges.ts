@@ -1,8 +1,6 @@
-// GRANT, REVOKE and FLUSH PRIVILEGES. They are checked, but change nothing: every account may use every table.
+// Reads GRANT, REVOKE and FLUSH PRIVILEGES. Unlike the real servers: a privilege on a column counts for its whole table, and
+// MySQL's accounts of one name share their privileges.
 import { noRows, type Reply, type Session } from './server.ts'
-
-export const privilegeCaveat =
-  'Privileges are not enforced and have no effect in this simulation: every account can use every table.'
 
 const grant =
   /^(?:grant\s+(.+?)\s+to|revoke\s+(?:(?:grant|admin)\s+option\s+for\s+)?(.+?)\s+from)\s+(.+?)(?:\s+(?:with\s+(?:grant|admin)\s+option|cascade|restrict))?$/is
@@ -17,12 +15,25 @@ const postgresRole = /^("[^"]+"|\w+)$/
 const mysqlAccount = /^('[^']*'|"[^"]*"|`[^`]*`|\w+)(?:\s*@\s*('[^']*'|"[^"]*"|`[^`]*`|[\w.]+))?$/
 const builtInRole = /^(public|current_user|current_role|session_user|pg_\w+)$/i
 
-/** The reply holds if all `tables` exist. */
-type Grant = { readonly reply: Reply; readonly tables?: readonly string[] }
+export type Grant = {
+  readonly isPostgres: boolean
+  readonly isGranted: boolean
+  readonly hasGrantOption: boolean
+  readonly grantees: readonly string[]
+  readonly privileges: readonly string[]
+  /** Such as `table` or `all tables`, or `role` for a membership. */
+  readonly kind: string
+  /** Each name with its qualifiers. */
+  readonly objects: readonly (readonly string[])[]
+}
 
 /** Undefined for other statements, and for forms that are not understood. */
-export function readGrant(query: string, isPostgres: boolean, { store, majorVersion }: Session): Grant | undefined {
-  if (!isPostgres && /^flush\s+privileges$/i.test(query)) return { reply: { ...noRows, affected: 0, tag: 'FLUSH' } }
+export function readGrant(
+  query: string,
+  isPostgres: boolean,
+  { store, majorVersion }: Session,
+): Grant | Reply | undefined {
+  if (!isPostgres && /^flush\s+privileges$/i.test(query)) return { ...noRows, affected: 0, tag: 'FLUSH' }
   const [, granted, revoked, grantees] = grant.exec(query) ?? []
   if (!grantees) return undefined
   const [what = '', object] = (granted ?? revoked ?? '').split(/\s+on\s+/i)
@@ -40,26 +51,36 @@ export function readGrant(query: string, isPostgres: boolean, { store, majorVers
       privileges.every((one) => (isPostgres ? postgresPrivilege : mysqlPrivilege).test(one))
     : isPostgres
   if (!isUnderstood || accounts.includes(null)) return undefined
-  const reply = { ...noRows, affected: 0, tag: granted ? 'GRANT' : 'REVOKE', caveat: privilegeCaveat }
   const { passwords, databases, hasSkippedAccounts, hasUnreadScripts } = store.catalog
-  if (hasSkippedAccounts || hasUnreadScripts) return { reply }
+  if (hasSkippedAccounts || hasUnreadScripts) return { ...noRows, affected: 0, tag: granted ? 'GRANT' : 'REVOKE' }
   const nameOf = (text = ''): string =>
     /^['"`]/.test(text) ? text.slice(1, -1) : isPostgres ? text.toLowerCase() : text
   for (const account of accounts) {
     const [name, host] = [nameOf(account?.[1]), nameOf(account?.[2] ?? '%').toLowerCase()]
     const isKnown = passwords.some(([user, , scope = '%']) => user === name && (scope === host || name === 'root'))
     if (isKnown || builtInRole.test(name)) continue
-    if (isPostgres) return { reply: { error: `ERROR:  role "${name}" does not exist` } }
+    if (isPostgres) return { error: `ERROR:  role "${name}" does not exist` }
     return granted && majorVersion >= 8
-      ? { reply: { error: 'ERROR 1410 (42000): You are not allowed to create a user with GRANT' } }
+      ? { error: 'ERROR 1410 (42000): You are not allowed to create a user with GRANT' }
       : undefined
   }
   const [, kind = 'table', names] = (isPostgres && postgresObject.exec(object ?? '')) || []
   const objects = names ? listOf(names) : []
   const missing =
     /^database$/i.test(kind) && objects.map(nameOf).find((name) => name !== 'template0' && !databases.includes(name))
-  if (missing) return { reply: { error: `ERROR:  database "${missing}" does not exist` } }
-  return { reply, tables: /^table$/i.test(kind) ? objects : [] }
+  if (missing) return { error: `ERROR:  database "${missing}" does not exist` }
+  const targets = object ? (isPostgres ? objects : [object.replace(/^table\s+/i, '')]) : listOf(what)
+  // Neither of these takes away the privilege on the table.
+  const isPartial = revoked && /\(|\boption\s+for\b/i.test(query)
+  return {
+    isPostgres,
+    isGranted: granted !== undefined,
+    hasGrantOption: /\bwith\s+(grant|admin)\s+option$/i.test(query),
+    grantees: accounts.slice(object ? 0 : targets.length).map((account) => nameOf(account?.[1])),
+    privileges: isPartial ? [] : object ? privileges : ['member'],
+    kind: object ? (objects[0]?.endsWith('_seq') ? 'sequence' : kind).toLowerCase().split(/\s+/, 2).join(' ') : 'role',
+    objects: targets.map((one) => one.match(/"[^"]+"|`[^`]+`|[^.]+/g)?.map(nameOf) ?? []),
+  }
 }
 
 function listOf(text: string): string[] {

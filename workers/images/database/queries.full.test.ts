@@ -189,9 +189,7 @@ describe('with a table', () => {
     ['postgres', 'grant select, update (n, s) on v to clerk, public'],
     ['postgres', 'revoke all on all tables in schema public from clerk'],
     ['mysql', "grant all privileges on app.* to 'clerk'@'%' with grant option; flush privileges"],
-  ])('accepts with a notice in %s: %s', async (image, text) =>
-    expect(await query(image, text)).toMatch(/^Warning: Privileges are not enforced.*$/),
-  )
+  ])('accepts in %s: %s', async (image, text) => expect(await query(image, text)).toBe(''))
 
   it('accepts what only resembles a mistake', async () => {
     expect(await query('mysql', "select count(*) from v a join v b where a.n like '3%'")).toBe('0')

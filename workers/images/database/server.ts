@@ -23,8 +23,12 @@ export type Catalog = {
   readonly databases: readonly string[]
   /** Of the PostgreSQL databases that were created with OWNER. */
   readonly owners?: readonly (readonly [database: string, owner: string])[]
-  /** The options of PostgreSQL's roles, such as `createdb`, oldest first. They are listed and not enforced. */
+  /** The options of PostgreSQL's roles, such as `createdb`, oldest first. Only `superuser` is enforced. */
   readonly roleOptions?: readonly (readonly [role: string, option: string])[]
+  /** What was granted (true) or revoked, by `grantKey`. Undefined if that is not known, so that nothing is checked. */
+  readonly grants?: Readonly<Record<string, boolean>> | undefined
+  /** The init script that stopped the first start. It and those after it never run again. */
+  readonly failedScript?: string
   /** Whether an image of unknown version initialized it, so that any version may be the same. */
   readonly isVersionGuessed?: boolean
   /** Whether any password is accepted. */
@@ -90,9 +94,17 @@ export type Session = {
   readonly user: string
   readonly database: string
   readonly majorVersion: number
+  /** MySQL's name for the client's address. */
+  readonly clientHost?: string
+  readonly skipsGrantTables?: boolean | undefined
   /** By their lowercase text, such as `version()`. */
   readonly functions: Readonly<Record<string, string>>
   tableFile(database: string): string
+}
+
+/** `object` is '' for the database itself, and else `schema`, a table or a role. In MySQL and MongoDB, `*` stands for all. */
+export function grantKey(grantee: string, privilege: string, database = '', object = ''): string {
+  return [grantee, privilege, database, object].join('\t')
 }
 
 export const noRows: Table = { columns: [], rows: [] }
@@ -147,7 +159,9 @@ export function readCatalog(host: Host, directory: string): Catalog | undefined 
 export class CatalogStore {
   catalog: Catalog
   /** Set while the init scripts run. */
-  skipped: { add(summary: string, query: string): void; addUnread(description: string): void } | undefined
+  skipped:
+    | { readonly isEmpty: boolean; add(summary: string, query: string): void; addUnread(description: string): void }
+    | undefined
   readonly #host: Host
   readonly #path: string
   readonly #reported = new Set<string>()
@@ -188,17 +202,27 @@ export class CatalogStore {
     this.#reported.add(check)
   }
 
-  /** There are no privileges: the first account is the superuser. */
+  /** The first account is the superuser. */
   mayAdminister(user: string): boolean {
     return this.isInitializing || (this.catalog.passwords[0]?.[0] ?? user) === user
   }
 
-  skipPrivilegeCheck(user: string): void {
-    if (!this.mayAdminister(user))
-      this.reportSkippedCheck('The privilege check for accounts other than the superuser', {
-        type: 'unchecked-privileges',
-        user,
-      })
+  /** Whether `check` passes, or does not apply: to the superuser, or where privileges are not known. */
+  permits(user: string, check: (grants: NonNullable<Catalog['grants']>) => boolean): boolean {
+    const { grants, roleOptions = [] } = this.catalog
+    const option = roleOptions.findLast(([role, word]) => role === user && word.endsWith('superuser'))?.[1]
+    if (this.mayAdminister(user) || option === 'superuser') return true
+    if (grants) return check(grants)
+    this.reportSkippedCheck('The check of privileges that skipped statements may grant', {
+      type: 'unchecked-privileges',
+      user,
+    })
+    return true
+  }
+
+  setGrants(keys: readonly string[], isGranted = true): void {
+    const { grants } = this.catalog
+    if (grants) this.update({ grants: { ...grants, ...Object.fromEntries(keys.map((key) => [key, isGranted])) } })
   }
 
   update(change: Partial<Catalog>): void {

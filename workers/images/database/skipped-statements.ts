@@ -16,6 +16,7 @@ const changesAnything =
 
 const changesTables = /^(CREATE|ALTER TABLE|INSERT|UPDATE|DELETE|COPY) /
 const keepsData = /\bowner\s+to\b|\b(en|dis)able\s+keys\b/i
+const changesPrivileges = /\b(grant|revoke|owner|role|user|schema|authorization)\b/i
 const runsCode = /^(do|call|execute|rename|create\s+extension|\\if)\b|\\gexec$|\brename\s+to\b/i
 
 export class SkippedStatements {
@@ -30,6 +31,11 @@ export class SkippedStatements {
     this.#log = log
   }
 
+  /** While this holds, an error cannot follow from something that was skipped. */
+  get isEmpty(): boolean {
+    return this.#summaries.size === 0 && !this.#store.catalog.hasUnreadScripts
+  }
+
   /** `summary` is the statement without its values, such as `CREATE TABLE items`. */
   add(summary: string, query: string): void {
     if (this.#summaries.size === 0) this.#host.trace.reportCause({ type: 'skipped-init-statement', statement: summary })
@@ -39,6 +45,7 @@ export class SkippedStatements {
     if (changesAnything.test(query)) this.#markUncertain(() => true)
     else if (!isData && changesPassword.test(query)) this.#markUncertain((user) => query.includes(user))
     else if (!isData && changesNames.test(query)) this.#markUncertain(() => false)
+    if (!isData && changesPrivileges.test(query)) this.#store.update({ grants: undefined })
     const { skipped = [] } = this.#store.catalog
     const isRemembered = changesTables.test(summary) && !keepsData.test(query)
     if (runsCode.test(query) || skipped.length >= maxRemembered) this.#markUnread()
@@ -59,12 +66,16 @@ export class SkippedStatements {
   }
 
   #markUnread(): void {
-    this.#store.update({ hasUnreadScripts: true })
+    this.#store.update({ hasUnreadScripts: true, grants: undefined })
   }
 
   #markUncertain(isAffected: (user: string) => boolean): void {
     const { passwords, uncertainUsers = [] } = this.#store.catalog
     const users = new Set([...uncertainUsers, ...passwords.map(([user]) => user).filter(isAffected)])
-    this.#store.update({ hasSkippedAccounts: true, ...(users.size > 0 && { uncertainUsers: [...users] }) })
+    this.#store.update({
+      hasSkippedAccounts: true,
+      grants: undefined,
+      ...(users.size > 0 && { uncertainUsers: [...users] }),
+    })
   }
 }

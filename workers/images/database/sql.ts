@@ -3,7 +3,7 @@
 import { notSupported } from '../../apimachinery/not-supported.ts'
 import { attempt } from '../../os/fs/errno.ts'
 import { dirname } from '../../os/fs/path.ts'
-import { privilegeCaveat, readGrant } from './privileges.ts'
+import { readGrant } from './privileges.ts'
 import type { Account, Catalog, CatalogStore, Reply, Session } from './server.ts'
 import { excerpt, openConditionalComments, unbalancedToken } from './statements.ts'
 
@@ -32,23 +32,9 @@ export function runSql(statement: string, dialect: SqlDialect, session: Session)
     select(query, functions, dialect) ?? (store.mayAdminister(user) ? administer(query, dialect, session) : undefined)
   if (reply) return reply
   const grant = readGrant(query, dialect.name === 'postgres', session)
-  if (grant)
-    return grant.tables?.[0] && !store.isInitializing
-      ? missingTable(grant.tables, dialect, session).then((error) => error ?? grant.reply)
-      : grant.reply
-  return runWithEngine(query, dialect, session)
-}
-
-async function missingTable(
-  tables: readonly string[],
-  dialect: SqlDialect,
-  session: Session,
-): Promise<Reply | undefined> {
-  for (const table of tables) {
-    const reply = await runWithEngine(`select 1 from ${table} limit 0`, dialect, session)
-    if ('error' in reply && !reply.unsupported) return { error: reply.error.replace(/\n.*/s, '') }
-  }
-  return undefined
+  if (!grant) return runWithEngine(query, dialect, session)
+  if (!('privileges' in grant)) return grant
+  return session.host.load(() => import('./tables/apply-grant.ts')).then(({ applyGrant }) => applyGrant(grant, session))
 }
 
 async function runWithEngine(query: string, { name }: SqlDialect, session: Session): Promise<Reply> {
@@ -58,7 +44,7 @@ async function runWithEngine(query: string, { name }: SqlDialect, session: Sessi
   const skipped = skippedStatement(query, store.catalog)
   if ('gap' in reply) return unsupported(query, reply.gap)
   if (store.isInitializing) {
-    if (!('error' in reply)) return reply
+    if (!('error' in reply) || store.skipped?.isEmpty) return reply
     // The error may follow from any statement that was skipped, so it does not stop the container.
     host.stdio.stderr(`${reply.error}\n`)
     if (!skipped && !store.catalog.hasUnreadScripts)
@@ -209,8 +195,17 @@ function administer(query: string, dialect: SqlDialect, session: Session): Reply
   if (change && !isPostgres && kind === 'role' && name === 'root' && scope === undefined) keepLocalRoot(store, catalog)
   // Only the first account of a list, and the first password of an account, is stored.
   if (!isPostgres && kind === 'role' && /,|\bretain\b/i.test(rest.replace(passwordClause, ''))) return undefined
-  const isNewAccount = verb === 'CREATE' && kind === 'role'
-  return change && (isNewAccount ? { ...done, caveat: privilegeCaveat } : done)
+  if (change && verb === 'DROP' && (isPostgres || kind === 'role')) forgetGrants(store, kind === 'role' ? 0 : 2, name)
+  if (change && isPostgres && /\b(role|group|admin|user)\b/i.test(rest.replace(passwordClause, '')))
+    store.update({ grants: undefined })
+  return change && done
+}
+
+/** `field` is the position of `name` in a key. */
+function forgetGrants(store: CatalogStore, field: number, name: string): void {
+  const { grants } = store.catalog
+  const kept = Object.entries(grants ?? {}).filter(([key]) => key.split('\t')[field] !== name)
+  if (grants) store.update({ grants: Object.fromEntries(kept) })
 }
 
 /** A new password for 'root'@'%' leaves that of 'root'@'localhost' as it was. */

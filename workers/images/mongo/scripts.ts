@@ -14,7 +14,7 @@ import {
   type Request,
   type ShellRequest,
 } from '../database/server.ts'
-import { acceptsLogin, addUser } from './accounts.ts'
+import { acceptsLogin, addUser, grantRoles, mayRun } from './accounts.ts'
 
 export type MongoServer = {
   readonly host: Host
@@ -49,18 +49,22 @@ export async function runShellScript(server: MongoServer, request: Request, shel
   }
   const calls: ShellCalls & Readonly<Record<string, (...args: string[]) => unknown>> = {
     ...fileCalls(server),
-    authorize: (command) => {
+    authorize: (command, name) => {
       if (!server.requiresLogin || store.isInitializing) return
       if (!login.user) throw new CallFailure(`Command ${command} requires authentication`)
-      store.skipPrivilegeCheck(login.user)
+      if (name && !mayRun(store, login.user, name, command))
+        throw new CallFailure(`not authorized on ${name} to execute command { ${command}: … }`)
     },
     logIn: (name, secret, source) => {
       const given = { user: name, password: secret, authSource: source }
       if (acceptsLogin(store, given)) login = given
       return login === given
     },
-    createUser: (...account) =>
-      (store.mayAdminister(login.user) || !server.requiresLogin) && addUser(store, ...account),
+    createUser: (name, secret, source, roles) => {
+      const isAdded = (store.mayAdminister(login.user) || !server.requiresLogin) && addUser(store, name, secret, source)
+      if (isAdded) grantRoles(store, name, source, roles)
+      return isAdded
+    },
     unsupported: (feature) => {
       if (!store.skipped) return failWithout(feature)
       if (/user|load/i.test(feature)) store.skipped.addUnread(feature)
@@ -105,7 +109,8 @@ export async function runShellScript(server: MongoServer, request: Request, shel
     database: outcome.database,
     ...(outcome.exitCode >= 0 && !store.skipped && { exitCode: outcome.exitCode }),
   }
-  if (error && !store.skipped) return { error, shell: result, ...(unsupported && { unsupported }) }
+  if (error && (!store.skipped || (store.skipped.isEmpty && !unsupported)))
+    return { error, shell: result, ...(unsupported && { unsupported }) }
   if (error && !unsupported) host.trace.reportCause({ type: 'ignored-init-error', error })
   if (error) store.skipped?.addUnread(`The rest of a script that failed (${unsupported ?? error})`)
   return { ...noRows, shell: result }

@@ -48,7 +48,7 @@ export const mongod: Behavior = (argv, context) => async (host) => {
     )
   const directory = directoryOf(argv)
   const stored = readCatalog(host, directory)
-  const catalog: Catalog = stored ?? { passwords: user ? [[user, password, 'admin']] : [], databases: [] }
+  const catalog: Catalog = stored ?? { passwords: user ? [[user, password, 'admin']] : [], databases: [], grants: {} }
   if (isDirect && catalog.passwords.length === 0 && (rootUser || host.fs.tryReaddir(scriptDirectory).length > 0))
     host.trace.reportCause({ type: 'skipped-entrypoint', server: 'mongod', isFatal: false })
   const error = !stored && initialize(host, directory, catalog, 'WiredTiger', 'WiredTiger\n', mongoLayout)

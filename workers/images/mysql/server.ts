@@ -3,6 +3,7 @@
 import type { Host } from '../../simulation/host.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
 import type { Behavior, ContainerContext } from '../behavior.ts'
+import { allPrivileges, mayEnter } from '../database/access.ts'
 import { reportRejectedLogin, reportUnmountedData } from '../database/causes.ts'
 import { skipsEntrypoint } from '../database/entrypoint.ts'
 import { runInitScripts } from '../database/init-scripts.ts'
@@ -14,6 +15,7 @@ import {
   CatalogStore,
   type DatabaseEndpoint,
   fileNameOf,
+  grantKey,
   initialize,
   noRows,
   type RequestHandler,
@@ -138,7 +140,9 @@ export const mysqld: Behavior = (argv, context) => async (host) => {
   context.chargeMemory(410 << 20)
   await (isNew ? host.clock.sleep(1_500) : startUp(host, 1_500))
   const store = new CatalogStore(host, directory, readCatalog(host, directory) ?? catalogOf(host, ''))
-  const sessionOf = (user: string, database: string): Session => ({
+  const sessionOf = (user: string, database: string, clientHost = 'localhost'): Session => ({
+    clientHost,
+    skipsGrantTables: endpoint.skipsGrantTables,
     host,
     store,
     user,
@@ -166,12 +170,17 @@ export const mysqld: Behavior = (argv, context) => async (host) => {
         error: `ERROR 1045 (28000): Access denied for user ${account} (using password: ${password ? 'YES' : 'NO'})`,
       }
     }
+    const isChecked = !isOpen && catalog.grants && database && !/^(information|performance)_schema$/i.test(database)
+    if (isChecked && !mayEnter({ store, user, database })) {
+      const scope = accountFor(catalog.passwords, user, client)?.[2] ?? '%'
+      return { error: `ERROR 1044 (42000): Access denied for user '${user}'@'${scope}' to database '${database}'` }
+    }
     if (database && !awaitsInitFile && !store.acceptsDatabase(database))
       return { error: `ERROR 1049 (42000): Unknown database '${database}'` }
     if (query === '') return noRows
     if (/^show\s+databases$/i.test(query))
       return { columns: ['Database'], rows: [...catalog.databases].sort().map((name) => [name]) }
-    return runSql(query, dialect, sessionOf(user, database))
+    return runSql(query, dialect, sessionOf(user, database, client.isLocal ? 'localhost' : client.address))
   }
   const client = 'MYSQL_PWD=$MYSQL_ROOT_PASSWORD mysql --no-defaults -hlocalhost -uroot --database="$MYSQL_DATABASE"'
   const env = {
@@ -320,5 +329,8 @@ function catalogOf(host: Host, randomPassword: string): Catalog {
       ...(user && password ? [[user, password] as const] : []),
     ],
     databases: [...systemDatabases, database].filter(Boolean),
+    grants: Object.fromEntries(
+      user && database ? allPrivileges.map((one) => [grantKey(user, one, database, '*'), true]) : [],
+    ),
   }
 }

@@ -1,7 +1,9 @@
 // postgres, with what the image's entrypoint does on an empty data directory.
+
 import { attempt } from '../../os/fs/errno.ts'
 import type { Host } from '../../simulation/host.ts'
 import type { Behavior, ContainerContext } from '../behavior.ts'
+import { databaseOwner, postgresAllows } from '../database/access.ts'
 import { reportRejectedLogin, reportUnmountedData } from '../database/causes.ts'
 import { skipsEntrypoint } from '../database/entrypoint.ts'
 import { runInitScripts } from '../database/init-scripts.ts'
@@ -120,6 +122,11 @@ export const postgres: Behavior = (argv, context) => async (host) => {
       return { error: `FATAL:  password authentication failed for user "${user}"` }
     }
     if (!store.acceptsDatabase(database)) return { error: `FATAL:  database "${database}" does not exist` }
+    const caller = { store, user, database }
+    if (catalog.grants && !postgresAllows(caller, 'connect', '', databaseOwner(caller), true))
+      return {
+        error: `FATAL:  permission denied for database "${database}"\nDETAIL:  User does not have CONNECT privilege.`,
+      }
     if (query === '') return noRows
     const majorVersion = Number(major)
     if (/^\\l(ist)?;?$/.test(query)) return listDatabases(catalog, majorVersion)
@@ -232,6 +239,7 @@ function catalogOf(host: Host, context: ContainerContext, version: string): Cata
     // The entrypoint passes it in a file, of which initdb keeps the first line (`get_su_pwd` in initdb.c).
     passwords: [[user, setting(host, 'POSTGRES_PASSWORD').replace(/\r*(\n.*)?$/s, '')]],
     databases: [...new Set(['postgres', 'template1', setting(host, 'POSTGRES_DB') || user])],
+    grants: {},
     isOpen:
       host.env['POSTGRES_HOST_AUTH_METHOD'] === 'trust' ||
       (!setting(host, 'POSTGRES_PASSWORD') && trustsByDefault(oldestVersion(context, version))),

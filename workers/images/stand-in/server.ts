@@ -14,6 +14,7 @@ import type { Behavior, ContainerContext } from '../behavior.ts'
 import { stopOnInterrupt } from '../serve.ts'
 import { assumeOutput } from './assumed-files.ts'
 import { badReleaseOf } from './bad-release.ts'
+import { knownExit } from './known-exit.ts'
 import { Listeners } from './listeners.ts'
 import { lacksMariaDbPassword } from './mariadb.ts'
 import { expandVariables } from './responses.ts'
@@ -73,6 +74,9 @@ export function standIn(subject?: string, isOneShot = false): Behavior {
       if (client) return runClient(host, context, basename(client))
     }
     if (!context.imageLabels[registeredLabel] && lacksMariaDbPassword(host, context)) return 1
+    const isGuessed = !context.imageLabels[registeredLabel] && Object.keys(behavior).length === 0 && !subject
+    const exitCode = isGuessed ? knownExit(host, context) : undefined
+    if (exitCode !== undefined) return exitCode
     const code = await runServer(host, context, behavior, notice, subject && notice, isOneShot)
     // A script that fails for lack of the real program's output has met a gap.
     if (code === 0 && !behavior.logs) {

@@ -17,20 +17,17 @@ export function serveSession(
 ): void {
   const { request } = exchange
   const user = findUser(host.fs, request.user)
-  if (user?.name !== request.user || /(nologin|false)$/.test(user.shell)) {
+  // root and a Vagrant box's account come with keys. A command that installs a key stands for a login with a password.
+  const hasKey =
+    user?.uid === 0 ||
+    user?.name === 'vagrant' ||
+    (request.type === 'session' && request.command?.includes('authorized_keys')) ||
+    host.fs.tryRead(`${user?.home}/.ssh/authorized_keys`)
+  if (user?.name !== request.user || /(nologin|false)$/.test(user.shell) || !hasKey) {
     exchange.respond({ refusal: 'Permission denied (publickey).' })
     return exchange.end()
   }
   exchange.respond({ refusal: '' })
-  // root and a Vagrant box's account come with keys. A command that installs a key stands for a login with a password.
-  const installsKey = request.type === 'session' && request.command?.includes('authorized_keys')
-  if (
-    user.uid !== 0 &&
-    user.name !== 'vagrant' &&
-    !installsKey &&
-    !host.fs.tryRead(`${user.home}/.ssh/authorized_keys`)
-  )
-    host.trace.reportCause({ type: 'unchecked-ssh-key', subject: user.name })
   const { fs, env } = loginAs(host.fs, user)
   const { onNotice, takeNotice } = pendingNotice()
   const end = (code: number): void => {

@@ -131,7 +131,13 @@ const update: Verb = async (invocation, installer) => {
       }
       // A network failure is only a warning: apt goes on with the lists that it has.
       await fetchFile(host, index, (reason) => new Failure(`W: Failed to fetch ${index}  ${reason}`, 0))
-      if (keyring && !fs.tryRead(keyring)) host.trace.reportCause({ type: 'missing-apt-key', subject: keyring })
+      if (keyring && !fs.tryRead(keyring)) {
+        const source = `${url} ${suite} InRelease`
+        throw new Failure(
+          `W: GPG error: ${source}: The following signatures couldn't be verified because the public key is not available: NO_PUBKEY\nE: The repository '${source}' is not signed.`,
+          100,
+        )
+      }
       report(fs.access(path) ? 'Hit' : 'Get')
       fs.mkdir(dirname(path), { recursive: true })
       fs.writeFile(path, '')

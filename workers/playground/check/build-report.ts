@@ -10,6 +10,7 @@ import { readImageDescription } from '../../well-known/image-description.ts'
 import { installPhases } from '../../well-known/install-hooks.ts'
 import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
 import { type App, appsByUid, containersOf } from '../problems/apps.ts'
+import { formerNotes } from '../problems/causes/notes.ts'
 import { code } from '../problems/causes/wording.ts'
 import { findNotes, findWarnings } from '../problems/find-problems.ts'
 import { keyFor, keyText } from '../problems/finding.ts'
@@ -148,9 +149,7 @@ function unusedAcceptances(
   findings: readonly Acceptable[],
 ): ReportWarning[] {
   return (value.accept ?? []).flatMap((acceptance, index) => {
-    // Descriptions written for 1.0.0 may accept its note on each stand-in.
-    if (acceptance.cause === 'stand-in-assumptions' || findings.some((finding) => accepts(acceptance, finding)))
-      return []
+    if (formerNotes.includes(acceptance.cause) || findings.some((finding) => accepts(acceptance, finding))) return []
     const entry = code(`${acceptance.cause} ${acceptance.object ?? ''}`.trim())
     const text = {
       en: `${entry} is accepted, but there is no such finding.`,

@@ -6,6 +6,7 @@ import type { KubeObject } from '../../apimachinery/object.ts'
 import type { Container, Pod, Service } from '../../apis/core/types.ts'
 import { isModeledAddOn } from '../../cluster/modeled-add-ons.ts'
 import type { Basis, Problem } from '../../contract/problems.ts'
+import { loopbackSetting } from '../../well-known/loopback-setting.ts'
 import { namedHosts } from '../../well-known/named-hosts.ts'
 import { referencesOf } from '../references/references-of.ts'
 import { sharedMounts } from './shared-mounts.ts'
@@ -15,6 +16,8 @@ type FailureBasis = { readonly basis: Basis; readonly needs?: Problem['needs'] }
 
 export function failureBasis(survey: Survey, pod: Pod, container: Container, evidence: string): FailureBasis {
   if (lacksCommandFlag(container, evidence)) return { basis: 'manifest' }
+  if (/probe failed.*connection refused/s.test(evidence) && loopbackSetting(wordsOf(container).join(' '), new Map()))
+    return { basis: 'manifest' }
   if (/probe failed.*(connection refused|statuscode: 404)/s.test(evidence) && isModeledAddOn(container))
     return { basis: 'simulation' }
   if (readsStandIn(survey, pod, evidence) || readsGuessedFiles(survey, pod, container, evidence))

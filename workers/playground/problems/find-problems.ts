@@ -27,8 +27,8 @@ import { duplicateProblems, duplicateWarnings } from './detectors/duplicates.ts'
 import { entryProblems, tlsHostWarnings } from './detectors/entries.ts'
 import { failedPodProblems } from './detectors/failed-pods.ts'
 import { hookProblems } from './detectors/hooks.ts'
-import { ingressReadyNotes, minikubePolicyNotes, nonRootNotes, retiredImageNotes } from './detectors/leniencies.ts'
-import { cgroupDriverNotes, podLimitNotes, staticPodNotes } from './detectors/node-notes.ts'
+import { minikubePolicyNotes, nonRootNotes, retiredImageNotes } from './detectors/leniencies.ts'
+import { cgroupDriverNotes } from './detectors/node-notes.ts'
 import { nodeProblems } from './detectors/nodes.ts'
 import { portMappingProblems, rewriteWarnings } from './detectors/outside-requests.ts'
 import { policyProblems, policyWarnings, unenforcedPolicies } from './detectors/policies.ts'
@@ -104,15 +104,12 @@ const noteDetectors: readonly Detector[] = [
   assumedCallNotes,
   realImageNotes,
   reportedNotes,
-  ingressReadyNotes,
   retiredImageNotes,
   minikubePolicyNotes,
   nonRootNotes,
   privateImageNotes,
   webhookTrustNotes,
-  podLimitNotes,
   cgroupDriverNotes,
-  staticPodNotes,
 ]
 
 /** A view asks for problems, warnings and notes, which share one pass. */

@@ -1,7 +1,7 @@
 import { isTypo } from '#workers/lib/similar-names.ts'
 import { parseImageReference } from '../../apimachinery/image-reference.ts'
 
-/** Stand-ins whose Dockerfiles set no `USER`, except in the variants `cli` and `ubi`. real-images/image-facts.ts names the sources. */
+/** Stand-ins whose Dockerfiles set no `USER`, except in the variants `cli` and `ubi`. well-known/image-facts.ts names the sources. */
 const rootImages =
   'drupal eclipse-temurin ghost golang mariadb nextcloud openjdk php rabbitmq ruby tomcat wordpress'.split(' ')
 

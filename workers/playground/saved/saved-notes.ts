@@ -8,10 +8,7 @@ import { type CauseReport, type CommandCause, causeTopic, type ReportedCause } f
 /** The text field that each note has besides its type. */
 const fields: Readonly<Record<CommandCause['type'], 'subject'> & Partial<Record<ReportedCause['type'], string>>> = {
   'assumed-chart-version': 'subject',
-  'etcd-listen-address': 'subject',
   'ignored-init-error': 'error',
-  'missing-apt-key': 'subject',
-  'no-shell-in-image': 'subject',
   'partial-name-lookup': 'subject',
   'removed-helm-flag': 'subject',
   'retired-software': 'subject',
@@ -20,10 +17,6 @@ const fields: Readonly<Record<CommandCause['type'], 'subject'> & Partial<Record<
   'unchecked-login': 'type',
   'unchecked-privileges': 'user',
   'unchecked-schema': 'subject',
-  'unchecked-ssh-key': 'subject',
-  'unfollowed-redirect': 'subject',
-  'unpublished-chart-version': 'subject',
-  'unverified-server': 'subject',
 }
 
 export function withNotes(cluster: Cluster, machine: MachineState): MachineState {

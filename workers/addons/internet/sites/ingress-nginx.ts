@@ -1,4 +1,5 @@
 // The static manifests of ingress-nginx, with its admission webhook.
+import { compareVersions } from '#workers/lib/compare-versions.ts'
 import type { Download } from '../download.ts'
 import { githubRepository } from '../github.ts'
 import { type Fields, fieldEnv, grant, manifest, object, rules, workload } from '../manifests.ts'
@@ -16,12 +17,16 @@ const labelsOf = (component: string) => ({
 const labels = labelsOf('controller')
 
 const ingressReady = { matchExpressions: [{ key: 'ingress-ready', operator: 'In', values: ['true'] }] }
-/** Unlike upstream, where some releases require the label of the node with the port mappings, every release prefers it. */
-const onKind = {
-  tolerations: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }],
-  affinity: {
-    nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference: ingressReady }] },
-  },
+
+/** Releases before 1.12 require the label of the node with the port mappings. Unlike upstream, later ones prefer it. */
+function onKind(version: string): Fields {
+  const preferred = [{ weight: 100, preference: ingressReady }]
+  return {
+    tolerations: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }],
+    ...(compareVersions(version, '1.12') < 0
+      ? { nodeSelector: { 'ingress-ready': 'true' } }
+      : { affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: preferred } } }),
+  }
 }
 
 function controllerPod(version: string, provider: string): Fields {
@@ -139,7 +144,7 @@ const repository = githubRepository({
     Object.fromEntries(
       ['baremetal', 'cloud', 'kind'].map((one) => [
         `deploy/static/provider/${one}/deploy.yaml`,
-        deployment(version, one, one === 'kind' ? onKind : {}),
+        deployment(version, one, one === 'kind' ? onKind(version) : {}),
       ]),
     ),
 })
@@ -169,7 +174,7 @@ function example(container: Fields): string {
 const guideFiles: readonly Download[] = [
   {
     url: 'kind.sigs.k8s.io/examples/ingress/deploy-ingress-nginx.yaml',
-    body: () => deployment('1.12.1', 'kind', onKind),
+    body: () => deployment('1.12.1', 'kind', onKind('1.12.1')),
   },
   {
     url: 'kind.sigs.k8s.io/examples/ingress/usage.yaml',

@@ -4,6 +4,8 @@
 import type { FieldError } from '#workers/apimachinery/field-error.ts'
 import { forbidden } from '#workers/apimachinery/field-error.ts'
 import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { retirementOf } from '#workers/well-known/retired-software.ts'
+import { storedFieldWarnings } from '../../stored-fields.ts'
 import type { Container, PodSpec, Volume } from '../types.ts'
 
 type Rule<T> = {
@@ -72,7 +74,25 @@ export function noEffectWarnings(spec: PodSpec, path: string): string[] {
         if (recursiveReadOnly !== 'Disabled') fields.push(`${at}.volumeMounts[${j}].recursiveReadOnly`)
       })
     })
-  return fields.map((field) => `${path}.${field} has no effect in this simulation`)
+  const ofContainers = (['initContainers', 'containers'] as const).flatMap((list) =>
+    (spec[list] ?? []).flatMap((container, i) => [
+      ...storedFieldWarnings('Container', container, `${path}.${list}[${i}].`),
+      ...withdrawnImageWarnings(container.image ?? '', `${path}.${list}[${i}].image`),
+    ]),
+  )
+  return [
+    ...fields.map((field) => `${path}.${field} has no effect in this simulation`),
+    // The user of `kubectl debug node` has not asked for its `hostIPC`.
+    ...(spec.containers[0]?.name === 'debugger' ? [] : storedFieldWarnings('PodSpec', spec, `${path}.`)),
+    ...ofContainers,
+  ]
+}
+
+/** Tutorials still use these images, which once could be pulled. */
+function withdrawnImageWarnings(image: string, path: string): string[] {
+  const { archive, isWithdrawn, since } = retirementOf(image) ?? {}
+  if (!archive && !isWithdrawn) return []
+  return [`${path}: ${image} was withdrawn in ${since}. It runs in this simulation, but a real cluster cannot pull it`]
 }
 
 function rejections<T>(rules: readonly Rule<T>[], object: T, path: string): FieldError[] {

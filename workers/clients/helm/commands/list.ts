@@ -34,7 +34,10 @@ export const listCommand: Command = {
     const kube = await Kube.connect(context)
     const namespace = flags.bool('all-namespaces') ? '' : kube.namespace
     const all = await listReleases(kube, namespace, flags.string('selector'))
-    if (flags.bool('all')) context.host.trace.reportCause({ type: 'removed-helm-flag', subject: 'helm list --all' })
+    if (flags.bool('all')) {
+      context.host.trace.reportCause({ type: 'removed-helm-flag', subject: 'helm list --all' })
+      context.err('Warning: only Helm 3 has -a and --all. Helm 4 rejects them, and lists releases in every state.\n')
+    }
     const wanted = flags.bool('all') ? [] : states.filter((state) => flags.bool(state))
     const latest =
       wanted.join() === 'superseded'

@@ -3,6 +3,7 @@
 import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import { sha256 } from '#workers/lib/hash.ts'
 import { equivalentAnnotation, ociMirror } from '#workers/protocols/helm.ts'
+import { passNotice } from '#workers/simulation/notices.ts'
 import { retirementOf } from '#workers/well-known/retired-software.ts'
 import { unpackChart } from '../chart/archive.ts'
 import { type Chart, chartOf } from '../chart/chart.ts'
@@ -46,11 +47,15 @@ export async function downloadChart(
   const url = await urlOf(context, source)
   const archive = await fetchUrl(context.host, url)
   // An equivalent chart runs the official images, so its pods do not show where it came from.
-  if (retirementOf(url)) context.host.trace.reportCause({ type: 'retired-software', subject: url })
+  const retired = retirementOf(url)
+  if (retired) {
+    context.host.trace.reportCause({ type: 'retired-software', subject: url })
+    passNotice(
+      context.host,
+      `the real chart fails to pull its images, which ${retired.name} moved to ${retired.archive} in ${retired.since}.`,
+    )
+  }
   const chart = chartOf(unpackChart(archive, source.reference))
-  const { name, version, annotations } = chart.metadata
-  if (annotations?.[equivalentAnnotation] && Number.parseInt(version, 10) < (firstMajors.get(name) ?? 0))
-    context.host.trace.reportCause({ type: 'unpublished-chart-version', subject: `${name} ${version}` })
   if (source.reference.startsWith('oci://'))
     context.err(
       `Pulled: ${source.reference.slice('oci://'.length).replace(/:[^/]*$/, '')}:${chart.metadata.version}\nDigest: sha256:${sha256(archive)}\n`,
@@ -108,9 +113,11 @@ function find({ host }: Context, index: Index, base: string, name: string, const
   // An equivalent chart lists few versions, but is served under every one up to its newest major version.
   const [, named, major] =
     /^[~^v]?((\d+)\.\d+\.\d+)$/.exec(constraint.replace(/\.[x*]/g, '.0').replace(/^([~^v]?\d+\.\d+)$/, '$1.0')) ?? []
-  const isServed = newest?.annotations?.[equivalentAnnotation] && Number(major) <= Number.parseInt(newest.version, 10)
-  if (!listed && isServed && Number(major) >= (firstMajors.get(name) ?? 0))
-    host.trace.reportCause({ type: 'assumed-chart-version', subject: `${name} ${named}` })
+  const isServed =
+    newest?.annotations?.[equivalentAnnotation] &&
+    Number(major) >= (firstMajors.get(name) ?? 0) &&
+    Number(major) <= Number.parseInt(newest.version, 10)
+  if (!listed && isServed) host.trace.reportCause({ type: 'assumed-chart-version', subject: `${name} ${named}` })
   const url = listed ?? (isServed ? `${name}-${named}.tgz` : undefined)
   return url === undefined || url.includes('://') ? url : `${base.replace(/\/+$/, '')}/${url}`
 }

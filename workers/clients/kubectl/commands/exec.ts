@@ -7,10 +7,6 @@ import { infosFromFiles } from '../resource/selection.ts'
 import { hasTerminal, streamContainer } from '../streams/container-stream.ts'
 import { chooseContainer, podsBehind } from '../streams/pod-target.ts'
 
-/** Their models have a shell and its tools. */
-const distrolessComponent =
-  /^registry\.k8s\.io\/(kube-(apiserver|controller-manager|scheduler)|coredns|metrics-server)\b/
-
 export const exec: Command = {
   name: 'exec',
   short: 'Execute a command in a container.',
@@ -40,9 +36,6 @@ export const exec: Command = {
     if (phase === 'Succeeded' || phase === 'Failed')
       fail(`cannot exec into a container in a completed pod; current phase is ${phase}`)
     const container = chooseContainer(pod, context.flags.string('container'), context.err)
-    const image = pod.spec.containers.find(({ name }) => name === container)?.image ?? ''
-    if (distrolessComponent.test(image) && /(^|\/)(sh|bash|cat|ls|env|ps)$/.test(rest[0] ?? ''))
-      context.host.trace.reportCause({ type: 'no-shell-in-image', subject: image })
     const { flags } = context
     const stdin = flags.bool('stdin')
     const tty = hasTerminal(context, { stdin, tty: flags.bool('tty'), quiet: flags.bool('quiet') })

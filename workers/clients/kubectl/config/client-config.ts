@@ -143,10 +143,7 @@ function transport(
   user: KubeconfigEntry,
 ): ReturnType<typeof transportOf> {
   try {
-    const settings = transportOf(url, cluster, user, (path) => readFile(host, absolutePath(host, path)))
-    if (url.startsWith('https:') && !settings.handshake && cluster.fields['insecure-skip-tls-verify'] !== true)
-      host.trace.reportCause({ type: 'unverified-server', subject: url })
-    return settings
+    return transportOf(url, cluster, user, (path) => readFile(host, absolutePath(host, path)))
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error
     return fail(error.message.replace('invalid configuration: ', ''))

@@ -21,6 +21,7 @@ import {
 } from '#workers/apimachinery/status-error.ts'
 import { conversionOf, type Kind, type Strategy } from '#workers/apis/define-kind.ts'
 import { validateAnyObjectMeta, validateAnyObjectMetaUpdate } from '#workers/apis/object-meta-validation.ts'
+import { storedFieldWarnings } from '#workers/apis/stored-fields.ts'
 import type { Host } from '#workers/simulation/host.ts'
 import { type AdmissionChain, type Attributes, NotYet, Pause, type Payload } from '../admission/admission.ts'
 import { versionError } from '../endpoints/list-options.ts'
@@ -175,6 +176,7 @@ export class Registry {
     const errors = firstErrors(() => kind.strategy.validate(prepared))
     if (errors.length > 0) reject(invalidStatus(kind.storedAs ?? kind, prepared.metadata.name, errors))
     for (const text of kind.strategy.warnings?.(prepared, undefined) ?? []) warn(write.context, text)
+    for (const text of storedFieldWarnings(kind.kind, prepared)) warn(write.context, text)
     this.#admission.validate({ ...attributes, object: prepared })
     return withOwners(
       prepared,
@@ -279,6 +281,8 @@ export class Registry {
     )
     if (errors.length > 0) reject(invalidStatus(this.kind.storedAs ?? this.kind, write.name, errors))
     for (const text of strategy.warnings?.(prepared, existing) ?? []) warn(write.context, text)
+    for (const text of storedFieldWarnings(this.kind.kind, prepared))
+      if (!storedFieldWarnings(this.kind.kind, existing).includes(text)) warn(write.context, text)
     this.#admission.validate({ ...attributes, object: prepared })
     return withOwners(prepared, this.#ownersAfter(write, existing, sent))
   }

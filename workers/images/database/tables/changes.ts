@@ -1,5 +1,7 @@
 // INSERT, UPDATE and DELETE. SQLite computes the new values, which are converted to their columns' types and written row by row.
+
 import type { Value } from '#workers/programs/embedded/sqlite.ts'
+import { postgresAllows } from '../access.ts'
 import type { Table } from '../server.ts'
 import {
   allColumns,
@@ -25,8 +27,11 @@ export function insert(statement: Statement): Table {
   const { tokens, isPostgres } = statement
   const isIgnoring = !isPostgres && tokens.accept('ignore') !== undefined
   if (!tokens.accept('into') && isPostgres) tokens.unexpected()
-  const table = statement.table()
+  const table = statement.table('insert')
   const named = tokens.isAt('(') ? tokens.tuple(() => statement.column(table)) : undefined
+  const serial = named && table.columns.find((one) => one.generated === 'serial' && !named.includes(one))
+  if (isPostgres && serial && !postgresAllows(statement.session, 'usage', table.id, table.owner))
+    throw new SqlError(`permission denied for sequence ${table.name}_${serial.name}_seq`, '')
   const repeated = named?.find((column, at) => named.indexOf(column) < at)?.name
   if (repeated)
     statement.reject(
@@ -78,7 +83,7 @@ export function insert(statement: Statement): Table {
 
 export function update(statement: Statement): Table {
   const { tokens, isPostgres } = statement
-  const table = statement.table()
+  const table = statement.table('update')
   const scope = scopeOf(statement, table, parseAlias(statement))
   const changes = new Map<Column, Input>()
   tokens.expect('set')
@@ -93,6 +98,7 @@ export function update(statement: Statement): Table {
     changes.set(column, input)
   } while (tokens.accept(','))
   if (scope.hasAggregate) gap('an aggregate in UPDATE')
+  if (statement.tokens.isAt('where')) statement.requirePrivilege('select', table.name)
   const where = scope.filter('where')
   const returning = parseReturning(scope)
   statement.finishParsing()
@@ -125,8 +131,9 @@ export function update(statement: Statement): Table {
 }
 
 export function deleteRows(statement: Statement): Table {
-  const table = statement.table()
+  const table = statement.table('delete')
   const scope = scopeOf(statement, table, parseAlias(statement))
+  if (statement.tokens.isAt('where')) statement.requirePrivilege('select', table.name)
   const where = scope.filter('where')
   const returning = parseReturning(scope)
   statement.finishParsing()

@@ -1,4 +1,5 @@
 // CREATE, ALTER, DROP and TRUNCATE. They change the schema while they are read; a failure discards it.
+import { databaseOwner, postgresAllows } from '../access.ts'
 import { noRows, type Table } from '../server.ts'
 import { gap, SqlError } from './errors.ts'
 import { referencesTo, type TableDefinition } from './schema.ts'
@@ -11,7 +12,12 @@ export function createTable(statement: Statement): Table {
   const { tokens, isPostgres, schema, session } = statement
   const done = { ...noRows, tag: 'CREATE TABLE' }
   const isConditional = tokens.accept('if not exists')
+  const { start } = tokens.peek()
   const name = statement.tableName()
+  const isPublic = session.majorVersion < 15 || session.store.catalog.isVersionGuessed
+  if (!isPostgres) statement.requirePrivilege('create', name)
+  else if (!postgresAllows(session, 'create', 'schema', databaseOwner(session), isPublic))
+    throw new SqlError('permission denied for schema public', '', start)
   if (statement.findTable(name)) {
     statement.skipOrThrow(
       isConditional,
@@ -51,7 +57,7 @@ export function createIndex(statement: Statement, verb: string): Table {
   const isConditional = tokens.isPostgres && tokens.accept('if not exists')
   const name = tokens.isAt('on') ? undefined : tokens.name()
   tokens.expect('on')
-  const table = statement.table()
+  const table = statement.table('index')
   tokens.accept('using btree')
   const columns = tokens.tuple(() => tokens.name())
   statement.finishParsing()
@@ -68,7 +74,7 @@ export function alterTable(statement: Statement): Table {
   const { tokens } = statement
   if (tokens.isAt('if exists')) gap('ALTER TABLE IF EXISTS')
   tokens.accept('only')
-  const table = statement.table()
+  const table = statement.table('alter')
   do {
     if (!tokens.accept('add column', 'add')) gap(`ALTER TABLE ${tokens.peek().key.toUpperCase()}`)
     for (const add of parseElement(statement, table)) add()
@@ -84,6 +90,7 @@ export function dropTable(statement: Statement): Table {
   const cascades = tokens.accept('cascade', 'restrict') === 'cascade' && tokens.isPostgres
   statement.finishParsing()
   for (const name of names) {
+    statement.requirePrivilege('drop', name)
     const table = statement.findTable(name)
     if (!table) {
       statement.skipOrThrow(
@@ -111,7 +118,7 @@ export function dropTable(statement: Statement): Table {
 export function truncate(statement: Statement): Table {
   const { tokens } = statement
   tokens.accept('table')
-  const tables = tokens.list(() => statement.table())
+  const tables = tokens.list(() => statement.table('truncate'))
   const restarts = !tokens.isPostgres || tokens.accept('restart identity')
   statement.finishParsing()
   for (const table of tables) {

@@ -2,7 +2,7 @@
 import { ErrnoError } from '#workers/os/fs/errno.ts'
 import { dirname } from '#workers/os/fs/path.ts'
 import { type Callbacks, loadSqlite, type Sqlite, SqliteError } from '#workers/programs/embedded/sqlite.ts'
-import { type Reply, type Session, setting } from '../server.ts'
+import type { Reply, Session } from '../server.ts'
 import { deleteRows, insert, update } from './changes.ts'
 import { alterTable, createIndex, createTable, dropTable, truncate } from './definitions.ts'
 import { gap, pointAt, SqlError, SqlGap } from './errors.ts'
@@ -82,10 +82,6 @@ export async function runOnTables(
 function run(sqlite: Sqlite, tokens: Tokens, session: Session, verb: string, handler: Handler): Reply {
   const { fs } = session.host
   const database = tokens.isPostgres ? session.database : databaseOf(tokens, session)
-  // The MySQL image grants its user everything in its database.
-  const isGranted =
-    session.user === setting(session.host, 'MYSQL_USER') && database === setting(session.host, 'MYSQL_DATABASE')
-  if (!isGranted) session.store.skipPrivilegeCheck(session.user)
   const path = session.tableFile(database)
   const { schema, image } = decodeTables(fs.access(path) ? fs.readFile(path) : '')
   const save = (bytes: Uint8Array): void => {

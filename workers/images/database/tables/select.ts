@@ -137,7 +137,7 @@ function parseSource(scope: Scope): string {
   if (tokens.isPostgres && tokens.accept('generate_series')) return parseSeries(scope, id)
   if (tokens.isAt('(')) gap('a subquery in FROM')
   if (tokens.peek(1).key === '(') gap(`the function ${tokens.peek().key}()`)
-  const table = statement.table()
+  const table = statement.table('select')
   const name = parseAlias(statement) ?? table.name
   if (sources.some((one) => one.name === name))
     statement.reject(`table name "${name}" specified more than once`, `1066 (42000): Not unique table/alias: '${name}'`)

@@ -1,5 +1,7 @@
 // The state of one statement while it is translated and run.
+
 import type { Connection, Value } from '#workers/programs/embedded/sqlite.ts'
+import { levelsAllow, postgresAllows } from '../access.ts'
 import type { Session } from '../server.ts'
 import { gap, SqlError } from './errors.ts'
 import { type Column, findColumn, type Schema, type TableDefinition } from './schema.ts'
@@ -93,10 +95,29 @@ export class Statement {
     return this.schema.tables.find((one) => one.name === name)
   }
 
+  /** `privilege` is named as in MySQL. */
+  requirePrivilege(privilege: string, name: string): void {
+    const table = this.findTable(name)
+    const { session, database } = this
+    if (this.isPostgres) {
+      const needsOwner = /^(drop|alter|index)$/.test(privilege)
+      if (!table || postgresAllows(session, needsOwner ? 'own' : privilege, table.id, table.owner)) return
+      throw new SqlError(`${needsOwner ? 'must be owner of' : 'permission denied for'} table ${name}`, '')
+    }
+    const needed = privilege === 'truncate' ? 'drop' : privilege
+    if (session.skipsGrantTables || levelsAllow({ ...session, database }, needed, name)) return
+    this.rejectSystemDatabase()
+    throw new SqlError(
+      '',
+      `1142 (42000): ${needed.toUpperCase()} command denied to user '${session.user}'@'${session.clientHost}' for table '${name}'`,
+    )
+  }
+
   /** Reads the name of a table that must exist. */
-  table(): TableDefinition {
+  table(privilege?: string): TableDefinition {
     const { start } = this.tokens.peek()
     const name = this.tableName()
+    if (privilege) this.requirePrivilege(privilege, name)
     const table = this.findTable(name)
     if (table) return table
     this.rejectSystemDatabase()

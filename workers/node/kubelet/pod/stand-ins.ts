@@ -106,6 +106,7 @@ export class StandIns {
       mustComplete: isInit ? container.restartPolicy !== 'Always' : isJob,
       mayComplete: pod.spec.restartPolicy === 'Never' || pod.spec.restartPolicy === 'OnFailure',
       isOnlyContainer: isOnly && pod.spec.containers[0]?.name === container.name,
+      ...(container.envFrom && { hasEnvFrom: true }),
     }
   }
 

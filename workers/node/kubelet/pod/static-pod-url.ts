@@ -8,7 +8,7 @@ import { parseDuration } from '#workers/lib/flags/pflag.ts'
 import { DownloadError, download } from '#workers/os/net/download.ts'
 import type { Host } from '#workers/simulation/host.ts'
 import type { KubeletConfig } from '../config.ts'
-import { podFrom } from './static-pods.ts'
+import { isAdmitted, podFrom } from './static-pods.ts'
 
 /** Calls `onChange` when the manifest changes. The pods stay as they are while it is unreachable or invalid. */
 export function pollStaticPods(
@@ -28,7 +28,7 @@ export function pollStaticPods(
     if (text === last) return
     last = text
     const pods = await podsIn(host, text, nodeName)
-    if (pods) onChange(pods)
+    if (pods) onChange(pods.filter((pod) => isAdmitted(host, pod, url)))
     else warn(`${url}: couldn't parse as single or multiple pods`)
   }
   klog(host, 'I', 'kubelet.go:382', 'Adding pod URL with HTTP header', { URL: url })

@@ -1,10 +1,14 @@
 // Reads static pods from manifests on the node's disk. They run without an API server. Like pkg/kubelet/config/file.go.
+
 import { keyOf } from '#workers/apimachinery/object.ts'
+import { releaseOf } from '#workers/apimachinery/release.ts'
 import type { Pod } from '#workers/apis/core/types.ts'
 import { readYaml } from '#workers/client-go/read-yaml.ts'
+import { klog } from '#workers/component-base/klog.ts'
 import { type ManifestFile, type StaticPodReport, staticPodsTopic } from '#workers/protocols/static-pod-report.ts'
 import type { Host } from '#workers/simulation/host.ts'
 import { hashText } from '#workers/simulation/random.ts'
+import { referencedResource } from './referenced-resource.ts'
 
 const sourceAnnotation = 'kubernetes.io/config.source'
 export const hashAnnotation = 'kubernetes.io/config.hash'
@@ -35,7 +39,7 @@ export async function watchStaticPods(
       const content = host.disk.read(path)
       if (known.get(path)?.content === content) continue
       const pod = await podFrom(host, content, nodeName, defaults)
-      known.set(path, { path, content, pod })
+      known.set(path, { path, content, pod: pod && isAdmitted(host, pod, path) ? pod : undefined })
       if (!pod) (await host.load(() => import('./manifest-problem.ts'))).reportProblem(host, path, content)
     }
     const files = paths.flatMap((path) => known.get(path) ?? [])
@@ -46,6 +50,15 @@ export async function watchStaticPods(
   }
   host.disk.watch(`${folder}/`, () => host.clock.after(0, () => host.spawn(read)))
   await read()
+}
+
+/** Like PreventStaticPodAPIReferences, which is on from 1.34. Logs a rejection. */
+export function isAdmitted(host: Host, pod: Pod, path: string): boolean {
+  const resource = referencedResource(pod)
+  if (!resource || Number(releaseOf(host.disk, 'kubelet').split('.')[1]) < 34) return true
+  const err = `static pods may not reference ${resource}`
+  klog(host, 'E', 'file.go:187', 'Could not process manifest file', { err, path })
+  return false
 }
 
 /** Returns undefined if the content is not a valid Pod manifest. */

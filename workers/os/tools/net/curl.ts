@@ -253,13 +253,6 @@ async function fetchOnce(io: Context, first: Url, given: Request, output: string
     const head = `${responseHead(response).join('\n')}\n\n`
     if (options.has('D')) write(head, options.get('D'))
     if (options.has('i', 'I')) write(head)
-    if (
-      !options.has('L') &&
-      response.status === 200 &&
-      url.host === 'github.com' &&
-      /\/releases\/(latest\/)?download\//.test(url.path)
-    )
-      host.trace.reportCause({ type: 'unfollowed-redirect', subject: url.href })
     const target = options.has('L') ? redirectTarget(url, response) : undefined
     if (target === undefined) {
       const isError = response.status >= 400

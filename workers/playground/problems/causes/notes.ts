@@ -1,7 +1,13 @@
-// What works here, but not on a real cluster. Each note says what would happen there, and how to avoid it.
+// What works here, but may not on a real cluster: the simulation cannot tell, or follows an older release that tutorials use.
+// Each note says what would happen there, and how to avoid it. A failure that is certain is simulated, and has no note.
 import { retirementOf } from '#workers/well-known/retired-software.ts'
 import { defineCause } from './cause.ts'
 import { code } from './wording.ts'
+
+/** Released names that no finding has any more. A ClusterDescription may still accept them. */
+export const formerNotes: readonly string[] = `etcd-listen-address ingress-ready-label missing-apt-key no-shell-in-image
+  pod-limit-exceeded static-pod-reference unchecked-ssh-key unfollowed-redirect unpublished-chart-version unverified-server
+  stand-in-assumptions`.split(/\s+/)
 
 export const noteCauses = {
   'assumed-call-fails': defineCause<{ workload: string; service: string; source: string }>({
@@ -91,19 +97,6 @@ export const noteCauses = {
       ko: '다른 서비스는 모두 있습니다. 실제 프로그램이 이 서비스 없이 동작하는지 확인하세요.',
     }),
   }),
-  'ingress-ready-label': defineCause<{ version: string; node: string }>({
-    summary: 'An older ingress-nginx for kind runs although no node has the label that its real manifest requires.',
-    basis: 'simulation',
-    isNote: true,
-    title: ({ version }) => ({
-      en: `On a real cluster, ingress-nginx ${version} for kind stays Pending, because no node has the label ${code('ingress-ready=true')}.`,
-      ko: `${code('ingress-ready=true')} 레이블이 있는 노드가 없어 실제 클러스터에서는 kind용 ingress-nginx ${version} 파드가 Pending 상태에 머뭅니다.`,
-    }),
-    advice: ({ node }) => ({
-      en: `Label the node that has the port mappings: ${code(`kubectl label node ${node} ingress-ready=true`)}.`,
-      ko: `포트 매핑이 있는 노드에 레이블을 붙이세요: ${code(`kubectl label node ${node} ingress-ready=true`)}.`,
-    }),
-  }),
   'minikube-network-policy': defineCause<{ policy: string }>({
     summary: 'A NetworkPolicy is enforced on a minikube that was started without a plugin for it.',
     basis: 'simulation',
@@ -131,12 +124,12 @@ export const noteCauses = {
     }),
   }),
   'unchecked-privileges': defineCause<{ workload: string; user: string }>({
-    summary: 'A database account has used data without a check of its privileges.',
+    summary: 'A database account has used data unchecked, because its privileges are not known.',
     basis: 'simulation',
     isNote: true,
     title: ({ workload, user }) => ({
-      en: `${code(workload)} lets ${code(user)} use all data, because privileges are not enforced here.`,
-      ko: `여기서는 권한을 검사하지 않으므로 ${code(workload)} 데이터베이스에서 ${code(user)} 계정이 모든 데이터를 쓸 수 있습니다.`,
+      en: `${code(workload)} lets ${code(user)} use all data, because the simulation has not read all that sets its privileges.`,
+      ko: `권한을 정하는 설정을 모두 읽지는 못했으므로 ${code(workload)} 데이터베이스에서 ${code(user)} 계정이 모든 데이터를 쓸 수 있습니다.`,
     }),
     advice: () => ({
       en: 'A real server allows only what the account owns or was granted.',
@@ -157,16 +150,29 @@ export const noteCauses = {
     }),
   }),
   'ignored-init-error': defineCause<{ workload: string; error: string }>({
-    summary: 'A database has started despite an error in an init script.',
+    summary: 'A database has started despite an error in an init script, which may follow from a skipped statement.',
     basis: 'simulation',
     isNote: true,
     title: ({ workload, error }) => ({
-      en: `An init script of ${code(workload)} failed with ${code(error)}. It keeps running here, but a real container exits on an error.`,
-      ko: `${code(workload)} 데이터베이스의 초기화 스크립트가 ${code(error)} 오류로 실패했습니다. 여기서는 계속 실행되지만 실제 컨테이너는 오류가 나면 종료됩니다.`,
+      en: `An init script of ${code(workload)} failed with ${code(error)}. It keeps running here, because an earlier statement was skipped. A real container exits on an error.`,
+      ko: `${code(workload)} 데이터베이스의 초기화 스크립트가 ${code(error)} 오류로 실패했습니다. 앞선 문을 건너뛰었으므로 여기서는 계속 실행되지만 실제 컨테이너는 오류가 나면 종료됩니다.`,
     }),
     advice: () => ({
       en: 'Correct the script, and start again with an empty data directory.',
       ko: '스크립트를 고친 뒤 빈 데이터 디렉터리로 다시 시작하세요.',
+    }),
+  }),
+  'incomplete-init': defineCause<{ workload: string; script: string }>({
+    summary: 'A database has restarted after an init script failed, and does not run its scripts again.',
+    basis: 'manifest',
+    isWarning: true,
+    title: ({ workload, script }) => ({
+      en: `${code(script)} failed at the first start of ${code(workload)}. As on a real cluster, it has restarted without the rest of its init scripts.`,
+      ko: `${code(workload)} 데이터베이스의 첫 시작에서 ${code(script)} 스크립트가 실패했습니다. 실제 클러스터에서처럼 나머지 초기화 스크립트 없이 재시작되었습니다.`,
+    }),
+    advice: () => ({
+      en: 'Correct the script, and start again with an empty data directory. `kubectl logs --previous` shows the error.',
+      ko: '스크립트를 고친 뒤 빈 데이터 디렉터리로 다시 시작하세요. 오류는 `kubectl logs --previous` 명령으로 볼 수 있습니다.',
     }),
   }),
   'skipped-init-statement': defineCause<{ workload: string; statement: string }>({
@@ -208,45 +214,6 @@ export const noteCauses = {
       ko: '같은 값으로 실제 `helm lint` 명령을 실행하세요.',
     }),
   }),
-  'unfollowed-redirect': defineCause<{ subject: string }>({
-    summary: 'curl downloaded a GitHub release without `-L`.',
-    basis: 'simulation',
-    isNote: true,
-    title: ({ subject }) => ({
-      en: `curl downloaded ${code(subject)} here, but the real GitHub responds with a redirect and no content.`,
-      ko: `여기서는 curl이 ${code(subject)} 파일을 내려받았지만 실제 GitHub는 내용 없이 리디렉션으로 응답합니다.`,
-    }),
-    advice: () => ({
-      en: 'Use `curl -L`.',
-      ko: '`curl -L` 명령을 쓰세요.',
-    }),
-  }),
-  'no-shell-in-image': defineCause<{ subject: string }>({
-    summary: "`kubectl exec` used a shell or tool that a component's real image lacks.",
-    basis: 'simulation',
-    isNote: true,
-    title: ({ subject }) => ({
-      en: `The real image ${code(subject)} has no shell or tools for \`kubectl exec\` to run.`,
-      ko: `실제 ${code(subject)} 이미지에는 \`kubectl exec\` 명령으로 실행할 셸이나 도구가 없습니다.`,
-    }),
-    advice: () => ({
-      en: 'Use `kubectl debug` on the pod or its node.',
-      ko: '파드나 노드에 `kubectl debug` 명령을 쓰세요.',
-    }),
-  }),
-  'unverified-server': defineCause<{ subject: string }>({
-    summary: 'kubectl used a kubeconfig that has no certificate authority.',
-    basis: 'simulation',
-    isNote: true,
-    title: ({ subject }) => ({
-      en: `kubectl had no certificate authority for ${code(subject)}. The real one fails with \`certificate signed by unknown authority\`.`,
-      ko: `kubectl에 ${code(subject)} 서버의 인증 기관이 지정되지 않았습니다. 실제로는 \`certificate signed by unknown authority\` 오류로 실패합니다.`,
-    }),
-    advice: () => ({
-      en: "The cluster's entry in the kubeconfig needs `certificate-authority`.",
-      ko: 'kubeconfig의 클러스터 항목에 `certificate-authority` 값이 필요합니다.',
-    }),
-  }),
   'unchecked-pull-credentials': defineCause<{ image: string; secret: string }>({
     summary: 'A stand-in was pulled although its pull Secret cannot work, or from ECR or ACR without one.',
     basis: 'simulation',
@@ -277,19 +244,6 @@ export const noteCauses = {
       ko: '`caBundle`에 서버 인증서를 서명한 CA를 base64로 지정하세요. 서버 인증서에는 `SERVICE.NAMESPACE.svc` 이름이 있어야 합니다.',
     }),
   }),
-  'pod-limit-exceeded': defineCause<{ pod: string; limit: string }>({
-    summary: "A pod's containers together use more memory than its pod-level limit.",
-    basis: 'simulation',
-    isNote: true,
-    title: ({ pod, limit }) => ({
-      en: `The containers of ${code(pod)} together use more memory than the pod's limit of ${limit}. A real node kills one of them.`,
-      ko: `${code(pod)} 파드의 컨테이너들이 합쳐서 파드의 메모리 제한(${limit})보다 많이 사용합니다. 실제 노드는 그중 하나를 강제 종료합니다.`,
-    }),
-    advice: () => ({
-      en: 'Raise the limit, or reduce what the containers use.',
-      ko: '제한을 높이거나 컨테이너의 사용량을 줄이세요.',
-    }),
-  }),
   'cgroup-driver-mismatch': defineCause<{ node: string; kubelet: string; runtime: string }>({
     summary: 'Pods run although the kubelet and containerd have different cgroup drivers.',
     basis: 'simulation',
@@ -303,58 +257,6 @@ export const noteCauses = {
       ko: '`/etc/containerd/config.toml` 파일에 `SystemdCgroup = true`, kubelet에 `cgroupDriver: systemd` 값을 지정한 뒤 머신을 재시작하세요.',
     }),
   }),
-  'static-pod-reference': defineCause<{ path: string; kind: string }>({
-    summary: 'The kubelet admits a static pod that refers to an API object.',
-    basis: 'simulation',
-    isNote: true,
-    title: ({ path, kind }) => ({
-      en: `The static pod in ${code(path)} refers to a ${kind}. A real kubelet of 1.34 or later does not run it.`,
-      ko: `${code(path)} 파일의 스태틱 파드가 ${kind} 오브젝트를 참조합니다. 1.34 이상의 실제 kubelet은 이 파드를 실행하지 않습니다.`,
-    }),
-    advice: () => ({
-      en: 'Use `hostPath` volumes and literal values, or run it as a DaemonSet.',
-      ko: '`hostPath` 볼륨과 직접 적은 값을 쓰거나 데몬셋으로 실행하세요.',
-    }),
-  }),
-  'etcd-listen-address': defineCause<{ subject: string }>({
-    summary: 'etcd accepted a connection on an address that its flags do not list.',
-    basis: 'simulation',
-    isNote: true,
-    title: ({ subject }) => ({
-      en: `etcd accepted a connection on another address than that of ${code(subject)}. The real one refuses it.`,
-      ko: `etcd가 ${code(subject)} 설정에 없는 주소로 들어온 연결을 받았습니다. 실제 etcd는 이를 거부합니다.`,
-    }),
-    advice: () => ({
-      en: "List every address that is used in that flag, such as 127.0.0.1 and the machine's own.",
-      ko: '127.0.0.1과 머신의 주소 등 사용하는 모든 주소를 이 플래그에 적으세요.',
-    }),
-  }),
-  'unchecked-ssh-key': defineCause<{ subject: string }>({
-    summary: 'SSH admitted an account that has no authorized key.',
-    basis: 'simulation',
-    isNote: true,
-    title: ({ subject }) => ({
-      en: `SSH admitted ${code(subject)}, which has no authorized key. A real server asks for a password or denies the login.`,
-      ko: `등록된 키가 없는 ${code(subject)} 계정의 SSH 로그인이 허용되었습니다. 실제 서버는 비밀번호를 요구하거나 로그인을 거부합니다.`,
-    }),
-    advice: () => ({
-      en: "Add a public key to the account's `~/.ssh/authorized_keys`, for example with `ssh-copy-id`.",
-      ko: '`ssh-copy-id` 명령 등으로 계정의 `~/.ssh/authorized_keys` 파일에 공개 키를 추가하세요.',
-    }),
-  }),
-  'unpublished-chart-version': defineCause<{ subject: string }>({
-    summary: 'A chart was served in a version that its real repository does not have.',
-    basis: 'simulation',
-    isNote: true,
-    title: ({ subject }) => ({
-      en: `The chart ${code(subject)} was served here, but the real repository does not have that version.`,
-      ko: `여기서는 ${code(subject)} 차트가 제공되었지만 실제 저장소에는 이 버전이 없습니다.`,
-    }),
-    advice: () => ({
-      en: "`--version` takes the chart's version, not the application's. `helm search repo --versions` shows both.",
-      ko: '`--version`에는 애플리케이션이 아닌 차트의 버전을 지정합니다. `helm search repo --versions` 명령으로 둘 다 볼 수 있습니다.',
-    }),
-  }),
   'assumed-chart-version': defineCause<{ subject: string }>({
     summary: 'A chart was served in a version that the simulated repository does not list.',
     basis: 'simulation',
@@ -366,19 +268,6 @@ export const noteCauses = {
     advice: () => ({
       en: 'Look it up with the real `helm search repo --versions`.',
       ko: '실제 `helm search repo --versions` 명령으로 확인하세요.',
-    }),
-  }),
-  'missing-apt-key': defineCause<{ subject: string }>({
-    summary: 'apt used a repository whose `signed-by` file is missing.',
-    basis: 'simulation',
-    isNote: true,
-    title: ({ subject }) => ({
-      en: `apt used a repository without its key ${code(subject)}. The real one rejects the repository as not signed.`,
-      ko: `apt가 ${code(subject)} 키 없이 저장소를 사용했습니다. 실제 apt는 서명되지 않은 저장소로 보고 거부합니다.`,
-    }),
-    advice: () => ({
-      en: 'Download the key to that path before `apt-get update`.',
-      ko: '`apt-get update` 명령 전에 해당 경로에 키를 내려받으세요.',
     }),
   }),
 }

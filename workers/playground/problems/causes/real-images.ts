@@ -7,29 +7,17 @@ export type LoginFault = 'host' | 'user' | 'password' | 'database'
 const note = { basis: 'simulation', isNote: true } as const
 
 export const realImageCauses = {
-  'image-lifetime': defineCause<{ workload: string; image: string; ends: boolean }>({
+  'image-lifetime': defineCause<{ workload: string; image: string }>({
     ...note,
-    summary: 'A real image ends at once where its stand-in keeps running, or the reverse.',
-    title: ({ workload, image, ends }) =>
-      ends
-        ? {
-            en: `The real ${code(image)} exits at once without a command, so ${code(workload)} would be in \`CrashLoopBackOff\`.`,
-            ko: `실제 ${code(image)} 이미지는 명령이 없으면 바로 종료되므로 ${code(workload)} 파드는 \`CrashLoopBackOff\` 상태가 됩니다.`,
-          }
-        : {
-            en: `The real ${code(image)} starts a server that never ends, so ${code(workload)} would wait for it forever.`,
-            ko: `실제 ${code(image)} 이미지는 끝나지 않는 서버를 시작하므로 ${code(workload)} 파드는 계속 기다리게 됩니다.`,
-          },
-    advice: ({ ends }) =>
-      ends
-        ? {
-            en: "Give it a command that keeps running: its server's, or `sleep infinity`.",
-            ko: '서버 명령이나 `sleep infinity`처럼 계속 실행되는 명령을 지정하세요.',
-          }
-        : {
-            en: 'Give it a command that ends, or run it as an ordinary container of a Deployment.',
-            ko: '끝나는 명령을 지정하거나 디플로이먼트의 일반 컨테이너로 실행하세요.',
-          },
+    summary: 'A stand-in completes, although its real image keeps running.',
+    title: ({ workload, image }) => ({
+      en: `The real ${code(image)} starts a server that never ends, so ${code(workload)} would wait for it forever.`,
+      ko: `실제 ${code(image)} 이미지는 끝나지 않는 서버를 시작하므로 ${code(workload)} 파드는 계속 기다리게 됩니다.`,
+    }),
+    advice: () => ({
+      en: 'Give it a command that ends, or run it as an ordinary container of a Deployment.',
+      ko: '끝나는 명령을 지정하거나 디플로이먼트의 일반 컨테이너로 실행하세요.',
+    }),
   }),
   'required-variable': defineCause<{ image: string; variables: readonly string[] }>({
     ...note,
@@ -66,8 +54,7 @@ export const realImageCauses = {
   }),
   'loopback-listener': defineCause<{ workload: string; setting: string }>({
     ...note,
-    summary:
-      'A stand-in accepts connections, although its command or a variable binds the real program to `127.0.0.1`.',
+    summary: "A stand-in's command or a variable binds the real program to `127.0.0.1`.",
     title: ({ workload, setting }) => ({
       en: `With ${code(setting)}, the real program of ${code(workload)} listens only on \`127.0.0.1\`, which no Service or probe reaches.`,
       ko: `${code(setting)} 설정에서는 ${code(workload)}의 실제 프로그램이 \`127.0.0.1\` 주소에서만 수신하므로 서비스와 프로브가 닿지 않습니다.`,

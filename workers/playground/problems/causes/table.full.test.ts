@@ -5,7 +5,7 @@ import { causes } from './table.ts'
 import { type Found, findingsAfter, findingsIn, reproduce } from './testing/reproduce.ts'
 import { addOns, reproductions } from './testing/reproductions.ts'
 
-const withIngressNginx = ['ingress-ready-label', 'path-not-rewritten', 'ingress-path', 'tls-host']
+const withIngressNginx = ['path-not-rewritten', 'ingress-path', 'tls-host']
 
 function expectOnly(found: readonly Found[], cause: string): void {
   expect(

@@ -213,7 +213,7 @@ function loopingExit({ survey, pod, status, isInit, container }: Subject): Exit 
 export function runtimeFailure(subject: Subject, exit: Exit): ContainerCause | undefined {
   const { survey, pod, container } = subject
   if (exit.reason === 'OOMKilled') {
-    const limit = container.resources?.limits?.['memory']
+    const limit = container.resources?.limits?.['memory'] ?? pod.spec.resources?.limits?.['memory']
     const evidence = `Last State: Terminated, Reason: OOMKilled, Exit Code: ${exit.exitCode}`
     if (limit && !survey.lastExit(pod, container.name)?.wasNodeFull)
       return lowMemoryLimit(subject, `${limit}`, evidence)

@@ -3,27 +3,9 @@ import { retirementOf } from '#workers/well-known/retired-software.ts'
 import { hasUncheckedUser } from '#workers/well-known/unchecked-user.ts'
 import { containersOf } from '../apps.ts'
 import { because } from '../causes/table.ts'
-import { describeCommand, type Finding, keyFor, kubectl } from '../finding.ts'
+import { describeCommand, type Finding, keyFor } from '../finding.ts'
 import { runsAsRoot } from '../official-images.ts'
 import type { Survey } from '../survey.ts'
-
-export function* ingressReadyNotes(survey: Survey): Iterable<Finding> {
-  const nodes = survey.context.list('Node')
-  if (!nodes[0] || nodes.some(({ metadata }) => metadata.labels?.['ingress-ready'] === 'true')) return
-  for (const { object, spec } of survey.apps) {
-    const version = /ingress-nginx\/controller:v([\d.]+)/.exec(spec.containers[0]?.image ?? '')?.[1]
-    const prefersLabel = spec.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution?.some(
-      ({ preference }) => preference.matchExpressions?.[0]?.key === 'ingress-ready',
-    )
-    if (version && prefersLabel && /^(0|1\.(\d|1[01]))\./.test(version))
-      yield {
-        ...because('ingress-ready-label', { version, node: nodes[0].metadata.name }),
-        object: keyFor(object),
-        evidence: '',
-        command: kubectl('get nodes -L ingress-ready'),
-      }
-  }
-}
 
 const policyPlugin = /calico|cilium|kube-router|antrea|weave-npc/
 

@@ -92,10 +92,10 @@ it('lists a stand-in only in the coverage, stops MariaDB without a password, and
 })
 
 it('keeps the notes of commands and init scripts across two checkpoints', async () => {
-  for (const cause of ['removed-helm-flag', 'unchecked-ssh-key', 'ignored-init-error'] as const)
+  for (const cause of ['removed-helm-flag', 'ignored-init-error'] as const)
     await reproduce(run, cause, reproductions[cause])
   await run.sh('sleep 40')
-  const expected = ['ignored-init-error db', 'removed-helm-flag laptop', 'unchecked-ssh-key worker-1']
+  const expected = ['ignored-init-error db', 'removed-helm-flag laptop']
   expect(await notesOf(run)).toEqual(expected)
   const restored = await TestRun.restore(await run.api.recording())
   expect(await notesOf(restored)).toEqual(expected)

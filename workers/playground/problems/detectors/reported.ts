@@ -62,6 +62,8 @@ function explain(cause: ReportedCause, reporter: Reporter): Explanation | undefi
     case 'unchecked-login':
     case 'unchecked-user-switch':
       return because(cause.type, { workload })
+    case 'incomplete-init':
+      return because(cause.type, { ...cause, workload })
     case 'unchecked-privileges':
       return because(cause.type, { ...cause, workload })
     case 'ignored-init-error':

@@ -1,8 +1,9 @@
 // A stand-in never logs in to its database, so its variables are compared with those that created the accounts.
+
+import { factsOf, shortRepository } from '#workers/well-known/image-facts.ts'
 import type { LoginFault } from '../causes/real-images.ts'
 import { because } from '../causes/table.ts'
 import { type Defined, type Remark, variablesOf } from '../settings/containers-of-apps.ts'
-import { factsOf, shortRepository } from './image-facts.ts'
 
 type Variables = ReadonlyMap<string, string | undefined>
 type Login = Readonly<Record<'host' | 'user' | 'password' | 'database', { name: string; value: string } | undefined>>

@@ -1,9 +1,9 @@
 // Where the real program would listen, as far as its command line, its variables or its image's Dockerfile say.
 import { resolveTargetPort } from '#workers/cluster/explain/service-trouble.ts'
+import { factsOf } from '#workers/well-known/image-facts.ts'
 import { loopbackSetting } from '#workers/well-known/loopback-setting.ts'
 import { because } from '../causes/table.ts'
 import { type Defined, type Remark, variablesOf, wordsOf } from '../settings/containers-of-apps.ts'
-import { factsOf } from './image-facts.ts'
 
 /** The ports that Services and probes expect of this container. */
 export function expectedPorts({ survey, app, pod, container, isInit }: Defined): number[] {

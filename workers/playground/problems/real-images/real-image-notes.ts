@@ -1,5 +1,6 @@
 // A stand-in does what its pod expects. These notes say where the manifest shows that the real image would not.
 import type { Service } from '#workers/apis/core/types.ts'
+import { factsOf, missingVariables } from '#workers/well-known/image-facts.ts'
 import { because } from '../causes/table.ts'
 import { subjectName } from '../container-subject.ts'
 import type { Finding } from '../finding.ts'
@@ -16,7 +17,6 @@ import { mountAt, volumeSource } from '../volume-source.ts'
 import { loginNotes } from './database-logins.ts'
 import { diskRootNotes } from './disk-root.ts'
 import { guessedContainers } from './guessed-containers.ts'
-import { factsOf } from './image-facts.ts'
 import { listeningNotes, sharedPortNotes } from './listening.ts'
 import { memoryNotes, runtimeMemoryNotes } from './memory.ts'
 
@@ -41,27 +41,26 @@ function* lifetimeNotes(defined: Defined): Iterable<Remark> {
   const { app, container, isInit } = defined
   const image = container.image ?? ''
   if (wordsOf(defined).length > 0) return
-  const { ends, ports } = factsOf(image)
   const mustEnd = isInit ? !container.restartPolicy : app.object.kind?.endsWith('Job')
-  const isRestarted = !isInit && (app.spec.restartPolicy ?? 'Always') === 'Always'
-  if (ends ? isRestarted && !container.stdin : ports && mustEnd)
-    yield { ...because('image-lifetime', { workload: app.name, image, ends: ends === true }), field: 'image' }
+  if (factsOf(image).ports && mustEnd)
+    yield { ...because('image-lifetime', { workload: app.name, image }), field: 'image' }
 }
 
 function* settingNotes(defined: Defined): Iterable<Remark> {
   const { command, args = [], image = '' } = defined.container
   const variables = variablesOf(defined)
+  // A stand-in that has exited has failed as its real image does.
+  if (defined.pod.status?.containerStatuses?.some(({ restartCount, state }) => restartCount > 0 || state?.terminated))
+    return
   if (command || args.some((word, index) => index === 0 && !word.startsWith('-')) || !variables) return
-  const names = [...variables].flatMap(([name, value]) => (value === '' ? [] : name.replace(/_FILE$/, '')))
+  const names = [...variables].flatMap(([name, value]) => (value === '' ? [] : name))
   const { failsBeside: service = '' } = factsOf(image)
   const variable = `${service.toUpperCase().replaceAll('-', '_')}_PORT`
   const { survey, app } = defined
   const link = app.spec.enableServiceLinks !== false && survey.get<Service>('Service', app.namespace, service)
   if (link && link.spec.clusterIP !== 'None' && !variables.has(variable))
     yield { ...because('service-link', { image, service, variable }), field: 'env' }
-  const missing = (factsOf(image).requires ?? []).flatMap(({ name, orAny }) =>
-    names.some((one) => one === name || orAny?.test(one)) ? [] : name,
-  )
+  const missing = missingVariables(image, names)
   if (missing.length > 0) yield { ...because('required-variable', { image, variables: missing }), field: 'env' }
 }
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
+import { factsOf } from '#workers/well-known/image-facts.ts'
 import { loopbackSetting } from '#workers/well-known/loopback-setting.ts'
 import { runsAsRoot } from '../official-images.ts'
 import { accountsOf, loginFault, loginsIn } from './database-logins.ts'
 import { strictDataDirectory } from './disk-root.ts'
-import { factsOf } from './image-facts.ts'
 
 const variables = (text: string) => new Map(text.split(' ').map((one) => one.split('=') as [string, string]))
 

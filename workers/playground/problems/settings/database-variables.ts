@@ -1,8 +1,8 @@
 // A near miss of a variable that a database's entrypoint reads. The names are from docker-entrypoint.sh in docker-library/postgres,
 // docker-library/mysql and docker-library/mongo.
 import { editDistance } from '#workers/lib/edit-distance.ts'
+import { shortRepository } from '#workers/well-known/image-facts.ts'
 import { because } from '../causes/table.ts'
-import { shortRepository } from '../real-images/image-facts.ts'
 import { type Defined, type Remark, variablesOf } from './containers-of-apps.ts'
 
 const entrypointVariables: ReadonlyMap<string, readonly string[]> = new Map([

@@ -392,16 +392,21 @@ export class Shim implements ContainerScope, ContainerContext {
         processes.find(pid)?.kill()
   }
 
-  /** The OOM killer takes this container if it exceeds its limit, or the largest one if the node is out of memory. */
+  /** The OOM killer takes this container if it exceeds its limit, or the largest one of a pod or a node that is out of memory. */
   chargeMemory(bytes: number): void {
     this.memoryBytes = bytes
     const { machine } = this.#host.kernel
-    if (!this.#isAboveLimit() && machine.usedMemoryBytes <= machine.facts.memoryBytes) return
-    const candidates = [...machine.processes].flatMap(({ container }) =>
-      container instanceof Shim && !container.component ? [container] : [],
-    )
-    const [victim] = this.#isAboveLimit() ? [this] : candidates.sort((a, b) => b.workingSetBytes - a.workingSetBytes)
-    if (victim) victim.oomKilled = victim.#isAboveLimit() ? 'container' : 'node'
+    const { memoryLimitBytes: podLimitBytes } = this.sandbox
+    if (!this.#isAboveLimit() && !podLimitBytes && machine.usedMemoryBytes <= machine.facts.memoryBytes) return
+    const candidates = [...new Set([...machine.processes].map(({ container }) => container))]
+      .flatMap((container) => (container instanceof Shim && !container.component ? [container] : []))
+      .sort((a, b) => b.workingSetBytes - a.workingSetBytes)
+    // A stand-in's memory is a guess.
+    const pod = candidates.filter((one) => one.sandbox.metadata.uid === this.sandbox.metadata.uid && !one.standIn)
+    const isPodFull = podLimitBytes && pod.reduce((sum, one) => sum + one.workingSetBytes, 0) > podLimitBytes
+    const isNodeFull = machine.usedMemoryBytes > machine.facts.memoryBytes
+    const [victim] = this.#isAboveLimit() ? [this] : isPodFull ? pod : isNodeFull ? candidates : []
+    if (victim) victim.oomKilled = isPodFull || victim.#isAboveLimit() ? 'container' : 'node'
     victim?.killAll()
   }
 

@@ -50,13 +50,13 @@ const mongoWith = (password: string): string =>
 const postgres = (tag: number): string => `image: postgres:${tag}, env: [{name: POSTGRES_PASSWORD, value: a}]`
 const dataMount = 'volumeMounts: [{name: a, mountPath: /var/lib/postgresql/data}]'
 const emptyVolume = 'volumes: [{name: a, emptyDir: {}}]'
-const initScript = (file: string, text: string): Reproduction => ({
+const initScript = (file: string, text: string, keepsData = false): Reproduction => ({
   documents: [
     manifest('v1', 'ConfigMap', 'init', `data: {${file}: ${JSON.stringify(text)}}`),
     pod(
       'db',
-      `${postgres(17)}, volumeMounts: [{name: a, mountPath: /docker-entrypoint-initdb.d}]`,
-      'volumes: [{name: a, configMap: {name: init}}]',
+      `${postgres(17)}, volumeMounts: [{name: a, mountPath: /docker-entrypoint-initdb.d}, {name: b, mountPath: ${keepsData ? '/var/lib/postgresql/data' : '/mnt'}}]`,
+      'volumes: [{name: a, configMap: {name: init}}, {name: b, emptyDir: {}}]',
     ),
   ],
 })
@@ -71,7 +71,6 @@ const job = (containers: string): string =>
   )
 const binding = (subject: string): string =>
   manifest(rbac, 'RoleBinding', 'reader', `roleRef: {kind: Role, name: reader}\nsubjects: [{${subject}}]`)
-const allocates = 'image: polinux/stress, command: [stress, --vm, "1", --vm-bytes, 70M, --vm-hang, "0"]'
 const acrossNodes = [pod('web', nginx, 'nodeName: worker-1'), service('web'), calls('web', 'nodeName: worker-2')]
 
 /** Run once, in the cluster that the reproductions share. */
@@ -587,10 +586,16 @@ sleep 20; curl localhost:8080`,
     ],
   },
 
-  'image-lifetime': { documents: [pod('web', 'image: openjdk:11')] },
-  'required-variable': { documents: [pod('db', 'image: mcr.microsoft.com/mssql/server:2022-latest')] },
+  'image-lifetime': { documents: [pod('web', nginx, 'initContainers: [{name: queue, image: rabbitmq}]')] },
+  'required-variable': {
+    documents: [
+      settings,
+      pod('db', 'image: mcr.microsoft.com/mssql/server:2022-latest, envFrom: [{configMapRef: {name: settings}}]'),
+    ],
+  },
   'service-link': {
-    documents: [service('schema-registry'), pod('schema-registry', 'image: confluentinc/cp-schema-registry:7.5.0')],
+    documents: [pod('schema-registry', 'image: confluentinc/cp-schema-registry:7.5.0')],
+    script: `kubectl wait --for=condition=Ready pod --all --timeout=5m; echo '${service('schema-registry')}' | kubectl apply -f -`,
   },
   'other-port': { documents: [pod('web', 'image: tomcat:9'), service('web')] },
   'loopback-listener': { documents: [pod('web', `${standIn}, command: [flask, run]`), service('web')] },
@@ -626,24 +631,19 @@ sleep 20; curl localhost:8080`,
     documents: [
       pod(
         'db',
-        `${postgres(17)}, startupProbe: {failureThreshold: 9, exec: {command: [sh, -c, "createuser -U postgres ann; psql -U ann postgres -c 'create table t (n int)'"]}}`,
+        `${postgres(17)}, startupProbe: {failureThreshold: 9, exec: {command: [sh, -c, "psql -U postgres -c 'create user ann in role postgres'; psql -U ann postgres -c 'create table t (n int)'"]}}`,
       ),
     ],
   },
   'unchecked-login': initScript('a.sh', 'echo host all all all reject > $PGDATA/pg_hba.conf'),
-  'ignored-init-error': initScript('a.sql', 'insert into absent values (1);'),
+  'ignored-init-error': initScript('a.sql', 'set search_path = public; insert into absent values (1);'),
+  'incomplete-init': initScript('a.sql', 'insert into absent values (1);', true),
   'skipped-init-statement': initScript('a.sql', 'create table t (a int b int);'),
   'removed-helm-flag': { aloneSeconds: 1, script: 'helm list -a' },
   'unchecked-schema': {
     aloneSeconds: 1,
     script: `helm create a; echo '{"uniqueItems": true}' > a/values.schema.json; helm template a`,
   },
-  'unfollowed-redirect': {
-    aloneSeconds: 1,
-    script: 'curl -O https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml',
-  },
-  'no-shell-in-image': { aloneSeconds: 1, script: 'kubectl exec -n kube-system kube-scheduler-control-plane -- ls' },
-  'unverified-server': { aloneSeconds: 1, script: 'sed -i /certificate-authority/d ~/.kube/config; kubectl get nodes' },
   'unchecked-pull-credentials': {
     documents: [
       manifest('v1', 'Secret', 'login', 'stringData: {password: a}'),
@@ -654,31 +654,10 @@ sleep 20; curl localhost:8080`,
     aloneSeconds: 20,
     documents: [pod('hook', standIn), service('hook'), webhook('hook', 'unchecked-ca-bundle')],
   },
-  'pod-limit-exceeded': {
-    documents: [pod('pair', `${allocates}}, {name: other, ${allocates}`, 'resources: {limits: {memory: 100Mi}}')],
-  },
   'cgroup-driver-mismatch': {
     aloneSeconds: 60,
     script: `ssh worker-1 'curl -sL https://github.com/containerd/containerd/releases/download/v1.7.27/containerd-1.7.27-linux-amd64.tar.gz | tar xz -C /usr
 containerd config default > /etc/containerd/config.toml; reboot'`,
-  },
-  'static-pod-reference': {
-    aloneSeconds: 20,
-    documents: [settings],
-    script: `echo '${pod('agent', `${nginx}, envFrom: [{configMapRef: {name: settings, optional: true}}]`)}' | ssh worker-1 tee /etc/kubernetes/manifests/agent.yaml`,
-  },
-  'etcd-listen-address': {
-    aloneSeconds: 1,
-    script: 'etcd 2> /dev/null & sleep 3; etcdctl --endpoints $(hostname -I | cut -d" " -f1):2379 put a 1',
-  },
-  'unchecked-ssh-key': { aloneSeconds: 1, script: 'ssh worker-1 useradd -m -s /bin/bash ann; ssh ann@worker-1 true' },
-  'unpublished-chart-version': {
-    aloneSeconds: 1,
-    script: 'helm template a metrics-server --repo https://kubernetes-sigs.github.io/metrics-server --version 0.8.0',
-  },
-  'missing-apt-key': {
-    aloneSeconds: 1,
-    script: `echo 'deb [signed-by=/k.gpg] https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /' | ssh worker-1 'cat > /etc/apt/sources.list.d/k.list; apt-get update'`,
   },
   'assumed-call-fails': {
     documents: [
@@ -693,10 +672,5 @@ containerd config default > /etc/containerd/config.toml; reboot'`,
   },
   'retired-software': {
     documents: [pod('cache', 'image: bitnami/redis:7.2.4, env: [{name: REDIS_PASSWORD, value: a}]')],
-  },
-  'ingress-ready-label': {
-    script:
-      'kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.5.1/deploy/static/provider/kind/deploy.yaml',
-    aloneSeconds: 60,
   },
 }

@@ -1,7 +1,7 @@
-// Facts about popular images that run as stand-ins. They change no run, and only feed notes. The comment above a row names the
+// Facts about popular images that run as stand-ins. A stand-in exits where they prove it, and the others feed notes. The comment above a row names the
 // GitHub repository with the Dockerfile or entrypoint that says so. Add no row without one.
-import { parseImageReference } from '#workers/apimachinery/image-reference.ts'
-import { canonicalRepository } from '#workers/well-known/image-aliases.ts'
+import { parseImageReference } from '../apimachinery/image-reference.ts'
+import { canonicalRepository } from './image-aliases.ts'
 
 export type ImageFacts = {
   /** Its default ports, the main one first. */
@@ -135,4 +135,12 @@ export function shortRepository(image: string): string {
 export function factsOf(image: string): ImageFacts {
   const name = `${shortRepository(image)}:${parseImageReference(image)?.tag ?? ''}`
   return Object.assign({}, ...table.flatMap(([pattern, facts]) => (pattern.test(name) ? facts : []))) as ImageFacts
+}
+
+/** The variables that the image requires, and that are not among those with a value. */
+export function missingVariables(image: string, names: readonly string[]): string[] {
+  const given = names.map((name) => name.replace(/_FILE$/, ''))
+  return (factsOf(image).requires ?? []).flatMap(({ name, orAny }) =>
+    given.some((one) => one === name || orAny?.test(one)) ? [] : name,
+  )
 }
