@@ -3,7 +3,7 @@ import { isShortTask } from '../../common/lesson/exam.ts'
 import { isTeaching } from '../../common/lesson/lesson-kind.ts'
 import { puzzleFacts } from '../../common/lesson/puzzles/puzzle-facts.ts'
 import { readLesson } from '../../common/lesson/read-lesson.ts'
-import { retiredSoftware } from '../../workers/well-known/retired-software.ts'
+import { retiredSoftware } from '../../workers/apimachinery/retired-software.ts'
 import { playLessons } from '../testing/play-lessons.ts'
 import { lessonsIn, readLessonDirectory } from './lesson-directory.ts'
 

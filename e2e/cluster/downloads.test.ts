@@ -66,7 +66,7 @@ it.each([
   ['curl -s https://files.example.dev/tool.deb', 'outside this simulation'],
   ['git clone https://gitlab.com/a/b', 'drop its folder on the page'],
   [
-    'curl -s https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
+    'curl -sL https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
     'not the original',
   ],
 ])('does not ask for `%s`', async (line, output) => {

@@ -29,7 +29,11 @@ describe('a kubeconfig', () => {
     })
     await simulation.run(10)
     expect(found).toEqual([
-      { server: '192.168.1.10:6443', identity: { 'x-client-cert': 'system:node:worker-1;O=system:nodes' } },
+      {
+        server: '192.168.1.10:6443',
+        identity: { 'x-client-cert': 'system:node:worker-1;O=system:nodes' },
+        handshake: { serverName: '192.168.1.10', authorities: '' },
+      },
     ])
   })
 })

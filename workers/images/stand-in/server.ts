@@ -2,12 +2,12 @@
 // passes probes or completes. A guess that could hide a mistake is reported through `context.warn`.
 
 import { notSupported } from '../../apimachinery/not-supported.ts'
+import { retirementOf } from '../../apimachinery/retired-software.ts'
 import { findInPath } from '../../os/fs/executable.ts'
 import { basename } from '../../os/fs/path.ts'
 import { buildStepLabel, registeredLabel } from '../../protocols/registry.ts'
 import type { Gap } from '../../simulation/gap.ts'
 import type { Host } from '../../simulation/host.ts'
-import { retirementOf } from '../../well-known/retired-software.ts'
 import { readBehavior, type StandInBehavior } from '../../well-known/stand-in-behavior.ts'
 import { backupCommandOf, failsWithoutBackup } from '../backup-commands.ts'
 import type { Behavior, ContainerContext } from '../behavior.ts'

@@ -4,7 +4,7 @@
 import type { FieldError } from '#workers/apimachinery/field-error.ts'
 import { forbidden } from '#workers/apimachinery/field-error.ts'
 import { notSupported } from '#workers/apimachinery/not-supported.ts'
-import { retirementOf } from '#workers/well-known/retired-software.ts'
+import { retirementOf } from '#workers/apimachinery/retired-software.ts'
 import { storedFieldWarnings } from '../../stored-fields.ts'
 import type { Container, PodSpec, Volume } from '../types.ts'
 

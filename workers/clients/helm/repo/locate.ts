@@ -1,10 +1,10 @@
 // Resolves a chart reference: a path, `repo/name`, a URL, or a name with --repo.
 
 import { notSupported } from '#workers/apimachinery/not-supported.ts'
+import { retirementOf } from '#workers/apimachinery/retired-software.ts'
 import { sha256 } from '#workers/lib/hash.ts'
 import { equivalentAnnotation, ociMirror } from '#workers/protocols/helm.ts'
 import { passNotice } from '#workers/simulation/notices.ts'
-import { retirementOf } from '#workers/well-known/retired-software.ts'
 import { unpackChart } from '../chart/archive.ts'
 import { type Chart, chartOf } from '../chart/chart.ts'
 import { readChartFiles } from '../chart/directory.ts'

@@ -1,6 +1,6 @@
 // What works here, but may not on a real cluster: the simulation cannot tell, or follows an older release that tutorials use.
 // Each note says what would happen there, and how to avoid it. A failure that is certain is simulated, and has no note.
-import { retirementOf } from '#workers/well-known/retired-software.ts'
+import { retirementOf } from '#workers/apimachinery/retired-software.ts'
 import { defineCause } from './cause.ts'
 import { code } from './wording.ts'
 

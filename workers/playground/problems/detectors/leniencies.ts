@@ -1,5 +1,5 @@
 // The notes that follow from the objects alone. Those that only a model knows of are in reported.ts.
-import { retirementOf } from '#workers/well-known/retired-software.ts'
+import { retirementOf } from '#workers/apimachinery/retired-software.ts'
 import { hasUncheckedUser } from '#workers/well-known/unchecked-user.ts'
 import { containersOf } from '../apps.ts'
 import { because } from '../causes/table.ts'
