@@ -108,7 +108,7 @@ describe('ssh', () => {
   it("logs in with the account's permissions", async () => {
     expect(
       await bash(
-        'ssh localhost useradd -m guest; ssh -l guest localhost pwd; scp f guest@localhost:/etc; ssh nobody@localhost id',
+        'ssh localhost "useradd -m guest; mkdir /home/guest/.ssh; echo key > /home/guest/.ssh/authorized_keys"; ssh -l guest localhost pwd; scp f guest@localhost:/etc; ssh nobody@localhost id',
         { f: '' },
       ),
     ).toBe(
