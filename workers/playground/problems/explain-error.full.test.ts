@@ -141,7 +141,7 @@ const cases: readonly (readonly [namespace: string, Reproduction, RegExp])[] = [
   [
     'service-link',
     { documents: [service('redis', 'port: 6379'), pod('redis', 'image: rediscommander/redis-commander')] },
-    /`REDIS_PORT`/,
+    /fails on REDIS_PORT/,
   ],
   [
     'lost-found',
