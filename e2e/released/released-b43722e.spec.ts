@@ -83,6 +83,7 @@ test('attempt-storage.json is found by assignment-link.txt and step-link.txt', a
   await page.getByRole('button', { name: /^Continue (as |the earlier work)/ }).click(slow)
   await expect(page.locator('.homework-assignment')).toContainText(/Your first pod.*In progress, 2\/5/s, slow)
   await page.goto(linkIn('step-link.txt'))
+  await page.getByRole('button', { name: 'Continue as Student 1' }).click(slow)
   await isReady(page)
   await expect(lesson(page).locator('.lesson-pages [aria-current]')).toHaveAccessibleName(/Crash it/)
   await expectCommands(page, ['kubectl get pod shop | grep -q Running', 'grep -qx mine ~/note.txt'])
