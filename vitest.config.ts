@@ -52,7 +52,7 @@ const longestFiles =
 /** Each change of project starts a new worker, which must import the engine and warm the JIT again. So projects are not mixed. */
 function rankOf({ moduleId, project }: TestSpecification): number {
   // Its files are long and few, and would leave a core idle at the end.
-  if (project.name === 'reload') return 0
+  if (project.name.endsWith('reload')) return 0
   if (longestFiles.test(moduleId)) return 1
   // After a reset, the worker would have to load the modules again.
   return readFileSync(moduleId, 'utf8').includes('vi.resetModules') ? 3 : 2

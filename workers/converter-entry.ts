@@ -8,7 +8,7 @@ import { convertRun } from './playground/saved/convert-run.ts'
 export const converter: Converter = {
   async convert(platform, saved, onProgress) {
     if (!needsConversion(saved)) return reopen(platform, saved, onProgress)
-    const earlier = await convertRun(saved, { platform, onConverting: onProgress, giveWay: () => undefined })
+    const earlier = await convertRun(saved, { platform, onConverting: onProgress })
     const { inputs, checkpoint, base } = earlier.recording
     // Otherwise an old run would be replayed once by every release since.
     if ((checkpoint ?? base)?.inputCount === inputs.length) return earlier

@@ -39,9 +39,7 @@ describe.each([
 ])('the format 1 run %s', (name) => {
   let converted: Recording
   beforeAll(async () => {
-    converted = (
-      await convertRun(readRecording(recordingOf(name)), { platform: testPlatform, giveWay: () => undefined })
-    ).recording
+    converted = (await convertRun(readRecording(recordingOf(name)), { platform: testPlatform })).recording
   }, 120_000)
 
   it('replays completely from its choices alone when random draws and timing change', async () => {
