@@ -153,7 +153,7 @@ it('serves charts that the API server accepts, and says what is outside the simu
     expect(
       await run(`helm template a ${name} --repo ${repository} | kubectl create --dry-run=server -f - >/dev/null`),
       name,
-    ).toBe('')
+    ).toMatch(repository.includes('bitnami') ? /^Note: the real chart fails to pull[^\n]*\n$/ : /^$/)
   expect(await run('helm repo add x https://charts.example.org')).toContain('outside the simulation')
   expect(await run('helm install x bitnami/nginx --verify')).toBe(
     'Error: --verify is not supported in this simulation\n',

@@ -61,7 +61,7 @@ describe('database charts', () => {
     ],
     [
       `helm install a bitnami/postgresql ${user}; kubectl exec a-postgresql-0 -- psql postgres://app:pw@a-postgresql/shop -Atc 'select current_user'`,
-      /^app$/,
+      /^Note: the real chart .*\napp$/,
     ],
     [
       "kubectl exec a-postgresql-0 -- psql postgres://app:no@a-postgresql-hl/shop -c 'select 1'",
@@ -73,11 +73,11 @@ describe('database charts', () => {
     ],
     [
       `helm install c bitnami/mongodb ${user}; kubectl exec deploy/c-mongodb -- mongosh --quiet mongodb://app:pw@c-mongodb/shop --eval 'db.version()'`,
-      /^8\.2/,
+      /^Note: the real chart .*\n8\.2/,
     ],
     [
       'secret() { kubectl get secret a-postgresql -o jsonpath=\'{.data}{"\\n"}\'; }; (secret; helm upgrade a bitnami/postgresql >/dev/null; secret) | uniq -c',
-      /^ *2 .*postgres-password/,
+      /^Note: the real chart .*\n *2 .*postgres-password/,
     ],
     ['helm uninstall a b c --wait >/dev/null; kubectl get pvc -o name', /^\S+data-a-postgresql-0\n\S+data-b-mysql-0$/],
     [
