@@ -262,6 +262,14 @@ spec: {backoffLimit: 0, template: {spec: {restartPolicy: Never, containers: [{na
   ])
 })
 
+it('finds an invalid object in its own file of a directory', async () => {
+  const run = await applied(service('first'), 0)
+  await run.sh(`mkdir app; kubectl create service clusterip last --tcp=80 --dry-run=client -o yaml > app/z.yaml
+echo '{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {}}' | sed '1i ---' > app/a.yaml; kubectl apply -f app`)
+  const rejected = (await run.api.problems()).filter(({ cause }) => /^(rejected|unreadable)$/.test(cause))
+  expect(rejected.map(({ object, source }) => [object.name, source?.file])).toEqual([['disk', 'app/a.yaml']])
+})
+
 it('blames the typo, and not what depends on it', async () => {
   const unreadable = (name: string): string =>
     `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: ${name}\nspec:\n  replicas: 1\n   paused: true`

@@ -11,7 +11,7 @@ import { recorded, recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'
 import { sendDelete } from '../deletion.ts'
 import { deletionBodyOf } from '../deletion-flags.ts'
-import { CommandError, ConnectionError, describeError, fail, throwAll } from '../errors.ts'
+import { CommandError, ConnectionError, describeError, fail, plainMessage, throwAll } from '../errors.ts'
 import { dryRunFlags, fileFlags, managerFlags, outputFlags, selectorFlags, validateFlags } from '../flag-sets.ts'
 import { logWarning } from '../klog.ts'
 import { DonePrinter, dryRunOf, objectPrinter } from '../printers/printer.ts'
@@ -119,10 +119,15 @@ export const apply: Command = {
 /** An error that names no file is reported with the last one. */
 function reportManifests(context: Context, errors: readonly unknown[]): void {
   const files = [...context.manifests.keys()]
-  const messages = errors.map((error) => describeError(error).text.trimEnd())
-  const fileOf = (message: string): string | undefined => files.find((file) => message.includes(file)) ?? files.at(-1)
+  // The description of an invalid object leaves out its file.
+  const fileOf = (error: unknown): string | undefined =>
+    files.find((file) => plainMessage(error).includes(`"${file}"`)) ??
+    files.find((file) => describeError(error).text.includes(file)) ??
+    files.at(-1)
   for (const [file, text] of context.manifests) {
-    const rejections = messages.filter((message) => fileOf(message) === file).map((message) => ({ message }))
+    const rejections = errors
+      .filter((error) => fileOf(error) === file)
+      .map((error) => ({ message: describeError(error).text.trimEnd() }))
     const { namespace } = context.client()
     const isKustomization = file === context.flags.string('kustomize')
     reportManifest(context.host, { file, text, namespace, rejections, ...(isKustomization && { isKustomization }) })
