@@ -43,6 +43,9 @@ export function mapFields<T>(object: T, visitor: Visitor, owner = ownerOf(object
       if (key === 'annotations' && isObject(inner)) return mapEntries(inner, annotation)
       if (key === 'value' && typeof node['name'] === 'string') return value(node['name'], inner)
       if (freeMap.test(key) && isObject(inner)) return value(key, inner)
+      if (key === 'env') return Array.isArray(inner) ? inner.map(variable) : value(key, inner)
+      if (key === 'path' && typeof inner === 'string' && inner.includes('?') && 'port' in node)
+        return inner.replace(/(?<=[?&][^=&]*=)[^&]+/g, (text) => visitor.value(text, { owner, field: key }))
       if (key === 'description' && kind === 'CustomResourceDefinition') return inner
       if (/[lL]abels$/.test(key) && isObject(inner)) Object.keys(inner).forEach(visitor.name)
       if (!commandLine.test(key) || !Array.isArray(inner)) return walk(inner, runs)
@@ -51,6 +54,13 @@ export function mapFields<T>(object: T, visitor: Visitor, owner = ownerOf(object
       return inner
     })
   }
+  /** A file can have a misspelled field, which then holds the value. */
+  const variable = (item: unknown): unknown =>
+    isObject(item)
+      ? mapEntries(item, (key, inner) =>
+          /^(?:name|valueFrom)$/.test(key) ? walk(inner, false) : value(stringAt(item, 'name'), inner),
+        )
+      : value('env', item)
   const annotation = (key: string, text: unknown): unknown => {
     const isRead =
       (simulatedAnnotation.test(key) || (/\..*\//.test(key) && simulatedDomain.test(key))) && !freeAnnotation.test(key)
@@ -77,9 +87,10 @@ export function mapFields<T>(object: T, visitor: Visitor, owner = ownerOf(object
 
   if (!isObject(object)) return object
   return mapEntries(object, (field, inner) => {
-    if (/^(?:Secret|ConfigMap)$/.test(kind) && /^(?:data|stringData|binaryData)$/.test(field) && isObject(inner))
+    const isData = /^(?:Secret|ConfigMap)$/.test(kind) && field !== 'type'
+    if (isData && /^(?:data|stringData|binaryData)$/.test(field) && isObject(inner))
       return mapEntries(inner, (key, stored) => entry(field, key, stored))
-    if (isCustom && !/^(?:apiVersion|kind|metadata)$/.test(field)) return value(field, inner)
+    if ((isCustom || isData) && !/^(?:apiVersion|kind|metadata)$/.test(field)) return value(field, inner)
     return (walk({ [field]: inner }, false) as JsonObject)[field]
   }) as T
 }

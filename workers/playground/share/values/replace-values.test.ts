@@ -1,3 +1,4 @@
+import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { mapFields } from './map-fields.ts'
 import { mapFile } from './map-file.ts'
@@ -103,6 +104,20 @@ describe.each(['ConfigMap', 'Secret'])('an entry of a %s', (kind) => {
   })
 })
 
+it('lets no generated key through, whatever stands around it', () => {
+  const pieces = fc.array(
+    fc.constantFrom(...'db kafka-0 5432 http:// name -- - : = , ; @ / ? & " { } [ # $(A) .'.split(' '), ' ', '\n'),
+    { maxLength: 6 },
+  )
+  fc.assert(
+    fc.property(pieces, pieces, (before, after) => {
+      const data = { SETTING: [...before, 'q7Zk2pXw', ...after].join('') }
+      expect(JSON.stringify(share([object('ConfigMap', 'settings', { data })]).subject)).not.toContain('q7Zk2pXw')
+    }),
+    { seed: 1, numRuns: 300 },
+  )
+})
+
 it('keeps equal values equal and different ones different, and shares a released one as written everywhere', () => {
   const env = (...values: string[]) => pod({ env: values.map((value, at) => ({ name: `V${at}`, value })) })
   const objects = [env('tern', 'ibis', 'tern', 'hidden_1')]
@@ -172,6 +187,13 @@ describe('a file', () => {
       'kustomization.yaml',
       'resources: [a.yaml]\nsecretGenerator:\n- literals: [salt=tern]\n',
       'resources: [a.yaml]\nsecretGenerator:\n- literals: [salt=▒]\n',
+    ],
+    ['typo.yaml', 'kind: Secret\nstringdata: {salt: tern}\n', 'kind: Secret\nstringdata: {salt: ▒}\n'],
+    ['typo.yaml', 'kind: Pod\nenv: [{name: A, vaule: tern}]\n', 'kind: Pod\nenv: [{name: A, vaule: ▒}]\n'],
+    [
+      'probe.yaml',
+      'kind: Pod\nhttpGet: {path: "/up?sig=tern", port: 80}\n',
+      'kind: Pod\nhttpGet: {path: "/up?sig=▒", port: 80}\n',
     ],
     ['run.sh', 'PASSWORD=tern psql ledger', 'PASSWORD=█ psql ledger'],
   ])('%s', (name, text, expected) => {

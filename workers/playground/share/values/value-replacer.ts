@@ -101,10 +101,12 @@ export class ValueReplacer {
     const isLocal = /^(?:localhost|[\d.]*):\d{1,5}(?:\/|$)/.test(value)
     if (!scheme && (hosts === value.replace(/[:,]/g, '') || /[=;]/.test(hosts))) return undefined
     if (!scheme && !isLocal && !this.#harmless.mentionsHost(hosts)) return undefined
-    const isInCluster = (name: string): boolean => isWordLike(name) && /^[^.]*$|\.svc(?:\.cluster\.local)?$/.test(name)
+    const isInCluster = (name: string): boolean =>
+      scheme !== '' && isWordLike(name) && /^[^.]*$|\.svc(?:\.cluster\.local)?$/.test(name)
     const replaced = hosts.split(',').map((host, at) => {
       const name = names[at] ?? ''
-      return this.#harmless.hasHost(name) || isInCluster(name) ? host : this.replace(name) + host.slice(name.length)
+      const goes = this.#goes(name) || this.#harmless.hasHost(name) || isInCluster(name)
+      return goes ? host : this.#substitution.placeholderOf(name) + host.slice(name.length)
     })
     const login = [user, password].flatMap((part) => (part === undefined ? [] : this.replace(part))).join(':')
     const rest = this.#goes(path) ? path : path.replace(/[^/?&;#]+/g, (part) => this.#inSetting(part))
