@@ -1,11 +1,10 @@
 // Shared end-to-end helpers: opening the page as a visitor, and common user actions. Every test fails if any of its tabs
 // throws, logs an error or violates the Content-Security-Policy.
-// biome-ignore lint/style/noRestrictedImports: this module adds the check for page errors
-import { test as base, expect, type Locator, type Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import { drawn } from './drawn.ts'
-import { PageErrors } from './page-errors.ts'
+import { expect, test } from './fixtures/test.ts'
 
-export { expect }
+export { expect, test }
 
 declare global {
   interface Window {
@@ -24,19 +23,6 @@ declare global {
     }
   }
 }
-
-export const test = base.extend<{ pageErrors: PageErrors }>({
-  // An automatic fixture is set up before the test's own context, so it sees that one open too.
-  pageErrors: [
-    async ({ browser }, use) => {
-      const errors = new PageErrors(browser)
-      await use(errors)
-      errors.stop()
-      expect(errors.take(), 'page errors that the test did not declare with pageErrors.allow()').toEqual([])
-    },
-    { auto: true },
-  ],
-})
 
 export type Visit = {
   readonly seed?: number

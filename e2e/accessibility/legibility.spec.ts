@@ -53,7 +53,7 @@ async function firstVisit(page: Page, query = '') {
   await page.evaluate(() => window.wheelhouse.pause())
 }
 
-test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' })
 
 test('the default cluster is readable at every screen size, zoom and type size', async ({ page }) => {
   await firstVisit(page)

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { exec, expect, test, visit } from '../visit.ts'
 
-test('the databases run queries, and a probe does not load SQLite', async ({ page }) => {
+test('the databases run queries, and a probe does not load SQLite', { tag: '@isolated' }, async ({ page }) => {
   const scripts: string[] = []
   page.on('request', (request) => scripts.push(...(/assets\/.+\.js$/.exec(request.url()) ?? [])))
   const hasSqlite = (): boolean => scripts.some((path) => readFileSync(`dist/${path}`, 'utf8').includes('sqlite3_'))

@@ -82,7 +82,7 @@ test('Details and the buttons stay in place, and the past has no result of Apply
   await expect(results(page)).toHaveCount(0)
 })
 
-test('a paste during Add is kept, wherever the focus is', { tag: '@always' }, async ({ page, context }) => {
+test('a paste during Add is kept, wherever the focus is', { tag: '@isolated' }, async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await visit(page)
   await expect(page.locator('.editor-code')).toBeVisible()

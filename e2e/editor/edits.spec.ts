@@ -5,7 +5,7 @@ import { apply, clusterIsUp, diagram, editor, exec, expect, results, test, visit
 const lens = (page: Page): Locator => page.locator('.codelens-decoration').first()
 const line = (page: Page, text: string): Locator => page.locator('.view-line', { hasText: text }).first()
 
-test('Apply names what it would reset, and waits for Add', { tag: '@always' }, async ({ page }) => {
+test('Apply names what it would reset, and waits for Add', { tag: '@isolated' }, async ({ page }) => {
   await visit(page)
   const bar = page.locator('.editor-bar')
   const button = bar.getByRole('button', { name: 'Apply', exact: true })

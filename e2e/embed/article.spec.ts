@@ -39,7 +39,9 @@ test.describe('without JavaScript', () => {
   })
 })
 
-test('a figure shows its own picture until its cluster has loaded, and in print', async ({ page }) => {
+test('a figure shows its own picture until its cluster has loaded, and in print', { tag: '@isolated' }, async ({
+  page,
+}) => {
   let release = (): void => undefined
   const released = new Promise<void>((resolve) => {
     release = resolve

@@ -258,7 +258,9 @@ test('a script continues after an open quote, a watch and a command that waits f
   await page.screenshot({ path: test.info().outputPath('unfinished.png') })
 })
 
-test('on a slow network, a figure loses neither the first key nor its picture', async ({ page }) => {
+test('on a slow network, a figure loses neither the first key nor its picture', { tag: '@isolated' }, async ({
+  page,
+}) => {
   let release = () => {}
   const released = new Promise<void>((resolve) => (release = resolve))
   await page.route(/\/(unused-keys|etcd-view)-.*\.js$/, (route) => released.then(() => route.continue()))
@@ -286,7 +288,7 @@ for (const [name, header, picture] of [
     'text=1 of 1 ready',
   ],
 ] as const)
-  test(`a figure shows ${name} while its script runs`, async ({ page }) => {
+  test(`a figure shows ${name} while its script runs`, { tag: '@isolated' }, async ({ page }) => {
     // The script cannot end before the Job controller has loaded.
     let release = () => {}
     const released = new Promise<void>((resolve) => (release = resolve))

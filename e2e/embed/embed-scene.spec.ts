@@ -18,7 +18,7 @@ const picture = (page: Page) => diagram(page).evaluate(({ innerHTML }) => innerH
 const running = (page: Page) => diagram(page).locator(drawn.running)
 
 for (const seed of [1, 2, 3, 4])
-  test(`the scene for seed ${seed} equals the live run${seed === 1 ? ' @always' : ''}`, async ({
+  test(`the scene for seed ${seed} equals the live run${seed === 1 ? ' @always' : ''}`, { tag: '@isolated' }, async ({
     page,
     pageErrors,
   }) => {
@@ -37,7 +37,7 @@ for (const seed of [1, 2, 3, 4])
     await expect.poll(() => picture(page)).toBe(scene.picture)
   })
 
-test('the live run takes over without redrawing, and keeps a click', async ({ page }) => {
+test('the live run takes over without redrawing, and keeps a click', { tag: '@isolated' }, async ({ page }) => {
   const release = await holdWorker(page)
   await page.goto('embed/?paused=yes')
   await expect(running(page).first()).toBeVisible()
@@ -48,7 +48,7 @@ test('the live run takes over without redrawing, and keeps a click', async ({ pa
   for (const card of cards) expect(await card.evaluate(({ isConnected }) => isConnected)).toBe(true)
 })
 
-test('a scene is replaced by the error if its worker does not load', async ({ page }) => {
+test('a scene is replaced by the error if its worker does not load', { tag: '@isolated' }, async ({ page }) => {
   await page.route(workerScript, (route) => route.abort())
   await page.goto('embed/')
   await expect(page.locator('.poster')).toContainText('The simulation stopped')

@@ -195,7 +195,10 @@ test('a plain widget has the stock poster, and a height that follows its width',
   await expect.poll(() => heard(page)).toEqual(expect.arrayContaining(['height', 'error']))
 })
 
-test('the author’s poster is shown, and nothing runs before a click @always', async ({ page, baseURL }) => {
+test('the author’s poster is shown, and nothing runs before a click @always', { tag: '@isolated' }, async ({
+  page,
+  baseURL,
+}) => {
   await read(page, baseURL, `start="click" loop poster="${baseURL}icon.svg"`, 20)
   const frame = page.frameLocator('iframe')
   await expect(frame.getByRole('img')).toHaveAttribute('src', `${baseURL}icon.svg`)
@@ -225,7 +228,10 @@ test('a poster that cannot be loaded leaves a button that starts the cluster', a
   await expect(frame.locator('img')).toHaveCount(0)
 })
 
-test('the widget says that the host’s policy forbids WebAssembly', { tag: '@soak' }, async ({ page, baseURL }) => {
+test('the widget says that the host’s policy forbids WebAssembly', { tag: ['@soak', '@isolated'] }, async ({
+  page,
+  baseURL,
+}) => {
   await page.route(/cluster\.worker/, async (route) => {
     const headers = { 'content-type': 'text/javascript', 'content-security-policy': "script-src 'self'" }
     await route.fulfill({ response: await route.fetch(), headers })

@@ -18,7 +18,7 @@ async function copied(page: Page): Promise<string> {
   return page.evaluate(() => navigator.clipboard.readText())
 }
 
-test('a sample is edited, exported and found again in the figure editor', { tag: '@always' }, async ({ page }) => {
+test('a sample is edited, exported and found again in the figure editor', { tag: '@isolated' }, async ({ page }) => {
   let workerCount = 0
   page.on('worker', (worker) => (workerCount += Number(worker.url().includes('cluster.worker'))))
   const frame = page.locator('.figure-stage iframe:not(.is-preparing, [hidden])')

@@ -43,7 +43,7 @@ async function passAndGoOn(page: Page | FrameLocator): Promise<void> {
   await page.locator('.lesson').getByRole('button', { name: 'Next', exact: true }).click()
 }
 
-test('an assignment goes out as a link, comes back as files, and is verified by replay', { tag: '@always' }, async ({
+test('an assignment goes out as a link, comes back as files, and is verified by replay', { tag: '@isolated' }, async ({
   page,
   browser,
 }) => {

@@ -222,9 +222,9 @@ test('the review shows the moments of an attempt, which survives the model answe
   await expect(entries).toContainText(story, { timeout: 90_000 })
 })
 
-test('canceling a review ends its worker and keeps the commands, and it can be completed later @soak', async ({
-  page,
-}) => {
+test('canceling a review ends its worker and keeps the commands, and it can be completed later @soak', {
+  tag: '@isolated',
+}, async ({ page }) => {
   // Without standby workers, the next worker is the review's.
   await page.addInitScript(() => Object.defineProperty(navigator, 'deviceMemory', { value: 2 }))
   await page.goto('?lesson=service-without-endpoints&seed=1')
@@ -259,7 +259,7 @@ test.describe('without the Content-Security-Policy, so that only the sanitizer p
   test.use({ bypassCSP: true })
 
   test('a Killercoda scenario runs from a zip in a root shell, and its text runs no script', {
-    tag: '@always',
+    tag: '@isolated',
   }, async ({ page }) => {
     const requests: string[] = []
     await page.route('https://images.test/**', (route) => route.abort())
@@ -346,7 +346,7 @@ test('nothing is requested from another site or from GitHub until the user confi
 })
 
 test('an exam keeps its tasks over a reload, gives partial credit when time is up, and replays an attempt', {
-  tag: '@always',
+  tag: '@isolated',
 }, async ({ page }) => {
   const task = (domain: string): Map<string, Uint8Array> => {
     const index = {

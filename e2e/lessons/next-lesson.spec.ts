@@ -1,6 +1,6 @@
 import { exec, expect, test } from '../visit.ts'
 
-test('the next lesson opens in the worker that has prepared it, and survives a reload', { tag: '@always' }, async ({
+test('the next lesson opens in the worker that has prepared it, and survives a reload', { tag: '@isolated' }, async ({
   page,
 }) => {
   let started = 0

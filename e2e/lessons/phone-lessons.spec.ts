@@ -169,7 +169,7 @@ test('the reason that a step cannot pass is visible with its button, in both tab
   await expectReadable(page)
 })
 
-test('the notice about a restored cluster does not cover the editor button', async ({ page }) => {
+test('the notice about a restored cluster does not cover the editor button', { tag: '@isolated' }, async ({ page }) => {
   test.setTimeout(180_000)
   await page.goto('?lesson=own-server&seed=1')
   await stepIsOpen(page, 0)

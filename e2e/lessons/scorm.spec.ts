@@ -28,7 +28,7 @@ test.afterEach(async ({ page }) => {
   platform?.close()
 })
 
-test('a package loses no work to a failed commit, a second student or another computer', { tag: '@always' }, async ({
+test('a package loses no work to a failed commit, a second student or another computer', { tag: '@isolated' }, async ({
   page,
   browser,
 }) => {
@@ -145,25 +145,27 @@ test('without a platform, a package from the CLI says so, runs programs and offe
   ).toBe(42)
 })
 
-test('a lesson in a package says what Show me costs, loads no editor and offers no authoring', async ({
-  page,
-}, info) => {
-  const file = info.outputPath('week-1.zip')
-  await exportSite(file, '--scorm', 'assignment=Week+1&seed=1&item=why-orchestration')
-  platform = await startPlatform(readFileSync(file))
-  const requests: string[] = []
-  page.on('request', (request) => requests.push(request.url()))
-  await page.goto(platform.playerUrl('A'))
-  const app = appOf(page)
-  await button(app, /^Start: /).click()
-  await app.locator('.lesson-prediction button').first().click()
-  await expect(button(app, /^Show me/)).toContainText('0 points')
-  expect(requests.filter((url) => /monaco|code-editor/.test(url))).toEqual([])
-  await button(app, /^Show me/).press('ControlOrMeta+k')
-  await app.getByRole('dialog').getByRole('combobox').fill('lesson')
-  await expect(app.getByRole('option', { name: /^Lessons/ })).toBeVisible()
-  await expect(app.getByRole('option', { name: 'Turn this cluster into a lesson' })).toHaveCount(0)
-})
+test(
+  'a lesson in a package says what Show me costs, loads no editor and offers no authoring',
+  { tag: '@isolated' },
+  async ({ page }, info) => {
+    const file = info.outputPath('week-1.zip')
+    await exportSite(file, '--scorm', 'assignment=Week+1&seed=1&item=why-orchestration')
+    platform = await startPlatform(readFileSync(file))
+    const requests: string[] = []
+    page.on('request', (request) => requests.push(request.url()))
+    await page.goto(platform.playerUrl('A'))
+    const app = appOf(page)
+    await button(app, /^Start: /).click()
+    await app.locator('.lesson-prediction button').first().click()
+    await expect(button(app, /^Show me/)).toContainText('0 points')
+    expect(requests.filter((url) => /monaco|code-editor/.test(url))).toEqual([])
+    await button(app, /^Show me/).press('ControlOrMeta+k')
+    await app.getByRole('dialog').getByRole('combobox').fill('lesson')
+    await expect(app.getByRole('option', { name: /^Lessons/ })).toBeVisible()
+    await expect(app.getByRole('option', { name: 'Turn this cluster into a lesson' })).toHaveCount(0)
+  },
+)
 
 test('a puzzle in a package reports the round', async ({ page }, info) => {
   const file = info.outputPath('week-2.zip')

@@ -8,7 +8,7 @@ const laptop = { width: 1366, height: 650 }
 /** A wide window, a stacked one, and back. */
 const otherSizes = [{ width: 1280, height: 720 }, laptop, { width: 800, height: 700 }, laptop]
 
-test.use({ viewport: laptop, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ viewport: laptop, reducedMotion: 'reduce' })
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true })
 const moveBelow = (page: Page): Locator => button(page, 'Move the panel below the diagram')

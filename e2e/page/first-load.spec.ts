@@ -29,7 +29,7 @@ test('the first load is small: no editor, terminal or schema before they are nee
   expect(names.filter((name) => /AGFzbQE|RuntimeSetMaxStackSize/.test(loaded.get(name) ?? ''))).toEqual([])
 })
 
-test('a first visit and its first command stay within the budget @always', async ({ page }) => {
+test('a first visit and its first command stay within the budget @always', { tag: '@isolated' }, async ({ page }) => {
   const expectWithin = watchDownloads(page)
   const names = new Set<string>()
   page.on('request', (request) => names.add(request.url().split('/').at(-1) ?? ''))
@@ -44,9 +44,9 @@ test('a first visit and its first command stay within the budget @always', async
   expect(chunks.sort()).toEqual(['first', 'laptop', 'rolldown-runtime', 'workload'])
 })
 
-test('a figure stays within the budget, and like a link to a lesson requests the worker’s files early @always', async ({
-  page,
-}) => {
+test('a figure stays within the budget, and like a link to a lesson requests the worker’s files early @always', {
+  tag: '@isolated',
+}, async ({ page }) => {
   const expectWithin = watchDownloads(page)
   const isOfWorker = (url: string) => url.endsWith('.worker.js')
   let requested: string[] = []
@@ -74,7 +74,7 @@ test('a figure stays within the budget, and like a link to a lesson requests the
   expect(await lateFiles()).toEqual([])
 })
 
-test('the untouched first screen pauses while its tab is hidden', async ({ page }) => {
+test('the untouched first screen pauses while its tab is hidden', { tag: '@isolated' }, async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   const setHidden = (isHidden: boolean) =>
     page.evaluate((value) => {

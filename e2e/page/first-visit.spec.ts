@@ -2,7 +2,7 @@ import { violationsOf } from '../axe.ts'
 import { drawn } from '../drawn.ts'
 import { clusterIsUp, diagram, expect, pods, test } from '../visit.ts'
 
-test.use({ viewport: { width: 1366, height: 650 }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' })
 
 test('a first visit shows a shop, follows the deletion of a pod, and leads to the first puzzle', async ({ page }) => {
   const button = (name: string) => page.locator('.caption').getByRole('button', { name, exact: true })

@@ -30,7 +30,9 @@ test('Korean texts are built into chunks of their own', () => {
   ])
 })
 
-test('an English page loads Korean only when it switches, also for the code that it already has', async ({ page }) => {
+test('an English page loads Korean only when it switches, also for the code that it already has', {
+  tag: '@isolated',
+}, async ({ page }) => {
   const requested: string[] = []
   page.on('request', (request) => requested.push(request.url()))
   await visit(page, { speed: 1 })
@@ -46,7 +48,7 @@ test('an English page loads Korean only when it switches, also for the code that
 test.describe('a Korean page', () => {
   test.use({ serviceWorkers: 'block' })
 
-  test('starts without the lazy texts, and a dialog waits for its own', async ({ page }) => {
+  test('starts without the lazy texts, and a dialog waits for its own', { tag: '@isolated' }, async ({ page }) => {
     let release = (): void => undefined
     const released = new Promise<void>((resolve) => {
       release = resolve

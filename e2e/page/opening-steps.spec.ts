@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { drawn } from '../drawn.ts'
 import { actionBar, diagram, editor, expect, pods, test } from '../visit.ts'
 
-test.use({ viewport: { width: 1366, height: 650 }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' })
 
 const stepsOf = (path: string): string => /^1\. .*?\n\n/ms.exec(readFileSync(path, 'utf8'))?.[0] ?? ''
 

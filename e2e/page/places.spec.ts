@@ -9,7 +9,7 @@ const lessonIsReady = (page: Page) => expect(page.locator('.lesson')).toHaveAttr
 const expectAddress = (page: Page, query: string) =>
   expect.poll(() => page.url().replace(/^.*\/wheelhouse\//, '')).toBe(query)
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ reducedMotion: 'reduce' })
 
 test('Back and Forward pass through views, dialogs and a lesson, and each place is as it was left @always', async ({
   page,

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test'
 import { apply, exec, expect, openPanel, openTerminal, pods, replaceText, results, run, test, visit } from '../visit.ts'
 
-test.use({ viewport: { width: 1366, height: 650 }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' })
 
 const halfScreens = [
   { width: 960, height: 950 },

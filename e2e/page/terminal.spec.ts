@@ -130,7 +130,7 @@ test.describe('keys reach the terminal', () => {
   // A service worker would bypass the routes that delay the code.
   test.use({ serviceWorkers: 'block' })
 
-  test('while it loads, and while the run replays', async ({ page, context }) => {
+  test('while it loads, and while the run replays', { tag: '@isolated' }, async ({ page, context }) => {
     const delay = async (url: RegExp): Promise<() => void> => {
       let release = (): void => undefined
       const released = new Promise<void>((resolve) => {

@@ -42,7 +42,7 @@ test('a task that 0.7.0 began is solved with its own text and scripts', async ({
   }).toPass(slow)
 })
 
-test('an attempt, a link and an assignment of 1.0.0 keep their steps', async ({ page }) => {
+test('an attempt, a link and an assignment of 1.0.0 keep their steps', { tag: '@isolated' }, async ({ page }) => {
   const current = lesson(page).locator('.lesson-pages [aria-current]')
   await changeServices(page)
   await savedFiles('1.0.0', 'lesson-storage.json').restoreStorage(page)

@@ -54,7 +54,9 @@ for (const name of ['session.wheelhouse.json', 'picture.svg'])
     await expectWholeRun(page)
   })
 
-test('browser-storage.json opens completely, and stays in format 1 until it is converted', async ({ page }) => {
+test('browser-storage.json opens completely, and stays in format 1 until it is converted', {
+  tag: '@isolated',
+}, async ({ page }) => {
   await page.route('**/blank', (route) =>
     route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }),
   )
@@ -95,7 +97,9 @@ test('browser-storage.json opens completely, and stays in format 1 until it is c
   await expect(page.getByRole('dialog')).toContainText('Recovered files')
 })
 
-test('a failed conversion says so, offers the original, and can be repeated', async ({ page }) => {
+test('a failed conversion says so, offers the original, and can be repeated', { tag: '@isolated' }, async ({
+  page,
+}) => {
   await visit(page, { speed: 1 })
   await page.route(converter, (route) =>
     route.fulfill({ contentType: 'text/javascript', body: 'throw new Error("a broken converter")' }),
@@ -112,7 +116,9 @@ test('a failed conversion says so, offers the original, and can be repeated', as
   await expectWholeRun(page)
 })
 
-test('canceling returns to the previous run, and a checkpoint says where history begins', async ({ page }) => {
+test('canceling returns to the previous run, and a checkpoint says where history begins', { tag: '@isolated' }, async ({
+  page,
+}) => {
   await visit(page)
   await exec(page, 'kubectl create configmap mine')
   await page.route(converter, () => undefined)

@@ -36,7 +36,9 @@ async function savedLines(page: Page) {
 
 const create = 'kubectl run web --image=nginx'
 
-test('an input that crashes the worker can be saved and dropped, also after a reload', async ({ page }) => {
+test('an input that crashes the worker can be saved and dropped, also after a reload', { tag: '@isolated' }, async ({
+  page,
+}) => {
   await poisonWorker(page)
   await visit(page)
   await exec(page, create)
@@ -69,7 +71,10 @@ test('a displaced Redo is recovered in a duplicated tab, which reports no crash'
   await expect(copy.getByRole('button', { name: 'Redo: touch second' })).toBeVisible()
 })
 
-test('one tab writes a cluster, and the other can take it back or open a copy', async ({ page, context }) => {
+test('one tab writes a cluster, and the other can take it back or open a copy', { tag: '@isolated' }, async ({
+  page,
+  context,
+}) => {
   await visit(page, { query: '&workers=1', speed: 1 })
   await exec(page, 'touch shared')
   const other = await context.newPage()
@@ -90,7 +95,10 @@ test('one tab writes a cluster, and the other can take it back or open a copy', 
   ])
 })
 
-test('storage is made persistent on request, and a warning stays while it is full', async ({ page, context }) => {
+test('storage is made persistent on request, and a warning stays while it is full', { tag: '@isolated' }, async ({
+  page,
+  context,
+}) => {
   await page.addInitScript(() => {
     navigator.storage.persist = async () => document.body.toggleAttribute('data-persistent', true)
   })
@@ -117,10 +125,9 @@ test('storage is made persistent on request, and a warning stays while it is ful
   await expect(page.locator('body')).toHaveAttribute('data-persistent')
 })
 
-test('chunks that vanish in a redeploy leave the page usable, and a reload keeps the run', async ({
-  page,
-  pageErrors,
-}) => {
+test('chunks that vanish in a redeploy leave the page usable, and a reload keeps the run', {
+  tag: '@isolated',
+}, async ({ page, pageErrors }) => {
   pageErrors.allow(/(status of 404|Unable to preload CSS|Failed to fetch dynamically imported module).*\/assets\//)
   await visit(page)
   await exec(page, create)

@@ -1,6 +1,8 @@
 import { apply, clusterIsUp, editor, exec, expect, openExample, pods, test, visit } from '../visit.ts'
 
-test('a cluster that crashes is noticed, said so and brought back with all that was done', async ({ page }) => {
+test('a cluster that crashes is noticed, said so and brought back with all that was done', {
+  tag: '@isolated',
+}, async ({ page }) => {
   await visit(page)
   await openExample(page, 'Hello, web')
   await editor(page)
@@ -20,7 +22,9 @@ test('a cluster that crashes is noticed, said so and brought back with all that 
   await expect(page.locator('.editor-host')).toContainText('# still here')
 })
 
-test('code that fails to load on demand is requested again after the cluster is restored', async ({ page }) => {
+test('code that fails to load on demand is requested again after the cluster is restored', {
+  tag: '@isolated',
+}, async ({ page }) => {
   await visit(page)
   await page.route(/\/job-.*\.js$/, (route) => route.abort())
   await openExample(page, 'A Job')
@@ -31,7 +35,7 @@ test('code that fails to load on demand is requested again after the cluster is 
   await expect(pods(page, 'count-stars-', 'Completed')).toHaveCount(6, { timeout: 40_000 })
 })
 
-test('a program that stalls the worker is stopped, and the run is kept', async ({ page }) => {
+test('a program that stalls the worker is stopped, and the run is kept', { tag: '@isolated' }, async ({ page }) => {
   await visit(page)
   // The limits leave no known way to stall, so the worker hangs as it enters a program.
   await page
@@ -45,7 +49,9 @@ test('a program that stalls the worker is stopped, and the run is kept', async (
   expect(await exec(page, 'sleep 2; kubectl logs stalls | grep "was stopped"')).toBe(0)
 })
 
-test('where the policy forbids WebAssembly, the page says so and keeps the run', { tag: '@soak' }, async ({ page }) => {
+test('where the policy forbids WebAssembly, the page says so and keeps the run', {
+  tag: ['@soak', '@isolated'],
+}, async ({ page }) => {
   await page.route(/cluster\.worker/, async (route) => {
     const headers = { 'content-type': 'text/javascript', 'content-security-policy': "script-src 'self'" }
     await route.fulfill({ response: await route.fetch(), headers })

@@ -36,7 +36,9 @@ async function undo(page: Page): Promise<void> {
   await page.keyboard.press('ControlOrMeta+z')
 }
 
-test('Undo late in a run takes over the standby, which needs no second worker', async ({ page }) => {
+test('Undo late in a run takes over the standby, which needs no second worker', { tag: '@isolated' }, async ({
+  page,
+}) => {
   let workerCount = 0
   page.on('worker', () => workerCount++)
   await scaleLate(page)
@@ -55,7 +57,7 @@ test('Undo late in a run takes over the standby, which needs no second worker', 
   await expect(terminal).toContainText('scaled')
 })
 
-test('the standby moves to a worker of its own once a program has run', async ({ page }) => {
+test('the standby moves to a worker of its own once a program has run', { tag: '@isolated' }, async ({ page }) => {
   await scaleLate(page)
   await exec(page, 'kubectl run js --image=node:24-alpine --restart=Never -- node -p 1')
   expect(await exec(page, 'kubectl wait pod/js --for=jsonpath={.status.phase}=Succeeded --timeout=2m')).toBe(0)

@@ -87,7 +87,7 @@ test('an exam moves between two tabs without losing answers', async ({ page: fir
   await expect(first.getByRole('alert')).toContainText('a reload will lose your progress')
 })
 
-test('a draft survives Try it and a reload, and says when storage is full', async ({ page }) => {
+test('a draft survives Try it and a reload, and says when storage is full', { tag: '@isolated' }, async ({ page }) => {
   const title = page.getByLabel('Title', { exact: true })
   await visit(page)
   await exec(page, 'kubectl create namespace mine')

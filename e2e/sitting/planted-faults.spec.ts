@@ -48,7 +48,7 @@ function dropSaves(): () => void {
   }
 }
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ reducedMotion: 'reduce' })
 
 test('the rules of a sitting notice planted faults', async ({ page }) => {
   const expectNoticed = async (faults: readonly Fault[]): Promise<void> => {

@@ -18,7 +18,7 @@ for (const [device, fixedSeed] of [
       viewport: windowSizes[device][0],
       hasTouch: isPhone,
       isMobile: isPhone,
-      contextOptions: { reducedMotion: 'reduce' },
+      reducedMotion: 'reduce',
       actionTimeout: 60_000,
     })
     const sittings: { seed: number; rounds: number; tag: string[]; isTranslated?: boolean }[] = [

@@ -47,9 +47,9 @@ for (const lesson of lessons)
     await expect(talk(page).getByRole('alert')).toHaveCount(0)
   })
 
-test('fast presses all count, and PageUp seeks in the past without a new worker, also across a comparison @soak', async ({
-  page,
-}) => {
+test('fast presses all count, and PageUp seeks in the past without a new worker, also across a comparison @soak', {
+  tag: '@isolated',
+}, async ({ page }) => {
   test.setTimeout(300_000)
   const [answer, later] = [numberOf('rolling-update', 0, 'answer'), numberOf('rolling-update', 1, 'question')]
   await page.goto('?lesson=rolling-update&talk')
