@@ -27,7 +27,7 @@ test('the main workflow works without a mouse: palette, example, apply, pod, hel
 })
 
 test('the editor and the terminal do not trap keyboard focus', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await page.locator('.editor-preview').focus()
   await expect(page.locator('.editor-host .monaco-editor.focused')).toBeVisible({ timeout: 30_000 })
   await page.keyboard.press('Control+m')
@@ -46,7 +46,7 @@ test('the editor and the terminal do not trap keyboard focus', async ({ page }) 
 })
 
 test('tabbing through the editor leaves its text alone, and Tab indents after another key', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await replaceText(page, '  a: b')
   const [focused, line] = [page.locator('.editor-host:focus-within'), page.locator('.view-line')]
   await page.keyboard.press('Escape')
@@ -73,7 +73,7 @@ test('tabbing through the editor leaves its text alone, and Tab indents after an
 })
 
 test('every control in the tab order has a focus indicator', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   for (let i = 0; i < 30; i++) {
     await page.keyboard.press('Tab')
     const shown = await page.evaluate(() => {

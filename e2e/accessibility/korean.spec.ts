@@ -1,7 +1,7 @@
 import { chooseMenuItem, expect, test, visit } from '../visit.ts'
 
 test('Korean has a bundled font, and the control plane can be labeled 마스터', async ({ page }) => {
-  await visit(page, { language: 'ko' })
+  await visit(page, { language: 'ko', speed: 1 })
   const words = (await page.getByRole('tab').allTextContents()).join('')
   expect(words).toContain('터미널')
   // Every character is covered by one of the font's subsets, so none needs a fallback.

@@ -77,7 +77,7 @@ test('a repository is cloned after one prompt, and consent can be withdrawn', as
     const body = Buffer.from(await response.arrayBuffer())
     await route.fulfill({ status: response.status, body, headers: { 'access-control-allow-origin': '*' } })
   })
-  await visit(page)
+  await visit(page, { speed: 1 })
   const rows = await openTerminal(page)
   const dialog = page.getByRole('dialog', { name: 'Download a real file?' })
   // Consent cannot help with a release file, so there is no question.

@@ -23,7 +23,7 @@ test('minikube start offers its own cluster, and the earlier run is kept', { tag
 })
 
 test('the offer floats while the terminal is maximized', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await openTerminal(page)
   await page.getByRole('button', { name: 'Maximize the terminal' }).click()
   await exec(page, 'kind create cluster')

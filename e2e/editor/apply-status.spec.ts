@@ -84,7 +84,7 @@ test('Details and the buttons stay in place, and the past has no result of Apply
 
 test('a paste during Add is kept, wherever the focus is', { tag: '@isolated' }, async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-  await visit(page)
+  await visit(page, { speed: 1 })
   await expect(page.locator('.editor-code')).toBeVisible()
   let finishLoading = (): void => undefined
   const loading = new Promise<void>((resolve) => (finishLoading = resolve))
@@ -107,7 +107,7 @@ test('text typed while Monaco loads is kept with its cursor, and can be undone',
     release = resolve
   })
   await page.route(/\/code-editor-.*\.js$/, (route) => released.then(() => route.continue()))
-  await visit(page)
+  await visit(page, { speed: 1 })
   const line = page.locator('.editor-preview code', { hasText: 'replicas' })
   await line.locator('.is-number').dblclick({ position: { x: 12, y: 8 } })
   await page.keyboard.type('1')
@@ -129,7 +129,7 @@ test('text typed while Monaco loads is kept with its cursor, and can be undone',
 
 test('Apply says when it has continued where kubectl stops', async ({ page }) => {
   const broken = 'apiVersion: v1\nkind: ConfigMap\n  bad: x\n'
-  await visit(page)
+  await visit(page, { speed: 1 })
   await replaceText(page, `${broken}---\n${secret('YQ==')}`)
   await page.keyboard.press('ControlOrMeta+Enter')
   await expect(page.locator('.editor-results')).toContainText(/1 created.*In a terminal, kubectl stops there/)

@@ -42,7 +42,7 @@ test('a rejected document is marked on its line, the others are applied, and no 
 })
 
 test('the editor reports errors before anything is applied', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await replaceText(
     page,
     'apiVersion: apps/v1\nkind: PetSet\nmetadata:\n  name: db\n---\napiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  containers:\n    - name: web\n      imagee: nginx\n',

@@ -28,7 +28,7 @@ test('the editor keeps the focus when an example replaces the one that it shows'
     release = resolve
   })
   await page.route(/\/guestbook\.yaml$/, (route) => released.then(() => route.continue()))
-  await visit(page)
+  await visit(page, { speed: 1 })
   await chooseFromPalette(page, 'Guestbook')
   await editor(page)
   await expect(textOf(page, 'hello-web.yaml')).toBeFocused()

@@ -41,7 +41,7 @@ test('the terminal has 80×13 under the editor, also in a workspace of release 1
   await page.addInitScript((stored) => {
     localStorage['wheelhouse.workspace'] ??= JSON.stringify({ ...stored, bottomSize: 220 })
   }, released)
-  await visit(page)
+  await visit(page, { speed: 1 })
   const rows = await openAtSide(page)
   await run(page, `echo ${'x'.repeat(80)}`)
   await expect(rows.getByText('x'.repeat(80), { exact: true })).toBeVisible()
@@ -73,7 +73,7 @@ test('the terminal has 80×13 under the editor, also in a workspace of release 1
 test('moving and resizing keep the terminal’s text, a running vi, the editor’s cursor and the focus @always', async ({
   page,
 }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   const rows = await openAtSide(page)
   await run(page, 'echo first-$((20 + 22))')
   await page.keyboard.type('echo half')
@@ -115,7 +115,7 @@ test('moving and resizing keep the terminal’s text, a running vi, the editor�
 })
 
 test('opening and closing the terminal leaves the editor’s DOM in place', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await editor(page)
   const removals = await page.locator('.editor-host').evaluateHandle((host) => {
     const removed: string[] = []
@@ -140,7 +140,7 @@ test('opening and closing the terminal leaves the editor’s DOM in place', asyn
 test('the terminal’s tab shows a press first, and keys that come before its frame keep their order', async ({
   page,
 }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   const tab = page.getByRole('tab', { name: 'Terminal' })
   // The second time, the terminal has loaded, and takes the focus at once.
   for (const word of ['first', 'again']) {
@@ -167,7 +167,7 @@ test('the terminal’s tab shows a press first, and keys that come before its fr
 })
 
 test('a half-typed line goes on in a phone’s layout, and after it', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   const rows = await openAtSide(page)
   await page.keyboard.type('echo ')
   for (const [index, size] of [{ width: 390, height: 750 }, laptop].entries()) {
@@ -186,7 +186,7 @@ test('the terminal keeps the focus if the window is resized while a phone’s la
     release = resolve
   })
   await page.route(/phone-workspace.*\.js/, (route) => released.then(() => route.continue()))
-  await visit(page)
+  await visit(page, { speed: 1 })
   await openAtSide(page)
   const input = page.locator('.xterm-helper-textarea')
   for (const width of [590, 490, 390]) {
@@ -232,7 +232,7 @@ test('Details shares the editor’s pane, and the terminal takes the side from a
 })
 
 test('a larger window never has a shorter picture', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await openTerminal(page)
   let least = 0
   for (const size of [

@@ -263,7 +263,7 @@ test('a visitor of a release that cached everything keeps everything', { tag: '@
   site.replaced['service-worker.js'] = `
     oninstall = (event) => event.waitUntil(caches.open('wheelhouse ${site.url} old').then((cache) => cache.add('icon.svg')))
     onactivate = () => clients.claim()`
-  await visit(page)
+  await visit(page, { speed: 1 })
   await coreIsCached(page)
   site.replaced = {}
   await takeUpdate(page)

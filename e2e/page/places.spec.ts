@@ -70,7 +70,7 @@ test('Back and Forward pass through views, dialogs and a lesson, and each place 
 })
 
 test('a pasted link has one entry and one session, and its address ends with it @always', async ({ page }) => {
-  await visit(page, { query: '&workers=1' })
+  await visit(page, { query: '&workers=1', speed: 1 })
   await exec(page, 'kubectl create configmap shared')
   const link = await linkOf(page)
   await exec(page, 'kubectl create configmap mine')
@@ -137,7 +137,7 @@ test.describe('on a phone', () => {
 
   test('Back leaves a panel for the diagram, and a reload keeps the panel', async ({ page }) => {
     const tab = (name: string) => page.getByRole('tab', { name })
-    await visit(page, { query: '&workers=1' })
+    await visit(page, { query: '&workers=1', speed: 1 })
     await tab('Manifests').tap()
     await tab('Terminal').tap()
     await page.reload()

@@ -31,7 +31,7 @@ async function edit(page: Page, command: string) {
 }
 
 test('tabs have their own shells, can be maximized, and survive a reload', { tag: '@always' }, async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   const rows = await openTerminal(page)
   await keys(page, 'x=1; kubectl get cm -w\n')
   await page.getByRole('button', { name: 'New terminal tab' }).click()
@@ -85,7 +85,7 @@ test('a machine shows its files, units and processes, and a machine or pod opens
 
 test('vi is modal, and keeps its text over a failed write, Undo and a reload', { tag: '@always' }, async ({ page }) => {
   page.on('dialog', (dialog) => void dialog.accept())
-  await visit(page)
+  await visit(page, { speed: 1 })
   const rows = await openTerminal(page)
   await run(page, 'touch b')
   await edit(page, 'vi a.yaml')
@@ -112,7 +112,7 @@ test('vi is modal, and keeps its text over a failed write, Undo and a reload', {
 })
 
 test('a file that vi has saved outlasts an Undo that follows at once @always', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   const rows = await openTerminal(page)
   await run(page, 'touch b')
   await edit(page, 'vi a.txt')
@@ -124,7 +124,7 @@ test('a file that vi has saved outlasts an Undo that follows at once @always', a
 })
 
 test('vi and nano replace another file only when told to @always', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await openTerminal(page)
   await run(page, 'for f in a b c d; do echo $f >$f; done')
   await edit(page, 'vi a')
@@ -151,7 +151,7 @@ test('vi and nano replace another file only when told to @always', async ({ page
 })
 
 test('vi substitutes paths, with any delimiter', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await openTerminal(page)
   await run(page, 'echo path: / >f')
   await edit(page, 'vi f')
@@ -206,7 +206,7 @@ test('vi applies .vimrc, copies lines and runs commands', async ({ page }) => {
 })
 
 test('nano cuts, pastes, searches, replaces and asks before it exits', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   const rows = await openTerminal(page)
   await edit(page, 'nano n')
   await keys(page, 'one\ntwo\nsix\n{Control+/}1\n{Control+k}{Control+k}{ArrowDown}{Control+u}{Control+o}\n')
@@ -223,7 +223,7 @@ test('keys typed before an editor appears reach it, and then the shell', async (
     await released
     await route.continue()
   })
-  await visit(page)
+  await visit(page, { speed: 1 })
   await openTerminal(page)
   await keys(page, 'vi a\nione\ntwx{Backspace}o{Escape}:%s/one/1/\nyypZZ')
   await keys(page, 'nano a\n{Control+k}zero\n{Control+x}y\n')
@@ -233,7 +233,7 @@ test('keys typed before an editor appears reach it, and then the shell', async (
 })
 
 test('a nano prompt takes the focus from the very first key', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await openTerminal(page)
   // Microtasks only: on a busy page, keys can arrive before any other task runs.
   const focused = page.evaluate(async () => {

@@ -3,7 +3,7 @@ import { expect, openTerminal, pods, run, test, visit } from '../visit.ts'
 test.use({ viewport: { width: 1900, height: 1000 } })
 
 test('the cursor blinks by its opacity, which needs no work of the main thread', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   const rows = await openTerminal(page)
   const animatedProperties = (): Promise<string[]> =>
     rows.evaluate((element) =>
@@ -66,7 +66,7 @@ test('a manifest is applied from standard input, and container logs are printed'
 })
 
 test('the prompt has suggestions, a history and completion', { tag: '@core' }, async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   const rows = await openTerminal(page)
   const clear = async () => {
     await page.keyboard.press('Control+u')

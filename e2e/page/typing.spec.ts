@@ -22,7 +22,7 @@ test('a command that is typed on the picture runs whole, and undoes nothing', { 
 })
 
 test('a path that is typed on the picture runs, and a slash alone searches', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await exec(page, `echo 'echo "got $1"' > deploy.sh; chmod +x deploy.sh`)
   for (const [at, path] of ['./deploy.sh', '~/deploy.sh'].entries()) {
     await diagram(page).focus()
@@ -34,7 +34,7 @@ test('a path that is typed on the picture runs, and a slash alone searches', asy
 })
 
 test("a letter only moves the focus, unless it is Latin and at a shell's prompt", async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await openTerminal(page)
   await diagram(page).focus()
   await diagram(page).dispatchEvent('keydown', { key: 'ㅏ', code: 'KeyK' })

@@ -55,7 +55,7 @@ test('an input that crashes the worker can be saved and dropped, also after a re
 test('a displaced Redo is recovered in a duplicated tab, which reports no crash', { tag: '@always' }, async ({
   page,
 }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await exec(page, 'touch first')
   await page.getByRole('button', { name: 'Undo: touch first' }).click()
   await exec(page, 'touch second')
@@ -102,7 +102,7 @@ test('storage is made persistent on request, and a warning stays while it is ful
   await page.addInitScript(() => {
     navigator.storage.persist = async () => document.body.toggleAttribute('data-persistent', true)
   })
-  await visit(page)
+  await visit(page, { speed: 1 })
   const devtools = await context.newCDPSession(page)
   const { origin } = new URL(page.url())
   await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 })

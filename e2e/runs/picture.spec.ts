@@ -160,7 +160,7 @@ test('a clip opens on its own action, with automatic captions, the author’s or
 })
 
 test('printing shows only the diagram, at page width and in the light theme', async ({ page }) => {
-  await visit(page, { seed: 5 })
+  await visit(page, { seed: 5, speed: 1 })
   // The browser's print dialog would block the test.
   await page.evaluate(() => {
     window.print = () => {

@@ -1,7 +1,7 @@
 import { editor, expect, openExample, openPanel, replaceText, test, visit } from '../visit.ts'
 
 test('a reload keeps the files, their text, the cursor and the active file', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await openExample(page, 'Guestbook')
   await editor(page)
   await expect(page.getByRole('textbox', { name: /^Manifest guestbook\.yaml/ })).toBeFocused()
@@ -29,7 +29,7 @@ test('a reload keeps the files, their text, the cursor and the active file', asy
 })
 
 test('text typed just before the page unloads is preserved', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await replaceText(page, 'kind: Namespace\n')
   await page.reload()
   await openPanel(page, 'Manifests')

@@ -89,7 +89,7 @@ test('an exam moves between two tabs without losing answers', async ({ page: fir
 
 test('a draft survives Try it and a reload, and says when storage is full', { tag: '@isolated' }, async ({ page }) => {
   const title = page.getByLabel('Title', { exact: true })
-  await visit(page)
+  await visit(page, { speed: 1 })
   await exec(page, 'kubectl create namespace mine')
   await openAuthor(page)
   await title.fill('My lesson')

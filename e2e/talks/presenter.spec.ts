@@ -17,7 +17,7 @@ test('a presenter drives the page from a second window: commands on the stage, t
   page,
   context,
 }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('dialog').getByRole('combobox').fill('presenter')
   const [desk] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('Enter')])
