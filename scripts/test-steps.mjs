@@ -45,10 +45,13 @@ const vitest = (project, flags, { include = [], exclude = [], node = undefined, 
 })
 
 /** @returns {Step} */
-const playwright = (...flags) => ({
+const playwright = (flags, env = {}) => ({
   needs: 'build',
   start: (report) =>
-    runAsync(['playwright', 'test', '--reporter', 'list,json', ...flags], { PLAYWRIGHT_JSON_OUTPUT_NAME: report }),
+    runAsync(['playwright', 'test', '--reporter', 'list,json', ...flags], {
+      ...env,
+      PLAYWRIGHT_JSON_OUTPUT_NAME: report,
+    }),
   read: playwrightResults,
 })
 
@@ -72,13 +75,21 @@ const smokeTests = [
   'e2e/page/returning.reload.test.ts',
 ]
 
-/** The commit selects the seeds, so that a failure repeats: see `rotatedSeeds`. */
-function startSoak(report) {
-  const commit = () => execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' })
-  const rotation = process.env.SOAK_ROTATION ?? String(Number.parseInt(commit().slice(0, 4), 16))
-  console.log(`To repeat these seeds, set SOAK_ROTATION=${rotation}`)
-  return vitest('soak', ['--project', 'soak-reload', allCores], { env: { SOAK_ROTATION: rotation } }).start(report)
-}
+/**
+ * The commit selects the seeds, so that a failure repeats: see `rotatedSeeds`.
+ * @param {(env: Record<string, string>) => Step} stepWith
+ * @returns {Step}
+ */
+const rotated = (stepWith) => ({
+  ...stepWith({}),
+  needs: 'build',
+  start(report) {
+    const commit = () => execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' })
+    const rotation = process.env.SOAK_ROTATION ?? String(Number.parseInt(commit().slice(0, 4), 16))
+    console.log(`To repeat these seeds, set SOAK_ROTATION=${rotation}`)
+    return stepWith({ SOAK_ROTATION: rotation }).start(report)
+  },
+})
 
 const outsideUnit = [...longTests.map((pattern) => `*/${pattern}`), ...sandboxTests]
 
@@ -94,16 +105,16 @@ export const steps = {
   build: { lane: 'node', start: () => runAsync(['node', 'scripts/build.mjs'], {}, process.execPath) },
   // No retry: a property test that fails once has found a bug.
   unit: { lane: 'node', ...vitest('node', [allCores], { exclude: outsideUnit }) },
-  e2e: playwright('--grep', '@core'),
+  e2e: playwright(['--grep', '@core']),
   browser: vitest('browser', ['--retry', '1']),
   'unit-full': vitest('node', ['--project', 'reload', allCores], { include: longTests }),
   sandbox: vitest('node', sandboxTests, ownNode),
   package: { needs: 'build', ...vitest('package', [allCores], ownNode) },
   smoke: vitest('node', ['--project', 'reload', allCores, ...smokeTests], ownNode),
-  'e2e-full': playwright('--grep', always, '--grep-invert', '@core|@soak'),
-  'e2e-rest': playwright('--grep-invert', `@core|@soak|${always}`),
-  soak: { needs: 'build', start: startSoak, read: vitestResults },
-  'soak-e2e': playwright('--grep', '@soak'),
+  'e2e-full': playwright(['--grep', always, '--grep-invert', '@core|@soak']),
+  'e2e-rest': playwright(['--grep-invert', `@core|@soak|${always}`]),
+  soak: rotated((env) => vitest('soak', ['--project', 'soak-reload', allCores], { env })),
+  'soak-e2e': rotated((env) => playwright(['--grep', '@soak'], env)),
 }
 
 export const defaultSteps = ['lockfile', 'types', 'lint', 'knip', 'build', 'unit', 'e2e']

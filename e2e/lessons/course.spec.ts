@@ -1,15 +1,10 @@
 // Takes the teaching lessons in the built site as a learner who asks to be shown each step.
 import type { Page } from '@playwright/test'
-import { lessonsIn, readLessonDirectory } from '../../cli/lessons/lesson-directory.ts'
-
-import { isTeaching } from '../../common/lesson/lesson-kind.ts'
-import { readLesson } from '../../common/lesson/read-lesson.ts'
 import type { LessonPage, StepControl } from '../../workers/contract/lesson.ts'
 import { diagram, expect, test } from '../visit.ts'
+import { lessonsToWalk } from './lessons-to-walk.ts'
 
-const lessons = lessonsIn('public/lessons')
-  .map(({ id, directory }) => readLesson(id, readLessonDirectory(directory), 1))
-  .filter(isTeaching)
+const alwaysTaken = 'services'
 
 test.use({ viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' })
 
@@ -54,8 +49,8 @@ async function tryControl(page: Page, { type, initial }: StepControl): Promise<v
   else await expect(control.locator('output')).not.toHaveText(String(initial))
 }
 
-for (const { id, pages } of lessons)
-  test(`${id} shows each step's subject, question and Next`, { tag: id === 'services' ? [] : '@soak' }, async ({
+for (const { id, pages } of lessonsToWalk('laptop', alwaysTaken))
+  test(`${id} shows each step's subject, question and Next`, { tag: id === alwaysTaken ? [] : '@soak' }, async ({
     page,
   }) => {
     test.setTimeout(600_000)

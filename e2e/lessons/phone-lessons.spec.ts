@@ -1,20 +1,15 @@
 // Takes the teaching lessons on a phone, where the picture, the instructions, the terminal and the editor share one screen.
 import type { Locator, Page } from '@playwright/test'
-import { lessonsIn, readLessonDirectory } from '../../cli/lessons/lesson-directory.ts'
-import { isTeaching } from '../../common/lesson/lesson-kind.ts'
-import { readLesson } from '../../common/lesson/read-lesson.ts'
 import type { LessonPage } from '../../workers/contract/lesson.ts'
 import { violationsOf } from '../axe.ts'
 import { drawn } from '../drawn.ts'
 import { expect, test } from '../visit.ts'
+import { lessonsToWalk, teachingLessons } from './lessons-to-walk.ts'
 
 const phones = [
   { width: 360, height: 740 },
   { width: 390, height: 844 },
 ] as const
-const lessons = lessonsIn('public/lessons')
-  .map(({ id, directory }) => readLesson(id, readLessonDirectory(directory), 1))
-  .filter(isTeaching)
 const whole = { ratio: 0.99 }
 
 test.use({ viewport: phones[1], hasTouch: true, isMobile: true, reducedMotion: 'reduce' })
@@ -76,7 +71,7 @@ async function expectUncut(parts: Locator, texts: readonly RegExp[]): Promise<vo
 
 test('a step is applied from its text, and its check and answer follow the learner', async ({ page }) => {
   test.setTimeout(300_000)
-  const pages = lessons.find(({ id }) => id === 'services')?.pages ?? []
+  const pages = teachingLessons.find(({ id }) => id === 'services')?.pages ?? []
   const fileStep = pages.findIndex(({ file }) => file)
   await page.goto('?lesson=services&seed=1')
   for (const [index, step] of pages.slice(0, fileStep).entries()) {
@@ -184,7 +179,7 @@ test('the notice about a restored cluster does not cover the editor button', { t
   await expect(button).toBeInViewport(whole)
 })
 
-for (const { id, pages } of lessons)
+for (const { id, pages } of lessonsToWalk('phone'))
   test(`${id} can be read and solved on a phone`, { tag: '@soak' }, async ({ page }) => {
     test.setTimeout(600_000)
     await page.goto(`?lesson=${id}&seed=1`)

@@ -1,17 +1,11 @@
 import type { Page } from '@playwright/test'
-import { lessonsIn, readLessonDirectory } from '../../cli/lessons/lesson-directory.ts'
-
 import { zipFiles } from '../../common/lesson/archive.ts'
-import { isTeaching } from '../../common/lesson/lesson-kind.ts'
-import { readLesson } from '../../common/lesson/read-lesson.ts'
 import { type Slide, type SlideType, talkSlides } from '../../common/lesson/talk/slides.ts'
 import { violationsOf } from '../axe.ts'
+import { lessonsToWalk, teachingLessons } from '../lessons/lessons-to-walk.ts'
 import { chooseMenuItem, expect, test } from '../visit.ts'
 import { expectSlide, illegible, talk } from './talk.ts'
 
-const lessons = lessonsIn('public/lessons')
-  .map(({ id, directory }) => readLesson(id, readLessonDirectory(directory), 1))
-  .filter(isTeaching)
 /** The talk on containerd types behind ssh. */
 const alwaysPresented = 'containerd'
 
@@ -19,7 +13,9 @@ test.use({ viewport: { width: 1920, height: 1080 }, reducedMotion: 'reduce' })
 
 /** The number of the first slide of a type, on a page of a lesson. */
 function numberOf(id: string, page: number, type: SlideType): number {
-  const slides: readonly Slide[] = lessons.flatMap((lesson) => (lesson.id === id ? talkSlides(lesson, 'en') : []))
+  const slides: readonly Slide[] = teachingLessons.flatMap((lesson) =>
+    lesson.id === id ? talkSlides(lesson, 'en') : [],
+  )
   return slides.findIndex((slide) => slide.page === page && slide.type === type) + 1
 }
 
@@ -29,7 +25,7 @@ async function press(page: Page, key: string, times = 1): Promise<void> {
 
 const now = (page: Page): Promise<number> => page.evaluate(() => Math.round(window.wheelhouse.now()))
 
-for (const lesson of lessons)
+for (const lesson of lessonsToWalk('talk', alwaysPresented))
   test(`PageDown alone presents ${lesson.id}, legibly at 1080p`, {
     tag: lesson.id === alwaysPresented ? [] : '@soak',
   }, async ({ page }) => {
