@@ -44,11 +44,14 @@ const vitest = (project, flags, { include = [], exclude = [], node = undefined, 
   read: vitestResults,
 })
 
+/** Those of playwright.config.ts, and the report. */
+const playwrightReporters = 'line,./e2e/fixtures/load-budget.ts,json'
+
 /** @returns {Step} */
 const playwright = (flags, env = {}) => ({
   needs: 'build',
   start: (report) =>
-    runAsync(['playwright', 'test', '--reporter', 'list,json', ...flags], {
+    runAsync(['playwright', 'test', '--reporter', playwrightReporters, ...flags], {
       ...env,
       PLAYWRIGHT_JSON_OUTPUT_NAME: report,
     }),
