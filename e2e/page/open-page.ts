@@ -36,6 +36,11 @@ export function openPage(address = '?seed=1&workers=1', profile: Profile = newPr
   return whenReady(load(profile, newTab(address)))
 }
 
+/** Like {@link openPage}, in a tab that already has session storage. */
+export function openTab(tab: Tab, profile: Profile): Promise<Page> {
+  return whenReady(load(profile, tab))
+}
+
 /** Like {@link openPage}, but returns while the cluster is still opening. */
 export function beginPage(address: string, profile: Profile = newProfile()): Promise<Page> {
   return load(profile, newTab(address))

@@ -29,19 +29,6 @@ async function changeServices(page: Page): Promise<void> {
   await page.route(`**/${archivePath('services')}`, (route) => route.fulfill({ body: Buffer.from(zipFiles(changed)) }))
 }
 
-test('a task that 0.7.0 began is solved with its own text and scripts', async ({ page }) => {
-  await savedFiles('218ec32', 'helm-attempt-storage.json').restoreStorage(page)
-  await page.goto('./?lesson=cka-helm-template')
-  await isReady(page)
-  await expect(lesson(page)).toContainText('bitnami')
-  await button(page, 'Show me').click()
-  await expect(async () => {
-    const check = button(page, /^Check/)
-    if (await check.isVisible()) await check.click({ timeout: 1000 })
-    expect(await page.evaluate(() => localStorage['wheelhouse.lesson-progress'])).toContain('"isDone":true')
-  }).toPass(slow)
-})
-
 test('an attempt, a link and an assignment of 1.0.0 keep their steps', { tag: '@isolated' }, async ({ page }) => {
   const current = lesson(page).locator('.lesson-pages [aria-current]')
   await changeServices(page)

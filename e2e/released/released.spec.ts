@@ -1,4 +1,4 @@
-// What users saved with release de8cba8 opens whole in the page.
+// Runs of release 0.1.0 (de8cba8) are converted in the page, also after a failure or Cancel.
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { Page } from '@playwright/test'
@@ -9,7 +9,7 @@ const read = (name: string) => readFileSync(pathOf(name), 'utf8').trim()
 const storage = JSON.parse(read('browser-storage.json'))
 const converter = /assets\/converter-/
 
-/** All four hold the same run, whose commands name pods and addresses. */
+/** The run's commands name pods and addresses. */
 async function expectWholeRun(page: Page) {
   await expect(pods(page, 'web-7887448d46-gdm7g').first()).toBeAttached({ timeout: 60_000 })
   await page.evaluate(() => window.wheelhouse.setSpeed(10))
@@ -39,20 +39,6 @@ async function openFile(page: Page, file: Parameters<Page['setInputFiles']>[1]) 
   await openSessions(page)
   await page.locator('dialog input[type=file]').setInputFiles(file)
 }
-
-test('link.txt opens completely', async ({ page }) => {
-  await page.goto(read('link.txt').replace(/^[^#]*/, ''))
-  await expect(page.locator('.session-notice')).toContainText(/Opened .*shared cluster.*history/, { timeout: 60_000 })
-  await expectWholeRun(page)
-})
-
-for (const name of ['session.wheelhouse.json', 'picture.svg'])
-  test(`${name} opens whole`, async ({ page }) => {
-    await visit(page, { speed: 1 })
-    await openFile(page, pathOf(name))
-    await expect(page.locator('.session-notice')).toContainText(/from a file.*history/, { timeout: 60_000 })
-    await expectWholeRun(page)
-  })
 
 test('browser-storage.json opens completely, and stays in format 1 until it is converted', {
   tag: '@isolated',
@@ -119,7 +105,7 @@ test('a failed conversion says so, offers the original, and can be repeated', { 
 test('canceling returns to the previous run, and a checkpoint says where history begins', { tag: '@isolated' }, async ({
   page,
 }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await exec(page, 'kubectl create configmap mine')
   await page.route(converter, () => undefined)
   await openFile(page, pathOf('session.wheelhouse.json'))

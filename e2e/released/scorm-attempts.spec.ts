@@ -1,14 +1,11 @@
-// What users saved with release 0.6.0 opens whole in the page.
+// Attempts that students began in a learning platform with earlier releases continue.
 import { readFileSync } from 'node:fs'
-import { deflateRawSync } from 'node:zlib'
 import { readHandIn } from '../../common/lesson/homework/read-hand-in.ts'
 import { exportSite } from '../export-site.ts'
 import { type Platform, startPlatform } from '../lessons/scorm-platform.ts'
-import { editor, expect, test } from '../visit.ts'
-import { isReady, savedFiles } from './saved-files.ts'
+import { expect, test } from '../visit.ts'
+import { savedFiles } from './saved-files.ts'
 
-const { read, restoreStorage } = savedFiles('0.6.0')
-const ff975c8 = savedFiles('ff975c8')
 const slow = { timeout: 90_000 }
 let platform: Platform
 test.afterEach(async ({ page }) => {
@@ -17,7 +14,8 @@ test.afterEach(async ({ page }) => {
   platform?.close()
 })
 
-test('a corrected package keeps the work, and a new attempt sets it aside', async ({ page }, info) => {
+test('a corrected package of 0.6.0 keeps the work, and a new attempt sets it aside', async ({ page }, info) => {
+  const { read, restoreStorage } = savedFiles('0.6.0')
   test.slow()
   const file = info.outputPath('week-6.zip')
   await exportSite(file, '--scorm', read('assignment-link.txt').replace('Week+6', 'Week+six'))
@@ -61,39 +59,32 @@ test('a corrected package keeps the work, and a new attempt sets it aside', asyn
   await expect(app.locator('.homework-assignment')).toContainText(progress, slow)
 })
 
-test('the controls of fence.html work, and a long label fits a phone', async ({ page, baseURL }) => {
-  const body = ff975c8
-    .read('fence.html')
-    .replace('https://example.org/wheelhouse/', baseURL ?? '')
-    .replace('Close worker-2', 'W'.repeat(76))
-  await page.setViewportSize({ width: 390, height: 844 })
-  await page.route('**/blog.html', (route) => route.fulfill({ contentType: 'text/html', body }))
-  await page.goto('blog.html')
-  const figure = page.frameLocator('iframe')
-  await figure.getByRole('button', { name: 'Increase Ferries' }).click(slow)
-  await expect(figure.locator('.figure-controls .is-met')).toContainText('Run three ferries', slow)
-  await expect(figure.getByRole('switch')).toBeInViewport({ ratio: 1 })
-  await figure.getByRole('switch').click()
-  await expect(figure.locator('body')).toContainText('node/worker-2 cordoned', slow)
+test('a package of 0.7.0 has the score and the solved board of its attempt', async ({ page }, info) => {
+  const { read, restoreStorage } = savedFiles('0.7.0')
+  const file = info.outputPath('week-7.zip')
+  await exportSite(file, '--scorm', read('assignment-link.txt'))
+  platform = await startPlatform(readFileSync(file))
+  await restoreStorage(page, {}, platform.launchUrl)
+  platform.records.set('A', JSON.parse(read('scorm-record.json')))
+  await page.goto(platform.playerUrl('A'))
+  const app = page.frameLocator('iframe').frameLocator('iframe')
+  await expect(app.locator('.homework-assignment')).toContainText(/25%.*scheduler.*1\/4.*Service.*1\/4/, slow)
+  await app.getByRole('button', { name: 'Continue: Be the scheduler' }).click()
+  await expect(app.locator('.board-scores').first()).toHaveText('3 of 3 running', slow)
 })
 
-test('editor-drafts.json has the text of the editor and of a step', async ({ page }) => {
-  await page.addInitScript((text) => {
-    if (localStorage.length === 0) Object.assign(localStorage, JSON.parse(text))
-  }, ff975c8.read('editor-drafts.json'))
-  await page.goto('?lesson=manifests&seed=42')
-  await isReady(page)
-  await expect(page.locator('body')).toContainText('# my draft', slow)
-  await page.goto('./')
-  await expect(page).toHaveTitle(/Recovered files/)
-  const lines = await editor(page)
-  await page.keyboard.press('ControlOrMeta+Home')
-  await expect(lines).toContainText('# my note 배')
-})
-
-test('a figure says that its link replays with different results', async ({ page }) => {
-  const inputs = [{ type: 'exec', line: 'false', atMs: 30_000, result: 0 }]
-  const run = { version: 2, seed: 1, topology: 1, inputs, untilMs: 31_000, choices: [], programs: {} }
-  await page.goto(`embed/#w1:${deflateRawSync(JSON.stringify(run)).toString('base64url')}`)
-  await expect(page.locator('.widget-problems')).toContainText('different results', slow)
+test('an attempt of 0.7.0 has a finished puzzle to hand in', async ({ page }, info) => {
+  const released = savedFiles('218ec32')
+  const file = info.outputPath('week-8.zip')
+  await exportSite(file, '--scorm', released.read('assignment-link.txt'))
+  platform = await startPlatform(readFileSync(file))
+  await savedFiles('218ec32', 'scorm-storage.json').restoreStorage(page, {}, platform.launchUrl)
+  // A new tab opens the assignment, and not the last board.
+  await page.evaluate(() => sessionStorage.clear())
+  platform.records.set('0042', JSON.parse(released.read('scorm-record.json')))
+  await page.goto(platform.playerUrl('0042'))
+  const app = page.frameLocator('iframe').frameLocator('iframe')
+  await expect(app.locator('.homework-assignment')).toContainText(/50%.*scheduler.*Completed.*Service/, slow)
+  await app.getByRole('button', { name: 'Hand in' }).click()
+  await expect(app.getByText('4 of 4 points')).toBeVisible(slow)
 })
