@@ -13,9 +13,7 @@ async function nextVisit(page: Page): Promise<Page> {
   return next
 }
 
-test('a project is filtered once, is there on the next visit, and belongs to its cluster @always', async ({
-  page: first,
-}) => {
+test('a project is filtered once, is there on the next visit, and belongs to its cluster', async ({ page: first }) => {
   await visit(first, { query: '&workers=1' })
   await button(first, 'Files').click()
   const chooser = first.waitForEvent('filechooser')
@@ -69,7 +67,7 @@ test('a project is filtered once, is there on the next visit, and belongs to its
   ])
 })
 
-test('a shared computer asks before it resumes, and forgets everything in every tab @always', async ({
+test('a shared computer asks before it resumes, and forgets everything in every tab', async ({
   page: first,
   context,
 }) => {
