@@ -51,7 +51,7 @@ test('edits that conflict with the next step’s program can still be copied', a
   await page.locator('.lesson-file .view-line', { hasText: 'response.end' }).click(slow)
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.insertText('// <b>mine</b> `x`{{exec}}')
-  await skipTo(page, 1, 4)
+  await button(page, /^4\. /).click()
   await page.getByText('Show your version').waitFor(slow)
   await page.reload()
   await page.getByText('Show your version').click(slow)
