@@ -17,10 +17,12 @@ export function serveSession(
 ): void {
   const { request } = exchange
   const user = findUser(host.fs, request.user)
-  // root and a Vagrant box's account come with keys. A command that installs a key stands for a login with a password.
+  // root and the administrators that Vagrant or an exam provisions come with keys.
+  // A command that installs a key stands for a login with a password.
   const hasKey =
     user?.uid === 0 ||
     user?.name === 'vagrant' ||
+    host.fs.tryStat(`/etc/sudoers.d/${user?.name}`) ||
     (request.type === 'session' && request.command?.includes('authorized_keys')) ||
     host.fs.tryRead(`${user?.home}/.ssh/authorized_keys`)
   if (user?.name !== request.user || /(nologin|false)$/.test(user.shell) || !hasKey) {
