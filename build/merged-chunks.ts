@@ -24,7 +24,8 @@ export const mergedWorkerChunks: MergedChunks = {
     'cron-job/schedule',
     'replica-set/deletion-ranking',
   ],
-  'container-parts': ['containerd/core/(exec|read-logs)', 'images/bind', 'images/mongo/accounts', 'oci/image-format'],
+  'container-parts': ['containerd/core/(exec|read-logs)', 'images/bind', 'oci/image-format'],
+  'database-access': ['images/database/access', 'images/mongo/accounts'],
   'flag-catalogs': ['component-base/config-fields', 'flag-catalog'],
   'lesson-files': ['lesson/(json-field|lesson-files)'],
   'local-cluster-parts': [
