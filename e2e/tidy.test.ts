@@ -85,12 +85,13 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     'workers/clients/kubectl/resource/manifest-reader.ts',
     'workers/clients/kubectl/apply-manifest.ts',
     'workers/clients/kubectl/completion.ts',
-    // Sharing reads what Helm, the registry and the simulated internet have stored.
+    // Sharing reads what Helm, the registry and the simulated internet have stored, and which images have a model.
     'workers/clients/helm/release/release.ts',
     'workers/clients/helm/release/storage.ts',
     'workers/addons/internet/charts/locations.ts',
     'workers/addons/internet/server.ts',
     'workers/addons/registry/report-pushed-images.ts',
+    'workers/images/images.ts',
     ...shared,
     contract,
     'common/recording',
