@@ -7,6 +7,7 @@ import { openInProcess } from '../page/in-process-link.ts'
 import { openEditor } from '../page/open-editor.ts'
 import { enterLesson, lessonPlayer } from '../page/open-lesson.ts'
 import { eventually, openPage, type Page } from '../page/open-page.ts'
+import { openTerminal } from '../page/open-terminal.ts'
 import { runNotice } from '../page/page-state.ts'
 import {
   addressIn,
@@ -254,12 +255,12 @@ const storedWork: readonly StoredWork[] = [
     file: '218ec32/helm-attempt-storage.json',
     at: '?lesson=cka-helm-template',
     step: 'bitnami',
-    async more(page) {
-      const player = await enterLesson(page)
+    async more() {
+      const [player, terminal] = [await lessonPlayer(), await openTerminal()]
       await player.showSolution()
       await eventually(async () => {
-        await player.check()
-        expect(localStorage['wheelhouse.lesson-progress']).toContain('"isDone":true')
+        await player.check('wait')
+        expect(localStorage['wheelhouse.lesson-progress'], terminal.text()).toContain('"isDone":true')
       })
     },
   },
