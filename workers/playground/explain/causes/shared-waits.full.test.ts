@@ -5,7 +5,7 @@ import { TestRun } from '../../saved/testing/test-run.ts'
 
 const names = ['alpha', 'bravo', 'charlie', 'delta']
 const workload = (name: string, index: number) => [
-  ...(index > 1 ? [claim(name)] : []),
+  claim(name),
   service(name),
   manifest(
     'apps/v1',

@@ -82,10 +82,7 @@ class PersistentVolumeController {
       },
     })
     // Aligned to the clock, as if the timer had run since the program started.
-    host.clock.after(resyncMs - (host.clock.nowMs() % resyncMs), () => {
-      this.#resync()
-      host.clock.every(resyncMs, () => this.#resync())
-    })
+    host.clock.every(resyncMs, () => this.#resync(), resyncMs - (host.clock.nowMs() % resyncMs))
   }
 
   #resync(): void {
