@@ -170,3 +170,27 @@ it.each([
     /Warning: spec.hostIPC has no effect/,
   ],
 ])('%s', async (line, output) => expect(await run.sh(line)).toMatch(output))
+
+it('has a known server listen on its own port and never end, unless the pod may configure it', async () => {
+  const own = await TestRun.start(1)
+  await own.sh(`kubectl run wrong --image=tomcat:9 --port=80 --expose; kubectl run right --image=tomcat:9 --port=8080 --expose
+kubectl run set --image=ghost --port=80 --env=server__port=80 --expose; kubectl create job queue --image=rabbitmq
+kubectl run client --image=busybox -- sleep 999; sleep 90`)
+  const statuses =
+    'for to in wrong right:8080 set; do kubectl exec client -- wget -qO /dev/null $to 2>/dev/null; echo $?; done'
+  expect(await own.sh(statuses)).toBe('1\n0\n0')
+  const problems = (await own.api.problems()).map(({ cause, object }) => `${cause} ${object.name}`)
+  expect(problems.sort()).toEqual(['image-lifetime queue', 'target-port wrong'])
+}, 120_000)
+
+it.each([
+  ['', '0'],
+  ['--cni=calico', '1'],
+])('enforces a NetworkPolicy on minikube start %s only with a plugin', { timeout: 120_000 }, async (flag, status) => {
+  const own = await TestRun.start(0, 'minikube')
+  const policy =
+    '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"none"},"spec":{"podSelector":{}}}'
+  await own.sh(`minikube start ${flag}; kubectl run web --image=nginx --port=80 --expose; kubectl run client --image=busybox -- sleep 999
+echo '${policy}' | kubectl apply -f -; sleep 60`)
+  expect(await own.sh('kubectl exec client -- wget -T 2 -qO /dev/null web 2>/dev/null; echo $?')).toBe(status)
+})

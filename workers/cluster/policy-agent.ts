@@ -3,7 +3,13 @@
 // so the installer enforces the policies itself for a node that cannot start the agent now, as when containerd is stopped.
 
 import type { KubeObject } from '../apimachinery/object.ts'
-import { clusterRoleBindings, clusterRoles, daemonSets, serviceAccounts } from '../apis/resources.ts'
+import {
+  clusterRoleBindings,
+  clusterRoles,
+  daemonSets,
+  nodes as nodeResource,
+  serviceAccounts,
+} from '../apis/resources.ts'
 import { InformerFactory } from '../client-go/informer-factory.ts'
 import { loadKubeconfig } from '../client-go/kubeconfig.ts'
 import { networkPolicyFilter } from '../client-go/network-policy-filter.ts'
@@ -11,6 +17,7 @@ import { isApiError, RestClient } from '../client-go/rest-client.ts'
 import { policyPendingFile, presetNetworkName, readCniConfig } from '../os/net/cni-config.ts'
 import type { Host } from '../simulation/host.ts'
 import type { Machine } from '../simulation/machine.ts'
+import { ignoresPolicies } from '../well-known/ignores-policies.ts'
 
 /** It is installed only once, so that deleting it turns enforcement off. */
 const marker = '/var/lib/cni/policy-agent-installed'
@@ -78,12 +85,13 @@ const objects = [
   ],
 ] as const
 
-/** Runs on a control-plane machine. It does nothing where the user has chosen another network plugin. */
+/** Runs on a control-plane machine. It does nothing where the user has chosen another network plugin, or a default minikube. */
 export async function installPolicyAgent(host: Host, machines: readonly Machine[]): Promise<void> {
   if (host.disk.has(marker) || !host.disk.has(kubeconfig) || readCniConfig(host.fs)?.name !== presetNetworkName) return
   host.disk.write(marker, '')
   try {
     const admin = await adminClient(host)
+    if ((await admin.list<KubeObject>(nodeResource, '')).items.some(ignoresPolicies)) return host.disk.remove(marker)
     for (const [resource, object] of objects)
       await admin.create<KubeObject>(resource, resource.namespaced ? namespace : '', object).catch((error: unknown) => {
         if (!isApiError(error, 'AlreadyExists')) throw error

@@ -89,7 +89,7 @@ export const start: Command = {
     else
       for (const node of await addWorkers(context, 'minikube', name, missing))
         out(`* Started "${node}" worker node in "${name}" cluster\n`)
-    // The note on NetworkPolicies reads this.
+    // This decides whether NetworkPolicies are enforced.
     if (isOwn && flags.string('cni'))
       await kubectl(context, 'annotate', '--overwrite', 'node', nodes[0].name, `wheelhouse/cni=${flags.string('cni')}`)
     publishPorts(context, nodes[0].address, ports)

@@ -1,4 +1,4 @@
-// The start-up failures of real images that a container's settings prove.
+// What a container's settings prove about its real image: that it exits at once, never ends, or listens elsewhere.
 import type { Host } from '../../simulation/host.ts'
 import { factsOf, missingVariables } from '../../well-known/image-facts.ts'
 import type { ContainerContext } from '../behavior.ts'
@@ -24,11 +24,33 @@ export function knownExit(host: Host, context: ContainerContext): number | undef
     image,
     Object.keys(host.env).filter((name) => host.env[name]),
   )
-  // A substitute for a Secret lacks the keys that `envFrom` would read, and a mount may hold settings or earlier data.
-  const mounts = [standInFacts(host, context)['mounts'] ?? []].flat()
-  const isUndecided =
-    expectations?.hasEnvFrom || mounts.some((path) => host.fs.tryRead(path) || host.fs.tryReaddir(path).length > 0)
-  return missing.length > 0 && !isUndecided
+  return missing.length > 0 && !hasUnreadSettings(host, context)
     ? exit(1, `error: the real ${image} exits without ${missing.join(' and ')}.`)
     : undefined
+}
+
+/** Whether the real image would start a server, also where its pod waits for it to end. */
+export function startsServer({ config: { image, command, args }, exposedPorts }: ContainerContext): boolean {
+  return !exposedPorts && command.length + args.length === 0 && factsOf(image).ports !== undefined
+}
+
+/** The real image's ports, if the pod names none of them and nothing could configure another. */
+export function otherPorts(host: Host, context: ContainerContext): readonly number[] | undefined {
+  const { image, expectations } = context.config
+  const { ports = [] } = factsOf(image)
+  if (!startsServer(context)) return undefined
+  const named = [...context.ports, ...(expectations?.ports ?? [])]
+  const variables = [standInFacts(host, context)['variables'] ?? []].flat()
+  const numbers = variables.flatMap((name) => host.env[name]?.split(/\D/) ?? []).map(Number)
+  const isNamed = named.some((port) => ports.includes(port) || numbers.includes(port))
+  return named.length > 0 && !isNamed && !hasUnreadSettings(host, context) ? ports : undefined
+}
+
+/** A substitute for a Secret lacks the keys that `envFrom` would read, and a mount may hold settings or earlier data. */
+function hasUnreadSettings(host: Host, context: ContainerContext): boolean {
+  const mounts = [standInFacts(host, context)['mounts'] ?? []].flat()
+  return (
+    context.config.expectations?.hasEnvFrom === true ||
+    mounts.some((path) => host.fs.tryRead(path) || host.fs.tryReaddir(path).length > 0)
+  )
 }

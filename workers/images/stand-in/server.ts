@@ -14,13 +14,16 @@ import type { Behavior, ContainerContext } from '../behavior.ts'
 import { stopOnInterrupt } from '../serve.ts'
 import { assumeOutput } from './assumed-files.ts'
 import { badReleaseOf } from './bad-release.ts'
-import { knownExit } from './known-exit.ts'
+import { knownExit, otherPorts, startsServer } from './known-behavior.ts'
 import { Listeners } from './listeners.ts'
 import { lacksMariaDbPassword } from './mariadb.ts'
 import { expandVariables } from './responses.ts'
 
 /** What a checkpoint keeps. The times are virtual. */
 type Progress = { readonly readyAtMs: number; readonly isReady: boolean }
+
+/** A description, with what is known of the real image. */
+type Known = StandInBehavior & { readonly neverEnds?: boolean }
 
 const idleMemoryBytes = 24 * 2 ** 20
 /** Few servers start with less. */
@@ -77,7 +80,14 @@ export function standIn(subject?: string, isOneShot = false): Behavior {
     const isGuessed = !context.imageLabels[registeredLabel] && Object.keys(behavior).length === 0 && !subject
     const exitCode = isGuessed ? knownExit(host, context) : undefined
     if (exitCode !== undefined) return exitCode
-    const code = await runServer(host, context, behavior, notice, subject && notice, isOneShot)
+    const ports = isGuessed ? otherPorts(host, context) : undefined
+    if (ports)
+      context.log(
+        'stderr',
+        `The real ${config.image} listens on ${ports[0]}, whatever its pod declares. So does its stand-in.\n`,
+      )
+    const known: Known = { ...behavior, ...(ports && { ports }), neverEnds: isGuessed && startsServer(context) }
+    const code = await runServer(host, context, known, notice, subject && notice, isOneShot)
     // A script that fails for lack of the real program's output has met a gap.
     if (code === 0 && !behavior.logs) {
       const feature = `The output of ${argv[0]}`
@@ -135,7 +145,7 @@ async function runClient(host: Host, context: ContainerContext, name: string): P
 async function runServer(
   host: Host,
   context: ContainerContext,
-  behavior: StandInBehavior,
+  behavior: Known,
   notice: string,
   reason: string | undefined,
   isOneShot: boolean,
@@ -144,7 +154,7 @@ async function runServer(
   const { config } = context
   const { startDelayMs = 0, exitCode, exitAfterMs, cpuMillis, memoryBytes } = behavior
   const mustComplete = config.expectations?.mustComplete || exitCode !== undefined || (isOneShot && mayEnd(context))
-  const lifetimeMs = exitAfterMs ?? (mustComplete ? completionMs : undefined)
+  const lifetimeMs = exitAfterMs ?? (mustComplete && !behavior.neverEnds ? completionMs : undefined)
   const plan =
     lifetimeMs !== undefined
       ? `exits with code ${exitCode ?? 0} after ${lifetimeMs / 1000}s`

@@ -18,7 +18,7 @@ import { connectionProblems } from './detectors/connections.ts'
 import { containerProblems, waitingProblems } from './detectors/containers.ts'
 import { controlPlaneProblems } from './detectors/control-plane.ts'
 import { creationProblems } from './detectors/creation.ts'
-import { privateImageNotes, webhookTrustNotes } from './detectors/credential-notes.ts'
+import { privateImageNotes, webhookTrustProblems } from './detectors/credential-notes.ts'
 import { dataLockProblems } from './detectors/data-locks.ts'
 import { defaultClassWarnings } from './detectors/default-class.ts'
 import { deletionProblems } from './detectors/deletions.ts'
@@ -27,7 +27,7 @@ import { duplicateProblems, duplicateWarnings } from './detectors/duplicates.ts'
 import { entryProblems, tlsHostWarnings } from './detectors/entries.ts'
 import { failedPodProblems } from './detectors/failed-pods.ts'
 import { hookProblems } from './detectors/hooks.ts'
-import { minikubePolicyNotes, nonRootNotes, retiredImageNotes } from './detectors/leniencies.ts'
+import { minikubePolicyWarnings, nonRootNotes, retiredImageNotes } from './detectors/leniencies.ts'
 import { cgroupDriverNotes } from './detectors/node-notes.ts'
 import { nodeProblems } from './detectors/nodes.ts'
 import { portMappingProblems, rewriteWarnings } from './detectors/outside-requests.ts'
@@ -48,7 +48,7 @@ import { explainError } from './explain-error.ts'
 import { type Finding, keyText, shorten } from './finding.ts'
 import { withGapBasis } from './gap-basis.ts'
 import { sourceOf } from './manifest-lines.ts'
-import { realImageNotes } from './real-images/real-image-notes.ts'
+import { lifetimeProblems, realImageNotes } from './real-images/real-image-notes.ts'
 import { settingWarnings } from './settings/setting-warnings.ts'
 import { Survey } from './survey.ts'
 
@@ -70,6 +70,7 @@ const detectors: readonly Detector[] = [
   accessProblems,
   dataLockProblems,
   backupProblems,
+  lifetimeProblems,
   containerProblems,
   failedPodProblems,
   serviceProblems,
@@ -83,6 +84,7 @@ const detectors: readonly Detector[] = [
   portMappingProblems,
   templateProblems,
   hookProblems,
+  webhookTrustProblems,
 ]
 
 const warningDetectors: readonly Detector[] = [
@@ -91,6 +93,7 @@ const warningDetectors: readonly Detector[] = [
   suspicions,
   policyWarnings,
   unenforcedPolicies,
+  minikubePolicyWarnings,
   defaultClassWarnings,
   autoscalerWarnings,
   reportedWarnings,
@@ -105,10 +108,8 @@ const noteDetectors: readonly Detector[] = [
   realImageNotes,
   reportedNotes,
   retiredImageNotes,
-  minikubePolicyNotes,
   nonRootNotes,
   privateImageNotes,
-  webhookTrustNotes,
   cgroupDriverNotes,
 ]
 

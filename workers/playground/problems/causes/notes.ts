@@ -98,12 +98,12 @@ export const noteCauses = {
     }),
   }),
   'minikube-network-policy': defineCause<{ policy: string }>({
-    summary: 'A NetworkPolicy is enforced on a minikube that was started without a plugin for it.',
-    basis: 'simulation',
-    isNote: true,
+    summary: 'A NetworkPolicy has no effect on a minikube that was started without a plugin for it.',
+    basis: 'cluster',
+    isWarning: true,
     title: ({ policy }) => ({
-      en: `The NetworkPolicy ${code(policy)} is enforced here, but the default network of a real minikube ignores it.`,
-      ko: `여기서는 ${code(policy)} 네트워크 폴리시가 적용되지만 실제 minikube의 기본 네트워크는 이를 무시합니다.`,
+      en: `The NetworkPolicy ${code(policy)} has no effect, because the default network of minikube ignores it.`,
+      ko: `minikube의 기본 네트워크는 ${code(policy)} 네트워크 폴리시를 무시하므로 아무 효과가 없습니다.`,
     }),
     advice: () => ({
       en: 'Create the cluster with `minikube start --cni=calico`.',
@@ -232,9 +232,8 @@ export const noteCauses = {
     }),
   }),
   'unchecked-ca-bundle': defineCause<{ webhook: string }>({
-    summary: "A webhook's stand-in or add-on is trusted although its `caBundle` cannot verify the server.",
-    basis: 'simulation',
-    isNote: true,
+    summary: "A webhook's `caBundle` cannot verify its server, which is a stand-in or an add-on.",
+    basis: 'manifest',
     title: ({ webhook }) => ({
       en: `A real API server cannot call the webhook ${code(webhook)}, because its \`caBundle\` does not verify the server. The server shows no certificate here.`,
       ko: `\`caBundle\` 값으로 서버를 검증할 수 없어 실제 API 서버는 ${code(webhook)} 웹훅을 호출하지 못합니다. 여기서는 서버가 인증서를 제시하지 않습니다.`,

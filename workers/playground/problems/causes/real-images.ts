@@ -8,11 +8,11 @@ const note = { basis: 'simulation', isNote: true } as const
 
 export const realImageCauses = {
   'image-lifetime': defineCause<{ workload: string; image: string }>({
-    ...note,
-    summary: 'A stand-in completes, although its real image keeps running.',
+    basis: 'manifest',
+    summary: 'A Job or an init container runs an image that starts a server.',
     title: ({ workload, image }) => ({
-      en: `The real ${code(image)} starts a server that never ends, so ${code(workload)} would wait for it forever.`,
-      ko: `실제 ${code(image)} 이미지는 끝나지 않는 서버를 시작하므로 ${code(workload)} 파드는 계속 기다리게 됩니다.`,
+      en: `${code(image)} starts a server that never ends, so ${code(workload)} waits for it forever.`,
+      ko: `${code(image)} 이미지는 끝나지 않는 서버를 시작하므로 ${code(workload)} 파드는 계속 기다립니다.`,
     }),
     advice: () => ({
       en: 'Give it a command that ends, or run it as an ordinary container of a Deployment.',
@@ -42,7 +42,7 @@ export const realImageCauses = {
   }),
   'other-port': defineCause<{ workload: string; port: number; source: string; real: number }>({
     ...note,
-    summary: 'A stand-in listens on the port of a Service or a probe, although its image or `PORT` has another.',
+    summary: 'A stand-in listens on the port of a Service or a probe, although `PORT` has another.',
     title: ({ workload, port, source, real }) => ({
       en: `${code(workload)} is called on port ${code(port)}, but with ${code(source)} the real program listens on ${code(real)}.`,
       ko: `${code(workload)} 파드는 ${code(port)} 포트로 호출되지만 ${code(source)} 기준으로 실제 프로그램은 ${code(real)} 포트에서 수신합니다.`,

@@ -67,7 +67,7 @@ const installMs = 120_000
 const injectionMs = 10_000
 const webhookKinds = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration']
 
-export function* webhookTrustNotes(survey: Survey): Iterable<Finding> {
+export function* webhookTrustProblems(survey: Survey): Iterable<Finding> {
   for (const object of webhookKinds.flatMap((kind) => survey.context.list(kind)))
     for (const [index, webhook] of listAt(object, 'webhooks').entries()) {
       const { name, clientConfig } = webhook as { readonly name: string; readonly clientConfig: WebhookClientConfig }

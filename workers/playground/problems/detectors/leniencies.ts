@@ -1,5 +1,6 @@
 // The notes that follow from the objects alone. Those that only a model knows of are in reported.ts.
 import { retirementOf } from '#workers/apimachinery/retired-software.ts'
+import { ignoresPolicies } from '#workers/well-known/ignores-policies.ts'
 import { hasUncheckedUser } from '#workers/well-known/unchecked-user.ts'
 import { containersOf } from '../apps.ts'
 import { because } from '../causes/table.ts'
@@ -7,12 +8,10 @@ import { describeCommand, type Finding, keyFor } from '../finding.ts'
 import { runsAsRoot } from '../official-images.ts'
 import type { Survey } from '../survey.ts'
 
-const policyPlugin = /calico|cilium|kube-router|antrea|weave-npc/
+const policyPlugin = /kube-network-policies|calico|cilium|kube-router|antrea|weave-npc/
 
-export function* minikubePolicyNotes({ context, apps }: Survey): Iterable<Finding> {
-  const primary = context.list('Node').find(({ metadata }) => metadata.labels?.['minikube.k8s.io/primary'] === 'true')
-  const plugin = primary?.metadata.annotations?.['wheelhouse/cni'] ?? 'auto'
-  if (!primary || !/^(auto|true|bridge|kindnet|flannel)$/.test(plugin)) return
+export function* minikubePolicyWarnings({ context, apps }: Survey): Iterable<Finding> {
+  if (!context.list('Node').some(ignoresPolicies)) return
   if (apps.some(({ spec }) => spec.containers.some(({ image = '' }) => policyPlugin.test(image)))) return
   for (const policy of context.list('NetworkPolicy'))
     yield {

@@ -55,6 +55,7 @@ ssh worker-1 'containerd config default > /etc/containerd/config.toml; reboot'; 
   expect(run.output).not.toMatch(/error|not found|^E: /im)
   expect(await run.sh('kubectl get pods --no-headers | grep -c Running')).toBe('8')
   expect(await notesOf(run)).toEqual([])
+  expect((await run.api.problems()).map(({ cause }) => cause)).not.toContain('unchecked-ca-bundle')
 }, 120_000)
 
 it('notes a login for another registry and a certificate for another name, until they are corrected', async () => {
@@ -62,10 +63,13 @@ it('notes a login for another registry and a certificate for another name, until
     documents: [pod('private', standIn, 'imagePullSecrets: [{name: login}]'), ...server('misnamed', 'wrong')],
     script: `${login('login', 'quay.io')}; ${certificate('misnamed', 'misnamed')}; sleep 20`,
   })
-  expect(await notesOf(run)).toEqual(['unchecked-ca-bundle misnamed', 'unchecked-pull-credentials private'])
+  expect(await notesOf(run)).toEqual(['unchecked-pull-credentials private'])
+  const causes = async () => (await run.api.problems()).map(({ cause }) => cause)
+  expect(await causes()).toContain('unchecked-ca-bundle')
   await run.sh(
     `kubectl delete secret --all; ${login('login', 'ghcr.io')}; ${certificate('misnamed', 'misnamed.wrong.svc')}`,
   )
+  expect(await causes()).not.toContain('unchecked-ca-bundle')
   expect(await notesOf(run)).toEqual([])
 })
 

@@ -1,6 +1,5 @@
-// Where the real program would listen, as far as its command line, its variables or its image's Dockerfile say.
+// Where the real program would listen, as far as its command line or its variables say.
 import { resolveTargetPort } from '#workers/cluster/explain/service-trouble.ts'
-import { factsOf } from '#workers/well-known/image-facts.ts'
 import { loopbackSetting } from '#workers/well-known/loopback-setting.ts'
 import { because } from '../causes/table.ts'
 import { type Defined, type Remark, variablesOf, wordsOf } from '../settings/containers-of-apps.ts'
@@ -25,7 +24,7 @@ export function expectedPorts({ survey, app, pod, container, isInit }: Defined):
 }
 
 export function* listeningNotes(defined: Defined): Iterable<Remark> {
-  const { app, container } = defined
+  const { app } = defined
   const expected = expectedPorts(defined)
   const [port] = expected
   const variables = variablesOf(defined)
@@ -35,20 +34,12 @@ export function* listeningNotes(defined: Defined): Iterable<Remark> {
   if (setting) yield { ...because('loopback-listener', { workload: app.name, setting }), field: 'command' }
   const settings = [line, ...variables.values()].join(' ').split(/\D/)
   if (expected.some((one) => settings.includes(String(one)))) return
-  const image = container.image ?? ''
   const variable = ['PORT', 'SERVER_PORT'].find((name) => Number(variables.get(name)))
-  const { ports = [] } = container.command ? {} : factsOf(image)
-  // A mounted file may set another port.
-  const isConfigured = container.volumeMounts?.some(({ name }) =>
-    app.spec.volumes?.some((one) => one.name === name && (one.configMap ?? one.secret)),
-  )
   if (variable)
     yield {
       ...because('other-port', { workload: app.name, port, source: variable, real: Number(variables.get(variable)) }),
       field: 'env',
     }
-  else if (ports[0] && !isConfigured && !expected.some((one) => ports.includes(one)))
-    yield { ...because('other-port', { workload: app.name, port, source: image, real: ports[0] }), field: 'ports' }
 }
 
 /** The same program with the same settings wants the same port, whatever `containerPort` says. */

@@ -26,7 +26,6 @@ const programDirectory =
 
 export function* realImageNotes(survey: Survey): Iterable<Finding> {
   yield* remarksOn(guessedContainers(survey), [
-    lifetimeNotes,
     settingNotes,
     listeningNotes,
     sharedPortNotes,
@@ -37,13 +36,21 @@ export function* realImageNotes(survey: Survey): Iterable<Finding> {
   yield* remarksOn(definedContainers(survey), [runtimeMemoryNotes, diskRootNotes])
 }
 
-function* lifetimeNotes(defined: Defined): Iterable<Remark> {
+export function lifetimeProblems(survey: Survey): Iterable<Finding> {
+  return remarksOn(guessedContainers(survey), [endlessServer])
+}
+
+function* endlessServer(defined: Defined): Iterable<Remark> {
   const { app, container, isInit } = defined
   const image = container.image ?? ''
   if (wordsOf(defined).length > 0) return
   const mustEnd = isInit ? !container.restartPolicy : app.object.kind?.endsWith('Job')
-  if (factsOf(image).ports && mustEnd)
-    yield { ...because('image-lifetime', { workload: app.name, image }), field: 'image' }
+  const { initContainerStatuses = [], containerStatuses = [] } = defined.pod.status ?? {}
+  const isRunning = [...initContainerStatuses, ...containerStatuses].some(
+    ({ name, state }) => name === container.name && state?.running,
+  )
+  if (factsOf(image).ports && mustEnd && isRunning)
+    yield { ...because('image-lifetime', { workload: app.name, image }), field: 'image', pods: [defined.pod] }
 }
 
 function* settingNotes(defined: Defined): Iterable<Remark> {
