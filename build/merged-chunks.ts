@@ -25,7 +25,7 @@ export const mergedWorkerChunks: MergedChunks = {
     'replica-set/deletion-ranking',
   ],
   'container-parts': ['containerd/core/(exec|read-logs)', 'images/bind', 'oci/image-format'],
-  'database-access': ['images/database/access', 'images/mongo/accounts'],
+  'database-parts': ['images/database/(access|init-scripts|tables/table-file)', 'images/mongo/accounts'],
   'flag-catalogs': ['component-base/config-fields', 'flag-catalog'],
   'lesson-files': ['lesson/(json-field|lesson-files)'],
   'local-cluster-parts': [
