@@ -25,7 +25,7 @@ export const mergedWorkerChunks: MergedChunks = {
     'replica-set/deletion-ranking',
   ],
   'container-parts': ['containerd/core/(exec|read-logs)', 'images/bind', 'oci/image-format'],
-  'database-parts': ['images/database/(access|init-scripts|tables/table-file)', 'images/mongo/accounts'],
+  'database-parts': ['images/database/(access|init-scripts|sql|tables/(errors|table-file))', 'images/mongo/accounts'],
   'flag-catalogs': ['component-base/config-fields', 'flag-catalog'],
   'lesson-files': ['lesson/(json-field|lesson-files)'],
   'local-cluster-parts': [
@@ -41,6 +41,7 @@ export const mergedWorkerChunks: MergedChunks = {
     'playground/(files/user-files|playback/moments|rehearsal/application|run-outcome|saved/standby|unpack-directory)',
     'protocols/git-snapshot',
   ],
+  'shared-values': ['playground/share/(figure-run|values/replace-values)'],
   'shell-parts': ['os/(shell/invocation|tools/(format/parse-date|modules|regex/regex))'],
   'tool-helpers': [
     'lib/cobra/(execute|find-command|usage)',
