@@ -97,6 +97,7 @@ export const mergedPageChunks: MergedChunks = {
     'state/(downloads|files/with-drafts)',
     'ui/(diff-text|record-row|size-text)',
   ],
+  students: ['lessons/student/student-(button|choice|dialog)'],
   'traffic-parts': ['views/traffic/(client-dialogs|concealed-traffic)'],
   'view-kit': ['drawing/flow/flow', 'views/kit/grow-from-selection'],
 }
