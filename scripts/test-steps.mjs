@@ -116,4 +116,7 @@ export const steps = {
   'soak-e2e': rotated((env) => playwright(['--grep', '@soak'], env)),
 }
 
-export const defaultSteps = ['lockfile', 'types', 'lint', 'knip', 'build', 'unit', 'e2e']
+export const groups = new Map([
+  ['default', ['lockfile', 'types', 'lint', 'knip', 'build', 'unit', 'e2e']],
+  ['full', ['browser', 'unit-full', 'sandbox', 'package', 'e2e-full']],
+])

@@ -1,17 +1,17 @@
-// `npm test [-- STEP…]`: runs the named steps, or the default ones, which `default` also names. `npm run test:full` names the rest, except those of `test:soak`.
+// `npm test [-- STEP…]`: runs the named steps or groups of steps, or else the group `default`.
 // The last line is `N passed, N failed`, followed by `, N flaky` when a test needed a retry.
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import { isSiteCurrent } from './build-stamp.mjs'
 import { fileTimes, slowestFiles, summary } from './test-reports.mjs'
-import { defaultSteps, steps } from './test-steps.mjs'
+import { groups, steps } from './test-steps.mjs'
 import { root } from './tools.mjs'
 
 /** The runners' JSON reports, with the duration of every test, stay here until the next run. */
 const reports = join(root, 'node_modules', '.cache', 'test-reports')
 
-const requested = (process.argv.length > 2 ? process.argv.slice(2) : ['default']).flatMap((name) =>
-  name === 'default' ? defaultSteps : name,
+const requested = (process.argv.length > 2 ? process.argv.slice(2) : ['default']).flatMap(
+  (name) => groups.get(name) ?? name,
 )
 const unknown = requested.find((name) => !Object.hasOwn(steps, name))
 if (unknown !== undefined) {
