@@ -8,7 +8,7 @@ import { loadConverter, timeOf } from './converters/load-converter.ts'
 import type { RunDriver } from './run-driver.ts'
 import { hasValidChecksum } from './state-codec.ts'
 
-type Driver = Pick<RunDriver, 'platform' | 'giveWay' | 'onConverting'>
+type Driver = Pick<RunDriver, 'platform' | 'onConverting'>
 
 const failure = 'this cluster was saved by an earlier release, and could not be converted'
 
