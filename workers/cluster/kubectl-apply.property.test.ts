@@ -15,7 +15,7 @@ const objectsOfAKind = caseCount({ normal: 1, soak: 3 })
 
 const kubeconfig = `apiVersion: v1
 kind: Config
-clusters: [{cluster: {server: "https://192.168.1.10:6443"}, name: c}]
+clusters: [{cluster: {server: "https://192.168.1.10:6443", insecure-skip-tls-verify: true}, name: c}]
 contexts: [{context: {cluster: c, user: u}, name: c}]
 current-context: c
 users: [{name: u, user: {client-certificate-data: ${btoa('kubernetes-admin;O=system:masters')}}}]

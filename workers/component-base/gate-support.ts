@@ -17,7 +17,7 @@ export const gateSupport = {
     NodeInclusionPolicyInPodTopologySpread OpenAPIEnums OrderedNamespaceDeletion PLEGOnDemandRelist
     PodDeletionCost PodLevelResources PodLifecycleSleepAction PodLifecycleSleepActionAllowZero
     PodObservedGenerationTracking PodReadyToStartContainersCondition PodSchedulingReadiness
-    PodTopologyLabelsAdmission PortForwardWebsockets PreferSameTrafficDistribution
+    PodTopologyLabelsAdmission PortForwardWebsockets PreferSameTrafficDistribution PreventStaticPodAPIReferences
     RelaxedDNSSearchValidation RelaxedEnvironmentVariableValidation RelaxedServiceNameValidation
     RetryGenerateName RotateKubeletServerCertificate SchedulerPopFromBackoffQ SchedulerQueueingHints
     SeparateTaintEvictionController ServiceAccountTokenJTI ServiceAccountTokenNodeBinding
@@ -35,7 +35,7 @@ export const gateSupport = {
     KubeletCrashLoopBackOffMax KubeletPSI KubeletPodResourcesDynamicResources KubeletPodResourcesGet
     KubeletPodResourcesListUseActivePods KubeletServiceAccountTokenForCredentialProviders KubeletTracing
     LoggingBetaOptions MutableCSINodeAllocatableCount NodeDeclaredFeatures NodeLogQuery NodeSwap
-    NominatedNodeNameForExpectation PreventStaticPodAPIReferences ProcMountType
+    NominatedNodeNameForExpectation ProcMountType
     RecoverVolumeExpansionFailure RecursiveReadOnlyMounts ReloadKubeletClientCAFile
     ReloadKubeletServerCertificateFile RemoteRequestHeaderUID ResourceHealthStatus
     ResourceHealthStatusMessage RestartAllContainersOnContainerExits SELinuxChangePolicy

@@ -41,7 +41,12 @@ function world(args: readonly string[] = []) {
   installService(machine, {
     name: 'etcd',
     executable: 'etcd',
-    args: ['--data-dir=/var/lib/etcd', ...args],
+    args: [
+      '--data-dir=/var/lib/etcd',
+      '--listen-client-urls=http://0.0.0.0:2379',
+      '--advertise-client-urls=http://10.0.0.1:2379',
+      ...args,
+    ],
     restartMs: 100,
   })
   machine.powerOn()

@@ -39,6 +39,8 @@ export class EtcdGroup {
     const own = [
       `--name=${name}`,
       '--data-dir=/var/lib/etcd',
+      '--listen-client-urls=http://0.0.0.0:2379',
+      '--listen-peer-urls=http://0.0.0.0:2380',
       `--initial-advertise-peer-urls=http://${address}:2380`,
       `--advertise-client-urls=http://${address}:2379`,
     ]

@@ -20,7 +20,9 @@ import { kubeControllerManager } from '../main.ts'
 import { fakeNodeAgent } from './fake-node-agent.ts'
 
 const kubeconfig = {
-  clusters: [{ name: 'kubernetes', cluster: { server: 'https://192.168.1.10:6443' } }],
+  clusters: [
+    { name: 'kubernetes', cluster: { server: 'https://192.168.1.10:6443', 'insecure-skip-tls-verify': true } },
+  ],
   contexts: [{ name: 'default', context: { cluster: 'kubernetes', user: 'manager' } }],
   users: [
     {
