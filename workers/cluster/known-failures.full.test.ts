@@ -194,3 +194,25 @@ it.each([
 echo '${policy}' | kubectl apply -f -; sleep 60`)
   expect(await own.sh('kubectl exec client -- wget -T 2 -qO /dev/null web 2>/dev/null; echo $?')).toBe(status)
 })
+
+it('enforces privileges after an extension, and says so where skipped code keeps it from that', async () => {
+  const own = await TestRun.start(1)
+  const setUp = 'create table books (n int); create user app; grant select on books to app;'
+  await reproduce(own, 'skipped', {
+    documents: [
+      ...initialized(
+        'extended',
+        postgres(17),
+        'a.sql',
+        `create extension if not exists pgcrypto with schema public; ${setUp}`,
+      ),
+      ...initialized('unread', postgres(17), 'a.sql', `do $$ begin perform 1; end $$; ${setUp}`),
+    ],
+    script: 'sleep 60',
+  })
+  const psql = (name: string, user: string, sql: string) =>
+    own.sh(`kubectl exec -n skipped ${name} -- psql -U ${user} postgres -Atc '${sql}'`)
+  expect(await psql('extended', 'app', 'select count(*) from books')).toMatch(/^0/)
+  expect(await psql('extended', 'app', 'delete from books')).toContain('permission denied for table books')
+  expect(await psql('unread', 'postgres', 'revoke select on books from app')).toContain('Privileges have no effect')
+}, 120_000)

@@ -15,6 +15,9 @@ const postgresRole = /^("[^"]+"|\w+)$/
 const mysqlAccount = /^('[^']*'|"[^"]*"|`[^`]*`|\w+)(?:\s*@\s*('[^']*'|"[^"]*"|`[^`]*`|[\w.]+))?$/
 const builtInRole = /^(public|current_user|current_role|session_user|pg_\w+)$/i
 
+const uncheckedCaveat =
+  'Privileges have no effect on this server, because the simulation has not read all that set them up: every account can use every table.'
+
 export type Grant = {
   readonly isPostgres: boolean
   readonly isGranted: boolean
@@ -51,8 +54,8 @@ export function readGrant(
       privileges.every((one) => (isPostgres ? postgresPrivilege : mysqlPrivilege).test(one))
     : isPostgres
   if (!isUnderstood || accounts.includes(null)) return undefined
-  const { passwords, databases, hasSkippedAccounts, hasUnreadScripts } = store.catalog
-  if (hasSkippedAccounts || hasUnreadScripts) return { ...noRows, affected: 0, tag: granted ? 'GRANT' : 'REVOKE' }
+  const { passwords, databases, grants } = store.catalog
+  if (!grants) return { ...noRows, affected: 0, tag: granted ? 'GRANT' : 'REVOKE', caveat: uncheckedCaveat }
   const nameOf = (text = ''): string =>
     /^['"`]/.test(text) ? text.slice(1, -1) : isPostgres ? text.toLowerCase() : text
   for (const account of accounts) {

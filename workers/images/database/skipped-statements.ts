@@ -17,7 +17,9 @@ const changesAnything =
 const changesTables = /^(CREATE|ALTER TABLE|INSERT|UPDATE|DELETE|COPY) /
 const keepsData = /\bowner\s+to\b|\b(en|dis)able\s+keys\b/i
 const changesPrivileges = /\b(grant|revoke|owner|role|user|schema|authorization)\b/i
-const runsCode = /^(do|call|execute|rename|create\s+extension|\\if)\b|\\gexec$|\brename\s+to\b/i
+/** It may create tables of its own, but gives nobody a privilege on the user's. */
+const extension = /^create\s+extension\b/i
+const runsCode = /^(do|call|execute|rename|\\if)\b|\\gexec$|\brename\s+to\b/i
 
 export class SkippedStatements {
   readonly #host: Host
@@ -45,7 +47,8 @@ export class SkippedStatements {
     if (changesAnything.test(query)) this.#markUncertain(() => true)
     else if (!isData && changesPassword.test(query)) this.#markUncertain((user) => query.includes(user))
     else if (!isData && changesNames.test(query)) this.#markUncertain(() => false)
-    if (!isData && changesPrivileges.test(query)) this.#store.update({ grants: undefined })
+    if (extension.test(query)) this.#store.update({ hasUnreadScripts: true })
+    else if (!isData && changesPrivileges.test(query)) this.#store.update({ grants: undefined })
     const { skipped = [] } = this.#store.catalog
     const isRemembered = changesTables.test(summary) && !keepsData.test(query)
     if (runsCode.test(query) || skipped.length >= maxRemembered) this.#markUnread()
