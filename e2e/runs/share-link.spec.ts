@@ -20,6 +20,7 @@ test('a link opens the same cluster in another browser, with the file, the view 
   const plain = await address.inputValue()
   await dialog.getByText('Make it an exercise').click()
   await dialog.getByLabel('Task').fill('Scale <b>it</b>')
+  for (const name of ['Embed', 'Link']) await dialog.getByRole('tab', { name }).click()
   // An open manifest is mostly the answer.
   await dialog.getByText('Files: 0 of 1').click()
   await dialog.getByRole('checkbox', { name: 'hello-web.yaml' }).check()

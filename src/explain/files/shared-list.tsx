@@ -10,7 +10,11 @@ type Files = SharedContents['files']
 const maxUnfolded = 12
 
 /** All that a link, a file or a hand-in gives to its recipient. `list` must keep its identity. */
-export function SharedList({ list }: { readonly list: () => Promise<SharedContents> }): ReactNode {
+export function SharedList(props: {
+  readonly list: () => Promise<SharedContents>
+  readonly intro?: string
+}): ReactNode {
+  const { list, intro } = props
   const { shared: text, count } = useText(fileListsText)
   const [contents, setContents] = useState<SharedContents | 'reading' | 'failed'>('reading')
   useEffect(() => void list().then(setContents, () => setContents('failed')), [list])
@@ -36,7 +40,7 @@ export function SharedList({ list }: { readonly list: () => Promise<SharedConten
           {text.credentials} <code>{credentials.join(', ')}</code>
         </p>
       )}
-      <p>{[text.always, files.length > 0 && text.files(count(files.length))].filter(Boolean).join(' ')}</p>
+      <p>{[intro ?? text.always, files.length > 0 && text.files(count(files.length))].filter(Boolean).join(' ')}</p>
       {files.length + images.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
         <ul className="file-list" tabIndex={0} aria-label={count(files.length)}>

@@ -57,7 +57,7 @@ export function EmbedPanel(): ReactNode {
         )
       )}
       {values && <ValueList values={values} released={released} onRelease={setReleased} />}
-      {source !== undefined && source === recording && <SharedList list={listFiles} />}
+      {source !== undefined && source === recording && <SharedList list={listFiles} intro={text.holds} />}
       <a
         className="ui-button is-primary is-medium"
         href={`${editorPage}${source ? fenceHash(source) : ''}`}

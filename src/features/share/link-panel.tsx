@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { SharedCluster } from '../../explain/files/shared-cluster.tsx'
 import { shareText } from '../../i18n/panels/share.ts'
 import { useText } from '../../i18n/text.ts'
-import { type Exercise, useExercise } from '../../state/exercise.ts'
+import type { Exercise } from '../../state/exercise.ts'
 import { isLocalAddress } from '../../state/local-address.ts'
 import { currentRun } from '../../state/route/history.ts'
 import { usePlayback } from '../../state/time/playback.ts'
@@ -33,14 +33,16 @@ type Packed = { readonly link: string; readonly run: SharedRun; readonly omitted
 /** Slack cuts a longer message. */
 const longestChatLink = 4000
 
-export function LinkPanel(savers: RunSavers): ReactNode {
+export function LinkPanel(props: {
+  readonly savers: RunSavers
+  readonly exercise: Exercise
+  readonly onExercise: (exercise: Exercise) => void
+}): ReactNode {
+  const { savers, exercise, onExercise } = props
   const text = useText(shareText)
   const [isLesson] = useState(() => currentRun().activity !== undefined)
   const [hasHistory, setHasHistory] = useState(false)
   const [hasView, setHasView] = useState(true)
-  const [exercise, setExercise] = useState<Exercise>(
-    () => useExercise.getState().exercise ?? { task: '', hidesProblems: false },
-  )
   const isPast = usePlayback(({ isPast }) => isPast)
   const present = usePresent(!hasHistory && !isLesson, exercise.task.trim() !== '' || exercise.hidesProblems)
   const prepared = !hasHistory && present.progress.type === 'ready' ? present.progress.prepared : undefined
@@ -87,7 +89,7 @@ export function LinkPanel(savers: RunSavers): ReactNode {
         <Toggle checked={hasView} onChange={setHasView}>
           {text.withView}
         </Toggle>
-        {!hasHistory && <PresentOptions present={present} exercise={exercise} onExercise={setExercise} />}
+        {!hasHistory && <PresentOptions present={present} exercise={exercise} onExercise={onExercise} />}
       </div>
       {run && <Code link={link} />}
     </div>

@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { shareText } from '../../i18n/panels/share.ts'
 import { useText } from '../../i18n/text.ts'
+import { type Exercise, useExercise } from '../../state/exercise.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Tabs } from '../../ui/tabs.tsx'
 import { LinkPanel, type RunSavers } from './link-panel.tsx'
@@ -23,7 +24,11 @@ export function ShareDialog(props: {
 }) {
   const text = useText(shareText)
   const [selected, setSelected] = useState(props.initialTab ?? 'link')
-  const link = <LinkPanel {...props.savers} />
+  // It outlasts a visit to another tab. Otherwise the link would silently show the answer.
+  const [exercise, setExercise] = useState<Exercise>(
+    () => useExercise.getState().exercise ?? { task: '', hidesProblems: false },
+  )
+  const link = <LinkPanel savers={props.savers} exercise={exercise} onExercise={setExercise} />
   const more = props.more ?? []
   return (
     <Dialog title={text.title} closeLabel={text.close} onClose={props.onClose} width={760}>
