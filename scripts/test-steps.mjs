@@ -96,6 +96,9 @@ const rotated = (stepWith) => ({
 
 const outsideUnit = [...longTests.map((pattern) => `*/${pattern}`), ...sandboxTests]
 
+/** The browser tests of safety, stored data and accessibility, of the first load and of the main tools: by tag, or by file. */
+const always = String.raw`@always|(?<![\w-])(released\S*|data-loss|recovery|reload|sessions|storage|share-link|sitting|accessibility|screen-reader|first-load|terminal|view-app)\.spec\.ts`
+
 /** @type {Record<string, Step>} */
 export const steps = {
   lockfile: { lane: 'checks', ...commands(['node', 'scripts/check-lock.mjs']) },
@@ -111,7 +114,8 @@ export const steps = {
   sandbox: vitest('node', sandboxTests, ownNode),
   package: { needs: 'build', ...vitest('package', [allCores], ownNode) },
   smoke: vitest('node', ['--project', 'reload', allCores, ...smokeTests], ownNode),
-  'e2e-full': playwright(['--grep-invert', '@core|@soak']),
+  'e2e-full': playwright(['--grep', always, '--grep-invert', '@core|@soak']),
+  'e2e-rest': playwright(['--grep-invert', `@core|@soak|${always}`]),
   soak: rotated((env) => vitest('soak', ['--project', 'soak-reload', allCores], { env })),
   'soak-e2e': rotated((env) => playwright(['--grep', '@soak'], env)),
 }

@@ -22,6 +22,7 @@ jobs:
           - {name: node-24, node: 24, setup: --browser, steps: unit smoke package}
           - {name: unit-full, setup: --full, steps: browser unit-full package}
           - {name: e2e-full, setup: --full, steps: e2e-full}
+          - {name: e2e-rest, setup: --full, steps: e2e-rest}
     runs-on: ubuntu-latest
     # The set-up installs the browsers from Debian's packages. Ubuntu has Chromium and Firefox only as snaps.
     container:

@@ -10,7 +10,9 @@ async function openBuilder(page: Page, name = 'Machines'): Promise<Locator> {
   return page.getByRole('dialog', { name })
 }
 
-test('machines are added and removed during a run, and the changes survive a reload', async ({ page }) => {
+test('machines are added and removed during a run, and the changes survive a reload', { tag: '@always' }, async ({
+  page,
+}) => {
   await visit(page)
   const builder = await openBuilder(page)
   await builder.getByRole('button', { name: 'Add machine' }).click()

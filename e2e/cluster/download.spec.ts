@@ -23,7 +23,10 @@ async function mockInternet(page: Page): Promise<string[]> {
   return requests
 }
 
-test('a real file is downloaded only with consent, and a link replays it offline', async ({ page, pageErrors }) => {
+test('a real file is downloaded only with consent, and a link replays it offline', { tag: '@always' }, async ({
+  page,
+  pageErrors,
+}) => {
   pageErrors.allow(/ERR_FAILED \(https:\/\/files\.example\.dev\/a\)/)
   const requests = await mockInternet(page)
   await visit(page)
@@ -95,7 +98,7 @@ test('a repository is cloned after one prompt, and consent can be withdrawn', as
   await expect(dialog).toBeVisible()
 })
 
-test('the consent prompt names the lesson whose setup requests the download', async ({ page }) => {
+test('the consent prompt names the lesson whose setup requests the download', { tag: '@always' }, async ({ page }) => {
   await mockInternet(page)
   const index = { title: 'Day one', details: { intro: { text: 'a.md', background: 'a.sh' } } }
   const files = { 'index.json': JSON.stringify(index), 'a.md': 'A', 'a.sh': 'curl https://files.example.dev/a' }

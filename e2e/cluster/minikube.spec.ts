@@ -1,7 +1,7 @@
 import { drawn } from '../drawn.ts'
 import { exec, expect, openSessions, openTerminal, test, visit } from '../visit.ts'
 
-test('minikube start offers its own cluster, and the earlier run is kept', async ({ page }) => {
+test('minikube start offers its own cluster, and the earlier run is kept', { tag: '@always' }, async ({ page }) => {
   await visit(page)
   await exec(page, 'echo hello > name; echo FROM nginx | docker build -t own:1 -; minikube start --nodes 2')
   await page.getByRole('button', { name: 'New minikube cluster' }).click()

@@ -3,7 +3,7 @@ import { exec, expect, openExample, openSessions, replaceText, test, visit } fro
 
 const example = readFileSync('public/manifests/server.js', 'utf8')
 
-test('a server is deployed and used, and its error leads to the line', async ({ page }) => {
+test('a server is deployed and used, and its error leads to the line', { tag: '@always' }, async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   const bar = page.locator('.deploy-bar')
   const site = page.frameLocator('.browser iframe')

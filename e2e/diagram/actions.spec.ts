@@ -130,7 +130,7 @@ test.describe('on a phone', () => {
   })
 })
 
-test('an exam has no diagram, Inspector or palette to act from', async ({ page }) => {
+test('an exam has no diagram, Inspector or palette to act from', { tag: '@always' }, async ({ page }) => {
   await page.goto('?exam=5&format=cka-short')
   await page.getByRole('button', { name: 'Start the exam' }).click()
   await expect(page.getByRole('heading', { name: /^Task 1/ })).toBeVisible({ timeout: 90_000 })

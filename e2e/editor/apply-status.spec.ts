@@ -99,7 +99,9 @@ test('a paste during Add is kept, wherever the focus is', { tag: '@isolated' }, 
   await expect(page.locator('.view-lines')).toContainText('password')
 })
 
-test('text typed while Monaco loads is kept with its cursor, and can be undone', async ({ page }) => {
+test('text typed while Monaco loads is kept with its cursor, and can be undone', { tag: '@always' }, async ({
+  page,
+}) => {
   let release = (): void => undefined
   const released = new Promise<void>((resolve) => {
     release = resolve

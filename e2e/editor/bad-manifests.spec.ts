@@ -26,7 +26,9 @@ spec:
           image: nginx:1.29
 `
 
-test('a rejected document is marked on its line, the others are applied, and no input is lost', async ({ page }) => {
+test('a rejected document is marked on its line, the others are applied, and no input is lost', {
+  tag: '@always',
+}, async ({ page }) => {
   await visit(page)
   await replaceText(page, bad)
   await apply(page)
@@ -52,7 +54,7 @@ test('the editor reports errors before anything is applied', async ({ page }) =>
   await expect(page.getByText('Ln 13, Col 7')).toBeVisible()
 })
 
-test('invalid YAML is rejected and stays in the editor', async ({ page }) => {
+test('invalid YAML is rejected and stays in the editor', { tag: '@always' }, async ({ page }) => {
   await visit(page)
   await replaceText(page, 'kind: [unclosed\n  : : :\n')
   await apply(page)

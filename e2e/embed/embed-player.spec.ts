@@ -177,7 +177,7 @@ test('a figure with chain numbers the calls of its story', async ({ page }) => {
   })
 })
 
-test('errors show inside the widget, as text', async ({ page, pageErrors }) => {
+test('errors show inside the widget, as text', { tag: '@always' }, async ({ page, pageErrors }) => {
   pageErrors.allow(/404.*\/missing\.yaml\)/)
   const frame = await openArticle(
     page,

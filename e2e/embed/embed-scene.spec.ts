@@ -18,7 +18,10 @@ const picture = (page: Page) => diagram(page).evaluate(({ innerHTML }) => innerH
 const running = (page: Page) => diagram(page).locator(drawn.running)
 
 for (const seed of [1, 2, 3, 4])
-  test(`the scene for seed ${seed} equals the live run`, { tag: '@isolated' }, async ({ page, pageErrors }) => {
+  test(`the scene for seed ${seed} equals the live run${seed === 1 ? ' @always' : ''}`, { tag: '@isolated' }, async ({
+    page,
+    pageErrors,
+  }) => {
     pageErrors.allow(/ERR_FAILED .*\/scene-.+\.json\)/)
     const address = `embed/?seed=${seed}&paused=yes`
     const release = await holdWorker(page)

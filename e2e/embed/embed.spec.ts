@@ -89,7 +89,7 @@ test('the widget captures neither the scroll wheel nor the focus', async ({ page
   await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(200)
 })
 
-test('the widget runs in a sandboxed frame without origin or storage, and starts on click', async ({
+test('the widget runs in a sandboxed frame without origin or storage, and starts on click', { tag: '@always' }, async ({
   page,
   baseURL,
 }) => {
@@ -142,7 +142,7 @@ test('a link transfers a run between articles, and a broken link is reported @so
   await expect(page.frameLocator('iframe').getByRole('button')).toContainText('Its link was cut off')
 })
 
-test('every released attribute, view, verb and event works', async ({ page, baseURL }) => {
+test('every released attribute, view, verb and event works', { tag: '@always' }, async ({ page, baseURL }) => {
   const views = {
     terminal: '.xterm-rows',
     diagram: '#diagram',
@@ -195,7 +195,7 @@ test('a plain widget has the stock poster, and a height that follows its width',
   await expect.poll(() => heard(page)).toEqual(expect.arrayContaining(['height', 'error']))
 })
 
-test('the author’s poster is shown, and nothing runs before a click', { tag: '@isolated' }, async ({
+test('the author’s poster is shown, and nothing runs before a click @always', { tag: '@isolated' }, async ({
   page,
   baseURL,
 }) => {

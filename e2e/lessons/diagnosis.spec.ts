@@ -1,7 +1,9 @@
 import { drawn } from '../drawn.ts'
 import { diagram, exec, expect, setSpeed, test } from '../visit.ts'
 
-test('a diagnosis names a taint only where the learner asks kubectl or reads the YAML', async ({ page }) => {
+test('a diagnosis names a taint only where the learner asks kubectl or reads the YAML', { tag: '@always' }, async ({
+  page,
+}) => {
   const search = async (query: string) => {
     await page.locator('.lesson p').first().click()
     await page.keyboard.press('ControlOrMeta+k')

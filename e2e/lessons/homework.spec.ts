@@ -178,7 +178,11 @@ test('an assignment goes out as a link, comes back as files, and is verified by 
   expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => /attempt|progress/.test(key)))).toEqual([])
 })
 
-test('neither a second tab nor a restart lowers what is handed in', async ({ page, context, baseURL }) => {
+test('neither a second tab nor a restart lowers what is handed in', { tag: '@always' }, async ({
+  page,
+  context,
+  baseURL,
+}) => {
   test.slow()
   await publishLesson(context)
   const link = `?assignment=A&seed=7&item=${encodeURIComponent(`${baseURL}course.zip#settings`)}`
@@ -224,7 +228,7 @@ test('neither a second tab nor a restart lowers what is handed in', async ({ pag
   await expectHandIn(page, '0/3')
 })
 
-test('a hand-in has its own student’s work and name, in one tab and in two', { tag: '@isolated' }, async ({
+test('a hand-in has its own student’s work and name, in one tab and in two', { tag: '@always' }, async ({
   page,
   context,
   baseURL,
@@ -273,7 +277,7 @@ test('a hand-in has its own student’s work and name, in one tab and in two', {
   await expect(page.getByRole('dialog').getByRole('button', { name: 'Student 2 Change' })).toBeVisible(slow)
 })
 
-test('an embedded lesson sends the hand-in to its host page', async ({ page, baseURL }) => {
+test('an embedded lesson sends the hand-in to its host page', { tag: '@always' }, async ({ page, baseURL }) => {
   const index = {
     title: 'Quiz',
     details: { steps: [{ text: 'a.md' }] },
@@ -347,7 +351,7 @@ test("an assignment's exam is handed in with its partial credit, and verified @s
   await expect(page.locator('.homework-table td')).toHaveText(['0/2', '0/2', '38%', 'Verified', '75%', ''], slow)
 })
 
-test("a teacher's own lesson is included in the assignment, and is verified with the assigned version", async ({
+test("a teacher's own lesson is included in the assignment, and is verified with the assigned version @always", async ({
   page,
   browser,
 }) => {

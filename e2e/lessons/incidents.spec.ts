@@ -1,9 +1,9 @@
 import { violationsOf } from '../axe.ts'
 import { diagram, expect, test } from '../visit.ts'
 
-test('a shared incident shows its traffic without the cause, survives a reload, and ends when repaired', async ({
-  page,
-}) => {
+test('a shared incident shows its traffic without the cause, survives a reload, and ends when repaired', {
+  tag: '@always',
+}, async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   const isReady = () => expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
   await page.goto('?lessons')

@@ -13,7 +13,9 @@ async function openAuthor(page: Page): Promise<void> {
   await button(page, 'Turn this cluster into a lesson').click()
 }
 
-test('a run becomes a lesson that can be shared as a zip or a link, even into a sandboxed frame', async ({ page }) => {
+test('a run becomes a lesson that can be shared as a zip or a link, even into a sandboxed frame @always', async ({
+  page,
+}) => {
   // Not visit(): its script would run in the sandboxed frame too.
   await page.goto('?seed=1')
   await clusterIsUp(page)
@@ -116,7 +118,7 @@ test('a run made by clicking is tried in a new cluster, and then presented', asy
   await expect(page.locator('.talk .command-rows')).toContainText(/pod "shop-\S+" deleted/, slow)
 })
 
-test('Present it masks a Secret’s value until the presenter reveals it', async ({ page }) => {
+test('Present it masks a Secret’s value until the presenter reveals it', { tag: '@always' }, async ({ page }) => {
   await visit(page, { query: '&workers=1' })
   await exec(page, 'kubectl create -n default secret generic db --from-literal=key=made-up-reef-42')
   await openAuthor(page)

@@ -41,7 +41,7 @@ test('a lesson that is on several paths continues the one from which it was open
   await expect(path.locator('[aria-current]')).toContainText(titleOf('namespaces'))
 })
 
-test('the homework form survives a reload, shows its earlier choices and clears them', async ({ page }) => {
+test('the homework form survives a reload, shows its earlier choices and clears them @always', async ({ page }) => {
   const openForm = async () => {
     await page.goto('?lessons')
     await page.getByRole('tab', { name: 'For teachers' }).click()

@@ -1,6 +1,6 @@
 import { exec, expect, setSpeed, test } from '../visit.ts'
 
-test('a rejected Apply is explained, and trying again keeps the edit', async ({ page }) => {
+test('a rejected Apply is explained, and trying again keeps the edit', { tag: '@always' }, async ({ page }) => {
   await page.goto('?lesson=rolling-update&seed=1')
   const status = page.locator('.lesson-status')
   await page.locator('.lesson-prediction button').first().click({ timeout: 90_000 })

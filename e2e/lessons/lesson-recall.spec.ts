@@ -46,7 +46,7 @@ test('a server shows its responses and keeps its edit, and a known command is as
   await expect.poll(() => exec(page, 'grep -q redis server.js && grep -q "my edit" server.js'), slow).toBe(0)
 })
 
-test('edits that conflict with the next step’s program can still be copied', async ({ page }) => {
+test('edits that conflict with the next step’s program can still be copied', { tag: '@always' }, async ({ page }) => {
   await page.goto('?lesson=own-server&seed=1')
   await page.locator('.lesson-file .view-line', { hasText: 'response.end' }).click(slow)
   await page.keyboard.press('ControlOrMeta+a')
@@ -58,7 +58,10 @@ test('edits that conflict with the next step’s program can still be copied', a
   await expect(page.locator('details[open] pre')).toHaveText('// <b>mine</b> `x`{{exec}}')
 })
 
-test('a closed tab’s draft is kept, and does not overwrite another tab’s edit', async ({ page, context }) => {
+test('a closed tab’s draft is kept, and does not overwrite another tab’s edit', { tag: '@always' }, async ({
+  page,
+  context,
+}) => {
   test.setTimeout(180_000)
   const line = (tab: Page) => tab.locator('.lesson-file .view-line', { hasText: 'image:' })
   const type = async (tab: Page, text: string) => {

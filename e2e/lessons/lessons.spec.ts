@@ -180,7 +180,9 @@ test("a step marks its manifest, applies the learner's edit, and is compared wit
   await expect(page.getByRole('region', { name: 'Without a probe' })).toBeVisible({ timeout: 90_000 })
 })
 
-test('a troubleshooting lesson hides the diagram until it is solved, and then replays the cause', async ({ page }) => {
+test('a troubleshooting lesson hides the diagram until it is solved, and then replays the cause', {
+  tag: '@always',
+}, async ({ page }) => {
   await page.goto('?lesson=service-without-endpoints&seed=1')
   await isReady(page)
   await page.reload()
@@ -292,7 +294,9 @@ test.describe('without the Content-Security-Policy, so that only the sanitizer p
   })
 })
 
-test('nothing is requested from another site or from GitHub until the user confirms', async ({ page }) => {
+test('nothing is requested from another site or from GitHub until the user confirms', { tag: '@always' }, async ({
+  page,
+}) => {
   const requests: string[] = []
   const server = createServer((request, response) => {
     requests.push(request.url ?? '')

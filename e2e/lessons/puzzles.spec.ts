@@ -46,7 +46,7 @@ for (const name of puzzleNames)
       isMobile: isPhone,
     })
 
-    test(`a board is solved by ${devices[name]}`, { tag: alwaysSolved.includes(name) ? [] : '@soak' }, async ({
+    test(`a board is solved by ${devices[name]}`, { tag: alwaysSolved.includes(name) ? '@always' : '@soak' }, async ({
       page,
     }) => {
       await solve(page, { name, board: { difficulty: 'easy', seed: 1 } })
@@ -93,7 +93,7 @@ test('a former link opens the board, where a losing move is undone and a win sur
   await expect(page.getByRole('dialog')).toContainText('Binding')
 })
 
-test('an assignment of release 0.6.0 keeps its rounds', async ({ page }) => {
+test('an assignment of release 0.6.0 keeps its rounds @always', async ({ page }) => {
   await page.goto('?assignment=Week+6&seed=42&item=be-the-scheduler')
   await expect(page.getByRole('dialog')).toContainText('Be the scheduler')
   await page.goto('?lesson=be-the-scheduler')

@@ -1,7 +1,7 @@
 import { violationsOf } from '../axe.ts'
 import { expect, test } from '../visit.ts'
 
-test('a lost point leads to its step once the exam is over, and never before', async ({ page }) => {
+test('a lost point leads to its step once the exam is over, and never before @always', async ({ page }) => {
   test.setTimeout(300_000)
   const slow = { timeout: 120_000 }
   const button = (name: string) => page.getByRole('button', { name, exact: true })

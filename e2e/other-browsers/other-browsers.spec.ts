@@ -28,13 +28,13 @@ for (const browser of [firefox, webKit])
       passed,
     })
 
-    test('applies manifests, runs kubectl and keeps the run over a reload', async () => {
+    test('applies manifests, runs kubectl and keeps the run over a reload', { tag: '@always' }, async () => {
       expect(await runJourney(browser, '?seed=1', applyAndReload)).toEqual(
         report(['boot', 'supported', 'apply', 'guestbook', 'map', 'request', 'autosave', 'reload', 'same pods']),
       )
     })
 
-    test('goes back from a view and a puzzle, and forward again', async () => {
+    test('goes back from a view and a puzzle, and forward again', { tag: '@always' }, async () => {
       expect(await runJourney(browser, '?seed=1&workers=1', goBackAndForward)).toEqual(
         report(['work', 'view', 'back from a view', 'back from a puzzle', 'forward']),
       )
@@ -65,7 +65,7 @@ for (const browser of [firefox, webKit])
       expect(await runJourney(browser, 'figure.html', editFigure)).toEqual(report(['fence', 'drawing']))
     })
 
-    test('follows links and forms in the Browser panel, and runs no script', async () => {
+    test('follows links and forms in the Browser panel, and runs no script', { tag: '@always' }, async () => {
       expect(await runJourney(browser, '?seed=1', browseSite)).toEqual(
         report(['set-up', 'image', 'style', 'no real URL', 'notice', 'no script', 'link', 'form']),
       )

@@ -34,7 +34,7 @@ async function resize(page: Page, size: typeof laptop): Promise<void> {
   await expectPlace(page, size === laptop ? 'side' : 'below')
 }
 
-test('the terminal has 80×13 under the editor, also in a workspace of release 1.1.0, and stays where it is put', async ({
+test('the terminal has 80×13 under the editor, also in a workspace of release 1.1.0, and stays where it is put @always', async ({
   page,
 }) => {
   const released = { right: 'editor', bottom: 'terminal', isRightOpen: true, isBottomOpen: true, rightSize: 392 }
@@ -70,7 +70,7 @@ test('the terminal has 80×13 under the editor, also in a workspace of release 1
   expect((terminal?.y ?? 0) - (caption?.y ?? 0) - (caption?.height ?? 0)).toBeCloseTo(1, 0)
 })
 
-test('moving and resizing keep the terminal’s text, a running vi, the editor’s cursor and the focus', async ({
+test('moving and resizing keep the terminal’s text, a running vi, the editor’s cursor and the focus @always', async ({
   page,
 }) => {
   await visit(page, { speed: 1 })

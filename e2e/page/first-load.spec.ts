@@ -29,7 +29,7 @@ test('the first load is small: no editor, terminal or schema before they are nee
   expect(names.filter((name) => /AGFzbQE|RuntimeSetMaxStackSize/.test(loaded.get(name) ?? ''))).toEqual([])
 })
 
-test('a first visit and its first command stay within the budget', { tag: '@isolated' }, async ({ page }) => {
+test('a first visit and its first command stay within the budget @always', { tag: '@isolated' }, async ({ page }) => {
   const expectWithin = watchDownloads(page)
   const names = new Set<string>()
   page.on('request', (request) => names.add(request.url().split('/').at(-1) ?? ''))
@@ -44,7 +44,7 @@ test('a first visit and its first command stay within the budget', { tag: '@isol
   expect(chunks.sort()).toEqual(['first', 'laptop', 'rolldown-runtime', 'workload'])
 })
 
-test('a figure stays within the budget, and like a link to a lesson requests the worker’s files early', {
+test('a figure stays within the budget, and like a link to a lesson requests the worker’s files early @always', {
   tag: '@isolated',
 }, async ({ page }) => {
   const expectWithin = watchDownloads(page)

@@ -189,7 +189,7 @@ test('the figure editor draws another sample offline after the first visit', asy
   await expect(page.locator('.view-lines')).toContainText('path')
 })
 
-test('used files are cached, and a file from a newer build is rejected', async ({ page, site, pageErrors }) => {
+test('used files are cached, and a file from a newer build is rejected @always', async ({ page, site, pageErrors }) => {
   pageErrors.allow(/ERR_FAILED .*\/etcd-quorum\.zip\)/)
   // The editor loads before the service worker controls the page, and the API descriptions after.
   await visit(page)
@@ -258,7 +258,7 @@ test('Make available offline can be canceled and retried, and persists after an 
   await expectEverythingOffline(page)
 })
 
-test('a visitor of a release that cached everything keeps everything', async ({ page, site }) => {
+test('a visitor of a release that cached everything keeps everything', { tag: '@always' }, async ({ page, site }) => {
   // Like the service worker of 0.2.0, with none of this build's files.
   site.replaced['service-worker.js'] = `
     oninstall = (event) => event.waitUntil(caches.open('wheelhouse ${site.url} old').then((cache) => cache.add('icon.svg')))

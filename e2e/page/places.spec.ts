@@ -11,7 +11,7 @@ const expectAddress = (page: Page, query: string) =>
 
 test.use({ reducedMotion: 'reduce' })
 
-test('Back and Forward pass through views, dialogs and a lesson, and each place is as it was left', async ({
+test('Back and Forward pass through views, dialogs and a lesson, and each place is as it was left @always', async ({
   page,
 }) => {
   const expectWork = async () => {
@@ -69,7 +69,7 @@ test('Back and Forward pass through views, dialogs and a lesson, and each place 
   await expectWork()
 })
 
-test('a pasted link has one entry and one session, and its address ends with it', async ({ page }) => {
+test('a pasted link has one entry and one session, and its address ends with it @always', async ({ page }) => {
   await visit(page, { query: '&workers=1', speed: 1 })
   await exec(page, 'kubectl create configmap shared')
   const link = await linkOf(page)
@@ -91,7 +91,7 @@ test('a pasted link has one entry and one session, and its address ends with it'
   await expectAddress(page, '?lesson=first-pod&step=start-the-shop')
 })
 
-test('leaving a running exam says that its clock runs on, and leads back', async ({ page }) => {
+test('leaving a running exam says that its clock runs on, and leads back @always', async ({ page }) => {
   await page.goto('?exam=17')
   await button(page, 'Practice: Workloads and scheduling').click()
   await lessonIsReady(page)

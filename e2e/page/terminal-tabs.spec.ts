@@ -30,7 +30,7 @@ async function edit(page: Page, command: string) {
   await expect(buffer(page)).toBeFocused()
 }
 
-test('tabs have their own shells, can be maximized, and survive a reload', async ({ page }) => {
+test('tabs have their own shells, can be maximized, and survive a reload', { tag: '@always' }, async ({ page }) => {
   await visit(page, { speed: 1 })
   const rows = await openTerminal(page)
   await keys(page, 'x=1; kubectl get cm -w\n')
@@ -83,7 +83,7 @@ test('a machine shows its files, units and processes, and a machine or pod opens
   await expect(rows).toContainText('42')
 })
 
-test('vi is modal, and keeps its text over a failed write, Undo and a reload', async ({ page }) => {
+test('vi is modal, and keeps its text over a failed write, Undo and a reload', { tag: '@always' }, async ({ page }) => {
   page.on('dialog', (dialog) => void dialog.accept())
   await visit(page, { speed: 1 })
   const rows = await openTerminal(page)
@@ -111,7 +111,7 @@ test('vi is modal, and keeps its text over a failed write, Undo and a reload', a
   await expect(rows).toContainText('a:_1|bx:_2|____bx:_2|c|')
 })
 
-test('a file that vi has saved outlasts an Undo that follows at once', async ({ page }) => {
+test('a file that vi has saved outlasts an Undo that follows at once @always', async ({ page }) => {
   await visit(page, { speed: 1 })
   const rows = await openTerminal(page)
   await run(page, 'touch b')
@@ -123,7 +123,7 @@ test('a file that vi has saved outlasts an Undo that follows at once', async ({ 
   expect(await exec(page, 'test ! -e b && grep typed a.txt')).toBe(0)
 })
 
-test('vi and nano replace another file only when told to', async ({ page }) => {
+test('vi and nano replace another file only when told to @always', async ({ page }) => {
   await visit(page, { speed: 1 })
   await openTerminal(page)
   await run(page, 'for f in a b c d; do echo $f >$f; done')

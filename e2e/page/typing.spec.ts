@@ -5,7 +5,7 @@ import { chooseFromPalette, diagram, exec, expect, openTerminal, pods, run, test
 const rows = (page: Page): Locator => page.locator('.xterm-rows')
 const input = (page: Page): Locator => page.locator('.xterm textarea')
 
-test('a command that is typed on the picture runs whole, and undoes nothing', async ({ page }) => {
+test('a command that is typed on the picture runs whole, and undoes nothing', { tag: '@always' }, async ({ page }) => {
   await visit(page)
   await exec(page, 'kubectl create deployment web --image=nginx')
   await pods(page, 'web-').click()

@@ -31,7 +31,9 @@ test('a manifest for another cluster names its problems, and substitutes solve t
   await expect(problems).toContainText('No problem was found.')
 })
 
-test('a troubleshooting lesson shows no problem, even when its diagram is revealed', async ({ page }) => {
+test('a troubleshooting lesson shows no problem, even when its diagram is revealed', { tag: '@always' }, async ({
+  page,
+}) => {
   await page.goto('?lesson=missing-configuration&seed=1')
   await expect(page.getByRole('button', { name: 'Check', exact: true })).toBeEnabled({ timeout: 60_000 })
   await page

@@ -2,9 +2,9 @@ import { drawn } from '../drawn.ts'
 import { showView } from '../views/views.ts'
 import { clusterIsUp, exec, expect, startNewCluster, test, visit } from '../visit.ts'
 
-test('a rehearsal finds a budget that blocks the drain, and can be watched without losing the run', async ({
-  page,
-}) => {
+test('a rehearsal finds a budget that blocks the drain, and can be watched without losing the run', {
+  tag: '@always',
+}, async ({ page }) => {
   test.slow()
   await visit(page)
   await exec(

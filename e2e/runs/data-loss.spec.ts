@@ -52,7 +52,9 @@ test('an input that crashes the worker can be saved and dropped, also after a re
   expect(await exec(page, 'kubectl get pod web')).toBe(0)
 })
 
-test('a displaced Redo is recovered in a duplicated tab, which reports no crash', async ({ page }) => {
+test('a displaced Redo is recovered in a duplicated tab, which reports no crash', { tag: '@always' }, async ({
+  page,
+}) => {
   await visit(page, { speed: 1 })
   await exec(page, 'touch first')
   await page.getByRole('button', { name: 'Undo: touch first' }).click()

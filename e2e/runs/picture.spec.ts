@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { apply, chooseMenuItem, diagram, exec, expect, openExample, pods, test, visit } from '../visit.ts'
 
-test('a saved picture shows the diagram, and holds nothing else', async ({ page }) => {
+test('a saved picture shows the diagram, and holds nothing else', { tag: '@always' }, async ({ page }) => {
   await visit(page, { seed: 5 })
   await openExample(page, 'Hello, web')
   await apply(page)

@@ -13,7 +13,9 @@ async function nextVisit(page: Page): Promise<Page> {
   return next
 }
 
-test('a project is filtered once, is there on the next visit, and belongs to its cluster', async ({ page: first }) => {
+test('a project is filtered once, is there on the next visit, and belongs to its cluster @always', async ({
+  page: first,
+}) => {
   await visit(first, { query: '&workers=1' })
   await button(first, 'Files').click()
   const chooser = first.waitForEvent('filechooser')
@@ -67,7 +69,7 @@ test('a project is filtered once, is there on the next visit, and belongs to its
   ])
 })
 
-test('a shared computer asks before it resumes, and forgets everything in every tab', async ({
+test('a shared computer asks before it resumes, and forgets everything in every tab @always', async ({
   page: first,
   context,
 }) => {

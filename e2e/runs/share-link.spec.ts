@@ -1,9 +1,8 @@
 import { apply, chooseMenuItem, expect, openExample, pods, test, visit } from '../visit.ts'
 
-test('a link opens the same cluster in another browser, with the file, the view and a task', async ({
-  page,
-  browser,
-}) => {
+test('a link opens the same cluster in another browser, with the file, the view and a task', {
+  tag: '@always',
+}, async ({ page, browser }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await visit(page, { seed: 11 })
   await openExample(page, 'Hello, web')

@@ -37,7 +37,7 @@ async function arrives(page: Page) {
   }
 }
 
-test('a run can be rewound, branched, compared and returned to', async ({ page }) => {
+test('a run can be rewound, branched, compared and returned to', { tag: '@always' }, async ({ page }) => {
   await visit(page)
   await openExample(page, 'Hello, web')
   const second = async () => Number(await track(page).getAttribute('aria-valuenow'))

@@ -60,7 +60,7 @@ test('a pod’s name in the terminal outlines and selects it', async ({ page }) 
   await expect(outlinedPods(page)).toHaveCount(0)
 })
 
-test('a diagnosis does not show where a command has failed', async ({ page }) => {
+test('a diagnosis does not show where a command has failed', { tag: '@always' }, async ({ page }) => {
   await page.goto('?lesson=container-does-not-start&seed=1')
   await expect(page.locator('.lesson')).toHaveAttribute('data-ready', 'true', { timeout: 90_000 })
   await page.getByRole('button', { name: 'Show the diagram' }).click()

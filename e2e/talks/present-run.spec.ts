@@ -34,7 +34,7 @@ test('Present gives each action a slide with its caption, and leads back to the 
   await expect(page.getByRole('button', { name: /^Undo: / })).toBeVisible()
 })
 
-test('Present shows no password on a slide, in its terminal or in a QR code', async ({ page }) => {
+test('Present shows no password on a slide, in its terminal or in a QR code', { tag: '@always' }, async ({ page }) => {
   const [hidden, typed] = ['made-up-kelp-71', 'made-up-reef-42']
   await visit(page, { query: '&workers=1' })
   const terminal = await openTerminal(page)
@@ -71,7 +71,7 @@ test('Present shows no password on a slide, in its terminal or in a QR code', as
   await expect(talk(page)).not.toContainText('made-up')
 })
 
-test("a slide's terminal has an empty prompt and no history", async ({ page }) => {
+test("a slide's terminal has an empty prompt and no history", { tag: '@always' }, async ({ page }) => {
   await visit(page, { query: '&workers=1' })
   const terminal = await openTerminal(page)
   const panel = page.locator('.terminal-panel')

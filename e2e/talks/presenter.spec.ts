@@ -83,7 +83,7 @@ test('in a class, a link opens the scenario, the teacher steps back and forth, a
   await expect(pods(projector, 'web-', '')).toHaveCount(0, { timeout: 60_000 })
 })
 
-test('the cards of an earlier release become a talk, whose link has no notes and can be edited again', async ({
+test('the cards of an earlier release become a talk, whose link has no notes and can be edited again @always', async ({
   page,
 }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true })

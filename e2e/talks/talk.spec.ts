@@ -77,10 +77,9 @@ test('fast presses all count, and PageUp seeks in the past without a new worker,
   expect(workers).toBe(0)
 })
 
-test('both windows drive the talk, a detour is undone, and the teacher’s own progress stays', async ({
-  page,
-  context,
-}) => {
+test('both windows drive the talk, a detour is undone, and the teacher’s own progress stays', {
+  tag: '@always',
+}, async ({ page, context }) => {
   test.setTimeout(300_000)
   const progress = (): Promise<string | null> => page.evaluate(() => localStorage.getItem('wheelhouse.lesson-progress'))
   const question = numberOf('rolling-update', 0, 'question')

@@ -5,7 +5,9 @@ import { advance, expectViewToFit, showView } from './views.ts'
 
 const expose = `kubectl expose deployment shop --port 80 --target-port 8080; kubectl rollout status deployment/shop; sleep 3`
 
-test('a rollout without a probe drops requests, and Compare shows one with a probe beside it', async ({ page }) => {
+test('a rollout without a probe drops requests, and Compare shows one with a probe beside it', {
+  tag: '@always',
+}, async ({ page }) => {
   await page.goto('?seed=1&view=workload:shop')
   const view = page.locator('.view-pane')
   await expect(view).toContainText('There is no Workload shop at this moment')
