@@ -155,7 +155,7 @@ const controlPlaneArgs: Readonly<Record<string, readonly string[]>> = {
 
 function componentConfig(subject: string): string {
   return JSON.stringify({
-    clusters: [{ name: 'c', cluster: { server: `https://${apiServer}` } }],
+    clusters: [{ name: 'c', cluster: { server: `https://${apiServer}`, 'insecure-skip-tls-verify': true } }],
     contexts: [{ name: 'c', context: { cluster: 'c', user: 'u' } }],
     'current-context': 'c',
     users: [{ name: 'u', user: { 'client-certificate-data': Buffer.from(subject).toString('base64') } }],

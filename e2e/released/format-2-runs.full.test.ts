@@ -113,6 +113,8 @@ describe.each(Object.entries(runs).flatMap(([release, names]) => names.map((name
       if (saved.base) expect(run.frame.recordedFromMs).toBeGreaterThan(saved.base.atMs)
       for (const opened of run.replayed === 'restored' ? [run] : [run, await TestRun.restore(recording)]) {
         await expectObjects(opened)
+        // On Docker, some routes between the nodes return only seconds after a restore.
+        if (name === 'vagrant-docker') await opened.advance(30_000)
         await expectProbes(opened)
       }
     })
