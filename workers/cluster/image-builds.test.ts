@@ -336,14 +336,14 @@ describe('/docker-entrypoint-initdb.d', () => {
       'MYSQL_ROOT_PASSWORD',
       'a.sql',
       ['CREATE TABLE t (a int);'],
-      /CREATE TABLE t has no effect in this simulation[\s\S]*running$/,
+      /ERROR 1046 \(3D000\) at line 1: No database selected\nexited$/,
     ],
     [
       'mongo',
       'UNUSED',
       'a.js',
       ['db.a.insertOne({n: 41})', 'print(db.a.findOne().n)', 'absent()'],
-      /The rest of a script that failed \(ReferenceError.* has no effect in this simulation\n41\n[\s\S]*running$/,
+      /\n41\nReferenceError: absent is not defined\nexited$/,
     ],
   ])('%s with %s runs %s: %j', async (base, variable, file, lines, output) => {
     expect(await start(base, variable, file, ...lines)).toMatch(output)
