@@ -19,7 +19,7 @@ import type { RequestFailure } from '../../workers/contract/traffic.ts'
 
 const setup = `# topology: minikube
 # setup:
-minikube addons enable ingress
+minikube start --cni=calico; minikube addons enable ingress
 kubectl run web --image=nginx -l app=web; kubectl run unready --image=nginx:nope -l app=web
 kubectl expose pod web --port=80
 kubectl expose pod web --name=open --port=80 --type=NodePort

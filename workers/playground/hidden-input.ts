@@ -6,6 +6,8 @@ const maxPromptLength = 200
 const harmlessPrompt = /(?:[>#$] |[[(]y(?:es)?\/no?\b.*[\])][?:]? ?|\b(?:user ?name|login)(?: \(.*\))?: )$/i
 /** A shell that was attached to has printed its first prompt before that. */
 const opensShell = /\s(?:\/(?:usr\/)?bin\/)?(?:ba|a|z)?sh\s*$/
+/** These ask for nothing, and copy their input into a file. */
+const writesFile = /^\s*(?:cat *>>?|tee(?: -a)? ) *\S+\s*$/
 /** vi and nano send their commands as JSON. */
 const editorMessage = /^\{"\w+":.*\}\n?$/
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminal escape sequences.
@@ -20,6 +22,7 @@ export class HiddenInput {
   /** The next input is a command for a shell behind ssh, or for a database client. */
   #awaitsCommand = false
   #isAtFirstPrompt = false
+  #isWritingFile = false
   /** Marks the latest input of the running command. */
   #markLatest: (() => void) | undefined
 
@@ -30,17 +33,22 @@ export class HiddenInput {
   /** A command begins. */
   start(line: string): void {
     this.#isAtFirstPrompt = opensShell.test(line)
+    this.#isWritingFile = writesFile.test(line)
   }
 
   /** Whether `text`, typed now, follows no prompt that is known not to ask for a password. A prompt can be lost, as before an attach. */
   isUnprompted(text: string): boolean {
     const isKnown =
-      this.#awaitsCommand || this.#isAtFirstPrompt || harmlessPrompt.test(this.#tail.replace(escapeSequence, ''))
+      this.#awaitsCommand ||
+      this.#isAtFirstPrompt ||
+      this.#isWritingFile ||
+      harmlessPrompt.test(this.#tail.replace(escapeSequence, ''))
     return !isKnown && /[^\p{Cc}\s]/u.test(text) && !editorMessage.test(text)
   }
 
   /** Returns whether the input that is typed now is hidden. `mark` is called if it is, or later if it was typed ahead of its prompt. */
-  type(mark: () => void): boolean {
+  type(mark: () => void, text = ''): boolean {
+    if (this.#awaitsCommand) this.#isWritingFile = writesFile.test(text)
     const isHidden = this.#isEchoOff || isPasswordPrompt(this.#tail)
     if (isHidden) mark()
     this.#markLatest = this.#awaitsCommand ? undefined : mark
@@ -72,6 +80,7 @@ export class HiddenInput {
   /** The command has ended, at the laptop's prompt or at that of a program. */
   end(isProgramPrompt: boolean): void {
     this.#awaitsCommand = isProgramPrompt
+    this.#isWritingFile = false
     this.#markTypedAhead()
     this.#isEchoOff = false
     this.#markLatest = undefined

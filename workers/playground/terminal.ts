@@ -121,7 +121,7 @@ export class Terminal {
   /** `mark` is told if the text may be a password, and if it answers a password prompt: at once, or later if it was typed ahead. */
   input(text: string, mark: MarkInput = () => undefined): Outcome<void> {
     const mayBeSecret = this.#hidden.isUnprompted(text)
-    const isHidden = this.#hidden.type(() => mark({ isHidden: true }))
+    const isHidden = this.#hidden.type(() => mark({ isHidden: true }), text)
     const isUnprompted = mayBeSecret && !isHidden
     if (isUnprompted) mark({ isUnprompted })
     this.#prompts.clear()
