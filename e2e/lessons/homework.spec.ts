@@ -228,7 +228,7 @@ test('neither a second tab nor a restart lowers what is handed in', { tag: '@alw
   await expectHandIn(page, '0/3')
 })
 
-test('a hand-in has its own student’s work and name, in one tab and in two', { tag: '@always' }, async ({
+test('a hand-in has its own student’s work and name, in one tab and in two', { tag: ['@always', '@isolated'] }, async ({
   page,
   context,
   baseURL,

@@ -23,6 +23,7 @@ const differences: Readonly<Record<string, { has: string; exitCode?: number }>> 
   // The real server rejects this only outside a dry run.
   'Service: spec.type=NodePort ; spec.ports.0.nodePort=8080': { has: 'not in the valid range', exitCode: 1 },
   // Declared as unsupported.
+  'PersistentVolume: spec.mountOptions=[hard]': { has: 'spec.mountOptions[0] has no effect' },
   'Pod: C.volumeDevices=[{name: v, devicePath: /dev/x}] ; P.volumes=[{name: v}]': {
     has: 'a block device is not supported',
   },

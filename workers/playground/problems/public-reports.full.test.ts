@@ -20,6 +20,7 @@ import { Survey } from './survey.ts'
 let run: TestRun
 beforeAll(async () => {
   run = await TestRun.start(0, 'minikube')
+  await run.sh('minikube start --cni=calico')
 }, 120_000)
 
 const causesIn = async (namespace: string, seconds: number): Promise<string[]> =>

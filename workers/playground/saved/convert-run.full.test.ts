@@ -46,7 +46,7 @@ it('restores what an earlier release made of its inputs, once, and continues wit
 })
 
 it('keeps the history of a run that replays to the same state, and never converts it again', async () => {
-  const { run, isConverted } = await open(asLink(read('1.1.0/runs/image-volume-and-tags')))
+  const { run, isConverted } = await open(asLink(read('1.2.0/runs/sidecar-and-quota')))
   expect([run.replayed, run.frame.recordedFromMs, isConverted]).toEqual(['equivalent', 0, true])
   const saved = asLink(await run.api.recording())
   expect(needsConversion(saved)).toBe(false)

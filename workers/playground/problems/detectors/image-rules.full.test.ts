@@ -48,7 +48,7 @@ const rules: Readonly<Record<string, readonly Rule[]>> = {
   mysql: [
     {
       fields: `${env}, args: [--default-authentication-plugin=mysql_native_password]`,
-      valid: '@ :8@ :8-debian :5.7 :8.0.99 ~:8.3',
+      valid: '@ :8@ :8-debian :5.7 :8.0.46 ~:8.3',
       invalid: ':8 :8.4@',
       error: 'unknown variable',
     },
@@ -65,7 +65,7 @@ const rules: Readonly<Record<string, readonly Rule[]>> = {
     { fields: `${env}, args: [--loose-query-cache-size=0]`, valid: ':27' },
     {
       fields: `${env}, command: [/entrypoint.sh, mysqld]`,
-      valid: '@ :8-debian :5.7 :8.0.99 ~:8.0',
+      valid: '@ :8-debian :5.7 :8.0.46 ~:8.0',
       invalid: ':8',
       error: 'no such file',
     },
@@ -77,7 +77,7 @@ const rules: Readonly<Record<string, readonly Rule[]>> = {
   mongo: [
     {
       fields: probe('mongo'),
-      valid: '@ :latest@ :5-focal :3.6.5-jessie :5.0.99 ~:4.4',
+      valid: '@ :latest@ :5-focal :3.6.5-jessie :5.0.33 ~:4.4',
       invalid: ':7',
       error: 'not found',
     },
