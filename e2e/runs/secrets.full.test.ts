@@ -306,7 +306,7 @@ it('a figure has the values of a copied folder replaced, and a key store gets no
     ],
   })
   const { inputs } = await figureOf(withFile('app.ini', 'salt = made-up-71\nport = 80\n'))
-  const [{ base64 = '' } = {}] = inputs.filter((input) => input.type === 'file')
+  const base64 = inputs.find((input) => input.type === 'file')?.base64 ?? ''
   expect(strFromU8(unzipSync(strToU8(atob(base64), true))['app.ini'] ?? new Uint8Array())).toMatch(
     /^salt = hidden_\d+\nport = 80\n$/,
   )
