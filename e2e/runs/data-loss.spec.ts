@@ -95,7 +95,7 @@ test('one tab writes a cluster, and the other can take it back or open a copy', 
   ])
 })
 
-test('storage is made persistent on request, and a warning stays while it is full', { tag: '@isolated' }, async ({
+test('storage is made persistent by a change, and a warning stays while it is full', { tag: '@isolated' }, async ({
   page,
   context,
 }) => {
@@ -103,6 +103,7 @@ test('storage is made persistent on request, and a warning stays while it is ful
     navigator.storage.persist = async () => document.body.toggleAttribute('data-persistent', true)
   })
   await visit(page, { speed: 1 })
+  await expect(page.locator('body')).not.toHaveAttribute('data-persistent')
   const devtools = await context.newCDPSession(page)
   const { origin } = new URL(page.url())
   await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 })
@@ -120,8 +121,6 @@ test('storage is made persistent on request, and a warning stays while it is ful
   await devtools.send('Storage.overrideQuotaForOrigin', { origin })
   await exec(page, 'true')
   await expect(page.getByRole('alert')).toHaveCount(0)
-  await expect(page.locator('body')).not.toHaveAttribute('data-persistent')
-  await page.keyboard.press('ControlOrMeta+s')
   await expect(page.locator('body')).toHaveAttribute('data-persistent')
 })
 
