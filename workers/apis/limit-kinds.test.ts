@@ -116,7 +116,7 @@ describe('a HorizontalPodAutoscaler', () => {
 
   test('defaults to a CPU metric', () => {
     expect(create(kind(), { metadata: meta, spec: { scaleTargetRef, maxReplicas: 5 } })).toEqual({
-      metadata: meta,
+      metadata: { ...meta, generation: 1 },
       spec: {
         scaleTargetRef,
         maxReplicas: 5,
@@ -143,6 +143,19 @@ describe('a HorizontalPodAutoscaler', () => {
         },
       },
     })
+  })
+
+  test('may have minReplicas 0 only with an Object or External metric', () => {
+    const errorsWith = (more: object) =>
+      errorsOf(kind(), { metadata: meta, spec: { scaleTargetRef, minReplicas: 0, maxReplicas: 5, ...more } })
+    const external = { metric: { name: 'queue' }, target: { type: 'Value', value: '5' } }
+    expect(errorsWith({ metrics: [{ type: 'External', external }] })).toEqual([])
+    expect(errorsWith({})).toEqual([
+      'spec.metrics: Forbidden: must specify at least one Object or External metric to support scaling to zero replicas',
+    ])
+    expect(errorsWith({ minReplicas: -1 })).toEqual([
+      'spec.minReplicas: Invalid value: -1: must be greater than or equal to 0',
+    ])
   })
 
   test('has no defaults for an empty list of policies', () => {

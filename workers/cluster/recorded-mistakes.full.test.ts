@@ -18,6 +18,9 @@ const differences: Readonly<Record<string, { has: string; exitCode?: number }>> 
     has: 'no more than 63 bytes',
   },
   'Job: U C.image=alpine': { has: 'field is immutable' },
+  'HorizontalPodAutoscaler: spec.minReplicas=0': {
+    has: 'is invalid: spec.metrics: Forbidden: must specify at least one Object',
+  },
   'Service: metadata.name=web.svc': { has: 'must not contain dots' },
   'Ingress: I.backend.service.name=web.other': { has: 'must not contain dots' },
   // The real server rejects this only outside a dry run.

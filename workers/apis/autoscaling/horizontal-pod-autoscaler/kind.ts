@@ -1,7 +1,7 @@
 import { ageColumn, nameColumn } from '../../columns.ts'
 import { defineImplementation } from '../../lazy-kind.ts'
 import { validateObjectMetaUpdate } from '../../object-meta-validation.ts'
-import { keepSpec, keepStatus } from '../../strategy.ts'
+import { keepSpec, startGeneration, updateSpec } from '../../strategy.ts'
 import type { HorizontalPodAutoscaler } from '../v2-types.ts'
 import { defaultAutoscaler } from './defaults.ts'
 import { formatMetrics } from './metrics-cell.ts'
@@ -15,8 +15,8 @@ export const implementation = defineImplementation<HorizontalPodAutoscaler>({
   types: autoscalingHorizontalPodAutoscalerTypes,
   defaults: defaultAutoscaler,
   strategy: {
-    prepareForCreate: (autoscaler) => ({ ...autoscaler, status: noStatus }),
-    prepareForUpdate: keepStatus,
+    prepareForCreate: (autoscaler) => startGeneration(autoscaler, noStatus),
+    prepareForUpdate: updateSpec,
     validate: validateAutoscaler,
     validateUpdate: ({ metadata, spec }, old) => [
       ...validateObjectMetaUpdate(metadata, old.metadata),

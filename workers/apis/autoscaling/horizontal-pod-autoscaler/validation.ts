@@ -2,7 +2,7 @@
 import { type FieldError, forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
 import { nameIsDnsSubdomain } from '#workers/apimachinery/name-validation.ts'
 import { validateAmount } from '../../core/resource-amounts.ts'
-import { validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
+import { validateNonNegative, validateObjectMeta, validateObjectMetaUpdate } from '../../object-meta-validation.ts'
 import { validateCounts } from '../../status-counts.ts'
 import type {
   HorizontalPodAutoscaler,
@@ -30,10 +30,7 @@ export function validateAutoscalerStatusUpdate(
 export function validateSpec(spec: HorizontalPodAutoscalerSpec): FieldError[] {
   const { minReplicas, maxReplicas, metrics = [], behavior } = spec
   const errors: FieldError[] = []
-  // Scaling to zero needs a feature gate that is disabled.
-  if (minReplicas !== undefined && minReplicas < 1) {
-    errors.push(invalid('spec.minReplicas', minReplicas, 'must be greater than or equal to 1'))
-  }
+  errors.push(...validateNonNegative(minReplicas, 'spec.minReplicas'))
   if (maxReplicas < 1) errors.push(invalid('spec.maxReplicas', maxReplicas, 'must be greater than 0'))
   if (minReplicas !== undefined && maxReplicas < minReplicas) {
     errors.push(invalid('spec.maxReplicas', maxReplicas, 'must be greater than or equal to `minReplicas`'))

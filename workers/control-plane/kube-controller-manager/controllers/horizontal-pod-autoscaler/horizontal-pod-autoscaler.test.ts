@@ -91,8 +91,6 @@ describe('a HorizontalPodAutoscaler', () => {
   it('reports that no metrics are available', async () => {
     const world = await worldOf(2)
     await world.create(horizontalPodAutoscalers, autoscaler(1, 5))
-    await world.pass(14_000)
-    expect(await conditionsOf(world)).toBeUndefined()
     await world.pass(2000)
     expect(await conditionsOf(world)).toEqual([
       'AbleToScale True SucceededGetScale',
@@ -135,6 +133,26 @@ describe('a HorizontalPodAutoscaler', () => {
     ])
   })
 
+  it('acts on a changed spec at once, and reports its generation', async () => {
+    const world = await worldOf(1)
+    await world.create(horizontalPodAutoscalers, autoscaler(1, 5))
+    await world.pass(1000)
+    await world.patch(horizontalPodAutoscalers, 'web', { spec: { minReplicas: 2 } })
+    await world.pass(1000)
+    expect(await replicasOf(world)).toBe(2)
+    expect(await world.get(horizontalPodAutoscalers, 'web')).toMatchObject({ status: { observedGeneration: 2 } })
+  })
+
+  it('with minReplicas 0 does not resume a target that someone else scaled to zero', async () => {
+    const world = await worldOf(0)
+    const { spec, ...rest } = autoscaler(0, 5) as HorizontalPodAutoscaler & KubeObject
+    const external = { metric: { name: 'queue' }, target: { type: 'Value', value: '5' } }
+    const metrics = [{ type: 'External', external }]
+    await world.create(horizontalPodAutoscalers, { ...rest, spec: { ...spec, metrics } } as KubeObject)
+    await world.pass(1000)
+    expect(await conditionsOf(world)).toContain('ScalingActive False ScalingDisabled')
+  })
+
   it('ignores metrics while another autoscaler targets the same pods', async () => {
     const world = await worldOf(2)
     await world.create(horizontalPodAutoscalers, autoscaler(1, 5))
@@ -156,12 +174,13 @@ describe('a HorizontalPodAutoscaler', () => {
     await world.pass(3000)
     await use(world, '90m')
     await world.create(horizontalPodAutoscalers, autoscaler(1, 10))
-    await world.pass(16_000)
+    await world.pass(2000)
     expect(await replicasOf(world)).toBe(4)
     expect(await conditionsOf(world)).toEqual([
       'AbleToScale True SucceededRescale',
       'ScalingActive True ValidMetricFound',
       'ScalingLimited False DesiredWithinRange',
+      'ScaledToZero False NotScaledToZero',
     ])
     const { status } = (await world.get<HorizontalPodAutoscaler>(horizontalPodAutoscalers, 'web')) ?? {}
     expect(status?.currentMetrics).toEqual([
@@ -185,7 +204,7 @@ describe('a HorizontalPodAutoscaler', () => {
     const { spec, ...rest } = autoscaler(1, 10) as HorizontalPodAutoscaler & KubeObject
     const behavior = { scaleUp: { policies: [{ type: 'Pods', value: 1, periodSeconds: 15 }] } }
     await world.create(horizontalPodAutoscalers, { ...rest, spec: { ...spec, behavior } } as KubeObject)
-    await world.pass(50_000)
+    await world.pass(35_000)
     expect(await replicasOf(world)).toBe(4)
   })
 })

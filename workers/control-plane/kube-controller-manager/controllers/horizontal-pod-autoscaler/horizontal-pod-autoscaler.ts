@@ -70,7 +70,10 @@ class AutoscalerController {
     this.queue = new WorkQueue(host, 'horizontal-pod-autoscaler')
     this.#autoscalers = informers.informer<HorizontalPodAutoscaler>(horizontalPodAutoscalers)
     this.#autoscalers.addHandler({
-      onAdd: (autoscaler) => this.queue.addAfter(keyOf(autoscaler), this.#flags.autoscalerSyncMs),
+      onAdd: (autoscaler) => this.queue.add(keyOf(autoscaler)),
+      onUpdate: (old, autoscaler) => {
+        if (old.metadata.generation !== autoscaler.metadata.generation) this.queue.add(keyOf(autoscaler))
+      },
       onDelete: (autoscaler) => {
         this.#written.forget(autoscaler)
         this.#selecting.forget(autoscaler)
@@ -136,7 +139,8 @@ class AutoscalerController {
     const nowMs = this.#host.clock.nowMs()
     const history = this.#historyOf(autoscaler)
     history.begin(current, nowMs)
-    if (current === 0 && min !== 0) {
+    // Upstream resumes only a target that it scaled to zero itself, which takes an Object or External metric.
+    if (current === 0) {
       const text = 'scaling is disabled since the replica count of the target is zero'
       state.set('ScalingActive', 'False', 'ScalingDisabled', text)
       return state.finish(current, current)
@@ -237,6 +241,7 @@ class AutoscalerController {
     const text = `the HPA controller was able to update the target scale to ${replicas}`
     state.set('AbleToScale', 'True', 'SucceededRescale', text)
     this.#recorder.event(autoscaler, 'Normal', 'SuccessfulRescale', `New size: ${replicas}; reason: ${why}`)
+    state.set('ScaledToZero', 'False', 'NotScaledToZero', 'the HPA controller did not scale the workload to zero')
     this.#historyOf(autoscaler).note(spec.behavior, from, replicas, this.#host.clock.nowMs())
     state.finish(from, replicas)
   }
@@ -249,10 +254,10 @@ class State {
   readonly #old: readonly HorizontalPodAutoscalerCondition[]
   #metrics: readonly Proposal['status'][] | undefined
 
-  constructor(host: Host, { status }: HorizontalPodAutoscaler) {
+  constructor(host: Host, { metadata, status }: HorizontalPodAutoscaler) {
     this.#now = host.clock.timestamp()
     this.#old = status?.conditions ?? []
-    this.status = { desiredReplicas: 0, ...status }
+    this.status = { desiredReplicas: 0, ...status, observedGeneration: metadata.generation }
   }
 
   set(type: string, status: 'True' | 'False', reason: string, message: string): void {
