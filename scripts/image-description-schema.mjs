@@ -43,6 +43,8 @@ const image = {
     requiredEnv: textsOf('It exits with 1 if one of these environment variables is unset or empty.'),
     memory: { description: 'The memory that it uses, such as 300Mi.', type: ['string', 'number'] },
     cpu: { description: 'The CPU that it uses, such as 250m.', type: ['string', 'number'] },
+    requestCpu: durationOf('The CPU time that each request takes, such as 5ms.'),
+    leakPerMinute: { description: 'How much its memory grows each minute, such as 20Mi.', type: ['string', 'number'] },
     exitCode: { description: 'It exits with this code.', type: 'integer', minimum: 0, maximum: 255 },
     exitAfter: durationOf('It exits after this time. Default: 2s if exitCode is set.'),
   },

@@ -2,11 +2,12 @@
 
 import type { BrowserPurpose } from '../../workers/contract/browser.ts'
 import type { DownloadFailure } from '../../workers/contract/download.ts'
-import type { Fault } from '../../workers/contract/fault.ts'
+import type { Fault, TrafficSettings } from '../../workers/contract/fault.ts'
 import type { OutsideRequest, RecordedInput } from '../../workers/contract/recording.ts'
 import type { MachineChange } from '../../workers/contract/topology.ts'
 import { address, base64At, fail, flagAt, numberAt, own, recordAt, textAt } from './fields.ts'
 import { limits } from './limits.ts'
+import { loadShapes, maxCpuMs, maxPerSecond, minCpuMs } from './load.ts'
 import { readMachine } from './read-machine.ts'
 
 export type MachineNames = Pick<ReadonlySet<string>, 'has'>
@@ -23,6 +24,19 @@ export function readInput(value: unknown, at: string, machines: MachineNames): R
 
 function readPositions(value: unknown, at: string): number[] {
   return Array.isArray(value) && value.every(Number.isInteger) ? value : fail(`${at}.positions`)
+}
+
+function readLoad(fault: Record<string, unknown>, at: string): TrafficSettings {
+  const [shape, cpuMs, costs] = ['shape', 'cpuMs', 'costs'].map((key) => own(fault, key))
+  const costAt = (record: Record<string, unknown>, key: string, place: string): number =>
+    numberAt(record, key, `${place}.${key}`, minCpuMs, maxCpuMs)
+  const byWorkload = recordAt(costs ?? {}, `${at}.costs`)
+  const entries = Object.keys(byWorkload).map((key) => [key, costAt(byWorkload, key, `${at}.costs`)])
+  return {
+    ...(shape !== undefined && { shape: loadShapes.find((one) => one === shape) ?? fail(`${at}.shape`) }),
+    ...(cpuMs !== undefined && { cpuMs: costAt(fault, 'cpuMs', at) }),
+    ...(costs !== undefined && { costs: Object.fromEntries(entries) }),
+  }
 }
 
 function readEdit(value: unknown, at: string): { id: string; original: string } {
@@ -184,7 +198,8 @@ export function readFault(value: unknown, at: string, machines: MachineNames): F
       return {
         type,
         target: textAt(fault, 'target', at, 330, /^(service|ingress|gateway)(\/[a-z0-9.-]+){2}$/),
-        perSecond: numberAt(fault, 'perSecond', `${at}.perSecond`, 0, 100),
+        perSecond: numberAt(fault, 'perSecond', `${at}.perSecond`, 0, maxPerSecond),
+        ...readLoad(fault, at),
         ...(own(fault, 'port') !== undefined && { port: numberAt(fault, 'port', `${at}.port`, 1, 65_535) }),
         ...(own(fault, 'host') !== undefined && { host: textAt(fault, 'host', at, 253) }),
         ...(own(fault, 'path') !== undefined && { path: textAt(fault, 'path', at, 2000, /^\/\S*$/) }),

@@ -89,7 +89,7 @@ it('serves 20 requests a second with a CPU limit of 100m, and rejects the rest',
   await deployShop({ resources: { limits: { cpu: '100m' } } }, 'ClusterIP', 1)
   const light = await during('sleep 10', { perSecond: 10 })
   expect(light.failed).toBe(0)
-  expect(light.latencyMs.median).toBeCloseTo(71, -1)
+  expect(light.latencyMs.median).toBeCloseTo(26, -0.5)
   const heavy = await during('sleep 20', { perSecond: 40 })
   expect(Object.keys(heavy.causes)).toEqual(['overloaded'])
   // 20 s at 20 a second, and the 30 that fit into the queue.
@@ -237,7 +237,13 @@ it('fails a request if the shop cannot read its file or calls itself, and logs w
 
 it('rejects bad arguments', async () => {
   await expect(cluster.sendTraffic('shop')).rejects.toThrow('target must be service/NAME, ingress/NAME or gateway/NAME')
-  await expect(cluster.sendTraffic('service/shop', { perSecond: 101 })).rejects.toThrow('perSecond must be above 0')
+  await expect(cluster.sendTraffic('service/shop', { perSecond: 301 })).rejects.toThrow('perSecond must be above 0')
+  await expect(cluster.sendTraffic('service/shop', { shape: 'burst' as 'spike' })).rejects.toThrow(
+    'steady, ramp, spike, wave',
+  )
+  await expect(cluster.sendTraffic('service/shop', { cpuMs: 0 })).rejects.toThrow(
+    'cpuMs must be a number from 0.01 to 1000',
+  )
   await expect(cluster.sendTraffic('service/shop', { path: 'x' })).rejects.toThrow('path')
 })
 

@@ -51,7 +51,7 @@ testCases(
     },
     'an endless device keeps a core busy': {
       documents: loads.map((load, index) => pod(`load-${index}`, `${shell(load)}, resources: {limits: {cpu: 100m}}`)),
-      check: `kubectl get pods --no-headers | grep -c 'Running  *0 '; kubectl exec load-0 -- cat /sys/fs/cgroup/cpu.stat`,
+      check: `kubectl get pods --no-headers | grep -c 'Running  *0 '; kubectl exec load-0 -- head -1 /sys/fs/cgroup/cpu.stat`,
       output: /^5\nusage_usec \d{8}$/,
     },
     'a pipeline from an endless device ends with its reader': {

@@ -8,7 +8,15 @@ export type TrafficFault = {
   readonly perSecond: number
 } & TrafficSettings
 
+export type LoadShape = 'steady' | 'ramp' | 'spike' | 'wave'
+
 export type TrafficSettings = {
+  /** Makes the traffic a load, whose peak is `perSecond` and whose requests cost what `costs` says. Each input starts it anew. */
+  readonly shape?: LoadShape
+  /** The CPU time of a request in every server. */
+  readonly cpuMs?: number
+  /** The assumed CPU time of a request, by `namespace/name` of a workload whose image has no known cost. */
+  readonly costs?: Readonly<Record<string, number>>
   /** These default to the target's first TCP port and first rule. */
   readonly port?: number
   readonly host?: string

@@ -3,7 +3,7 @@ import type { FileSystem } from '../os/fs/file-system.ts'
 import type { ImageFiles } from '../os/fs/image.ts'
 import type { Distribution } from '../os/packages/system-image.ts'
 import type { ContainerConfig, PodSandboxConfig, StandInWarning } from '../protocols/cri.ts'
-import type { Host, Program } from '../simulation/host.ts'
+import type { Host, Meter, Program } from '../simulation/host.ts'
 
 /** The container that a program runs in. */
 export type ContainerContext = {
@@ -36,6 +36,7 @@ export type ContainerContext = {
   /** Reports the program's current memory usage; above the limit the kernel kills the container. */
   chargeMemory(bytes: number): void
   chargeCpu(millis: number): void
+  readonly meter?: Meter | undefined
 }
 
 /** Makes the program for `argv` (the command itself first). */

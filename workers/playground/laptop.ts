@@ -109,7 +109,7 @@ export class Laptop {
   }
 
   /** Virtual time stands still while the generator loads. */
-  setTraffic(fault: TrafficFault, earlier?: SavedFlow['totals']): Promise<void> {
+  setTraffic(fault: TrafficFault, earlier?: SavedFlow): Promise<void> {
     return this.#cluster.simulation.agenda
       .load(() => import('./traffic/traffic-generator.ts'))
       .then(({ TrafficGenerator }) =>

@@ -175,6 +175,7 @@ export class Guest {
       reportInterruption(this.host, this.#id, 'stopped')
       return this.#abort(stalledMessage)
     }
+    if (this.container?.meter) this.container.meter.knownCpuMs = 0
     const instance = this.#space.enter()
     const system = {
       call: this.#call.bind(this),

@@ -75,7 +75,7 @@ describe('in a pod', () => {
   it('the work of a request is charged to the container', async () => {
     await start('busy', node(server('for (const end = Date.now() + 2000; Date.now() < end; ); response.end("done")')))
     const usedMs = async () =>
-      Number((await run.sh('kubectl exec busy -- cat /sys/fs/cgroup/cpu.stat')).slice(11)) / 1000
+      Number((await run.sh('kubectl exec busy -- head -1 /sys/fs/cgroup/cpu.stat')).slice(11)) / 1000
     const before = await usedMs()
     expect(await curl('busy')).toBe('done')
     expect((await usedMs()) - before).toBeCloseTo(2000, -2)

@@ -15,6 +15,17 @@ export type HttpRequest = {
   readonly isFromProgram?: true
   /** Only on the user's own requests and those made for them: the Services that stand-ins have called on the way. */
   readonly passed?: readonly string[]
+  /** Only with `passed`. Without it, a request stands for itself, at the plain cost. */
+  readonly load?: RequestLoad
+}
+
+export type RequestLoad = {
+  /** The target of the user's load, which says what a request costs. Absent from plain traffic. */
+  readonly target?: string | undefined
+  /** How many of the user's requests it stands for. */
+  readonly count: number
+  /** The Services that those requests have been charged to already. */
+  readonly charged: readonly string[]
 }
 
 /** Why an assumed call has failed, at the end of a chain of them. */

@@ -299,8 +299,15 @@ export type Rehearsal = {
 }
 
 export type TrafficOptions = {
-  /** Above 0, and at most 100. Default: 10. */
+  /** Above 0, and at most 300. With a shape, it is the peak. Default: 10. */
   readonly perSecond?: number
+  /**
+   * Makes it a load: requests arrive unevenly, and cost each workload an assumed 5 ms of CPU, or less under a small limit.
+   * From a tenth of the rate, `ramp` rises for 2 minutes, `spike` jumps after 20 seconds for 3 minutes, and `wave` repeats every 4.
+   */
+  readonly shape?: 'steady' | 'ramp' | 'spike' | 'wave'
+  /** The CPU time that a request costs each server that it reaches, from 0.01 to 1000. */
+  readonly cpuMs?: number
   /** Default: `default`. */
   readonly namespace?: string
   /** These default to the target's first TCP port and first rule. An HTTPS port gets HTTPS. */
@@ -388,6 +395,10 @@ export type ImageDefinition = {
   /** What it uses, as quantities: `300Mi` and `250m`. */
   readonly memory?: string
   readonly cpu?: string
+  /** The CPU time that each request takes, such as `5ms`. */
+  readonly requestCpu?: Duration
+  /** How much its memory grows each minute, such as `20Mi`. */
+  readonly leakPerMinute?: string
   /** With either of these it exits. The defaults are 0 and `2s`. */
   readonly exitCode?: number
   readonly exitAfter?: Duration

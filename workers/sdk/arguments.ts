@@ -1,5 +1,6 @@
 // Checks the SDK's arguments, which may come from untyped JavaScript or from command-line flags.
 
+import { loadShapes, maxCpuMs, maxPerSecond, minCpuMs } from '#common/recording/load.ts'
 import { presetMinors } from '../../common/recording/kubernetes-version.ts'
 import { limits } from '../../common/recording/limits.ts'
 import { NotARecording } from '../../common/recording/not-a-recording.ts'
@@ -137,12 +138,16 @@ function findNamed<T extends { readonly name: string }>(field: string, wanted: s
 }
 
 export function trafficFault(target: string, options: TrafficOptions): TrafficFault {
-  checkKeys(options, ['perSecond', 'namespace', 'port', 'host', 'path', 'everyRoute'])
+  checkKeys(options, ['perSecond', 'shape', 'cpuMs', 'namespace', 'port', 'host', 'path', 'everyRoute'])
   const [, kind, name] = (typeof target === 'string' && /^(service|ingress|gateway)\/([a-z0-9.-]+)$/.exec(target)) || []
   if (!kind) invalid('target', 'service/NAME, ingress/NAME or gateway/NAME', target)
   const { perSecond = 10, namespace = 'default', ...request } = options
-  if (!(typeof perSecond === 'number' && perSecond > 0 && perSecond <= 100))
-    invalid('perSecond', 'above 0 and at most 100', perSecond)
+  if (!(typeof perSecond === 'number' && perSecond > 0 && perSecond <= maxPerSecond))
+    invalid('perSecond', `above 0 and at most ${maxPerSecond}`, perSecond)
+  const { shape = 'steady', cpuMs = minCpuMs } = request
+  if (!loadShapes.includes(shape)) invalid('shape', `one of ${loadShapes.join(', ')}`, shape)
+  if (!(typeof cpuMs === 'number' && cpuMs >= minCpuMs && cpuMs <= maxCpuMs))
+    invalid('cpuMs', `a number from ${minCpuMs} to ${maxCpuMs}`, cpuMs)
   if (!/^[a-z0-9-]+$/.test(namespace)) invalid('namespace', 'the name of a namespace', namespace)
   if (typeof (request.everyRoute ?? false) !== 'boolean') invalid('everyRoute', 'true or false', request.everyRoute)
   return { type: 'traffic', target: `${kind}/${namespace}/${name}`, perSecond, ...request }

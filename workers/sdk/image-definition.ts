@@ -13,7 +13,7 @@ export function imageLabels(name: string, definition: ImageDefinition): Record<s
   for (const [field, value] of Object.entries(definition)) {
     if (value === undefined) continue
     const isDuration =
-      field === 'startDelay' || field === 'exitAfter' || (field === 'shutdown' && typeof value === 'number')
+      ['startDelay', 'exitAfter', 'requestCpu'].includes(field) || (field === 'shutdown' && typeof value === 'number')
     const label = settingLabel(name, field, isDuration ? `${durationMs(field, value as string)}ms` : value)
     if ('expected' in label) invalid(field, label.expected, value)
     labels[label.key] = label.text

@@ -291,7 +291,11 @@ export type MachineView = {
   readonly processes: Iterable<RunningProgram>
   /** Memory used by the system and by running containers. */
   readonly usedMemoryBytes: number
-  readonly network: { machineAt(address: string): { readonly spec: { readonly address: string } } | undefined }
+  readonly network: {
+    readonly agenda: { schedule(atMs: number, task: () => void, cause: number): unknown }
+    readonly loadCpuMs: LoadCost | undefined
+    machineAt(address: string): { readonly spec: { readonly address: string } } | undefined
+  }
   readonly stack: NetworkStack
   readonly sockets: Pick<Sockets<Socket<RunningProgram>>, 'list' | 'find'>
 }
@@ -359,7 +363,12 @@ export type ContainerScope = {
   readonly memoryBytes?: number
   /** What its cgroup is charged: that, and the files that it has written to a tmpfs. */
   readonly workingSetBytes?: number
-  readonly cpu?: { usedMs(nowMs: number): number } & Partial<Meter>
+  readonly cpu?: {
+    usedMs(nowMs: number): number
+    /** Charges `ms` of CPU time, and returns the delay until that work is finished. */
+    spend?(ms: number, nowMs: number): number
+  }
+  readonly meter?: Meter | undefined
   chargeCpu?(millis: number): void
   /** The first thing that one of its processes needed and the simulation lacks. */
   unsupported?: { readonly feature: string; readonly message: string } | undefined
@@ -429,12 +438,17 @@ export type Stdio = {
   releaseStdin(unread: string): void
 }
 
-/** The CPU cost of serving requests. Each request uses some of the program's CPU time, and waits for it. */
+/** Charges a container's CPU for the requests that its servers get. */
 export type Meter = {
-  readonly requestMs: number
-  /** Charges `ms` of CPU time, and returns the delay until that work is finished. */
-  spend(ms: number, nowMs: number): number
+  /** What a request costs, if a model or a description says so. 0 for a program that reports its own work. */
+  knownCpuMs: number | undefined
+  /** Returns the delay until the request's work is done, or undefined if the queue is full. */
+  admit(request: unknown, nowMs: number): number | undefined
+  reject(exchange: ServerExchange<Protocol>): void
 }
+
+/** What a request of the user's load on `target` costs in a pod (`namespace/name`). */
+export type LoadCost = (target: string, pod: string, knownCpuMs: number | undefined) => number | undefined
 
 export type StartOptions = {
   readonly args?: readonly string[]
@@ -472,8 +486,6 @@ export type StartOptions = {
   readonly onReleaseStdin?: (unread: string) => void
   /** Receives the gaps of the process and its descendants. They are then not held against its container. */
   readonly onUnsupported?: ((gap: Gap) => void) | undefined
-  /** Charges CPU time for each request to the program's servers. By default, requests are free. */
-  readonly meter?: Meter
   /** Leaves no start or exit record in the trace. A panic is still recorded. */
   readonly quiet?: boolean
   /** Clients among its descendants need no time to start. See {@link Host.startUp}. */

@@ -2,9 +2,14 @@
 import type { Protocol, RunningProgram, Server } from './host.ts'
 import type { NetworkStack } from './net/network-stack.ts'
 import type { Socket, Sockets } from './net/sockets.ts'
+import type { RequestQueue } from './request-queue.ts'
 import type { End } from './trace.ts'
 
-export type Listening = Socket<NetworkProcess> & { readonly server: Server<Protocol> }
+export type Listening = Socket<NetworkProcess> & {
+  readonly server: Server<Protocol>
+  /** Undefined if its requests cost no CPU time. */
+  readonly queue: RequestQueue | undefined
+}
 
 export type NetworkMachine = {
   readonly name: string

@@ -7,7 +7,7 @@
 import { joinAddress, readAddress } from './address.ts'
 import type { Agenda, Task, Timer } from './agenda.ts'
 import { cacheByText } from './cache-by-text.ts'
-import type { CallOptions, Protocol, StreamHandlers } from './host.ts'
+import type { CallOptions, LoadCost, Protocol, StreamHandlers } from './host.ts'
 import type { Flow, NetworkStack } from './net/network-stack.ts'
 import { type Hop, Packet } from './net/packet.ts'
 import { sharedHops } from './net/shared-hops.ts'
@@ -16,7 +16,7 @@ import type { NetworkMachine as Machine, NetworkProcess as Process } from './net
 import { NetworkError } from './network-error.ts'
 import type { ProcessObserver } from './process-observer.ts'
 import { Random } from './random.ts'
-import { withMarks, withoutMarks } from './request-marks.ts'
+import { isMarked, withMarks, withoutMarks } from './request-marks.ts'
 import { ServerSide } from './server-side.ts'
 import type { End, MessagePart, Trace } from './trace.ts'
 
@@ -69,6 +69,8 @@ export class Network {
   readonly random: Random
   /** Turned off for a rehearsal, whose verdict must not rest on assumed calls. */
   marksRequests = true
+  /** Set by the generator of traffic. */
+  loadCpuMs: LoadCost | undefined
   /** Where the LAN and its router deliver each address. Undefined: the address has been withdrawn. */
   readonly #machines = new Map<string, Machine | undefined>()
   readonly #faults = new Map<string, LinkFault>()
@@ -474,12 +476,17 @@ class Exchange {
       const values = { address: packet?.target ?? '', bind, transport: packet?.transport ?? '' }
       return this.#stop(message, { type: bind ? 'other-address' : 'no-listener', machine: machine.name, values })
     }
-    if (listening.protocol !== this.#protocol) return this.#send('reset', undefined, 'client')
+    const { queue } = listening
+    const isSpoken = listening.protocol === this.#protocol
+    // The user's traffic is all HTTP. To a database it stands for queries, and costs as much.
+    if (!isSpoken && !(queue && isMarked(this.#request))) return this.#send('reset', undefined, 'client')
     this.#source ??= packet?.source
     this.#destination ??= packet?.ip
     this.#server = listening.process
     this.#server.join(this)
-    this.#server.enter(listening.server, new ServerSide(this))
+    const server = isSpoken ? listening.server : () => this.endByServer('reset')
+    if (queue) queue.accept(new ServerSide(this), server)
+    else this.#server.enter(server, new ServerSide(this))
   }
 
   /**

@@ -33,6 +33,7 @@ import type { Process, ProcessMachine } from './process.ts'
 import { ProcessTable } from './process-table.ts'
 import type { Random } from './random.ts'
 import { type CauseReport, causeTopic, type ReportedCause } from './reported-cause.ts'
+import { RequestQueue } from './request-queue.ts'
 import type { ObjectRef, Trace } from './trace.ts'
 import type { ObjectList } from './traced-objects.ts'
 import { recordIfUnsupported } from './unsupported.ts'
@@ -284,9 +285,12 @@ class ProcessNetwork implements HostNetwork {
       throw new NetworkError('no-address', `listen tcp ${bind}:${port}: bind: cannot assign requested address`)
     if (typeof port === 'number' && namespace === stack.address && !mayBind(process, port))
       throw new NetworkError('denied', `listen tcp :${port}: bind: permission denied`)
-    const metered = this.#metered(this.#observed(protocol, server as unknown as Server<Protocol>))
-    const listener = sockets.add({ namespace, port, bind, protocol, process, server: metered })
-    this.#process.addListener(listener)
+    const meter = process.container?.meter
+    const queue = meter && new RequestQueue(meter, process.machine.network.agenda, process)
+    const observed = this.#observed(protocol, server as unknown as Server<Protocol>)
+    const socket = sockets.add({ namespace, port, bind, protocol, process, server: observed, queue })
+    const listener = queue ? closingBoth(socket, queue) : socket
+    process.addListener(listener)
     return listener
   }
 
@@ -298,21 +302,6 @@ class ProcessNetwork implements HostNetwork {
       if (protocol === 'tcp') gaps.onTcpConnection(pid)
       else gaps.onHttpRequest(exchange, pid)
       return server(exchange)
-    }
-  }
-
-  /** Wraps a server so that each request is charged, and waits for, its CPU time. */
-  #metered(server: Server<Protocol>): Server<Protocol> {
-    const process = this.#process
-    const { meter } = process.options
-    if (!meter) return server
-    return (exchange) => {
-      const { agenda } = process.machine.network
-      const doneMs = meter.spend(meter.requestMs, agenda.nowMs)
-      if (meter.requestMs < noticeableMs) return server(exchange)
-      agenda.schedule(agenda.nowMs + doneMs, () => {
-        if (!exchange.closed) process.enter(async () => server(exchange))
-      })
     }
   }
 
@@ -378,9 +367,16 @@ function mayBind(process: Process, port: number): boolean {
   return capabilities?.includes('NET_BIND_SERVICE') ?? uid === 0
 }
 
+function closingBoth(socket: Listener, queue: RequestQueue): Listener {
+  return {
+    close() {
+      socket.close()
+      queue.flush()
+    },
+  }
+}
+
 const noOptions: CallOptions = {}
-/** A request that costs less than this is served without delay. */
-const noticeableMs = 1
 
 class ProcessDisk extends RecordFiles implements HostDisk {
   readonly #process: Process

@@ -33,6 +33,8 @@ const encoders: Readonly<Record<string, (value: unknown) => string>> = {
   requiredEnv: joined,
   memory: joined,
   cpu: joined,
+  requestCpu: joined,
+  leakPerMinute: joined,
   exitCode: joined,
   exitAfter: joined,
 }
@@ -40,7 +42,7 @@ const encoders: Readonly<Record<string, (value: unknown) => string>> = {
 export const imageSettings: readonly string[] = Object.keys(encoders)
 
 function labelKey(setting: string): string {
-  return behaviorPrefix + setting.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)
+  return behaviorPrefix + setting.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
 }
 
 /** The settings from which valid labels were made. */

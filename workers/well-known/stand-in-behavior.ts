@@ -23,6 +23,8 @@ export type StandInBehavior = {
   readonly passesProbes?: true
   readonly memoryBytes?: number
   readonly cpuMillis?: number
+  readonly requestCpuMs?: number
+  readonly leakBytesPerMinute?: number
   readonly exitCode?: number
   readonly exitAfterMs?: number
   /** What it does on SIGTERM. A number is for how many ms it keeps accepting connections. */
@@ -45,7 +47,11 @@ function duration(field: 'startDelayMs' | 'exitAfterMs'): Setting {
   ]
 }
 
-function quantity(field: 'memoryBytes' | 'cpuMillis', example: string, value: (text: string) => number): Setting {
+function quantity(
+  field: 'memoryBytes' | 'leakBytesPerMinute' | 'cpuMillis',
+  example: string,
+  value: (text: string) => number,
+): Setting {
   return [
     `a quantity such as ${example}`,
     (text) => (parseQuantity(text) && value(text) >= 0 ? { [field]: value(text) } : undefined),
@@ -61,6 +67,14 @@ const settings: Readonly<Record<string, Setting>> = {
   ],
   memory: quantity('memoryBytes', '300Mi', integerValue),
   cpu: quantity('cpuMillis', '250m', milliValue),
+  'request-cpu': [
+    'a duration from 10us to 1s, such as 5ms',
+    (text) => {
+      const requestCpuMs = parseDuration(text) ?? 0
+      return requestCpuMs >= 0.01 && requestCpuMs <= 1000 ? { requestCpuMs } : undefined
+    },
+  ],
+  'leak-per-minute': quantity('leakBytesPerMinute', '20Mi', integerValue),
   ports: [
     'port numbers separated by commas',
     (text) => {

@@ -5,6 +5,8 @@ import type { ServicePortRule } from '../../apis/discovery/service-rules.ts'
 import type { ContainerProcess } from '../../contract/view-models/node.ts'
 import type { RuleWriter } from '../../node/kube-proxy/rule-writer.ts'
 import type { ContainerIsolation } from '../../os/kernel/namespaces.ts'
+import type { CpuStat } from '../../runtime/containerd/runc/cpu-account.ts'
+import { periodMs } from '../../runtime/containerd/runc/node-cpu.ts'
 import type { Shim } from '../../runtime/containerd/runc/shim.ts'
 import type { Gap } from '../../simulation/gap.ts'
 import type { Machine } from '../../simulation/machine.ts'
@@ -48,7 +50,7 @@ type Sample = {
   standIn: unknown
   lastError: unknown
   atMs: number
-  cpuMs: number
+  stat: CpuStat | undefined
 }
 
 const usagePeriodMs = 2000
@@ -167,24 +169,29 @@ function sample(process: Process, samples: WeakMap<Process, Sample>, nowMs: numb
   const { parent, container, pid, uid, isStopping } = process
   if (parent?.name !== 'containerd-shim' || !container) return undefined
   // The pause container has no Shim of its own.
-  const { config, cpu, workingSetBytes: memoryBytes = 0, standIn, lastError } = container as Partial<Shim>
+  const { config, cpu, meter, workingSetBytes: memoryBytes = 0, standIn, lastError } = container as Partial<Shim>
   const old = samples.get(process)
   const isFresh = old !== undefined && nowMs - old.atMs < usagePeriodMs / 2
-  const [atMs, cpuMs] = isFresh ? [old.atMs, old.cpuMs] : [nowMs, cpu?.peekMs(nowMs) ?? 0]
-  const rate = !old || isFresh ? (old?.view.cpuMillis ?? 0) : ((cpuMs - old.cpuMs) * 1000) / (nowMs - old.atMs)
-  const cpuMillis = Math.round(Math.min(rate, config?.cpuLimitMillis || rate))
+  const [atMs, stat] = isFresh ? [old.atMs, old.stat] : [nowMs, cpu?.stat(nowMs)]
+  const { cpuMillis, throttled } =
+    old?.stat && stat && !isFresh
+      ? usageBetween(old.stat, stat, nowMs - old.atMs, cpu?.limitMillis)
+      : (old?.view ?? { cpuMillis: 0, throttled: undefined })
+  const requestCpuMs = meter?.knownCpuMs
   if (
     old &&
     old.config === config &&
     old.standIn === standIn &&
     old.lastError === lastError &&
+    old.view.requestCpuMs === requestCpuMs &&
     (old.view.uid ?? 0) === uid &&
     old.view.isStopping === isStopping
   ) {
-    const isSame = old.view.cpuMillis === cpuMillis && old.view.memoryBytes === memoryBytes
-    old.view = isSame ? old.view : { ...old.view, cpuMillis, memoryBytes }
+    const isSame =
+      old.view.cpuMillis === cpuMillis && old.view.throttled === throttled && old.view.memoryBytes === memoryBytes
+    old.view = isSame ? old.view : { ...old.view, cpuMillis, throttled, memoryBytes }
     old.atMs = atMs
-    old.cpuMs = cpuMs
+    old.stat = stat
     return old.view
   }
   const { about, cgroup, limits, namespaces } = container.isolation as ContainerIsolation
@@ -203,11 +210,27 @@ function sample(process: Process, samples: WeakMap<Process, Sample>, nowMs: numb
     cgroup,
     memoryBytes,
     cpuMillis,
+    ...(throttled !== undefined && { throttled }),
+    ...(requestCpuMs !== undefined && { requestCpuMs }),
     memoryLimitBytes: limits?.memoryBytes ?? 0,
     cpuLimitMillis: limits?.cpuMillis ?? 0,
   }
-  samples.set(process, { view, config, standIn, lastError, atMs, cpuMs })
+  samples.set(process, { view, config, standIn, lastError, atMs, stat })
   return view
+}
+
+/** A span can hold the quota of one period more than it has whole periods, so the use is capped at the limit. */
+function usageBetween(
+  before: CpuStat,
+  after: CpuStat,
+  spanMs: number,
+  limitMillis = Number.POSITIVE_INFINITY,
+): Pick<ContainerProcess, 'cpuMillis' | 'throttled'> {
+  const throttled = Math.min(1, ((after.throttledPeriods - before.throttledPeriods) * periodMs) / spanMs)
+  return {
+    cpuMillis: Math.round(Math.min(((after.usedMs - before.usedMs) * 1000) / spanMs, limitMillis)),
+    throttled: Math.round(throttled * 100) / 100 || undefined,
+  }
 }
 
 function proxyOf({ stack }: Machine): MachineReport['proxy'] {

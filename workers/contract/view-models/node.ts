@@ -38,6 +38,10 @@ export type ContainerProcess = {
   readonly memoryBytes: number
   /** The mean over the last seconds. */
   readonly cpuMillis: number
+  /** The share of the last seconds' periods in which it reached its CPU limit, if any. */
+  readonly throttled?: number | undefined
+  /** What a request costs it, if its model or description says so. 0 for a program that is charged for its own work. */
+  readonly requestCpuMs?: number | undefined
   /** 0: no limit. */
   readonly memoryLimitBytes: number
   readonly cpuLimitMillis: number

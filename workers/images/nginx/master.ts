@@ -170,6 +170,8 @@ async function serve(
   if (isDaemon && exitsAsDaemon(host, "-g 'daemon off;'")) return
   host.onTerminate(() => {
     log(site, 'notice', 'signal 15 (SIGTERM) received, exiting')
+    // The image's stop signal is SIGQUIT, on which nginx finishes its requests.
+    for (const listener of listeners) listener.close()
     host.exit(0)
   })
   host.setTitle(interned(`nginx: master process ${argv.join(' ')}`))

@@ -2,6 +2,7 @@
 import type { Http, HttpRequest, HttpResponse } from '../../protocols/http.ts'
 import type { Host, ServerExchange } from '../../simulation/host.ts'
 import type { Behavior, ContainerContext, ImageBehavior } from '../behavior.ts'
+import { leakMemory } from '../leak-memory.ts'
 import { startUp } from '../resume.ts'
 import { plainPortResponse, textResponse } from '../serve.ts'
 import { standIn } from '../stand-in/server.ts'
@@ -14,11 +15,6 @@ const releases: Readonly<Record<string, Release>> = {
   '2': { startDelaySeconds: 10, isBroken: false },
   '3': { startDelaySeconds: 0, isBroken: true },
 }
-
-/** With a limit of 100m, a request takes 5 ms / 0.1 = 50 ms, so the container serves 20 a second. */
-const requestCpuMs = 5
-/** A request that would wait longer than this for the CPU is rejected. */
-const maxQueueMs = 1500
 
 const shop: Behavior = (argv, context) => {
   const version = /:([^:/]+)$/.exec(context.image)?.[1] ?? ''
@@ -37,7 +33,13 @@ const shop: Behavior = (argv, context) => {
 
 async function run(host: Host, context: ContainerContext, version: string, release: Release): Promise<number> {
   const log = (text: string): void => host.stdio.stdout(`${host.clock.timestamp()} ${text}\n`)
-  const defaults = { PORT: 8080, START_DELAY_SECONDS: release.startDelaySeconds, RESPONSE_TIME_MS: 20, MEMORY_MB: 24 }
+  const defaults = {
+    PORT: 8080,
+    START_DELAY_SECONDS: release.startDelaySeconds,
+    RESPONSE_TIME_MS: 20,
+    MEMORY_MB: 24,
+    LEAK_MB_PER_MINUTE: 0,
+  }
   const invalid = Object.keys(defaults).find((name) => !/^\d{1,5}$/.test(host.env[name] ?? '0'))
   if (invalid) {
     host.stdio.stderr(`${invalid} must be a whole number from 0 to 99999, got "${host.env[invalid]}"\n`)
@@ -55,7 +57,7 @@ async function run(host: Host, context: ContainerContext, version: string, relea
 
   log(`shop ${version} is starting`)
   host.onTerminate(() => host.exit(0))
-  context.chargeMemory(setting('MEMORY_MB') * 2 ** 20)
+  leakMemory(host, context, setting('MEMORY_MB') * 2 ** 20, setting('LEAK_MB_PER_MINUTE') * 2 ** 20)
   let isHealthy = !release.isBroken
   if (host.resume('broken', () => !isHealthy || undefined)) isHealthy = false
   await startUp(host, setting('START_DELAY_SECONDS') * 1000)
@@ -79,13 +81,10 @@ async function run(host: Host, context: ContainerContext, version: string, relea
     if (!isHealthy) return textResponse('unhealthy\n', 500)
     return textResponse(name === '/' ? `shop ${version} on ${host.hostname}\n` : 'ok\n')
   }
-  const reserveCpu = cpuQueue(host, context)
   const serve = (exchange: ServerExchange<Http>): void => {
     if (exchange.request.handshake) return exchange.respond(plainPortResponse)
-    const waitMs = reserveCpu()
-    if (waitMs === undefined) return exchange.respond(textResponse('overloaded\n', 503))
     inFlight++
-    host.clock.after(waitMs + (exchange.request.path === '/healthz' ? 0 : setting('RESPONSE_TIME_MS')), () => {
+    host.clock.after(exchange.request.path === '/healthz' ? 0 : setting('RESPONSE_TIME_MS'), () => {
       const finish = (response: HttpResponse): void => {
         exchange.respond(response)
         inFlight--
@@ -102,36 +101,13 @@ async function run(host: Host, context: ContainerContext, version: string, relea
   log(`listening on port ${setting('PORT')}`)
   host.onTerminate(() => {
     if (host.env['GRACEFUL_SHUTDOWN'] === 'false') host.exit(1)
-    log(`SIGTERM: accepting no new connections, finishing ${inFlight} requests`)
     listener.close()
+    log(`SIGTERM: accepting no new connections, finishing ${inFlight} requests`)
     isStopping = true
     exitIfDrained()
   })
   await host.signal().wait()
   return 0
-}
-
-/** Returns a function that queues one request's work. It gives the time until that is done, or undefined if the queue is full. */
-function cpuQueue(host: Host, context: ContainerContext): () => number | undefined {
-  let busyUntilMs = 0
-  let served = 0
-  let isReporting = false
-  const report = (): void => {
-    context.chargeCpu(1 + served * requestCpuMs)
-    isReporting = served > 0
-    served = 0
-    if (isReporting) host.clock.after(1000, report)
-  }
-  return () => {
-    const nowMs = host.clock.nowMs()
-    if (busyUntilMs - nowMs > maxQueueMs) return undefined
-    const cores = Math.min(1, context.config.cpuLimitMillis / 1000 || 1)
-    busyUntilMs = Math.max(busyUntilMs, nowMs) + requestCpuMs / cores
-    served++
-    if (!isReporting) host.clock.after(1000, report)
-    isReporting = true
-    return busyUntilMs - nowMs
-  }
 }
 
 export const shopImage: ImageBehavior = {
@@ -143,4 +119,6 @@ export const shopImage: ImageBehavior = {
   commands: { shop, app: standIn() },
   memoryBytes: 8 << 20,
   idleCpuMillis: 1,
+  // With a limit of 100m, the container serves 100 / 5 = 20 requests a second.
+  requestCpuMs: 5,
 }

@@ -10,6 +10,7 @@ import {
   failsAssumedCall,
   type Http,
   type HttpResponse,
+  type RequestLoad,
 } from '../../protocols/http.ts'
 import type { Host } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
@@ -19,17 +20,23 @@ import { textResponse } from '../serve.ts'
 import { lookupError } from './calls.ts'
 
 type Target = {
-  /** The result of the latest call that has ended, and when it began. */
+  /** The result of the latest call that has ended. */
   failure?: AssumedFailure | undefined
+  /** Of the latest call. */
   startedAtMs: number
-  running?: Promise<void> | undefined
-  /** Ends the running call if a NetworkPolicy has dropped a packet to this address. */
-  onDrop?: ((address: string) => void) | undefined
+  running?: Promise<AssumedFailure | undefined> | undefined
+  /** The requests since then, which the next call stands for. */
+  count: number
   resolved?: { readonly ip: string; readonly atMs: number } | undefined
 }
 
+type Marks = { readonly passed: readonly string[]; readonly load: RequestLoad }
+
 /** A result is reused for this long, so that the calls do not grow with the traffic. */
 const reuseMs = 1000
+/** One pod is charged for all that a call stands for, so under load the calls must be frequent enough to spread. */
+const loadReuseMs = 100
+const oneRequest: RequestLoad = { count: 1, charged: [] }
 /** The TTL of the cluster's DNS records. A failed call looks its name up again at once. */
 const lookupTtlMs = 30_000
 /** Stand-ins that call each other in a circle would otherwise pass an old failure around without end. */
@@ -41,19 +48,28 @@ export class AssumedCalls {
   readonly #host: Host
   readonly #context: ContainerContext
   readonly #targets = new Map<string, Target>()
+  /** Each ends its running call if a NetworkPolicy has dropped a packet to that address. */
+  readonly #onDrops = new Set<(address: string) => void>()
 
   constructor(host: Host, context: ContainerContext) {
     this.#host = host
     this.#context = context
     host.network.assumeCalls((address) => {
-      for (const { onDrop } of this.#targets.values()) onDrop?.(address)
+      for (const onDrop of this.#onDrops) onDrop(address)
     })
   }
 
-  /** Makes the calls in parallel, except those to the Services that the request has `passed`. Undefined if none fails. */
-  async make(calls: readonly AssumedCall[], passed: readonly string[]): Promise<HttpResponse | undefined> {
+  /**
+   * Makes the calls in parallel, except those to the Services that the request has `passed`. Undefined if none fails.
+   * A Service is not charged again for a request that a caller has charged to it: where all name each other, the load would multiply.
+   */
+  async make(
+    calls: readonly AssumedCall[],
+    passed: readonly string[],
+    load = oneRequest,
+  ): Promise<HttpResponse | undefined> {
     const wanted = calls.filter(({ service }) => !passed.includes(service))
-    const results = await Promise.all(wanted.map((call) => this.#resultOf(call, passed)))
+    const results = await Promise.all(wanted.map((call) => this.#resultOf(call, wanted, passed, load)))
     const failure = results.find((one) => one && this.#host.clock.nowMs() - one.atMs < maxFailureAgeMs)
     const call = wanted[results.indexOf(failure)]
     if (!failure || !call) return undefined
@@ -61,20 +77,31 @@ export class AssumedCalls {
     return { ...response, headers: { ...response.headers, [assumedFailureHeader]: JSON.stringify(failure) } }
   }
 
-  async #resultOf(call: AssumedCall, passed: readonly string[]): Promise<AssumedFailure | undefined> {
+  async #resultOf(
+    call: AssumedCall,
+    all: readonly AssumedCall[],
+    passed: readonly string[],
+    load: RequestLoad,
+  ): Promise<AssumedFailure | undefined> {
     // The path view shows the calls of a request that it follows, so those share results only with others of the same origin.
     const origin = this.#host.trace.pathReporter && (passed[0] ?? '')
-    const key = `${call.host}:${call.port} ${call.isConfirmed} ${origin}`
-    const target = this.#targets.get(key) ?? { startedAtMs: Number.NEGATIVE_INFINITY }
+    const key = `${call.host}:${call.port} ${call.isConfirmed} ${origin} ${load.target}`
+    const target = this.#targets.get(key) ?? { startedAtMs: Number.NEGATIVE_INFINITY, count: 0 }
     this.#targets.set(key, target)
+    if (!load.charged.includes(call.service)) target.count += load.count
+    const ageMs = this.#host.clock.nowMs() - target.startedAtMs
+    const isDue = load.target && target.count > 0 ? ageMs >= loadReuseMs : ageMs >= reuseMs && !target.running
     // Another stand-in's call must not wait for one in progress, which may be waiting for that stand-in.
-    if (target.running && passed.length > 0) return target.failure
-    if (this.#host.clock.nowMs() - target.startedAtMs >= reuseMs) target.running ??= this.#run(call, passed, target)
-    await target.running
-    return target.failure
+    if (!isDue) return target.running && passed.length === 0 ? target.running : target.failure
+    const charged = [...new Set([...load.charged, ...all.map(({ service }) => service)])]
+    const running = this.#run(call, { passed, load: { target: load.target, count: target.count, charged } }, target)
+    Object.assign(target, { running, count: 0 })
+    const failure = await running
+    if (target.running === running) target.running = undefined
+    return failure
   }
 
-  async #run(call: AssumedCall, passed: readonly string[], target: Target): Promise<void> {
+  async #run(call: AssumedCall, marks: Marks, target: Target): Promise<AssumedFailure | undefined> {
     const host = this.#host
     const ended = host.signal()
     let failure: AssumedFailure | undefined
@@ -85,27 +112,30 @@ export class AssumedCalls {
       failure = result
       ended.notify()
     }
-    const timeoutMs = timeoutAt(passed.length)
+    const timeoutMs = timeoutAt(marks.passed.length)
     const timer = host.clock.after(timeoutMs, () => end(this.#failure(call, 'i/o timeout')))
     target.startedAtMs = host.clock.nowMs()
-    target.onDrop = (address) => {
+    const onDrop = (address: string): void => {
       const asked = target.resolved
         ? [`${target.resolved.ip}:${call.port}`]
         : dnsOf(host).servers.map((ip) => `${ip}:53`)
       // A policy that is right for the real application may forbid a call that was wrongly assumed.
       if (asked.includes(address)) end(call.isConfirmed && this.#failure(call, 'dropped by a NetworkPolicy'))
     }
-    host.spawn(async () => end(await this.#call(call, passed, target, timeoutMs)))
+    this.#onDrops.add(onDrop)
+    host.spawn(async () => end(await this.#call(call, marks, target, timeoutMs)))
     while (!isOver) await ended.wait()
     timer.cancel()
+    this.#onDrops.delete(onDrop)
     if (failure) target.resolved = undefined
     if (failure && failure.reason !== target.failure?.reason) host.stdio.error(`error: ${describe(call, failure)}\n`)
-    Object.assign(target, { failure, running: undefined, onDrop: undefined })
+    target.failure = failure
+    return failure
   }
 
   async #call(
     call: AssumedCall,
-    passed: readonly string[],
+    { passed, load }: Marks,
     target: Target,
     timeoutMs: number,
   ): Promise<AssumedFailure | undefined> {
@@ -117,7 +147,7 @@ export class AssumedCalls {
       target.resolved = { ip: lookup.addresses[0] ?? '', atMs: host.clock.nowMs() }
     }
     const headers = { host: `${call.host}:${call.port}`, 'user-agent': assumedCallAgent }
-    const request = { method: 'GET', path: '/', headers, body: '', passed: [...passed, call.service] }
+    const request = { method: 'GET', path: '/', headers, body: '', passed: [...passed, call.service], load }
     try {
       const response = await host.network.call<Http>('http', `${target.resolved.ip}:${call.port}`, request, {
         timeoutMs,

@@ -188,12 +188,14 @@ export class Listeners {
   }
 
   #serveUndescribed(exchange: ServerExchange<Http>, response: HttpResponse): void {
-    const { passed } = exchange.request
+    const { passed, load } = exchange.request
     const calls = this.#context.config.expectations?.calls ?? []
     if (!passed || calls.length === 0 || describesCalls(this.#behavior))
       return this.#respondAsStandIn(exchange, response)
     const assumed = (this.#assumed ??= new AssumedCalls(this.#host, this.#context))
-    this.#whileInFlight(async () => this.#respondAsStandIn(exchange, (await assumed.make(calls, passed)) ?? response))
+    this.#whileInFlight(async () =>
+      this.#respondAsStandIn(exchange, (await assumed.make(calls, passed, load)) ?? response),
+    )
   }
 
   #whileInFlight(task: () => Promise<void>): void {

@@ -11,6 +11,7 @@ import type { Host } from '../../simulation/host.ts'
 import { readBehavior, type StandInBehavior } from '../../well-known/stand-in-behavior.ts'
 import { backupCommandOf, failsWithoutBackup } from '../backup-commands.ts'
 import type { Behavior, ContainerContext } from '../behavior.ts'
+import { leakMemory } from '../leak-memory.ts'
 import { stopOnInterrupt } from '../serve.ts'
 import { assumeOutput } from './assumed-files.ts'
 import { badReleaseOf } from './bad-release.ts'
@@ -152,7 +153,7 @@ async function runServer(
 ): Promise<number> {
   const { clock, stdio } = host
   const { config } = context
-  const { startDelayMs = 0, exitCode, exitAfterMs, cpuMillis, memoryBytes } = behavior
+  const { startDelayMs = 0, exitCode, exitAfterMs, cpuMillis, memoryBytes, leakBytesPerMinute = 0 } = behavior
   const mustComplete = config.expectations?.mustComplete || exitCode !== undefined || (isOneShot && mayEnd(context))
   const lifetimeMs = exitAfterMs ?? (mustComplete && !behavior.neverEnds ? completionMs : undefined)
   const plan =
@@ -177,7 +178,8 @@ async function runServer(
   context.standIn = { isReady: false }
   if (!progress.isReady && progress.readyAtMs > clock.nowMs()) await clock.sleep(progress.readyAtMs - clock.nowMs())
   progress = { ...progress, isReady: true }
-  context.chargeMemory(memoryBytes ?? Math.min(idleMemoryBytes, config.memoryLimitBytes / 2 || idleMemoryBytes))
+  const baseBytes = memoryBytes ?? Math.min(idleMemoryBytes, config.memoryLimitBytes / 2 || idleMemoryBytes)
+  leakMemory(host, context, baseBytes, leakBytesPerMinute)
   if (cpuMillis !== undefined) context.chargeCpu(cpuMillis)
   if (memoryBytes === undefined && config.memoryLimitBytes > 0 && config.memoryLimitBytes < smallLimitBytes)
     context.warn(
@@ -205,6 +207,7 @@ function mayEnd({ config: { expectations, ports }, exposedPorts = [] }: Containe
 }
 
 function serve(context: ContainerContext, behavior: StandInBehavior, listeners: Listeners, mayGuess: boolean): void {
+  if (context.meter) context.meter.knownCpuMs = behavior.requestCpuMs
   listeners.open(mayGuess)
   context.standIn = { isReady: true, ...(!behavior.ports && { listen: (ports) => listeners.expect(ports) }) }
 }

@@ -78,7 +78,7 @@ export class Landmarks {
       const { type, ...rest } = fault
       const values: Record<string, string | number> = {}
       for (const [name, value] of Object.entries(rest))
-        values[name] = typeof value === 'boolean' ? Number(value) : value
+        if (typeof value !== 'object') values[name] = typeof value === 'boolean' ? Number(value) : value
       this.#add(record, isHarmless(fault) ? 'you' : 'fault', type, values)
     } else if (input === 'apply') {
       const { file = '', isEdit } = detail as { file?: string; isEdit?: true }

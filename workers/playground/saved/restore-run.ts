@@ -26,7 +26,7 @@ export async function restoreRun(recording: Recording, from: DecodedCheckpoint, 
   // The warm-up starts the static pods again, which is no event of the run.
   laptop.effects.entries.length = 0
   for (const effect of state.effects ?? []) laptop.effects.entries.push(effect)
-  for (const { fault, totals } of state.traffic ?? []) void laptop.setTraffic(fault, totals)
+  for (const flow of state.traffic ?? []) void laptop.setTraffic(flow.fault, flow)
   await cluster.simulation.agenda.settle()
   return new Run(cluster, laptop, recording, checkpoint, state.linkFaults)
 }

@@ -7,7 +7,12 @@ import type { TrafficTotals } from '../../contract/traffic.ts'
 import type { LoggedEffect } from '../effects/effect-log.ts'
 import type { TranscriptEntry } from '../transcript.ts'
 
-export type SavedFlow = { readonly fault: TrafficFault; readonly totals: TrafficTotals }
+export type SavedFlow = {
+  readonly fault: TrafficFault
+  readonly totals: TrafficTotals
+  /** When its shape began. */
+  readonly sinceMs?: number
+}
 
 export type SavedShell = {
   readonly terminal: number

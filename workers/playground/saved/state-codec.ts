@@ -130,6 +130,7 @@ function readFlow(value: unknown): SavedFlow {
   if (fault.type !== 'traffic') return fail(at)
   return {
     fault,
+    ...(flow['sinceMs'] !== undefined && { sinceMs: count(flow, 'sinceMs') }),
     totals: {
       succeeded: count(totals, 'succeeded'),
       failed: count(totals, 'failed'),

@@ -1,11 +1,11 @@
-// Sends HTTP requests at a steady rate over the simulated network, and logs what becomes of each.
+// Sends HTTP requests over the simulated network, and logs what becomes of each.
 // It stands outside the cluster: it reads API objects only to find an address, as a person would before running curl.
 
 import { memoize } from '../../apimachinery/memoize.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import type { TrafficFault } from '../../contract/fault.ts'
-import type { RequestFailure, TrafficTotals } from '../../contract/traffic.ts'
+import type { RequestFailure } from '../../contract/traffic.ts'
 import type { Dns } from '../../protocols/dns.ts'
 import { assumedFailureOf, type Http, type HttpRequest, type HttpResponse } from '../../protocols/http.ts'
 import type { Timer } from '../../simulation/agenda.ts'
@@ -14,11 +14,13 @@ import { idleProgram } from '../../simulation/idle-program.ts'
 import { Random } from '../../simulation/random.ts'
 import type { RequestLog } from '../effects/request-log.ts'
 import type { SavedFlow } from '../saved/saved-state.ts'
+import { arrivalsOf } from './arrivals.ts'
 import { type Destination, destinationsOf, type ListObjects, redirectedTo, urlOf } from './destination.ts'
 import { diagnose, type Symptom } from './diagnose.ts'
 import { type EntryReport, entrySource } from './entry-report.ts'
 import { FlowLog, type LoggedRequest, noTotals } from './flow-log.ts'
 import { PathSamples } from './path-samples.ts'
+import { type Assumption, assumptionFor, costUnder, isLoad, withCosts } from './request-costs.ts'
 import { RequestTracker, type Sighting } from './request-tracker.ts'
 
 type Attempt = {
@@ -47,6 +49,9 @@ export class TrafficGenerator {
   readonly #tracker: RequestTracker
   readonly #destinations = new WeakMap<FlowLog, Destination | undefined>()
   readonly #timers = new Map<FlowLog, Timer>()
+  readonly #shapeStarts = new WeakMap<FlowLog, number>()
+  /** By `namespace/name` of a pod. */
+  readonly #assumptions = new Map<string, Assumption | undefined>()
   readonly #clients = new Map<string, Host>()
   /** The errors of the latest requests, '' for a success. */
   readonly #latest: string[] = []
@@ -56,28 +61,33 @@ export class TrafficGenerator {
 
   constructor(cluster: Cluster, requestLog: RequestLog) {
     this.#requestLog = requestLog
-    const { trace, seed } = cluster.simulation
+    const { trace, seed, network } = cluster.simulation
+    network.loadCpuMs = (target, pod, knownCpuMs) => this.#costOf(target, pod, knownCpuMs)
     this.#cluster = cluster
     this.#random = new Random(seed, 'traffic')
     this.#tracker = new RequestTracker(this.#list<Pod>('', 'Pod'))
     trace.subscribe((record) => {
       if (record.type === 'write' && record.ref.kind !== 'Lease') this.#lastWrite = record.id
+      if (record.type === 'write' && record.ref.kind === 'Pod')
+        this.#assumptions.delete(`${record.ref.namespace}/${record.ref.name}`)
       this.#tracker.see(record)
     })
   }
 
   /** Starts, changes or, at a rate of 0, stops the traffic to a target. */
-  set(fault: TrafficFault, earlier: TrafficTotals = noTotals): void {
+  set(given: TrafficFault, earlier?: SavedFlow): void {
+    const costs = this.flows.findLast((one) => one.fault.costs)?.fault.costs
+    const fault = withCosts(given, this.#list<Pod>('', 'Pod'), costs)
     let flow = [...this.#timers.keys()].find((one) => one.fault.target === fault.target)
     if (flow) {
       flow.change(this.#nowMs, fault)
       this.#timers.get(flow)?.cancel()
       this.#timers.delete(flow)
-    } else if (fault.perSecond > 0 || earlier !== noTotals) {
-      flow = new FlowLog(this.#nowMs, fault, earlier)
+    } else if (fault.perSecond > 0 || earlier) {
+      flow = new FlowLog(this.#nowMs, fault, earlier?.totals ?? noTotals)
       this.flows.push(flow)
     }
-    if (flow && fault.perSecond > 0) this.#run(flow)
+    if (flow && fault.perSecond > 0) this.#run(flow, earlier?.sinceMs ?? this.#nowMs)
     const stopped = this.flows.filter((one) => !this.#timers.has(one))
     if (stopped[0] && stopped.length > maxStoppedFlows) this.flows.splice(this.flows.indexOf(stopped[0]), 1)
     this.#report()
@@ -85,7 +95,21 @@ export class TrafficGenerator {
 
   /** For a checkpoint. */
   snapshot(): readonly SavedFlow[] {
-    return this.flows.map((flow) => ({ fault: flow.fault, totals: flow.totalsAt(this.#nowMs) }))
+    return this.flows.map((flow) => ({
+      fault: flow.fault,
+      totals: flow.totalsAt(this.#nowMs),
+      ...(flow.fault.shape && { sinceMs: this.#shapeStarts.get(flow) ?? 0 }),
+    }))
+  }
+
+  #costOf(target: string, pod: string, knownCpuMs: number | undefined): number | undefined {
+    if (!this.#assumptions.has(pod)) {
+      const found = this.#list<Pod>('', 'Pod').find(({ metadata }) => `${metadata.namespace}/${metadata.name}` === pod)
+      this.#assumptions.set(pod, found && assumptionFor(found))
+    }
+    const assumed = this.#assumptions.get(pod)
+    const flow = this.flows.findLast(({ fault }) => fault.target === target)
+    return flow && assumed && costUnder(flow.fault, assumed, knownCpuMs)
   }
 
   get #nowMs(): number {
@@ -95,9 +119,11 @@ export class TrafficGenerator {
   readonly #list: ListObjects = <T>(group: string, kind: string) =>
     this.#cluster.simulation.trace.storedObjects(group, kind) as T[]
 
-  #run(flow: FlowLog): void {
-    const { agenda } = this.#cluster.simulation
+  #run(flow: FlowLog, sinceMs: number): void {
+    const { agenda, seed } = this.#cluster.simulation
     const { fault } = flow
+    const nextAtMs = arrivalsOf(fault, seed, sinceMs)
+    this.#shapeStarts.set(flow, sinceMs)
     const samples = fault.everyRoute ? new PathSamples() : undefined
     let destinations: readonly Destination[] = []
     let urls: readonly string[] = []
@@ -106,7 +132,7 @@ export class TrafficGenerator {
     let seenWrite: number | undefined
     const tick = (): void => {
       // Without a cause, so that requests do not count as effects of the input that started them.
-      this.#timers.set(flow, agenda.schedule(agenda.nowMs + 1000 / fault.perSecond, tick, 0))
+      this.#timers.set(flow, agenda.schedule(nextAtMs(agenda.nowMs), tick, 0))
       if (agenda.nowMs >= staleAtMs) {
         if (seenWrite !== this.#lastWrite) {
           destinations = destinationsOf(fault, this.#list)
@@ -202,7 +228,9 @@ export class TrafficGenerator {
       client.network.ask<Http>(
         'http',
         address,
-        (flow.fault.skipsDns ? requestTo : usersRequestTo)(destination),
+        (flow.fault.skipsDns ? requestTo : isLoad(flow.fault) ? loadRequestTo(flow.fault) : usersRequestTo)(
+          destination,
+        ),
         onResponse,
         onError,
         { timeoutMs },
@@ -285,3 +313,12 @@ const requestTo = memoize(
 
 /** The flows of `check` and of rehearsals skip DNS. Any other is the user's own, and makes stand-ins call their dependencies. */
 const usersRequestTo = memoize((destination: Destination): HttpRequest => ({ ...requestTo(destination), passed: [] }))
+
+const loadRequestTo = memoize(({ target }: TrafficFault) =>
+  memoize(
+    (destination: Destination): HttpRequest => ({
+      ...usersRequestTo(destination),
+      load: { target, count: 1, charged: destination.service ? [destination.service] : [] },
+    }),
+  ),
+)

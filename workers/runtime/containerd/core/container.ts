@@ -155,7 +155,6 @@ export class RunningContainer {
           (config.tty || shim.names.pod) && {
             onNotice: (text: string) => output('stderr', `${loggedNoticePrefix}${text}\n`),
           }),
-        ...(!contents.component && { meter: shim.cpu }),
       }
       const process = shim.spawn(this.#host, config.metadata.name, argvOf(config, image), output, options)
       if (!config.stdin) process.stdin(undefined)
@@ -212,6 +211,7 @@ export class RunningContainer {
       this.#host.disk.write(exitFolder + this.#key, status)
       this.#host.clock.after(0, () => this.#ended(status))
       this.shim?.killAll()
+      this.shim?.cpu.close(this.#host.clock.nowMs())
     })
   }
 
@@ -324,7 +324,7 @@ export class RunningContainer {
     this.save()
     if (!this.shim) return
     this.shim.config = config
-    this.shim.cpu.limit(cpuLimitMillis, this.#host.clock.nowMs())
+    this.shim.configureCpu()
     this.shim.chargeMemory(this.shim.memoryBytes)
   }
 }

@@ -38,7 +38,10 @@ import { containerCredentials, defaultCredentials, reportedUser, withSeccomp } f
 import { ContainerGaps } from './container-gaps.ts'
 import { execProblem, runtimeFiles } from './container-program.ts'
 import { CpuAccount } from './cpu-account.ts'
+import { cpuFiles, cpuWeight } from './cpu-files.ts'
 import { MemoryFiles } from './memory-files.ts'
+import { nodeCpuOf } from './node-cpu.ts'
+import { RequestMeter } from './request-meter.ts'
 import { buildRootFs, InitError } from './root-fs.ts'
 
 export type Output = (stream: 'stdout' | 'stderr', text: string) => void
@@ -55,8 +58,6 @@ type Bundle = {
 
 /** Mounts that every pod has. They hide nothing of an image. */
 const standardMount = /^\/(dev\/termination-log|var\/run\/secrets\/kubernetes\.io\/serviceaccount)$/
-const usualRequestCpuMs = 0.3
-const minQuotaMicros = 1000
 const maxWarnings = 20
 
 export function writableLayerPath(id: string): string {
@@ -66,6 +67,8 @@ export function writableLayerPath(id: string): string {
 export class Shim implements ContainerScope, ContainerContext {
   readonly pids: PidNamespace | undefined
   readonly cpu: CpuAccount
+  /** Undefined for a cluster component, whose requests cost nothing. */
+  readonly meter: RequestMeter | undefined
   /** Undefined for a cluster component, which no stand-in can replace. */
   readonly gaps: ContainerGaps | undefined
   config: ContainerConfig
@@ -97,14 +100,16 @@ export class Shim implements ContainerScope, ContainerContext {
   /** `siblings` are the shims of the pod's other containers. Throws an {@link InitError}. */
   constructor(host: Host, bundle: Bundle, config: ContainerConfig, siblings: readonly Shim[]) {
     const { sandbox, contents, image, key } = bundle
-    const { idleCpuMillis = 0, requestCpuMs = usualRequestCpuMs } = contents
+    const { idleCpuMillis = 0, requestCpuMs } = contents
     this.#host = host
     this.#bundle = bundle
     this.config = config
     this.gaps = contents.component ? undefined : new ContainerGaps(host, this)
     this.hostname = sandbox.config.hostname
     this.memoryBytes = contents.memoryBytes
-    this.cpu = new CpuAccount(config.cpuLimitMillis, host.clock.nowMs(), idleCpuMillis, requestCpuMs)
+    const { machine } = host.kernel
+    this.cpu = new CpuAccount(nodeCpuOf(machine), idleCpuMillis, host.clock.nowMs())
+    this.meter = contents.component ? undefined : new RequestMeter(this, machine.network, requestCpuMs)
     const mode = config.pidNamespace
     this.#pidTarget = typeof mode === 'object' ? siblings.find((one) => one.#bundle.id === mode.targetId) : undefined
     this.pids =
@@ -290,6 +295,7 @@ export class Shim implements ContainerScope, ContainerContext {
     if (!isFirst) return process
     this.#firstPid = process.pid
     this.#output = output
+    this.configureCpu()
     // Its log opens after this call.
     const early = this.#earlyWarnings
     if (early.length > 0)
@@ -306,7 +312,6 @@ export class Shim implements ContainerScope, ContainerContext {
       ...this.#processOptions(parent, (stream, text) => this.#output?.(stream, text)),
       calledAs: standInProgram,
       parent: this.#bundle.placement.shim,
-      meter: this.cpu,
     })
     this.#firstPid = process.pid
     return process
@@ -418,6 +423,11 @@ export class Shim implements ContainerScope, ContainerContext {
     this.cpu.use(millis, this.#host.clock.nowMs())
   }
 
+  /** Applies the CPU request and limit of `config`. */
+  configureCpu(): void {
+    this.cpu.configure(this.config.cpuLimitMillis, cpuWeight(this.config, this.names.pod), this.#host.clock.nowMs())
+  }
+
   /** Undefined until the container has used its files. */
   get writableLayer(): Inode | undefined {
     return this.#fs?.root.inode
@@ -484,13 +494,8 @@ export class Shim implements ContainerScope, ContainerContext {
   }
 
   #cgroupFiles(): Record<string, string | number> {
-    const { cpuLimitMillis, cpuRequestMillis = 0 } = this.config
-    // The kubelet makes 100m into 102 shares, and runc maps the shares 2 to 262,144 onto the weights 1 to 10,000, which gives 4.
-    const shares = Math.min(Math.max(2, Math.floor((cpuRequestMillis * 1024) / 1000)), 262_144)
     return {
-      'cpu.max': `${cpuLimitMillis ? Math.max(cpuLimitMillis * 100, minQuotaMicros) : 'max'} 100000`,
-      'cpu.weight': this.names.pod ? 1 + Math.floor(((shares - 2) * 9999) / 262_142) : 100,
-      'cpu.stat': `usage_usec ${Math.round(this.cpu.usedMs(this.#host.clock.nowMs()) * 1000)}`,
+      ...cpuFiles(this.cpu, this.#host.clock.nowMs()),
       'memory.current': this.workingSetBytes,
       'memory.max': this.config.memoryLimitBytes || 'max',
     }

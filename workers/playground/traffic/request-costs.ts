@@ -1,0 +1,43 @@
+// The CPU time that a request of the user's load costs each workload.
+import { milliValue } from '../../apimachinery/quantity.ts'
+import type { Pod } from '../../apis/core/types.ts'
+import type { TrafficFault } from '../../contract/fault.ts'
+import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
+
+/** Of a pod whose image has no known cost. */
+export type Assumption = { readonly workload: string; readonly cpuMs: number }
+
+const usualCpuMs = 5
+/** Every pod can serve this many requests a second within its limit. */
+const minPerSecond = 20
+
+export function isLoad({ shape, cpuMs }: TrafficFault): boolean {
+  return shape !== undefined || cpuMs !== undefined
+}
+
+/** With a limit of 40m, a request is assumed to cost 40 / 20 = 2 ms. */
+export function assumptionFor({ metadata, spec }: Pod): Assumption {
+  const { kind, name } = metadata.ownerReferences?.[0] ?? { kind: 'Pod', name: metadata.name }
+  const hash = kind === 'ReplicaSet' && metadata.labels?.['pod-template-hash']
+  const servers = spec.containers.filter(({ ports }) => ports?.length)
+  const limits = (servers.length > 0 ? servers : spec.containers).map(({ resources }) =>
+    milliValue(resources?.limits?.['cpu']),
+  )
+  return {
+    workload: `${metadata.namespace}/${hash ? name.slice(0, -hash.length - 1) : name}`,
+    cpuMs: Math.min(usualCpuMs, ...limits.filter(Boolean).map((millis) => millis / minPerSecond)),
+  }
+}
+
+/** Fixes the cost of each workload that has none yet. If it followed the limit, changing the limit would show nothing. */
+export function withCosts(fault: TrafficFault, pods: readonly Pod[], earlier: TrafficFault['costs']): TrafficFault {
+  if (!fault.shape || fault.cpuMs !== undefined) return fault
+  const assumed = pods.filter(({ metadata }) => !isInfrastructureNamespace(metadata.namespace ?? '')).map(assumptionFor)
+  const costs = Object.fromEntries(assumed.map(({ workload, cpuMs }) => [workload, cpuMs]))
+  return { ...fault, costs: { ...costs, ...earlier, ...fault.costs } }
+}
+
+export function costUnder({ costs, cpuMs }: TrafficFault, assumed: Assumption, knownCpuMs: number | undefined): number {
+  if (knownCpuMs !== undefined) return cpuMs ?? knownCpuMs
+  return costs?.[assumed.workload] ?? cpuMs ?? assumed.cpuMs
+}

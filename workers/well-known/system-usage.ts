@@ -1,0 +1,2 @@
+/** What the OS, containerd and the kubelet use on every node. */
+export const systemCpuMillis = 38
