@@ -323,6 +323,19 @@ it('a figure has no value of a manifest or of a command that is not known to be 
   expect(JSON.stringify(figure?.inputs)).toMatch(/salt: hidden_\d.*pepper=hidden_\d --from-literal=level=debug/)
 })
 
+it('a figure has no value of an object that is gone, also after a restore, and lists its commands', async () => {
+  const own = await TestRun.start(1)
+  await own.sh('kubectl create secret generic a --from-literal=ANYTHING=kestrel; kubectl delete secret a')
+  await own.sh('kubectl create deployment web --image=nginx; kubectl set env deployment/web SALT=marlin DB=ledger')
+  await own.sh('kubectl delete deployment web; echo kestrel ledger')
+  const restored = await TestRun.restore(await own.api.recording())
+  const { recording: figure, values } = await restored.api.figureRun(await restored.api.recording(), [])
+  const lines = figure?.inputs.flatMap((input) => (input.type === 'exec' ? input.line : []))
+  expect(lines?.join()).toMatch(/ANYTHING=(\w+\d);.*SALT=hidden_\d DB=ledger,.*echo \1 ledger$/)
+  expect(values.replaced.map(({ value }) => value).sort()).toEqual(['kestrel', 'marlin'])
+  expect(values.programs.map(({ text }) => text)).toEqual(lines)
+})
+
 it('shows an audience what was typed to a program only after a prompt that asks for no password', async () => {
   const own = await TestRun.start(1)
   await own.sh('kubectl run pg --image=postgres:17 --env=POSTGRES_PASSWORD=made-up-tide --expose --port=5432; sleep 40')

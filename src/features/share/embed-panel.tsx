@@ -56,6 +56,7 @@ export function EmbedPanel(): ReactNode {
           </Toggle>
         )
       )}
+      {source !== undefined && <p>{text.commands}</p>}
       {values && <ValueList values={values} released={released} onRelease={setReleased} />}
       {source !== undefined && source === recording && <SharedList list={listFiles} intro={text.holds} />}
       <a

@@ -1,5 +1,7 @@
-// The recording that a figure is made from. Its manifests and files follow the rule of a link, and its commands go as programs do.
+// The recording that a figure is made from. Its files and the values in its commands follow the rule of a link. The rest of a
+// command goes as a program does.
 import { strFromU8, strToU8, type Zippable, zipSync } from 'fflate'
+import { commandName } from '#common/recording/credential-names.ts'
 import { hiddenAnswers, mayBePassword, termPattern } from '#common/recording/secrets.ts'
 import { typedFile } from '#common/recording/typed-file.ts'
 import { base64ToBinary, bytesToBase64 } from '../../apimachinery/base64.ts'
@@ -8,6 +10,7 @@ import type { FigureRun } from '../../contract/sharing.ts'
 import { readZip, type ZipEntry } from '../../lib/read-zip.ts'
 import { isUsers } from './carried-objects.ts'
 import { manifestOf } from './manifest-of.ts'
+import { mapCommand } from './values/map-command.ts'
 import { mapFields, type Visitor } from './values/map-fields.ts'
 import { mapFile, objectsIn } from './values/map-file.ts'
 import { replaceValues, type ValueContext } from './values/replace-values.ts'
@@ -49,10 +52,15 @@ export async function figureRun(recording: Recording, context: ValueContext): Pr
     }
     for (const object of subject.objects) mapFields(object, { ...visitor, value })
     const assigned = new RegExp(`(?<==['"]?)(?:${termPattern([...replaced.keys()], '').source})(?![^\\s'",;&|)])`, 'g')
-    const mapScript = (script: string): string =>
-      script
-        .replace(hereDocument, (_, line: string, __, body: string) => line + mapFile(fileNameIn(line), body, visitor))
-        .replace(assigned, (text) => replaced.get(text) ?? text)
+    const mapScript = (script: string): string => {
+      const withFiles = script.replace(
+        hereDocument,
+        (_, line: string, __, body: string) => line + mapFile(fileNameIn(line), body, visitor),
+      )
+      const result = mapCommand(withFiles, visitor).replace(assigned, (text) => replaced.get(text) ?? text)
+      visitor.program(result, { owner: '', field: commandName(result) })
+      return result
+    }
     return {
       ...subject,
       files: subject.files.map((own, at) =>

@@ -19,6 +19,7 @@ const words = new Set(
   http https grpc tcp udp tls dns env file memory host hostname server address addr endpoint port localhost svc cluster api
   get head post put patch delete options
   root trust md5 scram-sha-256 disable allow prefer require master primary replica standalone
+  clusterip nodeport loadbalancer ifnotpresent recreate rollingupdate readwriteonce readwritemany
   run start serve runserver manage.py flask uvicorn gunicorn sleep infinity`.split(/\s+/),
 )
 /** A longer number may be a PIN, unless it is round. */

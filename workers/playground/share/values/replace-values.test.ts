@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { mapCommand } from './map-command.ts'
 import { mapFields } from './map-fields.ts'
 import { mapFile } from './map-file.ts'
 import { replaceValues, type ValueContext } from './replace-values.ts'
@@ -198,5 +199,30 @@ describe('a file', () => {
     ['run.sh', 'PASSWORD=tern psql ledger', 'PASSWORD=█ psql ledger'],
   ])('%s', (name, text, expected) => {
     expect(shared(name, text)).toBe(expected)
+  })
+})
+
+describe('a command', () => {
+  const shared = (line: string) => plain(replaceValues(line, mapCommand, contextOf([])).subject)
+
+  it.each([
+    `kubectl create secret generic a --from-literal=A=tern --from-literal 'b=tern ibis' --from-literal=c="tern"; ls`,
+    'kubectl run a --image=acme/a:1 --env=A=tern --env "B=tern" --env=C=debug --annotations=note=tern',
+    'kubectl set env deploy/a -l tier=gold A=tern \\\n  B=tern C- && kubectl label pod a tier=gold',
+    "kubectl annotate ingress a note='tern' nginx.ingress.kubernetes.io/affinity=cookie",
+    'helm install a ./a --set a.b=tern,service.type=NodePort,c[0]=tern --set-string d={tern,--insecure} --set-file e=notes',
+    `kubectl patch cm a -p '{"data":{"a":"tern"}}'`,
+    `kubectl patch deploy a -p '{"spec":{"containers":[{"name":"main","env":[{"name":"A","value":"tern"}]}]}}'`,
+    'ssh worker-1 "docker run -e A=tern acme/a"; echo "done"',
+  ])('loses the values of %s', (line) => {
+    expect(shared(line)).toBe(line.replace(/tern( ibis)?/g, '▒'))
+  })
+
+  it.each([
+    `kubectl create cm a --from-literal=a="$(cat notes)" --from-literal=b=pre$B --from-literal='c=' --from-file='d=notes'`,
+    'kubectl wait deploy/a --for=condition=Available; kubectl set image deploy/a main=acme/a:2; kubectl taint node a b=gpu:NoSchedule',
+    `kubectl patch svc a -p '{"spec": {"type": "ExternalName"}}' -o jsonpath='{.spec}'; sed -e a=tern`,
+  ])('keeps %s', (line) => {
+    expect(shared(line)).toBe(line)
   })
 })

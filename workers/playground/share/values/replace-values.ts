@@ -93,7 +93,9 @@ export function replaceValues<T>(
     return text
   }
   const interpreted: string[] = []
-  map(recognized, { ...idle, program: (text, { field }) => void (field && interpreted.push(text)) })
+  // A command is visited with its values, which are no part of its code.
+  const blank = { value: () => '', settings: () => '', comment: () => '' }
+  map(recognized, { ...idle, ...blank, program: (text, { field }) => void (field && interpreted.push(text)) })
   const code = interpreted.join('\n')
   const replacer = new ValueReplacer(harmless, {
     isKept: (value) =>
