@@ -206,6 +206,7 @@ test('an empty projected volume source produces a warning, as does a removed vol
   expect(warningsOf(kindOf('v1', 'Pod'), pod({ volumes }))).toEqual([
     'volume "v" (Projected) has no sources provided',
     'spec.volumes[1].gitRepo: deprecated in v1.11, and disabled by default in v1.33+',
+    'spec.volumes[1].gitRepo has no effect in this simulation: a pod that mounts it does not start',
   ])
 })
 

@@ -24,9 +24,22 @@ const storedFields: Readonly<Record<string, string>> = {
   IPAddress: '*',
 }
 
+/** What a pod's volume or a PersistentVolume can name, and the kubelet cannot mount. */
+const unsupportedSources =
+  `awsElasticBlockStore azureDisk azureFile cephfs cinder fc flexVolume flocker gcePersistentDisk gitRepo
+  glusterfs iscsi photonPersistentDisk portworxVolume quobyte rbd scaleIO storageos vsphereVolume`.split(/\s+/)
+
+/** Only a PersistentVolume can use a CSI driver. */
+export function volumeSourceWarnings(volume: unknown, path: string, isInline: boolean): string[] {
+  return Object.keys(volume ?? {})
+    .filter((source) => at(volume, source) && (unsupportedSources.includes(source) || (isInline && source === 'csi')))
+    .map((source) => `${path}.${source} has no effect in this simulation: a pod that mounts it does not start`)
+}
+
 /** `prefix` is the path of `object`, with a final dot. */
 export function storedFieldWarnings(kind: string, object: unknown, prefix = ''): string[] {
   const rules = (Object.hasOwn(storedFields, kind) && storedFields[kind]?.split(/\s+/)) || []
+  const sources = kind === 'PersistentVolume' ? volumeSourceWarnings(at(object, 'spec'), 'spec', false) : []
   return rules
     .flatMap((rule) => {
       const [path = '', operator, values = ''] = rule.split(/([=!])/)
@@ -38,6 +51,7 @@ export function storedFieldWarnings(kind: string, object: unknown, prefix = ''):
       return path === '*' ? `this ${kind}` : pathsOf(object, path.split('.'), prefix, isSet)
     })
     .map((field) => `${field} has no effect in this simulation`)
+    .concat(sources)
 }
 
 function pathsOf(value: unknown, keys: readonly string[], path: string, isSet: (value: unknown) => boolean): string[] {

@@ -216,3 +216,35 @@ it('enforces privileges after an extension, and says so where skipped code keeps
   expect(await psql('extended', 'app', 'delete from books')).toContain('permission denied for table books')
   expect(await psql('unread', 'postgres', 'revoke select on books from app')).toContain('Privileges have no effect')
 }, 120_000)
+
+it('warns of an address, an audit level, a volume source and a provisioner only where they have no effect', async () => {
+  const own = await TestRun.start(1)
+  const warnings = async (apiVersion: string, kind: string, fields: string): Promise<string> => {
+    const text = `{apiVersion: ${apiVersion}, kind: ${kind}, metadata: {name: a}, ${fields}}`
+    return own.sh(`echo '---\n${text}' | kubectl create --dry-run=server -f - 2>&1 >/dev/null`)
+  }
+  const address = () =>
+    warnings('v1', 'Service', 'spec: {type: LoadBalancer, loadBalancerIP: 10.0.0.9, ports: [{port: 80}]}')
+  const inPod = (source: string) =>
+    warnings('v1', 'Pod', `spec: {containers: [{name: a, image: nginx}], volumes: [{name: a, ${source}}]}`)
+  const inVolume = (source: string) =>
+    warnings('v1', 'PersistentVolume', `spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], ${source}}`)
+  const provisioner = (name: string) => warnings('storage.k8s.io/v1', 'StorageClass', `provisioner: ${name}`)
+  const audit = (level: string) =>
+    own.sh(`kubectl label --overwrite namespace default pod-security.kubernetes.io/audit=${level} >/dev/null`)
+
+  expect(await address()).toContain('Warning: spec.loadBalancerIP has no effect')
+  expect(await inPod('csi: {driver: a.example.com}')).toContain('Warning: spec.volumes[0].csi has no effect')
+  expect(await inVolume('gcePersistentDisk: {pdName: a}')).toContain('Warning: spec.gcePersistentDisk has no effect')
+  expect(await provisioner('ebs.csi.aws.com')).toContain('Warning: provisioner ebs.csi.aws.com has no effect')
+  expect(await audit('restricted')).toContain('pod-security.kubernetes.io/audit] has no effect')
+
+  await own.sh(
+    'kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml; sleep 5',
+  )
+  expect(await address()).toBe('')
+  expect(await inPod('emptyDir: {}')).toBe('')
+  expect(await inVolume('csi: {driver: disk.csi.example.com, volumeHandle: a}')).toBe('')
+  expect(await provisioner('kubernetes.io/no-provisioner')).toBe('')
+  expect(await audit('privileged')).toBe('')
+}, 120_000)

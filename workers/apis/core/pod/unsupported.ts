@@ -5,7 +5,7 @@ import type { FieldError } from '#workers/apimachinery/field-error.ts'
 import { forbidden } from '#workers/apimachinery/field-error.ts'
 import { notSupported } from '#workers/apimachinery/not-supported.ts'
 import { retirementOf } from '#workers/apimachinery/retired-software.ts'
-import { storedFieldWarnings } from '../../stored-fields.ts'
+import { storedFieldWarnings, volumeSourceWarnings } from '../../stored-fields.ts'
 import type { Container, PodSpec, Volume } from '../types.ts'
 
 type Rule<T> = {
@@ -85,6 +85,7 @@ export function noEffectWarnings(spec: PodSpec, path: string): string[] {
     // The user of `kubectl debug node` has not asked for its `hostIPC`.
     ...(spec.containers[0]?.name === 'debugger' ? [] : storedFieldWarnings('PodSpec', spec, `${path}.`)),
     ...ofContainers,
+    ...(spec.volumes ?? []).flatMap((volume, i) => volumeSourceWarnings(volume, `${path}.volumes[${i}]`, true)),
   ]
 }
 

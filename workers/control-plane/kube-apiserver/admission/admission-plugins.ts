@@ -23,6 +23,7 @@ import { priority } from './priority.ts'
 import { rarePodFields } from './rare-pod-fields.ts'
 import { serviceAccount } from './service-account.ts'
 import { taintNodesByCondition } from './taint-nodes-by-condition.ts'
+import { unservedFields } from './unserved-fields.ts'
 
 export const admissionPlugins: readonly AdmissionPlugin[] = [
   rarePodFields,
@@ -80,5 +81,6 @@ export const admissionPlugins: readonly AdmissionPlugin[] = [
   lazyPlugin('ValidatingAdmissionWebhook', ['validate'], isConfigured('validatingwebhookconfigurations'), async () => ({
     plugin: (await import('./webhooks.ts')).validating,
   })),
+  unservedFields,
   lazyPlugin('ResourceQuota', ['validate'], concernsQuota, () => import('./resource-quota.ts')),
 ]

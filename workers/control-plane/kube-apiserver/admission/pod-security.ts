@@ -72,6 +72,9 @@ function validateNamespace(attributes: Attributes, lookup: Lookup, defaults: Lab
   const before = old && policyOf(old.metadata.labels ?? {}, defaults)
   if (policy.errors.length > 0 && !(before && sameJson(policy.errors, before.errors)))
     reject(invalidStatus(kind, name, policy.errors))
+  const [audit = 'privileged', oldAudit] = [object, old].map((one) => one?.metadata.labels?.[`${prefix}audit`])
+  if (audit !== 'privileged' && audit !== oldAudit)
+    warn(context, `metadata.labels[${prefix}audit] has no effect in this simulation`)
   if (!before) return
   const [now, then] = [policy.enforce, before.enforce]
   if (now.level === 'privileged') return
