@@ -156,6 +156,7 @@ service:
     'templates/deployment.yaml': workload({
       spec: 'replicas: {{ .Values.replicas }}\n',
       pod: account,
+      emptyDirs: ['/tmp'],
       container: `name: metrics-server
 image: {{ .Values.image.repository }}:{{ .Values.image.tag | default (print "v" .Chart.AppVersion) }}
 args:

@@ -40,7 +40,7 @@ function autoscaler(path: string, min: string, cpu: string): string {
 }
 
 /** Unlike Bitnami's charts, these run the official images, which listen on port 80. */
-function webServer(name: string, repository: string): ChartSource {
+function webServer(name: string, repository: string, emptyDirs: readonly string[] = ['/tmp']): ChartSource {
   const values = `${nameValues}
 image:
   registry: docker.io
@@ -110,6 +110,7 @@ ${probe('tcpSocket: {port: http}')}`
       'templates/deployment.yaml': workload({
         spec: when('not .Values.autoscaling.enabled', 'replicas: {{ .Values.replicaCount }}\n'),
         container,
+        emptyDirs,
       }),
       'templates/svc.yaml': service(fullName, '', '.Values.service', [
         'http',
@@ -124,6 +125,7 @@ ${probe('tcpSocket: {port: http}')}`
 }
 
 export const nginx: ChartSource = webServer('nginx', 'nginx')
+export const exampleNginx: ChartSource = webServer('nginx', 'nginx', [])
 export const apache: ChartSource = webServer('apache', 'httpd')
 
 export const podinfo: ChartSource = {
@@ -158,6 +160,7 @@ hpa:
 `,
     'templates/deployment.yaml': workload({
       spec: when('not .Values.hpa.enabled', 'replicas: {{ .Values.replicaCount }}\n'),
+      emptyDirs: ['/data'],
       container: `name: podinfo
 image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
 command: [./podinfo, --port=9898, --level={{ .Values.logLevel }}]
@@ -189,7 +192,8 @@ const redisStorage = `{{- $storage := .Values.master.persistence | default (dict
 {{- $isEnabled := ne (toString $storage.enabled) "false" }}
 {{- $running := (lookup "apps/v1" "StatefulSet" .Release.Namespace (print (include "fullname" .) "-master")).spec }}
 {{- $hasOwnClaim := and $isEnabled (not $storage.existingClaim) }}
-{{- $isSeparate := and $running (not $running.volumeClaimTemplates) (not (contains "emptyDir" (toJson $running))) }}
+{{- $firstVolume := first (dig "template" "spec" "volumes" (list dict) ($running | default dict)) }}
+{{- $isSeparate := and $running (not $running.volumeClaimTemplates) (not (hasKey $firstVolume "emptyDir")) }}
 `
 const redisClaim = `redis-data-${fullName}-master-0`
 
@@ -227,11 +231,11 @@ ${header('Secret')}data:
       component: 'master',
       values: '.Values.master',
       spec: `replicas: 1\nserviceName: ${fullName}-master\n${when('and $hasOwnClaim (not $isSeparate)', `volumeClaimTemplates:\n  - metadata: {name: redis-data}\n${indented(4, claimSpec('$storage'))}`)}`,
-      pod: `{{- if not $isEnabled }}
-volumes:
+      emptyDirs: ['/tmp'],
+      pod: `volumes:
+{{- if not $isEnabled }}
   - {name: redis-data, emptyDir: {}}
 {{- else if or $storage.existingClaim $isSeparate }}
-volumes:
   - name: redis-data
     persistentVolumeClaim:
       claimName: {{ if $storage.existingClaim }}{{ $storage.existingClaim }}{{ else }}${redisClaim}{{ end }}
@@ -249,9 +253,9 @@ env:
 ports:
   - name: redis
     containerPort: 6379
-volumeMounts:
+${probe('tcpSocket: {port: redis}')}volumeMounts:
   - {name: redis-data, mountPath: /data}
-${probe('tcpSocket: {port: redis}')}`,
+`,
     })}${when('and $hasOwnClaim $isSeparate', `---\n${header('PersistentVolumeClaim', redisClaim)}  annotations: {helm.sh/resource-policy: keep}\n${claimSpec('$storage')}`)}---\n${service(`${fullName}-master`, 'master', '.Values.master.service', ['redis', '{{ .Values.master.service.ports.redis }}'])}`,
     'templates/NOTES.txt': `Redis is at ${fullName}-master.${namespace}.svc.cluster.local.
 ${when('.Values.auth.enabled', `To print its password:\n  kubectl --namespace ${namespace} get secret ${fullName} -o jsonpath='{.data.redis-password}' | base64 -d\n`)}`,

@@ -99,6 +99,7 @@ function serverOf(database: Database, values: string, component: string): string
       claimName: {{ ${storage}.existingClaim | default (include "fullname" .) }}
 {{- end }}
 ${ifScript(`  - name: init\n    configMap: {name: ${fullName}-init}\n`)}`,
+    emptyDirs: ['/tmp'],
     container: `name: ${name}
 image: ${repository}:{{ regexFind "^[0-9]+([.][0-9]+)?" (.Values.image.tag | default .Chart.AppVersion | toString) | default "latest" }}
 env:

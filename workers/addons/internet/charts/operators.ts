@@ -22,6 +22,7 @@ function argoComponent(component: string, key: string, port: number, kind = 'Dep
     component,
     values: `.Values.${key}`,
     spec: `replicas: {{ .Values.${key}.replicas }}\n${kind === 'StatefulSet' ? `serviceName: ${name}\n` : ''}`,
+    emptyDirs: ['/tmp'],
     container: `name: ${component}
 image: {{ .Values.global.image.repository }}:{{ .Values.global.image.tag | default .Chart.AppVersion }}
 args: [/usr/local/bin/argocd-${component}]

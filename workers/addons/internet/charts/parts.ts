@@ -92,6 +92,8 @@ type Workload = {
   readonly pod?: string
   /** Lines of the only container. */
   readonly container: string
+  /** The paths at which the container has an emptyDir, which is named after the path's last part. */
+  readonly emptyDirs?: readonly string[]
 }
 
 export function workload({
@@ -102,7 +104,15 @@ export function workload({
   spec,
   pod = '',
   container,
+  emptyDirs = [],
 }: Workload): string {
+  /** Adds the emptyDirs to a list, which is the last field of `text` if that has it. */
+  const withList = (text: string, field: string, entry: (path: string) => string): string =>
+    text +
+    (emptyDirs.length === 0 || text.includes(`${field}:`) ? '' : `${field}:\n`) +
+    emptyDirs.map((path) => `  - {name: ${path.replace(/.*\//, '')}, ${entry(path)}}\n`).join('')
+  const podSpec = withList(pod, 'volumes', () => 'emptyDir: {}')
+  const containerSpec = withList(container, 'volumeMounts', (path) => `mountPath: ${path}`)
   const scheduling = ['nodeSelector', 'affinity', 'tolerations']
     .map((field) => optional(6, field, `${values}.${field}`))
     .join('')
@@ -116,8 +126,8 @@ ${selector(8, component)}        {{- with ${values}.podLabels }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
     spec:
-${indented(6, pod)}${scheduling}      containers:
-        - ${indented(10, container).trimStart()}${optional(10, 'resources', `${values}.resources`)}`
+${indented(6, podSpec)}${scheduling}      containers:
+        - ${indented(10, containerSpec).trimStart()}${optional(10, 'resources', `${values}.resources`)}`
 }
 
 /** The defaults of the values that `workload` reads. */

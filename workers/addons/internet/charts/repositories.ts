@@ -3,7 +3,7 @@ import { printYaml } from '#workers/apimachinery/yaml-printer.ts'
 import { equivalentAnnotation } from '#workers/protocols/helm.ts'
 import { tarball } from '../archive.ts'
 import { gatewayFabric, ingressNginx, metricsServer } from './add-ons.ts'
-import { apache, nginx, podinfo, redis } from './applications.ts'
+import { apache, exampleNginx, nginx, podinfo, redis } from './applications.ts'
 import { mongodb, mysql, postgresql } from './databases.ts'
 import { chartRepositories, type RepositoryName } from './locations.ts'
 import { argoCd, certManager, openEbs } from './operators.ts'
@@ -23,7 +23,7 @@ const charts: Readonly<Record<RepositoryName, Readonly<Record<string, Listing>>>
     postgresql: [postgresql, '18.1.13/18.1.0 16.7.27/17.6.0 15.5.38/16.4.0 12.12.10/15.4.0'],
     redis: [redis, '23.2.12/8.2.3 20.6.2/7.4.2'],
   },
-  example: { nginx: [{ ...nginx, isOwn: true }, '22.0.0/1.29.3 21.1.0/1.29.1 21.0.0/1.27.2'] },
+  example: { nginx: [{ ...exampleNginx, isOwn: true }, '22.0.0/1.29.3 21.1.0/1.29.1 21.0.0/1.27.2'] },
   'ingress-nginx': { 'ingress-nginx': [ingressNginx, '4.15.1/1.15.1 4.13.3/1.13.3 4.11.3/1.11.3'] },
   jetstack: { 'cert-manager': [certManager, 'v1.19.1/v1.19.1 v1.18.2/v1.18.2 v1.16.1/v1.16.1'] },
   'metrics-server': { 'metrics-server': [metricsServer, '3.13.0/0.8.0 3.12.2/0.7.2'] },

@@ -61,6 +61,7 @@ spec:
     'templates/deployment.yaml': workload({
       spec: 'replicas: {{ .Values.deployment.replicas }}\n',
       pod: `serviceAccountName: ${fullName}\n`,
+      emptyDirs: ['/data', '/tmp'],
       container: `name: traefik
 image: docker.io/traefik:{{ .Chart.AppVersion }}
 args:
