@@ -141,6 +141,19 @@ it.each<[Image, string, string]>([
   expect(await query(image, text)).toContain(`${feature} is not supported in this simulation`)
 })
 
+it.each<[Image, string, string]>([
+  ['postgres', 'create table a (b int c text)', 'syntax error at or near "c"'],
+  ['postgres', 'create table a (b int, c text,)', 'syntax error at or near ")"'],
+  ['postgres', 'create table a (b int primary key (b))', 'syntax error at or near "("'],
+  ['postgres', 'create table a (b int) insert into a values (1)', 'syntax error at or near "insert"'],
+  ['mysql', 'create table a (b int not null c varchar(9))', "near 'c varchar(9))'"],
+  ['mysql', 'create table a (b int) create table c (d int)', "near 'create table c (d int)'"],
+  ['mysql', 'create table a (b long varchar)', 'not supported'],
+  ['mysql', 'create table a (b int zerofill unsigned)', 'not supported'],
+])('tells a syntax error from a gap in %s: %s', async (image, text, error) => {
+  expect(await query(image, text)).toContain(error)
+})
+
 describe('with a table', () => {
   beforeAll(async () => {
     for (const image of ['postgres', 'mysql'] as const)
@@ -228,4 +241,15 @@ describe('a row', () => {
     await run.sh(start(false))
     expect(await run.sh(readAll)).toMatch(/relation "t" does not exist.*Table 'app.t' doesn't exist(?!.*4711)/s)
   })
+})
+
+it('exits on a syntax error in an init script, even after a skipped statement', async () => {
+  const volumeMounts = [{ name: 'a', mountPath: '/docker-entrypoint-initdb.d' }]
+  const spec = {
+    containers: [{ name: 'a', image: 'postgres', env, volumeMounts }],
+    volumes: [{ name: 'a', configMap: { name: 'typo' } }],
+  }
+  await run.sh(`kubectl create configmap typo --from-literal='a.sql=create table a (b bytea); create table c (d int e int);'
+    kubectl run typo --image=postgres --restart=Never --overrides='${JSON.stringify({ spec })}'; sleep 30`)
+  expect(await run.sh('kubectl get pod typo; kubectl logs typo')).toMatch(/ Error .*syntax error at or near "e"/s)
 })

@@ -83,7 +83,10 @@ export type Table = {
   readonly caveat?: string
 }
 /** `unsupported` names a statement that a real server may well accept. */
-export type Reply = (Table | { readonly error: string; readonly unsupported?: string }) & {
+export type Reply = (
+  | Table
+  | { readonly error: string; readonly unsupported?: string; readonly isSyntaxError?: boolean }
+) & {
   readonly shell?: ShellResult
 }
 

@@ -44,7 +44,7 @@ async function runWithEngine(query: string, { name }: SqlDialect, session: Sessi
   const skipped = skippedStatement(query, store.catalog)
   if ('gap' in reply) return unsupported(query, reply.gap)
   if (store.isInitializing) {
-    if (!('error' in reply) || store.skipped?.isEmpty) return reply
+    if (!('error' in reply) || reply.isSyntaxError || store.skipped?.isEmpty) return reply
     // The error may follow from any statement that was skipped, so it does not stop the container.
     host.stdio.stderr(`${reply.error}\n`)
     if (!skipped && !store.catalog.hasUnreadScripts)

@@ -7,6 +7,7 @@ import { deleteRows, insert, update } from './changes.ts'
 import { alterTable, createIndex, createTable, dropTable, truncate } from './definitions.ts'
 import { gap, pointAt, SqlError, SqlGap } from './errors.ts'
 import { listRelations, showColumns, showNames } from './listings.ts'
+import { isAtMisplacedToken } from './misplaced-token.ts'
 import { select } from './select.ts'
 import { type Callback, Statement } from './statement.ts'
 import { decodeTables, encodeTables } from './table-file.ts'
@@ -72,8 +73,10 @@ export async function runOnTables(
     // MySQL would store an adjusted value.
     if (/^insert\s+ignore/i.test(query) && !/\((42|3D|21)/.test(error.mysql))
       return { gap: 'INSERT IGNORE of an invalid row' }
-    if (!isPostgres) return { error: `ERROR ${error.mysql}` }
+    const isSyntaxError = error.mysql.startsWith('1064')
+    if (!isPostgres) return { error: `ERROR ${error.mysql}`, isSyntaxError }
     return {
+      isSyntaxError,
       error: `ERROR:  ${error.message}${error.position === undefined ? '' : `\n${pointAt(query, error.position)}`}`,
     }
   }
@@ -110,6 +113,7 @@ function run(sqlite: Sqlite, tokens: Tokens, session: Session, verb: string, han
       if (verb in writers) save(connection.serialize())
       return { notices: statement.notices, ...reply }
     } catch (error) {
+      if (error instanceof SqlGap && isAtMisplacedToken(tokens, verb)) throw statement.syntaxError(0)
       // A failed row keeps the number that it took from a sequence.
       if (
         verb === 'insert' &&

@@ -90,6 +90,13 @@ export function parseType(tokens: Tokens): Type {
     : { kind, name: `${name}(${size})`, size }
 }
 
+/** SIGNED, UNSIGNED and SERIAL are also attributes of a MySQL column. */
+export function isAtType(tokens: Tokens, offset: number): boolean {
+  const { key } = tokens.peek(offset)
+  if (!tokens.isPostgres && /signed|serial/.test(key)) return false
+  return (tokens.isPostgres ? postgresTypes : mysqlTypes).some(([all]) => all.split('|').includes(key))
+}
+
 export function isNumeric({ kind }: Type): boolean {
   return kind === 'integer' || kind === 'decimal' || kind === 'float'
 }

@@ -638,7 +638,7 @@ sleep 20; curl localhost:8080`,
   'unchecked-login': initScript('a.sh', 'echo host all all all reject > $PGDATA/pg_hba.conf'),
   'ignored-init-error': initScript('a.sql', 'set search_path = public; insert into absent values (1);'),
   'incomplete-init': initScript('a.sql', 'insert into absent values (1);', true),
-  'skipped-init-statement': initScript('a.sql', 'create table t (a int b int);'),
+  'skipped-init-statement': initScript('a.sql', 'create table t (a bytea);'),
   'removed-helm-flag': { aloneSeconds: 1, script: 'helm list -a' },
   'unchecked-schema': {
     aloneSeconds: 1,
