@@ -1,5 +1,6 @@
 // The causes of a trace record.
 
+import type { Sentence } from './problems.ts'
 import type { Target } from './target.ts'
 import type { ObjectName } from './view-models/object-name.ts'
 import type { TraceLine } from './views.ts'
@@ -17,6 +18,8 @@ export type Why = {
   readonly spans: readonly CauseSpan[]
   /** The line of the user's manifest that caused it. */
   readonly manifest?: { readonly file: string; readonly line: number }
+  /** What keeps the object from working now. A missing key or image changes nothing, so no step of the chain has it. */
+  readonly problem?: Sentence | undefined
   /** Where the calls of the object's workload are failing now. */
   readonly failingCalls?: readonly FailingCall[]
 }

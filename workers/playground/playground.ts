@@ -473,9 +473,12 @@ export class Playground implements ClusterApi {
     const { projector } = this.#running()
     const { explainCauses } = await import('./explain/causes/causes.ts')
     const { failingCalls } = await import('./explain/causes/failing-calls.ts')
+    const asked = projector.archive.find(record)
+    const [problem] = asked?.type === 'write' ? await this.problems(asked.ref.uid) : []
     return {
       ...explainCauses(record, projector, this.#run?.recorder.inputs ?? []),
-      failingCalls: failingCalls(await this.viewContext(), projector.archive.find(record)),
+      failingCalls: failingCalls(await this.viewContext(), asked),
+      problem: problem?.title,
     }
   }
 

@@ -1,5 +1,6 @@
 import { FileCode2, ScanSearch, TimerReset, VolumeX } from 'lucide-react'
 import type { CauseStep, Why } from '#workers/contract/causes.ts'
+import { MarkedSentence } from '../../explain/problems/marked-sentence.tsx'
 import type { FactsText } from '../../i18n/explain/facts.ts'
 import type { WhyText } from '../../i18n/panels/why.ts'
 import { sentenceOf, visibleSteps } from '../../state/narration/visible-steps.ts'
@@ -35,6 +36,11 @@ export function CauseList(
   const visible = visibleSteps(answer.steps, depth)
   return (
     <div className="why-list">
+      {answer.problem && (
+        <p className="why-note">
+          <MarkedSentence sentence={answer.problem} />
+        </p>
+      )}
       {answer.failingCalls?.map(({ kind, namespace, name, hasNoReadyPod }) => (
         <p className="why-note" key={`${kind}/${namespace}/${name}`}>
           {(hasNoReadyPod ? text.callsFindNoPod : text.callsFail)(`${kind} ${name}`)}
