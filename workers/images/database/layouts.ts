@@ -1,10 +1,9 @@
 // The top-level entries of the real data directories. They are empty here, except for those that a server writes.
+import { catalogFiles } from '../../well-known/database-catalogs.ts'
 import { isBefore } from '../version.ts'
 
 /** A name that ends with a slash is a directory. */
 export type Layout = { readonly catalogFile: string; readonly entries: readonly string[] }
-
-export const catalogFiles = { postgres: 'global/1260', mysql: 'mysql/user.ibd', mongo: '_mdb_catalog.wt' } as const
 
 function layout(catalogFile: string, ...groups: readonly string[]): Layout {
   return { catalogFile, entries: groups.flatMap((names) => names.match(/\S+/g) ?? []) }

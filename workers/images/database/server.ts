@@ -10,10 +10,11 @@ import type { Host, Listener, Server } from '../../simulation/host.ts'
 import { NetworkError } from '../../simulation/network-error.ts'
 import type { ReportedCause } from '../../simulation/reported-cause.ts'
 import { reportNoEffect } from '../../simulation/unsupported.ts'
+import { catalogFiles } from '../../well-known/database-catalogs.ts'
 import { bind, type Endpoint, isLocalConnection } from '../bind.ts'
 import { stopOnTerminate } from '../serve.ts'
 import { exitWith } from '../server-flags.ts'
-import { catalogFiles, type Layout } from './layouts.ts'
+import type { Layout } from './layouts.ts'
 
 /** `scope` is MySQL's host pattern or MongoDB's authentication database. An account without one is valid everywhere. */
 export type Account = readonly [user: string, password: string, scope?: string]

@@ -5,6 +5,7 @@ import { readYamlDocuments } from '../../apimachinery/yaml-reader.ts'
 import type { Machine } from '../../simulation/machine.ts'
 import type { Simulation } from '../../simulation/simulation.ts'
 import { isClusterDescription } from '../../well-known/cluster-description.ts'
+import { catalogFiles } from '../../well-known/database-catalogs.ts'
 import { readDiskFile } from '../files/read-disk-file.ts'
 import { userFileSystem } from '../files/user-file-system.ts'
 import { findProblems, findWarnings } from '../problems/find-problems.ts'
@@ -82,7 +83,9 @@ function imagesOf(simulation: Simulation): Present['images'] {
 function machineOf({ name, on, init, disk }: Machine, hasFiles: boolean): MachinePresent {
   const entries = hasFiles ? disk.changes((path) => managed.test(path)) : []
   const files = entries.flatMap((entry) => {
-    if (entry.type === 'directory') return []
+    // A database's accounts differ by their placeholders. A command that has changed them is reported by itself.
+    const isCatalog = Object.values(catalogFiles).some((file) => entry.path.endsWith(`/${file}`))
+    if (entry.type === 'directory' || isCatalog) return []
     const content = entry.type === 'deleted' ? [] : [entry.mode, entry.data]
     return [[entry.path, fnv32a(JSON.stringify(content))] as const]
   })

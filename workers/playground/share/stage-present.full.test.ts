@@ -195,6 +195,19 @@ END`
     expect(await run.sh(command)).toMatch(/failed calling webhook.*configmap\/late created/s)
   })
 
+  it('names no file of a database that only has another password', async () => {
+    const pods = [
+      ['postgres', 'POSTGRES_PASSWORD', '/var/lib/postgresql'],
+      ['mysql', 'MYSQL_ROOT_PASSWORD', '/var/lib/mysql'],
+    ].map(([name, variable, mountPath]) => {
+      const env = [{ name: variable, value: 'tide-table-77' }]
+      const containers = [{ name, image: name, env, volumeMounts: [{ name, mountPath }] }]
+      const spec = { nodeName: 'worker-1', containers, volumes: [{ name, hostPath: { path: `/mnt/${name}` } }] }
+      return `kubectl run ${name} --image=${name} --overrides='${JSON.stringify({ spec })}'`
+    })
+    expect((await share(await runOf(...pods, 'sleep 90'))).differences).toEqual([])
+  })
+
   it('names a built image, an edit on a node, and what fails without them', async () => {
     const sender = await runOf(
       "mkdir app; printf 'FROM nginx\\nCOPY Dockerfile /\\n' > app/Dockerfile; docker build -t mine:1 app",
