@@ -12,7 +12,6 @@ import { moveNames } from '../../common/lesson/read-step-keys.ts'
 import { viewSyntax } from '../../common/lesson/view-name.ts'
 import { topologyKinds } from '../../common/recording/topologies.ts'
 import { verbs } from '../../embed/protocol.ts'
-import { formerNotes } from '../../workers/playground/problems/causes/notes.ts'
 import { causes } from '../../workers/playground/problems/causes/table.ts'
 import { lostSinceRelease, shapeOf } from './released-surface.ts'
 
@@ -30,10 +29,15 @@ function sdkNames(): string[] {
   })
 }
 
+/** The changelog names these. What they noted now fails, or is in the report's coverage. */
+const removedNotes = `etcd-listen-address ingress-ready-label missing-apt-key no-shell-in-image pod-limit-exceeded
+  static-pod-reference unchecked-ssh-key unfollowed-redirect unpublished-chart-version unverified-server
+  stand-in-assumptions`.split(/\s+/)
+
 it('keeps every released name', async () => {
   const names: Record<string, readonly string[]> = {
     aspect: aspects,
-    cause: [...Object.keys(causes), ...formerNotes],
+    cause: [...Object.keys(causes), ...removedNotes],
     lesson: [...lessonsIn('public/lessons').map(({ id }) => id), ...puzzleSection().lessons.map(({ key }) => key)],
     'lesson key': lessonKeys.split(' '),
     move: moveNames,

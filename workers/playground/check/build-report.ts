@@ -10,7 +10,6 @@ import { readImageDescription } from '../../well-known/image-description.ts'
 import { installPhases } from '../../well-known/install-hooks.ts'
 import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
 import { type App, appsByUid, containersOf } from '../problems/apps.ts'
-import { formerNotes } from '../problems/causes/notes.ts'
 import { code } from '../problems/causes/wording.ts'
 import { findNotes, findWarnings } from '../problems/find-problems.ts'
 import { keyFor, keyText } from '../problems/finding.ts'
@@ -149,7 +148,7 @@ function unusedAcceptances(
   findings: readonly Acceptable[],
 ): ReportWarning[] {
   return (value.accept ?? []).flatMap((acceptance, index) => {
-    if (formerNotes.includes(acceptance.cause) || findings.some((finding) => accepts(acceptance, finding))) return []
+    if (findings.some((finding) => accepts(acceptance, finding))) return []
     const entry = code(`${acceptance.cause} ${acceptance.object ?? ''}`.trim())
     const text = {
       en: `${entry} is accepted, but there is no such finding.`,

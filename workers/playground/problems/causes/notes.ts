@@ -4,11 +4,6 @@ import { retirementOf } from '#workers/apimachinery/retired-software.ts'
 import { defineCause } from './cause.ts'
 import { code } from './wording.ts'
 
-/** Released names that no finding has any more. A ClusterDescription may still accept them. */
-export const formerNotes: readonly string[] = `etcd-listen-address ingress-ready-label missing-apt-key no-shell-in-image
-  pod-limit-exceeded static-pod-reference unchecked-ssh-key unfollowed-redirect unpublished-chart-version unverified-server
-  stand-in-assumptions`.split(/\s+/)
-
 export const noteCauses = {
   'assumed-call-fails': defineCause<{ workload: string; service: string; source: string }>({
     summary: "A call that a stand-in is assumed to make has failed, and so have the user's requests to that stand-in.",
