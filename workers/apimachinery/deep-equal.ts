@@ -1,5 +1,7 @@
 // Semantic equality of API values. Like equality.Semantic.DeepEqual: an absent field, an empty list and an empty map are equal
 // within an object, and quantities are compared by value if the caller requests it.
+//
+// The loops use `Object.keys`: V8 14 deoptimizes a hot `for (const key in one) one[key]` again and again if `one` has many shapes.
 
 /** Identical references are equal: objects are shared and immutable, so most comparisons return immediately. */
 export function deepEqual(a: unknown, b: unknown): boolean {
@@ -28,12 +30,12 @@ function isEqual(a: unknown, b: unknown, isEmpty: IsEmpty, key?: string): boolea
   if (Array.isArray(b)) return false
   const left = a as Readonly<Record<string, unknown>>
   const right = b as Readonly<Record<string, unknown>>
-  for (const key in left) {
+  for (const key of Object.keys(left)) {
     const value = left[key]
     const other = Object.hasOwn(right, key) ? right[key] : undefined
     if (value !== other && !isEqual(value, other, isEmpty, key)) return false
   }
-  for (const key in right) if (!Object.hasOwn(left, key) && !isEmpty(right[key], key)) return false
+  for (const key of Object.keys(right)) if (!Object.hasOwn(left, key) && !isEmpty(right[key], key)) return false
   return true
 }
 
@@ -64,9 +66,9 @@ export function sameJson(a: unknown, b: unknown): boolean {
   if (Array.isArray(b)) return false
   const left = a as Readonly<Record<string, unknown>>
   const right = b as Readonly<Record<string, unknown>>
-  for (const key in left) {
+  for (const key of Object.keys(left)) {
     if (!sameJson(left[key], Object.hasOwn(right, key) ? right[key] : undefined)) return false
   }
-  for (const key in right) if (!Object.hasOwn(left, key) && right[key] !== undefined) return false
+  for (const key of Object.keys(right)) if (!Object.hasOwn(left, key) && right[key] !== undefined) return false
   return true
 }

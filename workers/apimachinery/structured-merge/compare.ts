@@ -74,11 +74,12 @@ function compareKeys(type: MapType, left: Plain, right: Plain): Difference {
     if (!difference.changed.isEmpty) (changed ??= new Map()).set(elementOf(key), difference.changed)
     if (!difference.removed.isEmpty) (removed ??= new Map()).set(elementOf(key), difference.removed)
   }
-  for (const key in right) {
+  // Not `for...in`: see deep-equal.ts.
+  for (const key of Object.keys(right)) {
     const before = Object.hasOwn(left, key) ? left[key] : undefined
     if (before !== right[key]) add(key, compareField(type, key, before, right[key]))
   }
-  for (const key in left) if (!Object.hasOwn(right, key)) add(key, compareField(type, key, left[key], undefined))
+  for (const key of Object.keys(left)) if (!Object.hasOwn(right, key)) add(key, compareField(type, key, left[key], undefined))
   return differenceOf(changed, removed)
 }
 
