@@ -66,6 +66,7 @@ export const helperNames: readonly string[] = Object.keys(helpers).filter((name)
 
 /** Whether a script has `name` in the place of a command, and no function of that name. */
 function calls(script: string, name: string): boolean {
+  if (!script.includes(name)) return false
   const isCalled = new RegExp(
     `(^|[;&|(!{\`)]|\\b(if|then|else|elif|while|until|do)|\\b\\w+=\\S*)\\s*${name}(\\s|[;)]|$)`,
     'm',
