@@ -3,7 +3,7 @@
 //   node scripts/gen-api-types.mjs && npx biome check --write workers/apis workers/apimachinery
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 
-const { definitions, version } = JSON.parse(readFileSync(new URL('api-facts.json', import.meta.url), 'utf8'))
+const { definitions } = JSON.parse(readFileSync(new URL('api-facts.json', import.meta.url), 'utf8'))
 /** How the API's Go structs are laid out: per struct its fields in order, as [Go name, Go type, JSON name, options]. */
 const go = JSON.parse(readFileSync(new URL('go-facts.json', import.meta.url), 'utf8'))
 
@@ -303,7 +303,10 @@ for (const name of [...wanted.keys()].sort()) {
       /\|R(\||$)/.test(encoded) ||
       (field === 'metadata' && encoded.startsWith('meta.v1.ObjectMeta')) ||
       (field === 'spec' && wanted.get(name).metadata && !/Namespace|Node$/.test(name)) ||
-      name + field === 'meta.v1.ObjectMetaname'
+      // Optional in a request, but always there in a decoded object.
+      /^(meta\.v1\.ObjectMeta\.name|apps\.v1\.(ControllerRevision\.revision|\w+Condition\.(type|status)))$/.test(
+        `${name}.${field}`,
+      )
     if (isTemplate) return `  readonly metadata?: Partial<${toType(encoded, name)}> | undefined`
     return `  readonly ${key}${required ? '' : '?'}: ${toType(encoded, name)}${required || top ? '' : ' | undefined'}`.replace(
       /\?: (.*)$/,
@@ -323,7 +326,7 @@ for (const [file, parts] of files) {
   mkdirSync(new URL(`../${file.replace(/\/[^/]+$/, '')}/`, import.meta.url), { recursive: true })
   writeFileSync(
     new URL(`../${file}`, import.meta.url),
-    `// Written by scripts/gen-api-types.mjs from the facts of Kubernetes ${version}. Objects are shared by reference and never changed.\n${heads.join('\n')}\n${parts.join('\n')}`,
+    `// Written by scripts/gen-api-types.mjs from api-facts.json. Objects are shared by reference and never changed.\n${heads.join('\n')}\n${parts.join('\n')}`,
   )
 }
 
@@ -335,7 +338,7 @@ const rowsOf = (names) =>
   })
 writeFileSync(
   new URL('../workers/apis/openapi.ts', import.meta.url),
-  `// Written by scripts/gen-api-types.mjs from the facts of Kubernetes ${version}.
+  `// Written by scripts/gen-api-types.mjs from api-facts.json.
 
 /**
  * Every API type by \`group.version.Name\`, each field in a short notation: a type, then marks after bars. Types that only
@@ -358,7 +361,7 @@ for (const [folder, names] of lazy) {
   mkdirSync(new URL(`../workers/apis/${folder}/`, import.meta.url), { recursive: true })
   writeFileSync(
     new URL(`../workers/apis/${folder}/types-table.ts`, import.meta.url),
-    `// Written by scripts/gen-api-types.mjs from the facts of Kubernetes ${version}; the notation is explained in openapi.ts.
+    `// Written by scripts/gen-api-types.mjs from api-facts.json; the notation is explained in openapi.ts.
 import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const ${camel(folder)}Types: TypeTable = {
@@ -369,7 +372,7 @@ ${rowsOf(names).join('\n')}
 }
 writeFileSync(
   new URL('../workers/apis/complete-openapi.ts', import.meta.url),
-  `// Written by scripts/gen-api-types.mjs from the facts of Kubernetes ${version}.
+  `// Written by scripts/gen-api-types.mjs from api-facts.json.
 ${[...lazy.keys()]
   .sort()
   .map((folder) => `import { ${camel(folder)}Types } from './${folder}/types-table.ts'`)

@@ -44,6 +44,10 @@ function normalised(value: unknown, fixed: Fixed, parent = ''): unknown {
     if (anyValue.has(key) && one !== '' && one !== '0' && one !== null) return [[key, 'ANY']]
     // The kubelet adds this to a container's status only if the runtime reports no resources, as the recorded fake one did.
     if (key === 'memory' && one === '0' && parent === 'requests') return []
+    // The recordings are of 1.36, whose kubelet does not say why a sandbox is not ready.
+    const isOfSandbox = `${fields['type']}${parent}`.includes('PodReadyToStartContainers')
+    if (isOfSandbox && /^(f:)?(reason|message)$/.test(key)) return []
+    if (/^(minor|emulationMinor|minCompatibilityMinor)$/.test(key)) return [[key, 'MINOR']]
     // The images on a node depend on what ran before this recording.
     if (key === 'images' && 'nodeInfo' in fields) return []
     if ('kty' in fields && (key === 'kid' || key === 'n')) return [[key, 'KEY']]

@@ -1,5 +1,6 @@
 // Removes the nondeterministic parts of command output that the recordings' notes list: IDs, times, ages, random names and
 // addresses. Applied to both recorded and actual output.
+import { simulatedRelease } from '../../common/recording/kubernetes-version.ts'
 
 export type Fixed = {
   /** All commands and files of the session: the addresses and ports that they name are compared. */
@@ -10,6 +11,7 @@ export type Fixed = {
   readonly anyNode?: boolean
 }
 
+const recordedRelease = 'v1.36.2'
 const alphabet = 'bcdfghjklmnpqrstvwxz2456789'
 const suffix = new RegExp(`-[${alphabet}]{5}(?![\\w-])`, 'g')
 const hash = new RegExp(`([-=" ])[${alphabet}]{8,10}(?![\\w])`, 'g')
@@ -38,6 +40,8 @@ export function normaliseString(text: string, fixed: Fixed): string {
     text
       .replaceAll('/home/user', '/work-dir')
       .replaceAll('hollow-kubelet', 'kubelet')
+      .replaceAll(simulatedRelease, recordedRelease)
+      .replace(/((?:minor|emulationMinor|minCompatibilityMinor)"?: ?)"\d+"/g, '$1"MINOR"')
       .replace(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g, 'CERTIFICATE')
       // The same in base64.
       .replace(/LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0t[\w+/]*=*/g, 'CERTIFICATE')

@@ -1,4 +1,5 @@
 // A stored cluster cannot be given other machines or another seed, so flags that ask for them are refused.
+import { unrecordedVersion } from '../../common/recording/kubernetes-version.ts'
 import { type TopologyKind, topologyKinds, topologyOf } from '../../workers/cluster/topology.ts'
 import type { Recording } from '../../workers/contract/recording.ts'
 import type { Topology } from '../../workers/contract/topology.ts'
@@ -9,7 +10,12 @@ export type GivenFlags = { readonly [Name in 'nodes' | 'topology' | 'kubernetes'
 
 export function checkFlags(given: GivenFlags, { topology, seed }: Recording, directory: string): void {
   const nodes = topology.machines.filter(({ role }) => role === 'worker').length
-  const stored = { nodes, topology: kindOf(topology, nodes), kubernetes: topology.kubernetesVersion ?? '1.36', seed }
+  const stored = {
+    nodes,
+    topology: kindOf(topology, nodes),
+    kubernetes: topology.kubernetesVersion ?? unrecordedVersion,
+    seed,
+  }
   const names = (Object.keys(given) as (keyof GivenFlags)[]).filter((name) => given[name] !== stored[name])
   if (names.length === 0) return
   const differences = names.map((name) => `--${name} ${stored[name] ?? 'of its own'}, not ${given[name]}`)

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { simulatedVersion } from '../../common/recording/kubernetes-version.ts'
 import type { Cluster } from '../../workers/cluster/cluster.ts'
 import { replaceDisk } from '../../workers/cluster/new-disks.ts'
 import { defaultTopology } from '../../workers/cluster/topology.ts'
@@ -119,7 +120,7 @@ describe('a disk that is replaced', () => {
     expect(worker?.on).toBe(false)
     expect(worker?.disk.list('/var/lib/')).toEqual([
       '/var/lib/apt/lists/deb.debian.org_debian_Packages',
-      '/var/lib/apt/lists/pkgs.k8s.io_core:_stable:_v1.36_deb_Packages',
+      `/var/lib/apt/lists/pkgs.k8s.io_core:_stable:_v${simulatedVersion}_deb_Packages`,
       '/var/lib/dpkg/status',
       '/var/lib/kubelet/config.yaml',
       '/var/lib/kubelet/kubeadm-flags.env',

@@ -18,6 +18,20 @@ it('starts a lesson at the version that it pins, or else at the default', () => 
 })
 
 it.each([
+  [{ kubernetesVersion: '1.34' }, '1.34'],
+  [{}, simulatedVersion],
+  [{ variables: { KUBERNETES_VERSION: ['own'] } }, 'own'],
+])('fills in KUBERNETES_VERSION for %j', (wheelhouse, version) => {
+  const index = { title: 'A', details: { steps: [{ text: 'step.md', verify: 'check.sh' }] }, wheelhouse }
+  const files = new Map([
+    ['index.json', strToU8(JSON.stringify(index))],
+    ['step.md', strToU8('Text')],
+    ['check.sh', strToU8('echo {{KUBERNETES_VERSION}}')],
+  ])
+  expect(readLesson('a', files, 1).pages[0]?.verify?.text).toBe(`echo ${version}`)
+})
+
+it.each([
   ['1.20', /kubernetesVersion.* must be one of .*1\.36/],
   [1.36, /kubernetesVersion.* must be a string/],
 ])('rejects the version %j', (version, message) => {

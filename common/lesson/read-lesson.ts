@@ -1,7 +1,7 @@
 // Reads a Killercoda scenario and our additions under the key `wheelhouse`. docs/authoring.md describes the format.
 
 import type { Lesson, LessonCluster, LessonPage, LessonScript } from '../../workers/contract/lesson.ts'
-import { presetMinors } from '../recording/kubernetes-version.ts'
+import { presetMinors, simulatedVersion } from '../recording/kubernetes-version.ts'
 import { isLocalTool } from '../recording/local-clusters.ts'
 import { topologyKind } from '../recording/topologies.ts'
 import { readAssets } from './assets.ts'
@@ -51,7 +51,6 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
   if (!bytes) throw new LessonError('index.json', 'the file is missing')
   const index = new JsonField('index.json', parseJson('index.json', decodeText('index.json', bytes)))
   const ours = index.get('wheelhouse').only(...lessonKeys.split(' '))
-  const variables = readVariables(ours.get('variables'), seed)
   const backend = index
     .get('backend')
     .get('imageid')
@@ -65,6 +64,7 @@ export function readLesson(id: string, files: LessonFiles, seed: number): Lesson
     ...withCpus(readCluster(ours, backend), ours.get('cpus')),
     ...(kubernetesVersion && { kubernetesVersion }),
   }
+  const variables = readVariables(ours.get('variables'), seed, kubernetesVersion ?? simulatedVersion)
   const reader = new LessonReader(files, variables, cluster)
   const details = index.get('details')
   const steps = details.get('steps').items()

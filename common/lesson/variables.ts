@@ -9,7 +9,8 @@ export type Variables = {
   fill(file: string, text: string): string
 }
 
-export function readVariables(field: JsonField, seed: number): Variables {
+/** `{{KUBERNETES_VERSION}}` is not among the `values`, which recorded scripts have in their environment. */
+export function readVariables(field: JsonField, seed: number, kubernetesVersion: string): Variables {
   const choices = new Map<string, readonly string[]>([['SEED', [String(seed)]]])
   const values: Record<string, string> = { SEED: String(seed) }
   for (const name of field.keys()) {
@@ -40,7 +41,10 @@ export function readVariables(field: JsonField, seed: number): Variables {
       const filled = fillSections(file, text)
       const [unclosed] = /\{\{#[A-Z]\w*=[^}]*\}\}/.exec(filled) ?? []
       if (unclosed) throw new LessonError(file, `${unclosed} is not closed`)
-      return filled.replace(/\{\{([A-Z]\w*)\}\}/g, (whole, name: string) => values[name] ?? whole)
+      return filled.replace(
+        /\{\{([A-Z]\w*)\}\}/g,
+        (whole, name: string) => values[name] ?? (name === 'KUBERNETES_VERSION' ? kubernetesVersion : whole),
+      )
     },
   }
 }

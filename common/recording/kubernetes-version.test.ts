@@ -13,7 +13,7 @@ it.each(topologyKinds)('the topology %s records the default version', (kind) => 
 })
 
 it('reads a missing version as 1.36, and every version that a release has saved as itself', () => {
-  const released = ['1.33', '1.34', '1.35', '1.36']
+  const released = ['1.33', '1.34', '1.35', '1.36', '1.37']
   expect([undefined, ...released].map(versionRead)).toEqual(['1.36', ...released])
 })
 

@@ -1,7 +1,9 @@
 // Components depend on their certificates, kubeconfigs and flags. Each test breaks one as an administrator would.
+
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { createCluster } from '../../cli/node-sdk.ts'
 import { settle } from '../../cli/settle.ts'
+import { simulatedVersion } from '../../common/recording/kubernetes-version.ts'
 import { Cluster } from '../../workers/cluster/cluster.ts'
 import { defaultTopology } from '../../workers/cluster/topology.ts'
 
@@ -128,7 +130,12 @@ it('changes nothing in a kubeadm dry run, and rejects other flags by name', asyn
   ]
   await run('sleep 20')
   const before = await state()
-  for (const command of ['upgrade apply v1.36.3 -f', 'upgrade node', 'token create', 'init phase control-plane all']) {
+  for (const command of [
+    `upgrade apply v${simulatedVersion}.3 -f`,
+    'upgrade node',
+    'token create',
+    'init phase control-plane all',
+  ]) {
     expect(await control(`kubeadm ${command} --dry-run && echo passed`)).toMatch(/\[dryrun\].*passed\n$/s)
     expect(await control(`kubeadm ${command} --nope`)).toContain('unknown flag: --nope')
     expect(await control(`kubeadm ${command} --config a`)).toMatch(

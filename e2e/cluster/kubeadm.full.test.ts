@@ -1,6 +1,9 @@
 // kubeadm as an administrator uses it. Messages are those of kubeadm 1.34.3 and 1.18.4.
+
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { createCluster } from '../../cli/node-sdk.ts'
+import { presetMinors, simulatedMinor, simulatedVersion } from '../../common/recording/kubernetes-version.ts'
+import { releasesOf } from '../../workers/apimachinery/release-history.ts'
 import type { ClusterOptions } from '../../workers/sdk/api.ts'
 
 vi.setConfig({ testTimeout: 240_000 })
@@ -27,7 +30,8 @@ const copyKubeconfig = 'mkdir -p ~/.kube; ssh control-plane cat /etc/kubernetes/
 it('builds a cluster from a configuration file, and joins only with the right token and hash', async () => {
   const { cluster, run, on } = await start({ topology: 'bare', nodes: 1 })
   const [control, worker] = [on('control-plane'), on('worker-1')]
-  for (const machine of [control, worker]) await machine(installation('https://pkgs.k8s.io/core:/stable:/v1.36/deb/ /'))
+  for (const machine of [control, worker])
+    await machine(installation(`https://pkgs.k8s.io/core:/stable:/v${simulatedVersion}/deb/ /`))
   expect(await control('kubeadm init')).toMatch(/\[ERROR CRI\].*containerd\.sock/)
   for (const machine of [control, worker])
     await machine('apt-get install -y containerd; echo 192.168.1.10 api.example >> /etc/hosts')
@@ -111,18 +115,24 @@ it('replaces a control plane node, with its etcd member', async () => {
   expect(await run('sleep 20; kubectl get node control-plane-3')).toMatch(/ Ready +control-plane /)
 })
 
-it('upgrades a preset from 1.35 to 1.36', async () => {
-  const { run, on } = await start({ kubernetesVersion: '1.35', nodes: 1 })
+it('upgrades a preset from the previous minor release', async () => {
+  const [to, from] = presetMinors
+  const { run, on } = await start({ kubernetesVersion: from, nodes: 1 })
   const control = on('control-plane')
-  expect(await run('kubectl version')).toMatch(/Server Version: v1\.35\.2\n.*always serves the API of Kubernetes 1\.36/)
-  expect(await control('kubeadm upgrade apply -y v1.36.2')).toContain('higher than the kubeadm minor release')
+  expect(await run('kubectl version')).toMatch(
+    new RegExp(`Server Version: v${from}.2\n.*always serves the API of Kubernetes ${to}`),
+  )
+  expect(await control(`kubeadm upgrade apply -y v${to}.2`)).toContain('higher than the kubeadm minor release')
   const install = (name: string) =>
-    `sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list; apt-get update; apt-get install -y "${name}=1.36.2-*"`
-  expect(await control(`${install('kubeadm')}; kubeadm upgrade plan`)).toMatch(/apply v1\.35\.5.*apply v1\.36\.4/s)
-  expect(await control('kubeadm upgrade apply -y v1.36.2')).toContain('SUCCESS!')
+    `sed -i s/v${from}/v${to}/ /etc/apt/sources.list.d/kubernetes.list; apt-get update; apt-get install -y "${name}=${to}.2-*"`
+  const [newestFrom, newestTo] = [simulatedMinor - 1, simulatedMinor].map((minor) => releasesOf(minor)[0])
+  expect(await control(`${install('kubeadm')}; kubeadm upgrade plan`)).toMatch(
+    new RegExp(`apply ${newestFrom}.*apply ${newestTo}`, 's'),
+  )
+  expect(await control(`kubeadm upgrade apply -y v${to}.2`)).toContain('SUCCESS!')
   await on('worker-1')(`${install('kubeadm')}; kubeadm upgrade node; ${install('kubelet')}; systemctl restart kubelet`)
   expect(await run('sleep 20; kubectl version; kubectl get nodes')).toMatch(
-    /Server Version: v1\.36\.2\n.*control-plane +Ready .*v1\.35\.2\nworker-1 +Ready .*v1\.36\.2/s,
+    new RegExp(`Server Version: v${to}.2\n.*control-plane +Ready .*v${from}.2\nworker-1 +Ready .*v${to}.2`, 's'),
   )
 })
 

@@ -17,6 +17,7 @@ import { parseIncidentKey } from '../../common/lesson/incidents/incident-key.ts'
 import { lessonTopology } from '../../common/lesson/lesson-topology.ts'
 import { readLesson } from '../../common/lesson/read-lesson.ts'
 import { unzipFiles } from '../../common/lesson/unzip.ts'
+import { simulatedVersion } from '../../common/recording/kubernetes-version.ts'
 import { readInput } from '../../common/recording/read-input.ts'
 import { topologyOf } from '../../common/recording/topologies.ts'
 import manifest from '../../package.json' with { type: 'json' }
@@ -26,7 +27,7 @@ const words = (text: string) => text.trim().split(/\s+/)
 const including = (text: string) => expect.arrayContaining(words(text))
 
 describe('the package', () => {
-  const cluster = { nodes: '3', topology: 'single', kubernetes: '1.36', seed: '1' }
+  const cluster = { nodes: '3', topology: 'single', kubernetes: simulatedVersion, seed: '1' }
   const remote = { 'allow-remote': false, 'allow-host': '', 'allow-origin': '' }
 
   it('keeps its command and exports', () => {
@@ -77,7 +78,7 @@ describe('clusters', () => {
     expect(topologyOf(2, kind).machines.map(({ name }) => name)).toEqual(including(names))
   })
 
-  it.each(words('1.33 1.34 1.35 1.36'))('keep the release %s', async (kubernetesVersion) => {
+  it.each(words('1.33 1.34 1.35 1.36 1.37'))('keep the release %s', async (kubernetesVersion) => {
     const cluster = await createCluster({ nodes: 0, kubernetesVersion: kubernetesVersion as '1.36' })
     expect((await cluster.exec('kubectl get nodes')).stdout).toContain(` v${kubernetesVersion}.`)
     await cluster.close()

@@ -1,8 +1,9 @@
 import { deflateSync, strToU8 } from 'fflate'
+import { simulatedVersion } from '../../common/recording/kubernetes-version.ts'
 import { toBase64Url } from '../state/route/base64-url.ts'
 
 /** The default cluster with three workers, once it has booted, in the link format of src/features/share/run-link.ts. */
-const run = { version: 2, seed: 1, topology: 3, inputs: [], untilMs: 30_000 }
+const run = { version: 2, seed: 1, topology: [3, simulatedVersion], inputs: [], untilMs: 30_000 }
 
 /** A link that types a `sh terminal` or `console terminal` block into a new cluster. Other blocks have none. */
 export function exampleLink(info: string, text: string): string | undefined {

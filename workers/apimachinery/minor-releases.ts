@@ -21,7 +21,7 @@ export const newestPatches: Readonly<Record<number, number>> = {
   34: 6,
   35: 5,
   36: 4,
-  37: 3,
+  37: 4,
   38: 0,
 }
 

@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2.
+// Written by scripts/gen-api-types.mjs from api-facts.json.
 import { admissionregistrationMutatingAdmissionPolicyTypes } from './admissionregistration/mutating-admission-policy/types-table.ts'
 import { admissionregistrationMutatingAdmissionPolicyBindingTypes } from './admissionregistration/mutating-admission-policy-binding/types-table.ts'
 import { admissionregistrationMutatingWebhookConfigurationTypes } from './admissionregistration/mutating-webhook-configuration/types-table.ts'

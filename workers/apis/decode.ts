@@ -9,6 +9,7 @@ import { joined } from '../apimachinery/share.ts'
 import { canonicalMicroTime, canonicalTime, timeError } from '../apimachinery/time.ts'
 import { base64Error } from './base64.ts'
 import { conversionError, type Shape } from './conversion-error.ts'
+import { disabledFields } from './disabled-fields.ts'
 import { openapi } from './openapi.ts'
 import { zeroScalar } from './zero-value.ts'
 
@@ -81,6 +82,7 @@ type Struct = {
   readonly fields: ReadonlyMap<string, FieldSchema>
   /** The fields that are written even when empty. */
   readonly fills: readonly (readonly [name: string, value: unknown])[]
+  readonly disabled: readonly string[] | undefined
   readonly seen: WeakMap<object, object> | undefined
   /** Long lists of this type that needed no change. */
   readonly cleanLists: ListCache<true>
@@ -104,7 +106,14 @@ function structType(name: string): Struct {
   if (schema === undefined) throw new Error(`no type ${name}`)
   const seen = remembered.has(name) ? new WeakMap<object, object>() : undefined
   const fills: [string, unknown][] = []
-  const type = { name, fields: schema.fields, fills, seen, cleanLists: new ListCache<true>() }
+  const type = {
+    name,
+    fields: schema.fields,
+    fills,
+    disabled: disabledFields[name],
+    seen,
+    cleanLists: new ListCache<true>(),
+  }
   structs.set(name, type)
   for (const field of schema.fields.values()) {
     const value = emptyValue(field)
@@ -147,7 +156,8 @@ function decodeFields(type: Struct, value: Plain): object {
     const field = type.fields.get(key)
     path[depth - 1] = key
     const isKnown = depth === 1 && before !== undefined && knownFields?.[key] === before
-    const after = isKnown ? before : field === undefined ? dropUnknown() : decodeField(field, before)
+    const decoded = isKnown ? before : field === undefined ? dropUnknown() : decodeField(field, before)
+    const after = type.disabled?.includes(key) ? undefined : decoded
     if (copy !== undefined) {
       if (after !== undefined) copy[key] = after
     } else if (after !== before || before === undefined) {

@@ -16,7 +16,8 @@ export type Column<T> = {
   readonly format?: string
   readonly priority?: 0 | 1
   readonly description?: string
-  cell(object: T, nowMs: number): string | number | boolean | null
+  /** `listed` has the items of the list that is printed, if it is one. */
+  cell(object: T, nowMs: number, listed?: readonly T[]): string | number | boolean | null
 }
 
 type TableRowCondition = {

@@ -33,7 +33,7 @@ describe('a StatefulSet', () => {
         replicas: 1,
         revisionHistoryLimit: 10,
         podManagementPolicy: 'OrderedReady',
-        updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 0 } },
+        updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 0, maxUnavailable: 1 } },
         persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Retain', whenScaled: 'Retain' },
         volumeClaimTemplates: [
           {
@@ -61,9 +61,7 @@ describe('a StatefulSet', () => {
   test('allows updates only to some fields', () => {
     expect(
       updateErrors(kind(), { metadata: meta, spec }, { metadata: meta, spec: { ...spec, serviceName: 'y' } }),
-    ).toEqual([
-      "spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden",
-    ])
+    ).toEqual(['spec.serviceName: Invalid value: "y": field is immutable'])
     expect(updateErrors(kind(), { metadata: meta, spec }, { metadata: meta, spec: { ...spec, replicas: 5 } })).toEqual(
       [],
     )
@@ -272,7 +270,7 @@ describe('a NetworkPolicy', () => {
     expect(errorsOf(kind(), { metadata: meta, spec: { podSelector: {}, ingress } })).toEqual([
       'spec.ingress[0].ports[0].port: Invalid value: 0: must be between 1 and 65535, inclusive',
       'spec.ingress[0].ports[1].endPort: Invalid value: 90: may not be specified when `port` is non-numeric',
-      'spec.ingress[0].ports[2].endPort: Invalid value: 90: must be greater than or equal to `port`',
+      'spec.ingress[0].ports[2].endPort: Invalid value: 80: must be greater than or equal to `port`',
       'spec.ingress[0].from[0]: Required value: must specify a peer',
       'spec.ingress[0].from[1]: Forbidden: may not specify both ipBlock and another peer',
       'spec.ingress[0].from[2].ipBlock.except[0]: Invalid value: "11.0.0.0/16": must be a strict subset of `cidr`',

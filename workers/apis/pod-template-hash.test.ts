@@ -26,7 +26,7 @@ const template = (
   },
 })
 
-test('a template has the same hash as on a real cluster', () => {
+test('a template has the same hash as on a real 1.36, which saved runs depend on', () => {
   expect(podTemplateHash(template({ app: 'web' }, { name: 'c', image: 'nginx:1.26' }))).toBe('7988b68c98')
   expect(podTemplateHash(template({ app: 'web' }, { name: 'nginx', image: 'nginx', imagePullPolicy: 'Always' }))).toBe(
     '7887448d46',

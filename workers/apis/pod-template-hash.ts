@@ -1,11 +1,13 @@
 // The hash of a pod template, used in `pod-template-hash` and in the names of ReplicaSets and ControllerRevisions. It is
-// upstream's algorithm, FNV over a full dump of the Go struct, so a manifest gets the same names as on a real cluster. Like
-// pkg/controller ComputeHash and util/hash DeepHashObject.
+// upstream's algorithm, FNV over a full dump of the Go struct. Like pkg/controller ComputeHash and util/hash DeepHashObject.
+// Unlike Kubernetes: disabled fields are not dumped, so a manifest gets the names that it has on a real 1.36. The commands of
+// saved runs spell out those names.
 import { fnv32a, fnv32aBytes } from '../apimachinery/fnv.ts'
 import { parseQuantity } from '../apimachinery/quantity.ts'
 import type { FieldSchema } from '../apimachinery/schema.ts'
 import { typeSchema } from '../apimachinery/schema.ts'
 import type { PodTemplateSpec } from './core/types.ts'
+import { disabledFields } from './disabled-fields.ts'
 import { openapi } from './openapi.ts'
 
 type Plain = Readonly<Record<string, unknown>>
@@ -45,6 +47,7 @@ function dumpStruct(type: string, value: Plain): string {
     inner = []
   }
   for (const field of schema.fields.values()) {
+    if (disabledFields[type]?.includes(field.name)) continue
     if (field.embeddedIn !== embedded) close()
     embedded = field.embeddedIn
     const dump = `${field.goName}:${dumpField(field, value[field.name])}`

@@ -14,9 +14,8 @@ const storedFields: Readonly<Record<string, string>> = {
   ValidatingAdmissionPolicy: 'spec.auditAnnotations',
   ValidatingAdmissionPolicyBinding: 'spec.validationActions[]=Audit',
   DeviceClass: 'spec.extendedResourceName',
-  ResourceSlice: 'spec.devices[].nodeAllocatableResourceMappings',
   CSIDriver: `spec.podInfoOnMount spec.storageCapacity spec.requiresRepublish spec.seLinuxMount spec.tokenRequests
-    spec.fsGroupPolicy!ReadWriteOnceWithFSType spec.volumeLifecycleModes[]!Persistent`,
+    spec.fsGroupPolicy!ReadWriteOnceWithFSType spec.volumeLifecycleModes[]!Persistent spec.preventPodSchedulingIfMissing`,
   CSIStorageCapacity: '*',
   VolumeAttributesClass: '*',
   FlowSchema: '*',

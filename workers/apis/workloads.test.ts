@@ -148,7 +148,9 @@ describe('a Job', () => {
     expect(error?.body).toMatch(
       /^Invalid value: \{"labels":\{.*\},"Spec":\{"Volumes":null,"InitContainers":null,"Containers":\[\{"Name":"c","Image":"y","Command":null/,
     )
-    expect(error?.body).toMatch(/"HostnameOverride":null,"SchedulingGroup":null\}\}: field is immutable$/)
+    expect(error?.body).toMatch(
+      /"HostnameOverride":null,"SchedulingGroup":null,"EvictionResponders":null\}\}: field is immutable$/,
+    )
   })
 })
 

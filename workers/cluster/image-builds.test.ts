@@ -244,11 +244,17 @@ describe('a pull', () => {
     expect(await run.sh(`${pod('short', 'ann/plain:1')}; ${failureOf('short')}`)).toContain('pull access denied')
   })
 
-  it('warns about a missing pull Secret, and continues', async () => {
+  it('continues without a missing pull Secret, and warns about it only if the pull fails', async () => {
     const output = await run.sh(
       `${pod('site', 'nginx', { imagePullSecrets: [{ name: 'forgotten' }] })}; kubectl describe pod site`,
     )
-    expect(output).toMatch(/Status: +Running[\s\S]*FailedToRetrieveImagePullSecret.*\(forgotten\)/)
+    expect(output).toMatch(/Status: +Running/)
+    expect(output).not.toContain('FailedToRetrieveImagePullSecret')
+    expect(
+      await run.sh(
+        `${pod('typo', 'nginx:no-such', { imagePullSecrets: [{ name: 'forgotten' }] })}; kubectl describe pod typo`,
+      ),
+    ).toMatch(/FailedToRetrieveImagePullSecret.*\(forgotten\)/)
   })
 
   it('finds what was pushed to Docker Hub', async () => {

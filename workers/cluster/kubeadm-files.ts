@@ -1,6 +1,6 @@
 // The files that `kubeadm init` and `kubeadm join` leave on the disks of machines before anything runs.
 
-import { simulatedRelease, simulatedVersion, unrecordedVersion } from '../../common/recording/kubernetes-version.ts'
+import { presetPatch, unrecordedVersion } from '../../common/recording/kubernetes-version.ts'
 import { type LocalTool, localClusters } from '../../common/recording/local-clusters.ts'
 import { memoize } from '../apimachinery/memoize.ts'
 import { certificateSpecs, ensureCertificate } from '../clients/kubeadm/phases/certs.ts'
@@ -15,7 +15,7 @@ import { presetPki } from './preset-pki.ts'
 
 /** The version of every Kubernetes component on machines that are not bare. */
 export function presetRelease({ kubernetesVersion = unrecordedVersion }: Topology): string {
-  return kubernetesVersion === simulatedVersion ? simulatedRelease : `v${kubernetesVersion}.2`
+  return `v${kubernetesVersion}.${presetPatch}`
 }
 
 const apiServerPort = 6443

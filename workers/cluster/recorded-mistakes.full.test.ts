@@ -21,6 +21,21 @@ const differences: Readonly<Record<string, { has: string; exitCode?: number }>> 
   'HorizontalPodAutoscaler: spec.minReplicas=0': {
     has: 'is invalid: spec.metrics: Forbidden: must specify at least one Object',
   },
+  'Pod: P.hostPID=true ; P.shareProcessNamespace=true': {
+    has: 'is invalid: spec.shareProcessNamespace: Invalid value: true',
+  },
+  // The token volume has four more fields, which move the hunk.
+  'Pod: U C.env=[{name: A, value: b}]': {
+    has: '@@ -110,7 +110,13 @@\n     }\n    ],\n    "EnvFrom": null,\n-   "Env": null,',
+  },
+  'StatefulSet: U spec.volumeClaimTemplates.0.spec.resources.requests.storage=2Gi': {
+    has: 'spec.volumeClaimTemplates: Invalid value: [{"name":"data","Spec":',
+  },
+  'StatefulSet: U spec.serviceName=b': { has: 'spec.serviceName: Invalid value: "b": field is immutable' },
+  'NetworkPolicy: spec.ingress.0.ports=[{port: 90, endPort: 80}]': {
+    has: 'endPort: Invalid value: 80: must be greater',
+  },
+  'RoleBinding: U roleRef.name=b': { has: '"Name":"b"}: field is immutable' },
   'Service: metadata.name=web.svc': { has: 'must not contain dots' },
   'Ingress: I.backend.service.name=web.other': { has: 'must not contain dots' },
   // The real server rejects this only outside a dry run.

@@ -32,7 +32,7 @@ const changed: readonly Case[] = [
     'updated',
     0,
   ],
-  ['ssh control-plane kubeadm config images list | grep etcd:3.6.8-0', 'etcd', 0],
+  ['ssh control-plane kubeadm config images list --kubernetes-version 1.36.2 | grep etcd:3.6.8-0', 'etcd', 0],
   [`${gatewayApi('1.6.0')} | kubectl create --dry-run=server -f - | grep -c created | grep 10`, '10', 0],
 ]
 
@@ -89,7 +89,7 @@ it('logs the deprecation of IPVS', async () => {
   const output =
     await run.sh(`kubectl -n kube-system get cm kube-proxy -o yaml | sed 's/mode: .*/mode: ipvs/' | kubectl replace -f -
 kubectl -n kube-system rollout restart ds kube-proxy; sleep 30; kubectl -n kube-system logs ds/kube-proxy`)
-  expect(output).toContain('The ipvs proxier is now deprecated')
+  expect(output).toContain('The ipvs proxier has been deprecated')
 })
 
 it('lets the objects be updated that 0.7.0 accepted', async () => {

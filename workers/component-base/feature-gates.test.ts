@@ -21,7 +21,9 @@ it('declares exactly the unsupported gates in the manual', () => {
 it.each([
   ['MutablePodResourcesForSuspendedJobs', true, 0],
   ['StrictIPCIDRValidation', false, 1],
-  ['HPAScaleToZero', false, 0],
+  ['HPAScaleToZero', true, 0],
+  ['StatefulSetRecreateStrategy', false, 0],
+  ['SidecarContainers', true, 1],
   ['ImageMaximumGCAge', true, 1],
   ['InTreePluginPortworxUnregister', true, 1],
 ])('accepts %s=%s with %i reports', (name, value, count) => {
@@ -29,7 +31,8 @@ it.each([
   expect(skippedGates([[name, value]])).toHaveLength(count)
 })
 
-it('reports the stages of 1.36', () => {
+it('reports the stages of the simulated release', () => {
   expect(featureGateMetrics()).toContain('{name="InPlacePodVerticalScaling",stage=""} 1')
-  expect(featureGateMetrics()).toContain('{name="MaxUnavailableStatefulSet",stage="BETA"} 0')
+  expect(featureGateMetrics()).toContain('{name="MaxUnavailableStatefulSet",stage="BETA"} 1')
+  expect(featureGateMetrics()).toContain('{name="StatefulSetRecreateStrategy",stage="ALPHA"} 0')
 })

@@ -17,9 +17,15 @@ const gates = new Map<string, Gate>(
 )
 
 /** Valid names that the table lacks: the two group switches, and gates of earlier releases. */
-const otherGates = `AllAlpha AllBeta CPUManager EphemeralContainers HonorPVReclaimPolicy InTreePluginPortworxUnregister
-  MemoryManager ServiceTrafficDistribution StatefulSetAutoDeletePVC StructuredAuthorizationConfiguration
-  TopologyAwareHints UserNamespacesPodSecurityStandards`.split(/\s+/)
+const otherGates = `APIServerTracing AllAlpha AllBeta AnonymousAuthConfigurableEndpoints AnyVolumeDataSource
+  AuthorizeNodeWithSelectors AuthorizeWithSelectors BtreeWatchCache CPUManager ConsistentListFromCache
+  EphemeralContainers GangScheduling HonorPVReclaimPolicy InTreePluginPortworxUnregister JobBackoffLimitPerIndex
+  JobPodReplacementPolicy JobSuccessPolicy LogarithmicScaleDown MemoryManager OrderedNamespaceDeletion
+  PodLifecycleSleepAction PodLifecycleSleepActionAllowZero PreventStaticPodAPIReferences RelaxedDNSSearchValidation
+  ResilientWatchCacheInitialization RetryGenerateName SchedulerQueueingHints ServiceTrafficDistribution
+  SidecarContainers StatefulSetAutoDeletePVC StreamingCollectionEncodingToJSON StreamingCollectionEncodingToProtobuf
+  StructuredAuthenticationConfiguration StructuredAuthorizationConfiguration TopologyAwareHints
+  UserNamespacesPodSecurityStandards WorkloadAwarePreemption`.split(/\s+/)
 
 type Settings = readonly (readonly [name: string, value: unknown])[]
 

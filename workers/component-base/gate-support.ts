@@ -2,58 +2,55 @@
 
 export const gateSupport = {
   /** The feature works, with the differences that docs/fields.md lists. */
-  simulated: `APIServerIdentity AggregatedDiscoveryRemoveBetaType AllowServiceExternalIPs AuthorizeNodeWithSelectors
-    AuthorizePodWebsocketUpgradeCreatePermission CRDValidationRatcheting
-    ClearingNominatedNodeNameAfterBinding ComponentFlagz ComponentStatusz ContainerRestartRules
-    CustomResourceFieldSelectors DRAAdminAccess DRAConsumableCapacity DRADeviceBindingConditions
-    DRADeviceTaints DRAPartitionableDevices DRAPrioritizedList DRAResourceClaimDeviceStatus
-    DeploymentReplicaSetTerminatingReplicas DisableNodeKubeProxyVersion DynamicResourceAllocation EnvFiles
-    ExecProbeTimeout HPAConfigurableTolerance HostnameOverride ImageVolume InPlacePodVerticalScaling
-    JobBackoffLimitPerIndex JobManagedBy JobPodReplacementPolicy JobSuccessPolicy
-    KubeletEnsureSecretPulledImages KubeletFineGrainedAuthz LogarithmicScaleDown MatchLabelKeysInPodAffinity
-    MatchLabelKeysInPodTopologySpread MatchLabelKeysInPodTopologySpreadSelectorMerge
-    MultiCIDRServiceAllocator MutablePodResourcesForSuspendedJobs
+  simulated: `APIServerIdentity AggregatedDiscoveryRemoveBetaType AllowServiceExternalIPs
+    AuthorizePodWebsocketUpgradeCreatePermission CRDValidationRatcheting ClearingNominatedNodeNameAfterBinding
+    ComponentFlagz ComponentStatusz ContainerRestartRules CustomResourceFieldSelectors DRAAdminAccess
+    DRAConsumableCapacity DRADeviceBindingConditions DRADeviceTaints DRAFractionalCapacityRange
+    DRAPartitionableDevices DRAPrioritizedList DRAResourceClaimDeviceStatus DeploymentReplicaSetTerminatingReplicas
+    DisableNodeKubeProxyVersion DynamicResourceAllocation EnvFiles ExcludeAdmissionWebhookVirtualResources
+    ExecProbeTimeout HPAConfigurableTolerance HPAGeneration HPAScaleToZero HostnameOverride ImageVolume
+    InPlacePodVerticalScaling JobManagedBy KubeProxyIPVS KubeletEnsureSecretPulledImages KubeletFineGrainedAuthz
+    MatchLabelKeysInPodAffinity MatchLabelKeysInPodTopologySpread MatchLabelKeysInPodTopologySpreadSelectorMerge
+    MaxUnavailableStatefulSet MultiCIDRServiceAllocator MutablePodResourcesForSuspendedJobs
     MutableSchedulingDirectivesForSuspendedJobs MutatingAdmissionPolicy NFTablesProxyMode
-    NodeInclusionPolicyInPodTopologySpread OpenAPIEnums OrderedNamespaceDeletion PLEGOnDemandRelist
-    PodDeletionCost PodLevelResources PodLifecycleSleepAction PodLifecycleSleepActionAllowZero
+    NodeInclusionPolicyInPodTopologySpread OpenAPIEnums PLEGOnDemandRelist PersistentVolumeClaimUnusedSinceTime
+    PodDeletionCost PodLevelResources PodLevelResourcesFixDefaulting PodLevelResourcesFixKubeletQOSClass
     PodObservedGenerationTracking PodReadyToStartContainersCondition PodSchedulingReadiness
-    PodTopologyLabelsAdmission PortForwardWebsockets PreferSameTrafficDistribution PreventStaticPodAPIReferences
-    RelaxedDNSSearchValidation RelaxedEnvironmentVariableValidation RelaxedServiceNameValidation
-    RetryGenerateName RotateKubeletServerCertificate SchedulerPopFromBackoffQ SchedulerQueueingHints
-    SeparateTaintEvictionController ServiceAccountTokenJTI ServiceAccountTokenNodeBinding
+    PodTopologyLabelsAdmission PortForwardWebsockets PreferSameTrafficDistribution
+    RelaxedEnvironmentVariableValidation RelaxedServiceNameValidation RotateKubeletServerCertificate
+    SchedulerPopFromBackoffQ SeparateTaintEvictionController ServiceAccountTokenJTI ServiceAccountTokenNodeBinding
     ServiceAccountTokenNodeBindingValidation ServiceAccountTokenPodNodeInfo ServiceCIDRStatusFieldWiping
-    SidecarContainers StorageVersionHash StrictIPCIDRValidation SupplementalGroupsPolicy
-    TranslateStreamCloseWebsocketRequests WatchList`.split(/\s+/),
+    StorageVersionHash StrictIPCIDRValidation SupplementalGroupsPolicy TranslateStreamCloseWebsocketRequests
+    WatchList`.split(/\s+/),
   /** docs/fields.md says what happens instead. */
-  unsupported: `APIServerTracing AllowParsingUserUIDFromCertAuth AnonymousAuthConfigurableEndpoints AnyVolumeDataSource
-    AuthorizeWithSelectors CPUManagerPolicyBetaOptions CPUManagerPolicyOptions CRDObservedGenerationTracking
-    CSIServiceAccountTokenSecrets ClientsAllowCARotation ConstrainedImpersonation ContainerCheckpoint
-    CustomCPUCFSQuotaPeriod DRAExtendedResource DRAResourceClaimGranularStatusAuthorization
+  unsupported: `AllowParsingUserUIDFromCertAuth AllowUnsafeMalformedObjectDeletion CPUManagerPolicyBetaOptions
+    CPUManagerPolicyOptions CRDObservedGenerationTracking CSIServiceAccountTokenSecrets ClientsAllowCARotation
+    ClusterTrustBundle ClusterTrustBundleProjection ConstrainedImpersonation ContainerCheckpoint
+    CustomCPUCFSQuotaPeriod DRADeviceTaintRules DRAExtendedResource DRAResourceClaimGranularStatusAuthorization
     DRASchedulerFilterTimeout DisableCPUQuotaWithExclusiveCPUs ExternalServiceAccountTokenSigner
-    GracefulNodeShutdown GracefulNodeShutdownBasedOnPodPriority ImageMaximumGCAge
-    InPlacePodLevelResourcesVerticalScaling InPlacePodVerticalScalingInitContainers
-    KubeletCrashLoopBackOffMax KubeletPSI KubeletPodResourcesDynamicResources KubeletPodResourcesGet
+    GracefulNodeShutdown GracefulNodeShutdownBasedOnPodPriority HugepageAwareEviction ImageMaximumGCAge
+    InPlacePodLevelResourcesVerticalScaling InPlacePodVerticalScalingInitContainers KubeletCrashLoopBackOffMax
+    KubeletInUserNamespace KubeletPSI KubeletPodResourcesDynamicResources KubeletPodResourcesGet
     KubeletPodResourcesListUseActivePods KubeletServiceAccountTokenForCredentialProviders KubeletTracing
-    LoggingBetaOptions MutableCSINodeAllocatableCount NodeDeclaredFeatures NodeLogQuery NodeSwap
-    NominatedNodeNameForExpectation ProcMountType
-    RecoverVolumeExpansionFailure RecursiveReadOnlyMounts ReloadKubeletClientCAFile
-    ReloadKubeletServerCertificateFile RemoteRequestHeaderUID ResourceHealthStatus
-    ResourceHealthStatusMessage RestartAllContainersOnContainerExits SELinuxChangePolicy
-    SELinuxMountReadWriteOncePod ServiceAccountNodeAudienceRestriction StructuredAuthenticationConfiguration
+    LoggingBetaOptions ManifestBasedAdmissionControlConfig MemoryQoS MutableCSINodeAllocatableCount
+    NodeDeclaredFeatures NodeLogQuery NodeSwap NominatedNodeNameForExpectation PodCertificateRequest PodsAPI
+    ProcMountType RecoverVolumeExpansionFailure RecursiveReadOnlyMounts ReloadKubeletClientCAFile
+    ReloadKubeletServerCertificateFile RemoteRequestHeaderUID ResourceHealthStatus ResourceHealthStatusMessage
+    RestartAllContainersOnContainerExits SELinuxChangePolicy SELinuxMount SELinuxMountReadWriteOncePod
+    ServiceAccountNodeAudienceRestriction StorageCapacityScoring StorageVersionMigrator
     StructuredAuthenticationConfigurationEgressSelector StructuredAuthenticationConfigurationJWKSMetrics
     SystemdWatchdog TokenRequestServiceAccountUIDValidation TopologyManagerPolicyBetaOptions
-    TopologyManagerPolicyOptions UserNamespacesSupport VolumeAttributesClass WinDSR WinOverlay
-    WindowsGracefulNodeShutdown`.split(/\s+/),
+    TopologyManagerPolicyOptions UserNamespacesSupport VolumeAttributesClass VolumeLimitScaling
+    WebhookRoundTripLoadBalancing WinDSR WinOverlay WindowsGracefulNodeShutdown`.split(/\s+/),
   /** It changes a component's internals or performance, and no object or command output. */
-  invisible: `APIResponseCompression AtomicFIFO BtreeWatchCache ClientsAllowTLSCacheGC ConsistentListFromCache
-    ContextualLogging DeclarativeValidation DeclarativeValidationBeta DetectCacheInconsistency
-    DisableAllocatorDualWrite ExtendWebSocketsToKubelet InOrderInformers InOrderInformersBatchProcess
-    InformerResourceVersion KubeletCgroupDriverFromCRI KubeletSeparateDiskGC ListFromCacheSnapshot
-    OpportunisticBatching ResilientWatchCacheInitialization SchedulerAsyncPreemption
-    SizeBasedListCostEstimate StaleControllerConsistencyDaemonSet StaleControllerConsistencyJob
-    StaleControllerConsistencyReplicaSet StaleControllerConsistencyStatefulSet
-    StatefulSetSemanticRevisionComparison StorageNamespaceIndex StreamingCollectionEncodingToJSON
-    StreamingCollectionEncodingToProtobuf UnauthenticatedHTTP2DOSMitigation
-    UnknownVersionInteroperabilityProxy UnlockWhileProcessingFIFO WatchCacheInitializationPostStartHook
-    WatchListClient`.split(/\s+/),
+  invisible: `APIResponseCompression AtomicFIFO ClientsAllowTLSCacheGC ConcurrentWatchObjectDecode ContextualLogging
+    DeclarativeValidation DeclarativeValidationBeta DetectCacheInconsistency DisableAllocatorDualWrite
+    EtcdRangeStream ExtendWebSocketsToKubelet HPAOptimizedSelectorStore InOrderInformers
+    InOrderInformersBatchProcess InformerResourceVersion KubeletCgroupDriverFromCRI KubeletSeparateDiskGC
+    ListFromCacheSnapshot NFTablesNetlink NativeHistograms NodeControllerLeaseCircuitBreaker OpportunisticBatching
+    SchedulerAsyncPreemption SizeBasedListCostEstimate StaleControllerConsistencyDaemonSet
+    StaleControllerConsistencyHPA StaleControllerConsistencyJob StaleControllerConsistencyReplicaSet
+    StaleControllerConsistencyStatefulSet StatefulSetSemanticRevisionComparison StorageNamespaceIndex
+    UnauthenticatedHTTP2DOSMitigation UnknownVersionInteroperabilityProxy UnlockWhileProcessingFIFO
+    WatchCacheInitializationPostStartHook WatchListClient WatchListCompression`.split(/\s+/),
 } as const

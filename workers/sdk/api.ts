@@ -19,7 +19,7 @@ export type ClusterOptions = {
   readonly seed?: number
   /** Layout of the control plane, the cluster of `minikube` or `kind` (by default without workers), or `bare` (Debian) or `vagrant` (CentOS 7) for machines with nothing installed. Default: `single`. */
   readonly topology?: 'single' | 'minikube' | 'kind' | 'stacked' | 'external' | 'cloud' | 'bare' | 'vagrant'
-  /** The installed release, `1.33` to `1.36` (default). The API is always that of 1.36. */
+  /** The installed release, from `1.33` to the simulated one (default). The API is always that of the simulated release. */
   readonly kubernetesVersion?: string
   /**
    * Changes the topology before it starts. An entry that names one of its machines changes it; any other adds one.

@@ -1,4 +1,5 @@
 // The steps of the installation guide for one bare machine, each with a command that performs it on Debian.
+import { simulatedVersion } from '#common/recording/kubernetes-version.ts'
 import type { MachineView } from '#workers/contract/views.ts'
 import type { SetupText } from '../../i18n/explain/setup.ts'
 import type { ReadonlyMirror } from '../../state/cluster/cluster-store.ts'
@@ -10,7 +11,7 @@ export type SetupStep = {
   readonly command: string | undefined
 }
 
-const repository = 'https://pkgs.k8s.io/core:/stable:/v1.36/deb'
+const repository = `https://pkgs.k8s.io/core:/stable:/v${simulatedVersion}/deb`
 const keyring = '/etc/apt/keyrings/kubernetes.gpg'
 
 const scripts = {

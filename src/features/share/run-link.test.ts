@@ -42,6 +42,14 @@ describe('a run as a link', () => {
     expect((await packRun({ recording, view, name: '' })).length).toBeLessThan(700)
   })
 
+  test.each([
+    [3, '1.36'],
+    [[3, '1.34'], '1.34'],
+  ])('with the topology %j has nodes at %s', async (topology, version) => {
+    const shared = await unpackRun(packed({ version: 2, seed: 1, topology, inputs: [], untilMs: 0 }))
+    expect(shared.recording.topology.kubernetesVersion).toBe(version)
+  })
+
   test('of a custom topology includes its machines', async () => {
     const machines = recording.topology.machines.map((machine) => ({ ...machine, cpuMillis: 16_000 }))
     const own = { recording: { ...recording, topology: { ...recording.topology, machines } }, view: {}, name: '' }

@@ -87,17 +87,19 @@ export async function unpackRun(hash: string): Promise<SharedRun> {
   }
 }
 
-/** The default topology of Kubernetes 1.36 is encoded as its worker count. */
-function shortened(topology: Topology): Topology | number {
+/** The default topology is encoded as its worker count and version. A count alone means `unrecordedVersion`. */
+function shortened(topology: Topology): Topology | readonly [workers: number, version: string] {
+  const { kubernetesVersion = unrecordedVersion } = topology
   const workers = topology.machines.filter(({ role }) => role === 'worker').length
-  return JSON.stringify(topologyOf(workers, 'single', unrecordedVersion, 'page')) === JSON.stringify(topology)
-    ? workers
+  return JSON.stringify(topologyOf(workers, 'single', kubernetesVersion, 'page')) === JSON.stringify(topology)
+    ? [workers, kubernetesVersion]
     : topology
 }
 
 function lengthened(topology: unknown): unknown {
-  return typeof topology === 'number' && Number.isInteger(topology) && topology >= 0 && topology <= 5000
-    ? topologyOf(topology, 'single', unrecordedVersion, 'page')
+  const [workers, version]: readonly unknown[] = Array.isArray(topology) ? topology : [topology, unrecordedVersion]
+  return typeof workers === 'number' && Number.isInteger(workers) && workers >= 0 && workers <= 5000
+    ? topologyOf(workers, 'single', String(version), 'page')
     : topology
 }
 

@@ -218,6 +218,7 @@ export function runResizer(host: Host): void {
     })
     const message = 'Waiting for user to (re-)start a pod to finish file system resize of volume on node.'
     const conditions = [
+      ...(status.conditions ?? []).filter(({ type }) => type !== 'FileSystemResizePending'),
       { type: 'FileSystemResizePending', status: 'True', message, lastTransitionTime: host.clock.timestamp() },
     ]
     await client.patch(

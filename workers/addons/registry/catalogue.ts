@@ -1,5 +1,6 @@
 // Registry metadata for an image: its digests, configuration and layers, with roughly realistic sizes.
 
+import { parseRelease } from '../../apimachinery/release-history.ts'
 import type { KnownImage } from '../../images/known-image.ts'
 import type { ImageConfig } from '../../protocols/containerd.ts'
 import { knownVersionLabel, versionLabel } from '../../protocols/registry.ts'
@@ -13,9 +14,17 @@ export type RegistryImage = {
   readonly layers: readonly { readonly digest: string; readonly size: number }[]
 }
 
+/** Later releases of Kubernetes have this one's layer sizes, so that a new version does not change the timing of every seed. */
+const sizedMinor = 36
+
 /** The image metadata for a tag or digest. */
 export function describeTag(image: KnownImage, tag: string): RegistryImage | 'not-found' {
-  return hasTag(image, tag) ? describe(image, tag) : 'not-found'
+  if (!hasTag(image, tag)) return 'not-found'
+  const own = describe(image, tag)
+  const { minor = 0, patch = 0 } = parseRelease(tag) ?? {}
+  if (minor <= sizedMinor || !image.repository.startsWith('registry.k8s.io/')) return own
+  const { layers } = describe(image, `v1.${sizedMinor}.${patch}`)
+  return { ...own, layers: own.layers.map((layer, i) => ({ ...layer, size: layers[i]?.size ?? 0 })) }
 }
 
 function describe(image: KnownImage, tag: string): RegistryImage {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { parseImageReference } from '../../apimachinery/image-reference.ts'
 import type { ImageConfig } from '../../protocols/containerd.ts'
 import { knownVersionLabel, versionLabel } from '../../protocols/registry.ts'
-import { describeTag } from './catalogue.ts'
+import { describeTag, type RegistryImage } from './catalogue.ts'
 import { clusterImages } from './cluster-images.ts'
 import { findTaggedImage } from './public-images.ts'
 
@@ -68,3 +68,10 @@ it.each([
   ['registry:2', { Cmd: ['/etc/docker/registry/config.yml'] }],
   ['registry:3', { Cmd: ['/etc/distribution/config.yml'] }],
 ])('%s has the configuration of its Dockerfile', (name, config) => expect(configOf(name)).toMatchObject(config))
+
+it('gives a later release of Kubernetes its own digests, and the layer sizes of 1.36', () => {
+  const image = { repository: 'registry.k8s.io/kube-proxy', megabytes: 36.9, layers: 5 }
+  const [old, later] = ['v1.36.2', 'v1.38.2'].map((tag) => (describeTag(image, tag) as RegistryImage).layers)
+  expect(later?.map(({ size }) => size)).toEqual(old?.map(({ size }) => size))
+  expect(later?.[0]?.digest).not.toBe(old?.[0]?.digest)
+})

@@ -1,9 +1,9 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2. Objects are shared by reference and never changed.
+// Written by scripts/gen-api-types.mjs from api-facts.json. Objects are shared by reference and never changed.
 import type { LabelSelector, ObjectMeta } from '../../apimachinery/meta-types.ts'
 import type { PersistentVolumeClaim, PodTemplateSpec } from '../../apis/core/types.ts'
 export type ControllerRevision = {
   readonly apiVersion?: string | undefined
-  readonly data?: Readonly<Record<string, unknown>> | undefined
+  readonly data: Readonly<Record<string, unknown>>
   readonly kind?: string | undefined
   readonly metadata: ObjectMeta
   readonly revision: number
@@ -198,5 +198,5 @@ export type StatefulSetStatus = {
 
 export type StatefulSetUpdateStrategy = {
   readonly rollingUpdate?: RollingUpdateStatefulSetStrategy | undefined
-  readonly type?: 'OnDelete' | 'RollingUpdate' | undefined
+  readonly type?: 'OnDelete' | 'Recreate' | 'RollingUpdate' | undefined
 }

@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2. Objects are shared by reference and never changed.
+// Written by scripts/gen-api-types.mjs from api-facts.json. Objects are shared by reference and never changed.
 import type { ObjectMeta } from '../../apimachinery/meta-types.ts'
 export type BoundObjectReference = {
   readonly apiVersion?: string | undefined
@@ -27,6 +27,7 @@ export type TokenRequest = {
 }
 
 export type TokenRequestSpec = {
+  readonly attestations?: Readonly<Record<string, readonly string[]>> | undefined
   readonly audiences?: readonly string[] | undefined
   readonly boundObjectRef?: BoundObjectReference | undefined
   readonly expirationSeconds?: number | undefined

@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2. Objects are shared by reference and never changed.
+// Written by scripts/gen-api-types.mjs from api-facts.json. Objects are shared by reference and never changed.
 import type { LabelSelector, ObjectMeta } from '../../apimachinery/meta-types.ts'
 export type ContainerResourceMetricSource = {
   readonly container: string
@@ -57,6 +57,7 @@ export type HorizontalPodAutoscalerBehavior = {
 export type HorizontalPodAutoscalerCondition = {
   readonly lastTransitionTime?: string | undefined
   readonly message?: string | undefined
+  readonly observedGeneration?: number | undefined
   readonly reason?: string | undefined
   readonly status: string
   readonly type: string

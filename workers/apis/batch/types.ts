@@ -1,6 +1,12 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2. Objects are shared by reference and never changed.
+// Written by scripts/gen-api-types.mjs from api-facts.json. Objects are shared by reference and never changed.
 import type { LabelSelector, ObjectMeta } from '../../apimachinery/meta-types.ts'
 import type { ObjectReference, PodTemplateSpec } from '../../apis/core/types.ts'
+import type {
+  WorkloadPodGroupDisruptionMode,
+  WorkloadPodGroupResourceClaim,
+  WorkloadPodGroupSchedulingConstraints,
+  WorkloadPodGroupSchedulingPolicy,
+} from '../../apis/scheduling/v1alpha3-types.ts'
 export type CronJob = {
   readonly apiVersion?: string | undefined
   readonly kind?: string | undefined
@@ -43,6 +49,13 @@ export type JobCondition = {
   readonly type: string
 }
 
+export type JobSchedulingConfiguration = {
+  readonly disruptionMode?: WorkloadPodGroupDisruptionMode | undefined
+  readonly resourceClaims?: readonly WorkloadPodGroupResourceClaim[] | undefined
+  readonly schedulingConstraints?: WorkloadPodGroupSchedulingConstraints | undefined
+  readonly schedulingPolicy?: WorkloadPodGroupSchedulingPolicy | undefined
+}
+
 export type JobSpec = {
   readonly activeDeadlineSeconds?: number | undefined
   readonly backoffLimit?: number | undefined
@@ -55,6 +68,7 @@ export type JobSpec = {
   readonly parallelism?: number | undefined
   readonly podFailurePolicy?: PodFailurePolicy | undefined
   readonly podReplacementPolicy?: 'Failed' | 'TerminatingOrFailed' | undefined
+  readonly scheduling?: JobSchedulingConfiguration | undefined
   readonly selector?: LabelSelector | undefined
   readonly successPolicy?: SuccessPolicy | undefined
   readonly suspend?: boolean | undefined

@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2. Objects are shared by reference and never changed.
+// Written by scripts/gen-api-types.mjs from api-facts.json. Objects are shared by reference and never changed.
 import type { Condition, LabelSelector, ObjectMeta } from '../../apimachinery/meta-types.ts'
 export type AWSElasticBlockStoreVolumeSource = {
   readonly fsType?: string | undefined
@@ -120,6 +120,7 @@ export type ClusterTrustBundleProjection = {
   readonly optional?: boolean | undefined
   readonly path: string
   readonly signerName?: string | undefined
+  readonly user?: number | undefined
 }
 
 export type ComponentCondition = {
@@ -172,6 +173,7 @@ export type ConfigMapProjection = {
 
 export type ConfigMapVolumeSource = {
   readonly defaultMode?: number | undefined
+  readonly defaultUser?: number | undefined
   readonly items?: readonly KeyToPath[] | undefined
   readonly name?: string | undefined
   readonly optional?: boolean | undefined
@@ -365,15 +367,18 @@ export type DownwardAPIVolumeFile = {
   readonly mode?: number | undefined
   readonly path: string
   readonly resourceFieldRef?: ResourceFieldSelector | undefined
+  readonly user?: number | undefined
 }
 
 export type DownwardAPIVolumeSource = {
   readonly defaultMode?: number | undefined
+  readonly defaultUser?: number | undefined
   readonly items?: readonly DownwardAPIVolumeFile[] | undefined
 }
 
 export type EmptyDirVolumeSource = {
   readonly medium?: string | undefined
+  readonly mode?: number | undefined
   readonly sizeLimit?: string | undefined
 }
 
@@ -487,6 +492,11 @@ export type EventSource = {
   readonly host?: string | undefined
 }
 
+export type EvictionResponder = {
+  readonly name: string
+  readonly priority: number
+}
+
 export type ExecAction = {
   readonly command?: readonly string[] | undefined
 }
@@ -535,6 +545,7 @@ export type GCEPersistentDiskVolumeSource = {
 }
 
 export type GRPCAction = {
+  readonly mode?: 'Plaintext' | 'TLS' | undefined
   readonly port: number
   readonly service?: string | undefined
 }
@@ -563,6 +574,7 @@ export type HTTPGetAction = {
   readonly httpHeaders?: readonly HTTPHeader[] | undefined
   readonly path?: string | undefined
   readonly port: number | string
+  readonly protocol?: 'HTTP1' | 'HTTP2' | undefined
   readonly scheme?: 'HTTP' | 'HTTPS' | undefined
 }
 
@@ -635,6 +647,7 @@ export type KeyToPath = {
   readonly key: string
   readonly mode?: number | undefined
   readonly path: string
+  readonly user?: number | undefined
 }
 
 export type Lifecycle = {
@@ -816,10 +829,22 @@ export type NodeAffinity = {
   readonly requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector | undefined
 }
 
+export type NodeAllocatableMappedResources = {
+  readonly name: string
+  readonly quantity: string
+}
+
+export type NodeAllocatableOverheadResources = {
+  readonly name: string
+  readonly perContainer?: string | undefined
+  readonly perPod?: string | undefined
+}
+
 export type NodeAllocatableResourceClaimStatus = {
   readonly containers?: readonly string[] | undefined
+  readonly mapping?: readonly NodeAllocatableMappedResources[] | undefined
+  readonly overhead?: readonly NodeAllocatableOverheadResources[] | undefined
   readonly resourceClaimName: string
-  readonly resources: Readonly<Record<string, string>>
 }
 
 export type NodeCondition = {
@@ -848,6 +873,10 @@ export type NodeDaemonEndpoints = {
 
 export type NodeFeatures = {
   readonly supplementalGroupsPolicy?: boolean | undefined
+}
+
+export type NodePodPreemptionPolicy = {
+  readonly disableResizePreemption?: readonly string[] | undefined
 }
 
 export type NodeRuntimeHandler = {
@@ -880,6 +909,7 @@ export type NodeSpec = {
   readonly externalID?: string | undefined
   readonly podCIDR?: string | undefined
   readonly podCIDRs?: readonly string[] | undefined
+  readonly podPreemptionPolicy?: NodePodPreemptionPolicy | undefined
   readonly providerID?: string | undefined
   readonly taints?: readonly Taint[] | undefined
   readonly unschedulable?: boolean | undefined
@@ -916,6 +946,7 @@ export type NodeSystemInfo = {
   readonly machineID: string
   readonly operatingSystem: string
   readonly osImage: string
+  readonly runningInUserNamespace?: boolean | undefined
   readonly swap?: NodeSwapStatus | undefined
   readonly systemUUID: string
 }
@@ -979,6 +1010,7 @@ export type PersistentVolumeClaimStatus = {
   readonly capacity?: Readonly<Record<string, string>> | undefined
   readonly conditions?: readonly PersistentVolumeClaimCondition[] | undefined
   readonly currentVolumeAttributesClassName?: string | undefined
+  readonly healthStatus?: VolumeHealthStatus | undefined
   readonly modifyVolumeStatus?: ModifyVolumeStatus | undefined
   readonly phase?: 'Bound' | 'Lost' | 'Pending' | undefined
 }
@@ -1073,6 +1105,7 @@ export type PodCertificateProjection = {
   readonly keyType: string
   readonly maxExpirationSeconds?: number | undefined
   readonly signerName: string
+  readonly user?: number | undefined
   readonly userAnnotations?: Readonly<Record<string, string>> | undefined
 }
 
@@ -1158,6 +1191,7 @@ export type PodSpec = {
   readonly dnsPolicy?: 'ClusterFirst' | 'ClusterFirstWithHostNet' | 'Default' | 'None' | undefined
   readonly enableServiceLinks?: boolean | undefined
   readonly ephemeralContainers?: readonly EphemeralContainer[] | undefined
+  readonly evictionResponders?: readonly EvictionResponder[] | undefined
   readonly hostAliases?: readonly HostAlias[] | undefined
   readonly hostIPC?: boolean | undefined
   readonly hostNetwork?: boolean | undefined
@@ -1216,6 +1250,7 @@ export type PodStatus = {
   readonly resourceClaimStatuses?: readonly PodResourceClaimStatus[] | undefined
   readonly resources?: ResourceRequirements | undefined
   readonly startTime?: string | undefined
+  readonly volumeHealth?: readonly PodVolumeHealth[] | undefined
 }
 
 export type PodTemplate = {
@@ -1228,6 +1263,12 @@ export type PodTemplate = {
 export type PodTemplateSpec = {
   readonly metadata?: Partial<ObjectMeta> | undefined
   readonly spec: PodSpec
+}
+
+export type PodVolumeHealth = {
+  readonly healthConditions?: readonly VolumeHealthCondition[] | undefined
+  readonly lastTransitionTime?: string | undefined
+  readonly name: string
 }
 
 export type PortStatus = {
@@ -1262,6 +1303,7 @@ export type Probe = {
 
 export type ProjectedVolumeSource = {
   readonly defaultMode?: number | undefined
+  readonly defaultUser?: number | undefined
   readonly sources?: readonly VolumeProjection[] | undefined
 }
 
@@ -1464,6 +1506,7 @@ export type SecretReference = {
 
 export type SecretVolumeSource = {
   readonly defaultMode?: number | undefined
+  readonly defaultUser?: number | undefined
   readonly items?: readonly KeyToPath[] | undefined
   readonly optional?: boolean | undefined
   readonly secretName?: string | undefined
@@ -1505,6 +1548,7 @@ export type ServiceAccountTokenProjection = {
   readonly audience?: string | undefined
   readonly expirationSeconds?: number | undefined
   readonly path: string
+  readonly user?: number | undefined
 }
 
 export type ServicePort = {
@@ -1665,7 +1709,19 @@ export type VolumeDevice = {
   readonly name: string
 }
 
+export type VolumeHealthCondition = {
+  readonly message?: string | undefined
+  readonly reason: string
+  readonly status: 'DataLoss' | 'Degraded' | 'Inaccessible'
+}
+
+export type VolumeHealthStatus = {
+  readonly healthConditions?: readonly VolumeHealthCondition[] | undefined
+  readonly lastTransitionTime?: string | undefined
+}
+
 export type VolumeMount = {
+  readonly bindMountOptions?: readonly string[] | undefined
   readonly mountPath: string
   readonly mountPropagation?: 'Bidirectional' | 'HostToContainer' | 'None' | undefined
   readonly name: string

@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2. Objects are shared by reference and never changed.
+// Written by scripts/gen-api-types.mjs from api-facts.json. Objects are shared by reference and never changed.
 
 import type { ObjectMeta } from '../../apimachinery/meta-types.ts'
 import type { ObjectReference } from '../../apis/core/types.ts'

@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2. Objects are shared by reference and never changed.
+// Written by scripts/gen-api-types.mjs from api-facts.json. Objects are shared by reference and never changed.
 import type { ObjectMeta } from '../../apimachinery/meta-types.ts'
 export type ExemptPriorityLevelConfiguration = {
   readonly lendablePercent?: number | undefined
@@ -22,7 +22,7 @@ export type FlowSchemaCondition = {
   readonly message?: string | undefined
   readonly reason?: string | undefined
   readonly status?: string | undefined
-  readonly type?: string | undefined
+  readonly type: string
 }
 
 export type FlowSchemaSpec = {
@@ -48,7 +48,7 @@ export type LimitResponse = {
 export type LimitedPriorityLevelConfiguration = {
   readonly borrowingLimitPercent?: number | undefined
   readonly lendablePercent?: number | undefined
-  readonly limitResponse?: LimitResponse | undefined
+  readonly limitResponse: LimitResponse
   readonly nominalConcurrencyShares?: number | undefined
 }
 
@@ -76,7 +76,7 @@ export type PriorityLevelConfigurationCondition = {
   readonly message?: string | undefined
   readonly reason?: string | undefined
   readonly status?: string | undefined
-  readonly type?: string | undefined
+  readonly type: string
 }
 
 export type PriorityLevelConfigurationReference = {

@@ -1,7 +1,12 @@
 // Validates roles and bindings. Like pkg/apis/rbac/validation.
 import { type FieldError, invalid, notSupported, required } from '../../apimachinery/field-error.ts'
 import { nameIsDnsSubdomain } from '../../apimachinery/name-validation.ts'
-import { validateLabelSelector, validateObjectMeta, validateObjectMetaUpdate } from '../object-meta-validation.ts'
+import {
+  fieldIsImmutable,
+  validateLabelSelector,
+  validateObjectMeta,
+  validateObjectMetaUpdate,
+} from '../object-meta-validation.ts'
 import type {
   AggregationRule,
   ClusterRole,
@@ -84,7 +89,7 @@ export function validateBindingUpdate<T extends RoleBinding | ClusterRoleBinding
   const errors = [...ownErrors, ...ownErrors, ...validateObjectMetaUpdate(binding.metadata, old.metadata)]
   const { apiGroup, kind, name } = binding.roleRef
   if (apiGroup !== old.roleRef.apiGroup || kind !== old.roleRef.kind || name !== old.roleRef.name)
-    errors.push(invalid('roleRef', { APIGroup: apiGroup, Kind: kind, Name: name }, 'cannot change roleRef'))
+    errors.push(invalid('roleRef', { APIGroup: apiGroup, Kind: kind, Name: name }, fieldIsImmutable))
   return errors
 }
 

@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2. Objects are shared by reference and never changed.
+// Written by scripts/gen-api-types.mjs from api-facts.json. Objects are shared by reference and never changed.
 import type { Condition, ObjectMeta } from '../../apimachinery/meta-types.ts'
 import type { NodeSelector } from '../../apis/core/types.ts'
 export type AllocatedDeviceStatus = {
@@ -56,7 +56,7 @@ export type Device = {
   readonly capacity?: Readonly<Record<string, DeviceCapacity>> | undefined
   readonly consumesCounters?: readonly DeviceCounterConsumption[] | undefined
   readonly name: string
-  readonly nodeAllocatableResourceMappings?: Readonly<Record<string, NodeAllocatableResourceMapping>> | undefined
+  readonly nodeAllocatableResources?: Readonly<Record<string, NodeAllocatableResource>> | undefined
   readonly nodeName?: string | undefined
   readonly nodeSelector?: NodeSelector | undefined
   readonly taints?: readonly DeviceTaint[] | undefined
@@ -124,8 +124,14 @@ export type DeviceConstraint = {
 }
 
 export type DeviceCounterConsumption = {
+  readonly compatibilityGroups?: readonly string[] | undefined
   readonly counterSet: string
   readonly counters: Readonly<Record<string, Counter>>
+}
+
+export type DeviceDerivedAttribute = {
+  readonly expression: string
+  readonly name: string
 }
 
 export type DeviceRequest = {
@@ -144,6 +150,7 @@ export type DeviceRequestAllocationResult = {
   readonly pool: string
   readonly request: string
   readonly shareID?: string | undefined
+  readonly skipNodeOperations?: readonly string[] | undefined
   readonly tolerations?: readonly DeviceToleration[] | undefined
 }
 
@@ -155,6 +162,7 @@ export type DeviceSubRequest = {
   readonly allocationMode?: 'All' | 'ExactCount' | undefined
   readonly capacity?: CapacityRequirements | undefined
   readonly count?: number | undefined
+  readonly derivedAttributes?: readonly DeviceDerivedAttribute[] | undefined
   readonly deviceClassName: string
   readonly name: string
   readonly selectors?: readonly DeviceSelector[] | undefined
@@ -181,6 +189,7 @@ export type ExactDeviceRequest = {
   readonly allocationMode?: 'All' | 'ExactCount' | undefined
   readonly capacity?: CapacityRequirements | undefined
   readonly count?: number | undefined
+  readonly derivedAttributes?: readonly DeviceDerivedAttribute[] | undefined
   readonly deviceClassName: string
   readonly selectors?: readonly DeviceSelector[] | undefined
   readonly tolerations?: readonly DeviceToleration[] | undefined
@@ -192,9 +201,20 @@ export type NetworkDeviceData = {
   readonly ips?: readonly string[] | undefined
 }
 
-export type NodeAllocatableResourceMapping = {
-  readonly allocationMultiplier?: string | undefined
+export type NodeAllocatableMapping = {
   readonly capacityKey?: string | undefined
+  readonly capacityMultiplier?: string | undefined
+  readonly deviceMultiplier?: string | undefined
+}
+
+export type NodeAllocatableOverhead = {
+  readonly perContainer?: string | undefined
+  readonly perPod?: string | undefined
+}
+
+export type NodeAllocatableResource = {
+  readonly mapping?: NodeAllocatableMapping | undefined
+  readonly overhead?: NodeAllocatableOverhead | undefined
 }
 
 export type OpaqueDeviceConfiguration = {
@@ -258,7 +278,9 @@ export type ResourceSliceSpec = {
   readonly driver: string
   readonly nodeName?: string | undefined
   readonly nodeSelector?: NodeSelector | undefined
+  readonly partitionTypeAttribute?: string | undefined
   readonly perDeviceNodeSelection?: boolean | undefined
   readonly pool: ResourcePool
   readonly sharedCounters?: readonly CounterSet[] | undefined
+  readonly skipNodeOperations?: readonly string[] | undefined
 }

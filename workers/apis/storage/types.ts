@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2. Objects are shared by reference and never changed.
+// Written by scripts/gen-api-types.mjs from api-facts.json. Objects are shared by reference and never changed.
 import type { LabelSelector, ObjectMeta } from '../../apimachinery/meta-types.ts'
 import type { PersistentVolumeSpec, TopologySelectorTerm } from '../../apis/core/types.ts'
 export type CSIDriver = {
@@ -27,6 +27,7 @@ export type CSINode = {
   readonly kind?: string | undefined
   readonly metadata: ObjectMeta
   readonly spec: CSINodeSpec
+  readonly status?: CSINodeStatus | undefined
 }
 
 export type CSINodeDriver = {
@@ -38,6 +39,10 @@ export type CSINodeDriver = {
 
 export type CSINodeSpec = {
   readonly drivers: readonly CSINodeDriver[]
+}
+
+export type CSINodeStatus = {
+  readonly storageHealth?: readonly StorageHealth[] | undefined
 }
 
 export type CSIStorageCapacity = {
@@ -61,6 +66,20 @@ export type StorageClass = {
   readonly provisioner: string
   readonly reclaimPolicy?: 'Delete' | 'Recycle' | 'Retain' | undefined
   readonly volumeBindingMode?: 'Immediate' | 'WaitForFirstConsumer' | undefined
+}
+
+export type StorageHealth = {
+  readonly healthConditions?: readonly StorageHealthCondition[] | undefined
+  readonly name: string
+}
+
+export type StorageHealthCondition = {
+  readonly accessMode?: 'ReadOnlyMany' | 'ReadWriteMany' | 'ReadWriteOnce' | 'ReadWriteOncePod' | undefined
+  readonly lastTransitionTime?: string | undefined
+  readonly message?: string | undefined
+  readonly reason: string
+  readonly status: 'StorageDegraded' | 'StorageUnreachable'
+  readonly volumeMode?: 'Block' | 'Filesystem' | undefined
 }
 
 export type TokenRequest = {

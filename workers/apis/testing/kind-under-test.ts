@@ -46,10 +46,10 @@ export function updateErrors(kind: Kind, before: object, after: object): string[
     .map(formatFieldError)
 }
 
-/** The table cells, ten minutes after the simulation's epoch. */
+/** The cells of a list's only row, ten minutes after the simulation's epoch. */
 export function row(kind: Kind, object: object): unknown[] {
   const nowMs = Date.parse('2026-01-01T00:10:00Z')
-  return kind.columns.map((column) => column.cell(object as KubeObject, nowMs))
+  return kind.columns.map((column) => column.cell(object as KubeObject, nowMs, [object as KubeObject]))
 }
 
 export const meta = { name: 'x', namespace: 'default', uid: 'u-1', resourceVersion: '1' }

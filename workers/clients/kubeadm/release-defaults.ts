@@ -12,6 +12,7 @@ export type ImageTags = { readonly pause: string; readonly etcd: string; readonl
 
 /** The first minor release with these tags, newest first. */
 const tags: readonly (readonly [minor: number, pause: string, etcd: string, coredns: string])[] = [
+  [37, '3.10.2', '3.7.0-0', 'v1.14.6'],
   [36, '3.10.2', '3.6.8-0', 'v1.14.2'],
   [35, '3.10.1', '3.6.6-0', 'v1.13.1'],
   [34, '3.10.1', '3.6.4-0', 'v1.12.1'],
@@ -57,7 +58,7 @@ export function defaultImageRepository(own: string): string {
 
 /** The configuration API versions that a release reads; it writes the first. */
 export function configVersionsOf(minor: number): readonly string[] {
-  const versions = [minor >= 31 && 'v1beta4', minor >= 22 && 'v1beta3', minor < 26 && 'v1beta2']
+  const versions = [minor >= 31 && 'v1beta4', minor >= 22 && minor < 37 && 'v1beta3', minor < 26 && 'v1beta2']
   return versions.flatMap((version) => (version ? `kubeadm.k8s.io/${version}` : []))
 }
 

@@ -20,6 +20,12 @@ export const globalFlags: FlagTable = {
   password: { type: 'string', value: '', unsupported: true, help: 'Not supported: the API server knows no passwords' },
   profile: { type: 'string', value: 'none', unsupported: true, help: 'Not supported but for none' },
   'profile-output': { type: 'string', value: 'profile.pprof', help: 'Accepted, without effect' },
+  'proxy-url': {
+    type: 'string',
+    value: '',
+    unsupported: true,
+    help: 'Not supported: requests go to the server directly',
+  },
   'request-timeout': { type: 'string', value: '0', help: 'How long to wait for a single answer; 0: no limit.' },
   server: { type: 'string', short: 's', value: '', help: 'The address and port of the Kubernetes API server' },
   token: { type: 'string', value: '', help: 'Bearer token for authentication to the API server' },

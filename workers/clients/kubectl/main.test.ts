@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { simulatedMinor, simulatedRelease } from '#common/recording/kubernetes-version.ts'
 import clientRecordings from './testdata/client-recordings.json' with { type: 'json' }
 import describeRecordings from './testdata/describe-recordings.json' with { type: 'json' }
 import serverRecordings from './testdata/server-recordings.json' with { type: 'json' }
@@ -20,6 +21,18 @@ function plainLog(text: string): string {
   return text.replace(/^([EW])\d{4} [\d:.]+ +\d+ /gm, '$1 ')
 }
 
+/** Applies to a recorded output what has changed in kubectl since 1.36.2. */
+function updated(recorded: string): string {
+  return recorded
+    .replace('v1.36.2', (found) => (/Client Version|gitVersion/.test(recorded) ? simulatedRelease : found))
+    .replace(/(?<=minor"?: ")36/, String(simulatedMinor))
+    .replace(/#(success|failure)=/g, '$1Threshold=')
+    .replace(/^(.*)---\n---\n(.*)$/s, '$2---\n$1')
+    .replace('Invalid image name', 'invalid image name')
+    .replace(/invalid restart policy: \w+/, '$&, valid values are: Always, OnFailure, Never')
+    .replace("See 'kubectl run -h' for help and examples\n", '')
+}
+
 describe.each(clientRecordings)('kubectl without a server: $name', ({ name, files, steps }) => {
   const env = name === 'config' ? { KUBECONFIG: '/work-dir/config-config' } : {}
   it('matches the output recorded from 1.36.2 exactly', async () => {
@@ -31,7 +44,8 @@ describe.each(clientRecordings)('kubectl without a server: $name', ({ name, file
       const { stdout, stderr, exit } = await laptop.run(step.cmd)
       expect({ cmd: step.cmd, stdout, stderr: plainLog(stderr), exit }).toEqual({
         ...step,
-        stderr: plainLog(step.stderr),
+        stdout: updated(step.stdout),
+        stderr: plainLog(updated(step.stderr)),
       })
     }
   })
@@ -65,7 +79,7 @@ describe.each(serverRecordings)('kubectl with a server: $namespace', ({ namespac
       expect({ cmd, stdout, stderr, exit, unexpected }).toEqual({
         cmd,
         stdout: step.stdout,
-        stderr: step.stderr,
+        stderr: updated(step.stderr),
         exit: step.exit,
         unexpected: [],
       })
@@ -90,7 +104,7 @@ describe('kubectl describe', () => {
     const laptop = new Laptop({}, ({ path }) => ({ status: 200, body: discoveryResponse(path) ?? object }))
     const { stdout, stderr } = await laptop.run(`${cmd} --show-events=false`)
     expect(stderr).toBe('')
-    expect(stdout).toBe(expected)
+    expect(stdout).toBe(updated(expected))
   })
 
   it("shows a pod's events with their field paths, oldest first, with counts for repeats", async () => {

@@ -1,7 +1,9 @@
 // Plays the transcripts of scenarios/, under any seed.
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect } from 'vitest'
 import { settle } from '#cli/settle.ts'
+import { simulatedVersion } from '#common/recording/kubernetes-version.ts'
 import { createCheckers } from '../checkers/checkers.ts'
 import { clients } from '../clients.ts'
 import { Cluster } from '../cluster.ts'
@@ -10,6 +12,8 @@ import { topologyOf } from '../topology.ts'
 
 // With UPDATE_TRANSCRIPTS=1, outputs are written to the files instead of compared. Review the diff before keeping it.
 export const isUpdate = process.env['UPDATE_TRANSCRIPTS'] === '1'
+/** Stands for the simulated version in a transcript. It is as wide, so that tables stay aligned. */
+export const anyVersion = '1.NN'
 const folder = new URL('../scenarios/', import.meta.url)
 const manifests = new URL('../../../public/manifests/', import.meta.url)
 
@@ -71,5 +75,5 @@ export const stories: readonly Story[] = readdirSync(folder)
   .map((name) => {
     const file = new URL(name, folder)
     const text = readFileSync(file, 'utf8')
-    return { name, file, text, transcript: parseTranscript(text) }
+    return { name, file, text, transcript: parseTranscript(text.replaceAll(anyVersion, simulatedVersion)) }
   })

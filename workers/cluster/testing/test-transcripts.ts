@@ -1,9 +1,11 @@
 import { writeFileSync } from 'node:fs'
 import { it } from 'vitest'
+import { simulatedMinor } from '#common/recording/kubernetes-version.ts'
 import { isStep } from '../scenarios/transcript.ts'
-import { isUpdate, playStory, stories } from './story.ts'
+import { anyVersion, isUpdate, playStory, stories } from './story.ts'
 
 const seed = 1
+const version = new RegExp(String.raw`(?<![\d.:])1\.${simulatedMinor}(?=\.\d|/|_)`, 'g')
 
 /** `npm test` plays these. */
 const mainScenarios = ['guestbook.txt', 'node-lost.txt', 'rolling-update.txt', 'who-may-do-what.txt']
@@ -24,7 +26,7 @@ function rewrite(text: string, outputs: ReadonlyMap<number, string>): string {
     if (!lines[i]?.startsWith('$ ')) continue
     const output = outputs.get(i + 1) ?? ''
     while (i + 1 < lines.length && !isStep(lines[i + 1] ?? '')) i++
-    if (output !== '') kept.push(output)
+    if (output !== '') kept.push(output.replace(version, anyVersion))
     kept.push('')
   }
   return `${kept.join('\n').trimEnd()}\n`

@@ -1,5 +1,7 @@
 // The responses of a recorded Kubernetes 1.36.2, exchange by exchange.
+
 import { describe, expect, it } from 'vitest'
+import { simulatedMinor, simulatedRelease } from '#common/recording/kubernetes-version.ts'
 import { configMaps, namespaces } from '../../apis/resources.ts'
 import type { RestClient } from '../../client-go/rest-client.ts'
 import { ApiWorld } from './testing/api-world.ts'
@@ -8,6 +10,12 @@ import { GoldenReplay, type RecordedExchange, recordedExchanges } from './testin
 const revision = 'deployment.kubernetes.io/revision'
 
 const asController = { 'user-agent': 'kube-controller-manager/v1.36.2' }
+const currentVersion = {
+  gitVersion: simulatedRelease,
+  minor: String(simulatedMinor),
+  emulationMinor: String(simulatedMinor),
+  minCompatibilityMinor: String(simulatedMinor - 1),
+}
 const rootCertificate = {
   apiVersion: 'v1',
   kind: 'ConfigMap',
@@ -33,6 +41,7 @@ async function replay(
       for (const exchange of exchanges) {
         await before[exchange.id]?.(client)
         const { actual, expected } = await golden.send(exchange)
+        if (exchange.path === '/version') Object.assign((expected as { body: object }).body, currentVersion)
         expect.soft(actual, `${exchange.id}: ${exchange.method} ${exchange.path}`).toEqual(expected)
       }
     },

@@ -130,7 +130,7 @@ export const controllers: readonly NamedController[] = [
   }),
   lazyController({
     name: 'pvc-protection',
-    wokenBy: [{ resource: persistentVolumeClaims, concerns: isBeingDeleted }],
+    wokenBy: [{ resource: persistentVolumeClaims }],
     load: async () => (await import('./controllers/persistent-volume/storage-protection.ts')).startClaimProtection,
   }),
   lazyController({

@@ -6,7 +6,7 @@ export const catalog: FlagCatalog = {
     authentication-token-webhook-cache-ttl authentication-tolerate-lookup-failure:bool
     authorization-webhook-cache-authorized-ttl authorization-webhook-cache-unauthorized-ttl cert-dir
     cluster-name concurrent-cron-job-syncs concurrent-daemonset-syncs concurrent-deployment-syncs
-    concurrent-device-taint-eviction-syncs concurrent-endpoint-syncs concurrent-ephemeralvolume-syncs
+    concurrent-device-taint-eviction-syncs concurrent-disruption-syncs concurrent-endpoint-syncs concurrent-ephemeralvolume-syncs
     concurrent-gc-syncs concurrent-horizontal-pod-autoscaler-syncs concurrent-job-syncs
     concurrent-namespace-syncs concurrent-rc-syncs concurrent-replicaset-syncs
     concurrent-resource-quota-syncs concurrent-resourceclaim-syncs concurrent-service-endpoint-syncs

@@ -40,7 +40,7 @@ export function explained(scheduler: Scheduler, pod: PodInfo, outcome: Outcome):
   const said = deallocatesClaims ? [aboutClaims(scheduler, pod)] : []
   const tried = options ? preempt(scheduler, pod, filters ?? [], diagnosis, options) : undefined
   if (tried) said.push(`preemption: ${tried.message}`)
-  diagnosis.postFilterMessage = tried?.preemption === undefined ? said.join(', ') : ''
+  diagnosis.postFilterMessage = (tried?.preemption ? said.slice(-1) : said).join(', ')
   const { preemption, nominatedNode } = tried ?? { preemption: undefined, nominatedNode: undefined }
   return {
     ...outcome,

@@ -112,7 +112,11 @@ describe('kube-scheduler', () => {
     expect(cluster.pod('low')).toBeUndefined()
     expect(cluster.pod('high')?.spec.nodeName).toBe('n1')
     const reported = cluster.events.map(({ regarding, reason, note }) => [regarding?.name, reason, note])
-    expect(reported).toContainEqual(['high', 'FailedScheduling', '0/1 nodes are available: 1 Insufficient cpu.'])
+    expect(reported).toContainEqual([
+      'high',
+      'FailedScheduling',
+      '0/1 nodes are available: 1 Insufficient cpu. preemption: found a potential placement for pod on node n1, preempting 1 victims',
+    ])
     expect(reported).toContainEqual(['low', 'Preempted', 'Preempted by pod uid-high on node n1'])
   })
 

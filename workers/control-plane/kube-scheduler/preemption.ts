@@ -60,7 +60,8 @@ export function preempt(
   }
   if (candidates.length > 0) {
     const best = pickCandidate(candidates)
-    return { preemption: best, message: '', nominatedNode: best.node }
+    const message = `found a potential placement for pod on node ${best.node}, preempting ${best.victims.length} victims`
+    return { preemption: best, message, nominatedNode: best.node }
   }
   tried.absent = notHelpful
   const message = fitErrorMessage(tried, cache.list.length)

@@ -13,7 +13,7 @@ import type { Backend, ProxyConfig } from './rule-writer.ts'
 
 const otherSchedulers = ['dh', 'fo', 'lblc', 'lblcr', 'mh', 'nq', 'ovf', 'sed', 'twos']
 const ipvsDeprecation =
-  "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead."
+  "The ipvs proxier has been deprecated and will be disabled by default in Kubernetes 1.40 and removed in Kubernetes 1.43. Migrate to the 'nftables' proxier instead."
 
 export function backendFor(host: Host, mode: string, config: ProxyConfig): Backend {
   const { kernel } = host

@@ -24,7 +24,7 @@ const tables = {
     imageGCHighThresholdPercent:int32=85 imageGCLowThresholdPercent:int32=80
     imageMaximumGCAge:duration=0s imageMinimumGCAge:duration=2m0s iptablesDropBit:int32=15 iptablesMasqueradeBit:int32=14
     kernelMemcgNotification:bool kubeAPIBurst:int32=100 kubeAPIQPS:int32=50 kubeletCgroups kubeReservedCgroup logging:object
-    makeIPTablesUtilChains:bool=true maxOpenFiles:int64=1000000 memoryThrottlingFactor:float64=0.9 oomScoreAdj:int32=-999
+    makeIPTablesUtilChains:bool=true maxOpenFiles:int64=1000000 memoryThrottlingFactor:float64 oomScoreAdj:int32=-999
     protectKernelDefaults:bool registryBurst:int32=10 registryPullQPS:int32=5
     runtimeRequestTimeout:duration=2m0s seccompDefault:bool=false showHiddenMetricsForVersion
     streamingConnectionIdleTimeout:duration=4h0m0s systemCgroups systemReservedCgroup tlsCipherSuites:[]string tlsMinVersion
@@ -39,7 +39,7 @@ const tables = {
     shutdownGracePeriod:duration=0s shutdownGracePeriodByPodPriority:[]ShutdownGracePeriodByPodPriority
     shutdownGracePeriodCriticalPods:duration=0s singleProcessOOMKill:bool staticPodURLHeader:object
     topologyManagerPolicy=none topologyManagerPolicyOptions:object topologyManagerScope=container tracing:object
-    userNamespaces:object`,
+    userNamespaces:object defaultPodSysctls:object`,
 }
 
 /** Other values that mean what the default does. Machines here have no systemd-resolved, whose file kubeadm would name. */

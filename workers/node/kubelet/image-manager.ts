@@ -50,14 +50,13 @@ export class ImageManager {
     const image = container.image ?? ''
     const reference = parseImageReference(image)
     if (!reference) return this.#invalidName(pod, container, image)
-    const credentials = pod.spec.imagePullSecrets?.length
+    const { credentials, missing } = pod.spec.imagePullSecrets?.length
       ? await (await this.#host.load(() => import('./pull-secrets.ts'))).pullCredentials(
           objects,
-          this.#events,
           pod,
           reference.repository,
         )
-      : []
+      : { credentials: [], missing: [] }
     const policy = container.imagePullPolicy ?? (/:latest$|^[^:]*$/.test(image) ? 'Always' : 'IfNotPresent')
     if (policy !== 'Always') {
       const present = await this.#find(image)
@@ -79,7 +78,12 @@ export class ImageManager {
       this.#events.warning(pod, container.name, 'ErrImageNeverPull', message)
       return { failure: { reason: 'ErrImageNeverPull', message } }
     }
-    return this.#pull(pod, container, image, sandbox, credentials)
+    const outcome = await this.#pull(pod, container, image, sandbox, credentials)
+    if (missing.length > 0 && 'failure' in outcome && outcome.failure.reason === 'ErrImagePull') {
+      const text = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`
+      this.#events.warning(pod, '', 'FailedToRetrieveImagePullSecret', text)
+    }
+    return outcome
   }
 
   /** Clears the backoff state of a deleted pod. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { simulatedRelease } from '#common/recording/kubernetes-version.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
 import { nodeWorld } from './testing/node-world.ts'
 
@@ -26,7 +27,7 @@ describe('a node', () => {
     expect(api.events('worker-1')).toContain('NodeReady Node worker-1 status is now: NodeReady')
     expect(node().status).toMatchObject({
       capacity: { cpu: '4', memory: '8388604Ki', pods: '110' },
-      nodeInfo: { kubeletVersion: 'v1.36.2', containerRuntimeVersion: 'containerd://2.1.5' },
+      nodeInfo: { kubeletVersion: simulatedRelease, containerRuntimeVersion: 'containerd://2.1.5' },
     })
   })
 

@@ -4,16 +4,14 @@ import { at, parseJson } from '../../apimachinery/json-value.ts'
 import type { Pod, Secret } from '../../apis/core/types.ts'
 import { secrets } from '../../apis/resources.ts'
 import { credentialsFor } from '../../oci/docker-config.ts'
-import type { PodEvents } from './pod/pod-events.ts'
 import { NotSyncedError, type WatchedObjects } from './watched-objects.ts'
 
-/** A Secret that is missing gets a warning, and one of another type is skipped. */
+/** Also names the Secrets that are missing. One of another type is skipped. */
 export async function pullCredentials(
   objects: WatchedObjects,
-  events: PodEvents,
   pod: Pod,
   repository: string,
-): Promise<string[]> {
+): Promise<{ readonly credentials: readonly string[]; readonly missing: readonly string[] }> {
   const { uid = '', namespace = '' } = pod.metadata
   const found: string[] = []
   const missing: string[] = []
@@ -25,14 +23,7 @@ export async function pullCredentials(
     if (secret) found.push(...credentialsIn(secret, repository))
     else missing.push(name)
   }
-  if (missing.length > 0)
-    events.warning(
-      pod,
-      '',
-      'FailedToRetrieveImagePullSecret',
-      `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`,
-    )
-  return found
+  return { credentials: found, missing }
 }
 
 export function credentialsIn(secret: Secret, repository: string): string[] {

@@ -11,7 +11,7 @@ const groups: Readonly<Record<string, string>> = {
   'net.bridge': 'bridge-nf-call-arptables=1 bridge-nf-call-ip6tables=1 bridge-nf-call-iptables=1',
   'net.core': 'netdev_max_backlog=1000 rmem_max=212992 somaxconn=4096 wmem_max=212992',
   'net.ipv4':
-    'conf.all.forwarding=0 conf.all.route_localnet=0 conf.all.rp_filter=0 conf.default.rp_filter=2 ip_forward=0 ip_local_port_range=32768\t60999 ip_nonlocal_bind=0 ip_unprivileged_port_start=1024 ping_group_range=0\t2147483647 tcp_fin_timeout=60 tcp_keepalive_intvl=75 tcp_keepalive_probes=9 tcp_keepalive_time=7200 tcp_max_syn_backlog=512 tcp_rmem=4096\t131072\t6291456 tcp_syncookies=1 tcp_tw_reuse=2 tcp_wmem=4096\t16384\t4194304',
+    'conf.all.forwarding=0 conf.all.route_localnet=0 conf.all.rp_filter=0 conf.default.rp_filter=2 ip_forward=0 ip_local_port_range=32768\t60999 ip_nonlocal_bind=0 ip_unprivileged_port_start=1024 ping_group_range=0\t2147483647 tcp_fin_timeout=60 tcp_keepalive_intvl=75 tcp_keepalive_probes=9 tcp_keepalive_time=7200 tcp_max_syn_backlog=512 tcp_notsent_lowat=4294967295 tcp_rmem=4096\t131072\t6291456 tcp_slow_start_after_idle=1 tcp_syncookies=1 tcp_tw_reuse=2 tcp_wmem=4096\t16384\t4194304',
   'net.ipv6.conf': 'all.disable_ipv6=0 all.forwarding=0 default.disable_ipv6=0 default.forwarding=0 lo.disable_ipv6=0',
   'net.netfilter': 'nf_conntrack_max=262144 nf_conntrack_tcp_timeout_established=432000',
   vm: 'max_map_count=1048576 nr_hugepages=0 overcommit_memory=0 panic_on_oom=0 swappiness=60',

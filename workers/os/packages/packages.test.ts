@@ -1,4 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
+import { simulatedVersion as minor, simulatedMinor } from '#common/recording/kubernetes-version.ts'
+import { newestPatches } from '../../apimachinery/minor-releases.ts'
 import { machineWorld } from '../../cluster/testing/machine-world.ts'
 import { binary } from '../fs/executable.ts'
 
@@ -8,9 +10,11 @@ it('a simulated, held, declined or impossible installation changes nothing', asy
   const { run, disk } = await machineWorld()
   await run('apt-mark hold kubelet')
   const before = disk.changes()
-  expect(await run('apt-get install -s kubeadm=1.36.3-*')).toContain('Inst kubeadm [1.36.2-1.1] (1.36.3-1.1')
+  expect(await run(`apt-get install -s kubeadm=${minor}.3-*`)).toContain(
+    `Inst kubeadm [${minor}.2-1.1] (${minor}.3-1.1`,
+  )
   expect(await run('apt-get install -y kubelet')).toMatch(/without --allow-change-held-packages.\n\[100\]$/)
-  expect(await run('apt-get install -y kubeadm=1.36.1-1.1')).toMatch(/without --allow-downgrades.\n\[100\]$/)
+  expect(await run(`apt-get install -y kubeadm=${minor}.1-1.1`)).toMatch(/without --allow-downgrades.\n\[100\]$/)
   expect(await run('apt-get remove kubeadm')).toMatch(/Abort.\n\[1\]$/)
   expect(await run('apt-get install kubeadm missing')).toContain('Unable to locate package missing')
   expect(disk.changes()).toEqual(before)
@@ -20,7 +24,10 @@ it('an upgrade replaces binaries, keeps configuration and skips held packages', 
   const { run, disk } = await machineWorld()
   disk.install('/etc/default/kubelet', 'mine')
   await run('apt-mark hold kubectl', 'apt-get upgrade -y')
-  expect(await run(version, 'dpkg -l kube*')).toMatch(/^v1.36.4\n.*hi {2}kubectl +1.36.2.*ii {2}kubelet +1.36.4/s)
+  const newest = `${minor}.${newestPatches[simulatedMinor]}`
+  expect(await run(version, 'dpkg -l kube*')).toMatch(
+    new RegExp(`^v${newest}\n.*hi  kubectl +${minor}.2.*ii  kubelet +${newest}`, 's'),
+  )
   expect(disk.readText('/etc/default/kubelet')).toBe('mine')
 })
 

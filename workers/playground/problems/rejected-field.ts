@@ -34,7 +34,7 @@ export function rejectedField(
   if (message.includes('metadata.annotations: Too long'))
     return { fault: JSON.stringify(document).length > maxObjectBytes ? 'too-large-to-store' : 'too-large', field: '' }
   if (detail.includes('does not match template')) return { fault: 'selector', field }
-  if (/is immutable|may not change|updates to statefulset spec/.test(detail)) return { fault: 'immutable', field }
+  if (/is immutable|may not change/.test(detail)) return { fault: 'immutable', field }
   return { fault: /^Required value(,|$)/.test(detail) ? 'required' : 'other', field }
 }
 

@@ -10,7 +10,7 @@ containerd config default | sed 's/SystemdCgroup = false/SystemdCgroup = true/' 
 systemctl restart containerd
 
 # Kubernetes
-url=https://pkgs.k8s.io/core:/stable:/v1.36/deb
+url=https://pkgs.k8s.io/core:/stable:/v{{KUBERNETES_VERSION}}/deb
 curl -fsSL $url/Release.key | gpg --dearmor >/etc/apt/keyrings/k8s.gpg
 echo "deb [signed-by=/etc/apt/keyrings/k8s.gpg] $url/ /" >/etc/apt/sources.list.d/k8s.list
 apt-get update -qq; apt-get install -y -qq kubelet kubeadm kubectl

@@ -8,7 +8,7 @@ apt-get update; apt-get install -y containerd curl gpg jq
 mkdir -p /etc/containerd /etc/apt/keyrings
 containerd config default | sed '/SystemdCgroup/s/false/true/' > /etc/containerd/config.toml
 systemctl restart containerd
-url=https://pkgs.k8s.io/core:/stable:/v1.36/deb
+url=https://pkgs.k8s.io/core:/stable:/v{{KUBERNETES_VERSION}}/deb
 curl -fsSL $url/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg
 echo "deb [signed-by=/etc/apt/keyrings/k8s.gpg] $url/ /" > /etc/apt/sources.list.d/k8s.list
 apt-get update; apt-get install -y kubelet kubeadm kubectl

@@ -3,9 +3,10 @@ mkdir -p /opt/answers
 kubectl create namespace "$NS"
 add_app billing 1 'nodeName: control-plane'
 ssh worker-1 bash -e <<'EOF'
-sed -i s/v1.36/v1.35/ /etc/apt/sources.list.d/kubernetes.list
+version={{KUBERNETES_VERSION}}; previous=1.$((${version#1.} - 1))
+sed -i s/v$version/v$previous/ /etc/apt/sources.list.d/kubernetes.list
 apt-get update
-apt-get install -y --allow-downgrades --allow-change-held-packages {kubeadm,kubelet,kubectl}='1.35.1-*'
+apt-get install -y --allow-downgrades --allow-change-held-packages {kubeadm,kubelet,kubectl}="$previous.1-*"
 apt-mark hold kubeadm kubelet kubectl
 echo 'maxPods: 60' >> /var/lib/kubelet/config.yaml
 systemctl daemon-reload

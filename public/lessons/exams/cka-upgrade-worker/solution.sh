@@ -3,12 +3,12 @@ kubectl drain worker-1 --ignore-daemonsets --delete-emptydir-data
 exit
 ssh worker-1
 sudo -i
-sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list
+sed -i 's/v1\.[0-9]*/v{{KUBERNETES_VERSION}}/' /etc/apt/sources.list.d/kubernetes.list
 apt-get update
 apt-mark unhold kubeadm kubelet kubectl
-apt-get install -y 'kubeadm=1.36.2-*'
+apt-get install -y 'kubeadm={{KUBERNETES_VERSION}}.2-*'
 kubeadm upgrade node
-apt-get install -y 'kubelet=1.36.2-*' 'kubectl=1.36.2-*'
+apt-get install -y 'kubelet={{KUBERNETES_VERSION}}.2-*' 'kubectl={{KUBERNETES_VERSION}}.2-*'
 apt-mark hold kubeadm kubelet kubectl
 systemctl daemon-reload
 systemctl restart kubelet

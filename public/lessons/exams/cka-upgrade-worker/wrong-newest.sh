@@ -1,7 +1,7 @@
 exit
 ssh worker-1
 sudo -i
-sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list; apt-get update; apt-mark unhold kubeadm kubelet kubectl
+sed -i 's/v1\.[0-9]*/v{{KUBERNETES_VERSION}}/' /etc/apt/sources.list.d/kubernetes.list; apt-get update; apt-mark unhold kubeadm kubelet kubectl
 exit
 exit
 ssh control-plane

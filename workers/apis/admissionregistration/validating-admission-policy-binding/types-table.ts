@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2; the notation is explained in openapi.ts.
+// Written by scripts/gen-api-types.mjs from api-facts.json; the notation is explained in openapi.ts.
 import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const admissionregistrationValidatingAdmissionPolicyBindingTypes: TypeTable = {

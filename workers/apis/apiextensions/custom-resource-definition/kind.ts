@@ -40,7 +40,27 @@ export const implementation = defineImplementation<CustomResourceDefinition>({
   },
   columns: [
     nameColumn,
+    { name: 'Scope', type: 'string', cell: ({ spec }) => spec.scope },
+    {
+      name: 'Versions',
+      type: 'string',
+      cell: ({ spec }) =>
+        spec.versions
+          .flatMap(({ name, served, storage }) => (served ? [storage ? `${name}(storage)` : name] : []))
+          .sort()
+          .join(),
+    },
     { name: 'Created At', type: 'date', cell: ({ metadata }) => metadata.creationTimestamp ?? null },
+    { name: 'Group', type: 'string', priority: 1, cell: ({ spec }) => spec.group },
+    { name: 'Kind', type: 'string', priority: 1, cell: ({ spec }) => spec.names.kind },
+    { name: 'ShortNames', type: 'string', priority: 1, cell: ({ spec }) => spec.names.shortNames?.join() ?? '' },
+    {
+      name: 'Established',
+      type: 'boolean',
+      priority: 1,
+      cell: ({ status }) =>
+        status?.conditions?.some((one) => one.type === 'Established' && one.status === 'True') ?? false,
+    },
   ],
 })
 

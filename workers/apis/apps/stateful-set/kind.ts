@@ -15,9 +15,8 @@ export const implementation = defineImplementation<StatefulSet>({
   types: appsStatefulSetTypes,
   defaults: defaultStatefulSet,
   strategy: {
-    prepareForCreate: (statefulSet) =>
-      startGeneration(withoutMaxUnavailable(statefulSet), { replicas: 0, availableReplicas: 0 }),
-    prepareForUpdate: (statefulSet, old) => updateSpec(withoutMaxUnavailable(statefulSet), old),
+    prepareForCreate: (statefulSet) => startGeneration(statefulSet, { replicas: 0, availableReplicas: 0 }),
+    prepareForUpdate: updateSpec,
     validate: validateStatefulSet,
     validateUpdate: validateStatefulSetUpdate,
     warnings: statefulSetWarnings,
@@ -43,16 +42,6 @@ export const implementation = defineImplementation<StatefulSet>({
   ],
 })
 
-/** `maxUnavailable` is dropped silently, because its feature gate is disabled in 1.36. */
-function withoutMaxUnavailable(statefulSet: StatefulSet): StatefulSet {
-  const { updateStrategy } = statefulSet.spec
-  if (updateStrategy?.rollingUpdate?.maxUnavailable === undefined) return statefulSet
-  const { maxUnavailable: _maxUnavailable, ...rollingUpdate } = updateStrategy.rollingUpdate
-  return withFields(statefulSet, {
-    spec: withFields(statefulSet.spec, { updateStrategy: withFields(updateStrategy, { rollingUpdate }) }),
-  })
-}
-
 /** Like SetDefaults_StatefulSet. */
 function defaultStatefulSet(statefulSet: StatefulSet): StatefulSet {
   const spec = fillIn(statefulSet.spec, { podManagementPolicy: 'OrderedReady', replicas: 1, revisionHistoryLimit: 10 })
@@ -63,7 +52,9 @@ function defaultStatefulSet(statefulSet: StatefulSet): StatefulSet {
   return withFields(statefulSet, {
     spec: withFields(spec, {
       updateStrategy: isRolling
-        ? withFields(strategy, { rollingUpdate: fillIn(strategy.rollingUpdate ?? {}, { partition: 0 }) })
+        ? withFields(strategy, {
+            rollingUpdate: fillIn(strategy.rollingUpdate ?? {}, { partition: 0, maxUnavailable: 1 }),
+          })
         : strategy,
       persistentVolumeClaimRetentionPolicy: fillIn(spec.persistentVolumeClaimRetentionPolicy ?? {}, {
         whenDeleted: 'Retain',

@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2; the notation is explained in openapi.ts.
+// Written by scripts/gen-api-types.mjs from api-facts.json; the notation is explained in openapi.ts.
 import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const appsStatefulSetTypes: TypeTable = {
@@ -7,12 +7,12 @@ export const appsStatefulSetTypes: TypeTable = {
     kind: 's',
     apiVersion: 's',
     metadata: 'meta.v1.ObjectMeta|w|G=ObjectMeta',
-    spec: 'apps.v1.StatefulSetSpec|w',
+    spec: 'apps.v1.StatefulSetSpec|R|w',
     status: 'apps.v1.StatefulSetStatus|w',
   },
   'apps.v1.StatefulSetCondition': {
-    type: 's|R|w|g=v1.StatefulSetConditionType',
-    status: 's|R|w|g=v1.ConditionStatus',
+    type: 's|w|g=v1.StatefulSetConditionType',
+    status: 's|w|g=v1.ConditionStatus',
     lastTransitionTime: 't|w',
     reason: 's',
     message: 's',
@@ -48,7 +48,7 @@ export const appsStatefulSetTypes: TypeTable = {
     availableReplicas: 'i|w',
   },
   'apps.v1.StatefulSetUpdateStrategy': {
-    type: 's|e=OnDelete,RollingUpdate|g=v1.StatefulSetUpdateStrategyType',
+    type: 's|e=OnDelete,Recreate,RollingUpdate|g=v1.StatefulSetUpdateStrategyType',
     rollingUpdate: 'apps.v1.RollingUpdateStatefulSetStrategy|p',
   },
   'core.v1.ModifyVolumeStatus': {
@@ -79,5 +79,10 @@ export const appsStatefulSetTypes: TypeTable = {
     allocatedResourceStatuses: '{s|g=v1.ClaimResourceStatus',
     currentVolumeAttributesClassName: 's|p',
     modifyVolumeStatus: 'core.v1.ModifyVolumeStatus|p',
+    healthStatus: 'core.v1.VolumeHealthStatus|p',
+  },
+  'core.v1.VolumeHealthStatus': {
+    healthConditions: '[core.v1.VolumeHealthCondition|m=status|k=status=,reason=',
+    lastTransitionTime: 't|w',
   },
 }

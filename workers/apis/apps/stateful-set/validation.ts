@@ -1,13 +1,15 @@
 // Like pkg/apis/apps/validation ValidateStatefulSet.
 import { deepEqual } from '#workers/apimachinery/deep-equal.ts'
-import { type FieldError, forbidden, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
+import { type FieldError, invalid, notSupported, required } from '#workers/apimachinery/field-error.ts'
 import { dns1123LabelErrors, nameIsDnsLabel } from '#workers/apimachinery/name-validation.ts'
 import { validateClaimSpec } from '../../core/persistent-volume-claim/validation.ts'
 import { validateTemplateMetadata } from '../../core/pod/validation.ts'
-import type { PodTemplateSpec } from '../../core/types.ts'
+import type { PersistentVolumeClaim, PodTemplateSpec } from '../../core/types.ts'
 import { isZero, validateAtMost100Percent, validateIntOrPercent } from '../../int-or-percent.ts'
 import { internalObject } from '../../internal-json.ts'
 import {
+  fieldIsImmutable,
+  validateImmutable,
   validateLabelSelector,
   validateNonNegative,
   validateObjectMeta,
@@ -98,27 +100,23 @@ function validateUpdateStrategy(strategy: StatefulSetUpdateStrategy): FieldError
   return [...errors, ...validateAtMost100Percent(maxUnavailable, at)]
 }
 
-/** The mutable fields of the spec. */
-const changeable = {
-  replicas: undefined,
-  template: undefined,
-  updateStrategy: undefined,
-  minReadySeconds: undefined,
-  ordinals: undefined,
-  revisionHistoryLimit: undefined,
-  persistentVolumeClaimRetentionPolicy: undefined,
-}
-
 export function validateStatefulSetUpdate(statefulSet: StatefulSet, old: StatefulSet): FieldError[] {
   const errors = validateObjectMetaUpdate(statefulSet.metadata, old.metadata)
   if (statefulSet.spec === old.spec) return errors
-  errors.push(...validateSpec(statefulSet.spec))
-  if (!deepEqual({ ...statefulSet.spec, ...changeable }, { ...old.spec, ...changeable })) {
-    const fields =
-      "'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds'"
-    errors.push(forbidden('spec', `updates to statefulset spec for fields other than ${fields} are forbidden`))
+  const { spec } = statefulSet
+  errors.push(...validateSpec(spec), ...validateImmutable(spec.selector, old.spec.selector, 'spec.selector'))
+  if (!deepEqual(spec.volumeClaimTemplates, old.spec.volumeClaimTemplates)) {
+    const shown = spec.volumeClaimTemplates?.map(internalClaim) ?? null
+    errors.push(invalid('spec.volumeClaimTemplates', shown, fieldIsImmutable))
   }
+  for (const name of ['serviceName', 'podManagementPolicy'] as const)
+    errors.push(...validateImmutable(spec[name] ?? '', old.spec[name] ?? '', `spec.${name}`))
   return errors
+}
+
+/** The internal type embeds its metadata, whose fields therefore come first and keep their JSON names. */
+function internalClaim(claim: PersistentVolumeClaim): object {
+  return { ...claim.metadata, ...internalObject('core.v1.PersistentVolumeClaim', claim, ['spec', 'status']) }
 }
 
 const parts = ['readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas']

@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2; the notation is explained in openapi.ts.
+// Written by scripts/gen-api-types.mjs from api-facts.json; the notation is explained in openapi.ts.
 import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const autoscalingHorizontalPodAutoscalerTypes: TypeTable = {
@@ -49,6 +49,7 @@ export const autoscalingHorizontalPodAutoscalerTypes: TypeTable = {
     lastTransitionTime: 't|w',
     reason: 's',
     message: 's',
+    observedGeneration: 'l|p',
   },
   'autoscaling.v2.HorizontalPodAutoscalerSpec': {
     scaleTargetRef: 'autoscaling.v2.CrossVersionObjectReference|R|w',

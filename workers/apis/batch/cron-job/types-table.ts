@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2; the notation is explained in openapi.ts.
+// Written by scripts/gen-api-types.mjs from api-facts.json; the notation is explained in openapi.ts.
 import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const batchCronJobTypes: TypeTable = {
@@ -24,6 +24,12 @@ export const batchCronJobTypes: TypeTable = {
     lastScheduleTime: 't|p',
     lastSuccessfulTime: 't|p',
   },
+  'batch.v1.JobSchedulingConfiguration': {
+    schedulingPolicy: 'scheduling.v1alpha3.WorkloadPodGroupSchedulingPolicy|p',
+    schedulingConstraints: 'scheduling.v1alpha3.WorkloadPodGroupSchedulingConstraints|p',
+    disruptionMode: 'scheduling.v1alpha3.WorkloadPodGroupDisruptionMode|p',
+    resourceClaims: '[scheduling.v1alpha3.WorkloadPodGroupResourceClaim|m=name|k=name=',
+  },
   'batch.v1.JobSpec': {
     parallelism: 'i|p',
     completions: 'i|p',
@@ -41,6 +47,7 @@ export const batchCronJobTypes: TypeTable = {
     suspend: 'b|p',
     podReplacementPolicy: 's|e=Failed,TerminatingOrFailed|p|g=v1.PodReplacementPolicy',
     managedBy: 's|p',
+    scheduling: 'batch.v1.JobSchedulingConfiguration|p',
   },
   'batch.v1.JobTemplateSpec': { metadata: 'meta.v1.ObjectMeta|w|G=ObjectMeta', spec: 'batch.v1.JobSpec|w' },
   'batch.v1.PodFailurePolicy': { rules: '[batch.v1.PodFailurePolicyRule|R|w' },
@@ -60,4 +67,23 @@ export const batchCronJobTypes: TypeTable = {
   },
   'batch.v1.SuccessPolicy': { rules: '[batch.v1.SuccessPolicyRule|R|w' },
   'batch.v1.SuccessPolicyRule': { succeededIndexes: 's|p', succeededCount: 'i|p' },
+  'scheduling.v1alpha3.TopologyConstraint': { key: 's|R|w' },
+  'scheduling.v1alpha3.WorkloadPodGroupAllDisruptionMode': {},
+  'scheduling.v1alpha3.WorkloadPodGroupBasicSchedulingPolicy': {},
+  'scheduling.v1alpha3.WorkloadPodGroupDisruptionMode': {
+    single: 'scheduling.v1alpha3.WorkloadPodGroupSingleDisruptionMode|p',
+    all: 'scheduling.v1alpha3.WorkloadPodGroupAllDisruptionMode|p',
+  },
+  'scheduling.v1alpha3.WorkloadPodGroupGangSchedulingPolicy': { minCount: 'i|p' },
+  'scheduling.v1alpha3.WorkloadPodGroupResourceClaim': {
+    name: 's|R|w',
+    resourceClaimName: 's|p',
+    resourceClaimTemplateName: 's|p',
+  },
+  'scheduling.v1alpha3.WorkloadPodGroupSchedulingConstraints': { topology: '[scheduling.v1alpha3.TopologyConstraint' },
+  'scheduling.v1alpha3.WorkloadPodGroupSchedulingPolicy': {
+    basic: 'scheduling.v1alpha3.WorkloadPodGroupBasicSchedulingPolicy|p',
+    gang: 'scheduling.v1alpha3.WorkloadPodGroupGangSchedulingPolicy|p',
+  },
+  'scheduling.v1alpha3.WorkloadPodGroupSingleDisruptionMode': {},
 }

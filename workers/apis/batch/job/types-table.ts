@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2; the notation is explained in openapi.ts.
+// Written by scripts/gen-api-types.mjs from api-facts.json; the notation is explained in openapi.ts.
 import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const batchJobTypes: TypeTable = {
@@ -17,6 +17,12 @@ export const batchJobTypes: TypeTable = {
     reason: 's',
     message: 's',
   },
+  'batch.v1.JobSchedulingConfiguration': {
+    schedulingPolicy: 'scheduling.v1alpha3.WorkloadPodGroupSchedulingPolicy|p',
+    schedulingConstraints: 'scheduling.v1alpha3.WorkloadPodGroupSchedulingConstraints|p',
+    disruptionMode: 'scheduling.v1alpha3.WorkloadPodGroupDisruptionMode|p',
+    resourceClaims: '[scheduling.v1alpha3.WorkloadPodGroupResourceClaim|m=name|k=name=',
+  },
   'batch.v1.JobSpec': {
     parallelism: 'i|p',
     completions: 'i|p',
@@ -34,6 +40,7 @@ export const batchJobTypes: TypeTable = {
     suspend: 'b|p',
     podReplacementPolicy: 's|e=Failed,TerminatingOrFailed|p|g=v1.PodReplacementPolicy',
     managedBy: 's|p',
+    scheduling: 'batch.v1.JobSchedulingConfiguration|p',
   },
   'batch.v1.JobStatus': {
     conditions: '[batch.v1.JobCondition|m=type',
@@ -66,4 +73,23 @@ export const batchJobTypes: TypeTable = {
   'batch.v1.SuccessPolicy': { rules: '[batch.v1.SuccessPolicyRule|R|w' },
   'batch.v1.SuccessPolicyRule': { succeededIndexes: 's|p', succeededCount: 'i|p' },
   'batch.v1.UncountedTerminatedPods': { succeeded: '[s|set|g=types.UID', failed: '[s|set|g=types.UID' },
+  'scheduling.v1alpha3.TopologyConstraint': { key: 's|R|w' },
+  'scheduling.v1alpha3.WorkloadPodGroupAllDisruptionMode': {},
+  'scheduling.v1alpha3.WorkloadPodGroupBasicSchedulingPolicy': {},
+  'scheduling.v1alpha3.WorkloadPodGroupDisruptionMode': {
+    single: 'scheduling.v1alpha3.WorkloadPodGroupSingleDisruptionMode|p',
+    all: 'scheduling.v1alpha3.WorkloadPodGroupAllDisruptionMode|p',
+  },
+  'scheduling.v1alpha3.WorkloadPodGroupGangSchedulingPolicy': { minCount: 'i|p' },
+  'scheduling.v1alpha3.WorkloadPodGroupResourceClaim': {
+    name: 's|R|w',
+    resourceClaimName: 's|p',
+    resourceClaimTemplateName: 's|p',
+  },
+  'scheduling.v1alpha3.WorkloadPodGroupSchedulingConstraints': { topology: '[scheduling.v1alpha3.TopologyConstraint' },
+  'scheduling.v1alpha3.WorkloadPodGroupSchedulingPolicy': {
+    basic: 'scheduling.v1alpha3.WorkloadPodGroupBasicSchedulingPolicy|p',
+    gang: 'scheduling.v1alpha3.WorkloadPodGroupGangSchedulingPolicy|p',
+  },
+  'scheduling.v1alpha3.WorkloadPodGroupSingleDisruptionMode': {},
 }

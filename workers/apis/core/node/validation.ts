@@ -30,7 +30,9 @@ export function validateNodeUpdate(node: Node, old: Node): FieldError[] {
     errors.push(forbidden('spec.podCIDRs', 'node updates may not change podCIDR except from "" to valid'))
   }
   if (old.spec?.providerID && old.spec.providerID !== node.spec?.providerID) {
-    errors.push(forbidden('spec.providerID', 'node updates may not change providerID except from "" to valid'))
+    errors.push(
+      invalid('spec.providerID', null, `field cannot be ${node.spec?.providerID ? 'modified' : 'cleared'} once set`),
+    )
   }
   if (node.spec?.taints !== old.spec?.taints) errors.push(...validateTaints(node.spec?.taints ?? []))
   if (!deepEqual(rest(node), rest(old))) errors.push(forbidden('spec', otherFields))

@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2; the notation is explained in openapi.ts.
+// Written by scripts/gen-api-types.mjs from api-facts.json; the notation is explained in openapi.ts.
 import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const corePersistentVolumeClaimTypes: TypeTable = {
@@ -30,5 +30,10 @@ export const corePersistentVolumeClaimTypes: TypeTable = {
     allocatedResourceStatuses: '{s|g=v1.ClaimResourceStatus',
     currentVolumeAttributesClassName: 's|p',
     modifyVolumeStatus: 'core.v1.ModifyVolumeStatus|p',
+    healthStatus: 'core.v1.VolumeHealthStatus|p',
+  },
+  'core.v1.VolumeHealthStatus': {
+    healthConditions: '[core.v1.VolumeHealthCondition|m=status|k=status=,reason=',
+    lastTransitionTime: 't|w',
   },
 }

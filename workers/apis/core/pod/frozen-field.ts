@@ -3,8 +3,6 @@ import type { PodSpec } from '../types.ts'
 import { internalPodSpec } from './internal-pod.ts'
 
 const namedInError = /(spec\.\w+): Forbidden: (pod updates may not add or remove|existing toleration can not)/
-/** The internal spec has these in its security context. */
-const movedField = /^(Host(Network|PID|IPC|Users)|ShareProcessNamespace)$/
 
 /** The first field of the pod or of a container, such as `spec.containers[0].env`. `old` is the spec that was to change. */
 export function frozenField(error: string, old: PodSpec): string | undefined {
@@ -30,7 +28,6 @@ export function frozenField(error: string, old: PodSpec): string | undefined {
   const keyAt = (depth: number): string =>
     lines.findLast((line) => line.startsWith(`${' '.repeat(depth)}"`))?.split('"')[1] ?? ''
   const field = keyAt(1)
-  if (field === 'SecurityContext' && movedField.test(keyAt(2))) return `spec.${externalName(keyAt(2))}`
   if (!/^(Init)?Containers$/.test(field)) return `spec.${externalName(field)}`
   const ofList = lines.slice(lines.findLastIndex((line) => line.startsWith(' "')))
   const index = ofList.filter((line) => line === '  {').length - 1

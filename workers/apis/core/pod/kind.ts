@@ -9,6 +9,7 @@ import { defaultPod } from './defaults.ts'
 import { withLabelValues } from './label-keys.ts'
 import { oldAnnotationRules } from './old-annotations.ts'
 import { podQosClass } from './qos-class.ts'
+import { rareFieldRules } from './rare-fields.ts'
 import { podColumns } from './table.ts'
 import { validatePod, validatePodStatusUpdate } from './validation.ts'
 import { podWarnings } from './warnings.ts'
@@ -26,7 +27,8 @@ export const podKind = defineKind<Pod>({
   defaults: defaultPod,
   openForUpdate: update.open,
   strategy: {
-    prepareForCreate: (pod) => {
+    prepareForCreate: (admitted) => {
+      const pod = rareFieldRules()?.withPodRequests(admitted) ?? admitted
       const spec = withLabelValues(oldAnnotationRules()?.withAppArmorFields(pod) ?? pod.spec, pod.metadata)
       return joined(pod, {
         metadata: joined(pod.metadata, { generation: 1 }),

@@ -1,4 +1,4 @@
-// `spec.resources`: pod-level resources, which the containers share. Like defaultPodRequests in pkg/apis/core/v1 and
+// `spec.resources`: pod-level resources, which the containers share. Like DefaultPodLevelResources in pkg/api/pod and
 // validatePodResources in pkg/apis/core/validation.
 import { type FieldError, forbidden, invalid, notSupported } from '#workers/apimachinery/field-error.ts'
 import { formatQuantity } from '#workers/apimachinery/quantity.ts'
@@ -11,7 +11,10 @@ import { validateResources } from './resource-validation.ts'
 
 type Which = 'requests' | 'limits'
 
-/** If a pod has limits, its requests default to those of its containers, or else to the limits. */
+/**
+ * A pod's requests default to those of its containers, or else to its limits. A requested resource that every container limits
+ * then gets their sum as its limit, or the request if that is more.
+ */
 export function withPodRequests(pod: Pod): Pod {
   const { spec } = pod
   const { resources } = spec
@@ -21,13 +24,18 @@ export function withPodRequests(pod: Pod): Pod {
     resources.limits ?? {},
     Object.fromEntries(ofContainers(spec, 'limits').filter(([name]) => isUnasked(name))),
   )
-  if (Object.keys(limits).length === 0) return pod
   const defaults = [
     ...Object.entries(limits).filter(([name]) => isShared(name)),
     ...ofContainers(spec, 'requests').filter(([name]) => isShared(name) && !isHugePages(name)),
   ]
   const requests = fillIn(resources.requests ?? {}, Object.fromEntries(defaults))
-  return withFields(pod, { spec: withFields(spec, { resources: withFields(resources, { limits, requests }) }) })
+  const containers = [...spec.containers, ...(spec.initContainers ?? [])]
+  const sums = ofContainers(spec, 'limits')
+    .filter(([name]) => requests[name] && containers.every((one) => one.resources?.limits?.[name]))
+    .map(([name, sum]) => [name, exceeds(requests[name] ?? '0', sum) ? requests[name] : sum])
+  const all = fillIn(limits, Object.fromEntries(sums))
+  const amounts = { requests, ...(Object.keys(all).length > 0 && { limits: all }) }
+  return withFields(pod, { spec: withFields(spec, { resources: withFields(resources, amounts) }) })
 }
 
 export function validatePodResources(spec: PodSpec, path: string): FieldError[] {

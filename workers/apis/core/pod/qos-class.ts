@@ -7,9 +7,11 @@ type Amounts = Readonly<Record<string, string>>
 /** The QoS class, which affects the order of eviction under memory pressure. Like ComputePodQOS. */
 export function podQosClass(pod: Pod): 'Guaranteed' | 'Burstable' | 'BestEffort' {
   // Pod-level resources take precedence over those of the containers.
-  const containers = pod.spec.resources
-    ? [pod.spec]
-    : [...(pod.spec.containers ?? []), ...(pod.spec.initContainers ?? [])]
+  const { requests, limits } = pod.spec.resources ?? {}
+  const containers =
+    Object.keys({ ...requests, ...limits }).length > 0
+      ? [pod.spec]
+      : [...(pod.spec.containers ?? []), ...(pod.spec.initContainers ?? [])]
   const counted = ['cpu', 'memory']
   const has = (amounts: Amounts | undefined, name: string) =>
     amounts !== undefined && Object.hasOwn(amounts, name) && (parseQuantity(amounts[name] ?? '')?.units ?? 0n) > 0n

@@ -21,10 +21,6 @@ export function validatePodSecurityContext(
   context.supplementalGroups?.forEach((group, i) => {
     errors.push(...validateId(group, `${path}.supplementalGroups[${i}]`))
   })
-  if (shared.shareProcessNamespace && shared.hostPID) {
-    const detail = 'ShareProcessNamespace and HostPID cannot both be enabled'
-    errors.push(invalid(`${path}.shareProcessNamespace`, true, detail))
-  }
   errors.push(...(rareFieldRules()?.validateSysctls(context, shared, `${path}.sysctls`) ?? []))
   const fsPolicy: string | undefined = context.fsGroupChangePolicy
   if (fsPolicy !== undefined && fsPolicy !== 'Always' && fsPolicy !== 'OnRootMismatch') {

@@ -30,6 +30,10 @@ export function validatePodSpec(spec: PodSpec, path: string): FieldError[] {
   if (spec.securityContext) {
     errors.push(...validatePodSecurityContext(spec.securityContext, spec, `${path}.securityContext`))
   }
+  if (spec.shareProcessNamespace && spec.hostPID) {
+    const detail = 'ShareProcessNamespace and HostPID cannot both be enabled'
+    errors.push(invalid(`${path}.shareProcessNamespace`, true, detail))
+  }
   errors.push(...(rare?.validateHostUsers(spec, path) ?? []))
   if (spec.affinity) errors.push(...validateAffinity(spec.affinity, `${path}.affinity`))
   errors.push(...(rare?.validateDns(spec, `${path}.dnsConfig`) ?? []))

@@ -87,7 +87,7 @@ describe('an invalid pod is rejected with upstream messages', () => {
     [{ os: { name: 'plan9' } }, 'spec.os: Unsupported value: "plan9": supported values: "linux", "windows"'],
     [
       { hostPID: true, shareProcessNamespace: true },
-      'spec.securityContext.shareProcessNamespace: Invalid value: true: ShareProcessNamespace and HostPID cannot both be enabled',
+      'spec.shareProcessNamespace: Invalid value: true: ShareProcessNamespace and HostPID cannot both be enabled',
     ],
     [
       { volumes: [{ name: 'v', emptyDir: { sizeLimit: '-1' } }] },

@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2; the notation is explained in openapi.ts.
+// Written by scripts/gen-api-types.mjs from api-facts.json; the notation is explained in openapi.ts.
 import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const flowcontrolFlowSchemaTypes: TypeTable = {
@@ -7,11 +7,11 @@ export const flowcontrolFlowSchemaTypes: TypeTable = {
     kind: 's',
     apiVersion: 's',
     metadata: 'meta.v1.ObjectMeta|w|G=ObjectMeta',
-    spec: 'flowcontrol.v1.FlowSchemaSpec|w',
+    spec: 'flowcontrol.v1.FlowSchemaSpec|R|w',
     status: 'flowcontrol.v1.FlowSchemaStatus|w',
   },
   'flowcontrol.v1.FlowSchemaCondition': {
-    type: 's|g=v1.FlowSchemaConditionType',
+    type: 's|R|g=v1.FlowSchemaConditionType',
     status: 's|g=v1.ConditionStatus',
     lastTransitionTime: 't|w',
     reason: 's',

@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2; the notation is explained in openapi.ts.
+// Written by scripts/gen-api-types.mjs from api-facts.json; the notation is explained in openapi.ts.
 import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const flowcontrolPriorityLevelConfigurationTypes: TypeTable = {
@@ -9,7 +9,7 @@ export const flowcontrolPriorityLevelConfigurationTypes: TypeTable = {
   },
   'flowcontrol.v1.LimitedPriorityLevelConfiguration': {
     nominalConcurrencyShares: 'i|p|w',
-    limitResponse: 'flowcontrol.v1.LimitResponse|w',
+    limitResponse: 'flowcontrol.v1.LimitResponse|R|w',
     lendablePercent: 'i|p',
     borrowingLimitPercent: 'i|p',
   },
@@ -17,11 +17,11 @@ export const flowcontrolPriorityLevelConfigurationTypes: TypeTable = {
     kind: 's',
     apiVersion: 's',
     metadata: 'meta.v1.ObjectMeta|w|G=ObjectMeta',
-    spec: 'flowcontrol.v1.PriorityLevelConfigurationSpec|w',
+    spec: 'flowcontrol.v1.PriorityLevelConfigurationSpec|R|w',
     status: 'flowcontrol.v1.PriorityLevelConfigurationStatus|w',
   },
   'flowcontrol.v1.PriorityLevelConfigurationCondition': {
-    type: 's|g=v1.PriorityLevelConfigurationConditionType',
+    type: 's|R|g=v1.PriorityLevelConfigurationConditionType',
     status: 's|g=v1.ConditionStatus',
     lastTransitionTime: 't|w',
     reason: 's',

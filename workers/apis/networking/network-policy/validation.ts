@@ -60,7 +60,7 @@ function validatePort({ protocol, port, endPort }: NetworkPolicyPort, path: stri
   errors.push(...portNumberErrors(port).map((text) => invalid(`${path}.port`, port, text)))
   if (endPort === undefined) return errors
   // Upstream quotes the port here.
-  if (endPort < port) errors.push(invalid(`${path}.endPort`, port, 'must be greater than or equal to `port`'))
+  if (endPort < port) wrongEnd('must be greater than or equal to `port`')
   for (const text of portNumberErrors(endPort)) wrongEnd(text)
   return errors
 }

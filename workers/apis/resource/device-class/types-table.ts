@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2; the notation is explained in openapi.ts.
+// Written by scripts/gen-api-types.mjs from api-facts.json; the notation is explained in openapi.ts.
 import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const resourceDeviceClassTypes: TypeTable = {
@@ -7,7 +7,7 @@ export const resourceDeviceClassTypes: TypeTable = {
     kind: 's',
     apiVersion: 's',
     metadata: 'meta.v1.ObjectMeta|w|G=ObjectMeta',
-    spec: 'resource.v1.DeviceClassSpec|R|w',
+    spec: 'resource.v1.DeviceClassSpec|w',
   },
   'resource.v1.DeviceClassConfiguration': { opaque: 'resource.v1.OpaqueDeviceConfiguration|p|I=DeviceConfiguration' },
   'resource.v1.DeviceClassSpec': {

@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2; the notation is explained in openapi.ts.
+// Written by scripts/gen-api-types.mjs from api-facts.json; the notation is explained in openapi.ts.
 import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const resourceResourceClaimTemplateTypes: TypeTable = {
@@ -18,6 +18,7 @@ export const resourceResourceClaimTemplateTypes: TypeTable = {
     matchAttribute: 's|p|g=v1.FullyQualifiedName',
     distinctAttribute: 's|p|g=v1.FullyQualifiedName',
   },
+  'resource.v1.DeviceDerivedAttribute': { name: 's|R|w|g=v1.FullyQualifiedName', expression: 's|R|w' },
   'resource.v1.DeviceRequest': {
     name: 's|R|w',
     exactly: 'resource.v1.ExactDeviceRequest|p',
@@ -32,6 +33,7 @@ export const resourceResourceClaimTemplateTypes: TypeTable = {
     count: 'l',
     tolerations: '[resource.v1.DeviceToleration',
     capacity: 'resource.v1.CapacityRequirements|p',
+    derivedAttributes: '[resource.v1.DeviceDerivedAttribute',
   },
   'resource.v1.DeviceToleration': {
     key: 's',
@@ -48,6 +50,7 @@ export const resourceResourceClaimTemplateTypes: TypeTable = {
     adminAccess: 'b|p',
     tolerations: '[resource.v1.DeviceToleration',
     capacity: 'resource.v1.CapacityRequirements|p',
+    derivedAttributes: '[resource.v1.DeviceDerivedAttribute',
   },
   'resource.v1.OpaqueDeviceConfiguration': { driver: 's|R|w', parameters: 'o|R|w' },
   'resource.v1.ResourceClaimSpec': { devices: 'resource.v1.DeviceClaim|w' },
@@ -55,10 +58,10 @@ export const resourceResourceClaimTemplateTypes: TypeTable = {
     kind: 's',
     apiVersion: 's',
     metadata: 'meta.v1.ObjectMeta|w|G=ObjectMeta',
-    spec: 'resource.v1.ResourceClaimTemplateSpec|R|w',
+    spec: 'resource.v1.ResourceClaimTemplateSpec|w',
   },
   'resource.v1.ResourceClaimTemplateSpec': {
     metadata: 'meta.v1.ObjectMeta|w|G=ObjectMeta',
-    spec: 'resource.v1.ResourceClaimSpec|R|w',
+    spec: 'resource.v1.ResourceClaimSpec|w',
   },
 }

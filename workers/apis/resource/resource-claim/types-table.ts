@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2; the notation is explained in openapi.ts.
+// Written by scripts/gen-api-types.mjs from api-facts.json; the notation is explained in openapi.ts.
 import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const resourceResourceClaimTypes: TypeTable = {
@@ -41,6 +41,7 @@ export const resourceResourceClaimTypes: TypeTable = {
     matchAttribute: 's|p|g=v1.FullyQualifiedName',
     distinctAttribute: 's|p|g=v1.FullyQualifiedName',
   },
+  'resource.v1.DeviceDerivedAttribute': { name: 's|R|w|g=v1.FullyQualifiedName', expression: 's|R|w' },
   'resource.v1.DeviceRequest': {
     name: 's|R|w',
     exactly: 'resource.v1.ExactDeviceRequest|p',
@@ -57,6 +58,7 @@ export const resourceResourceClaimTypes: TypeTable = {
     bindingFailureConditions: '[s',
     shareID: 's|p|g=types.UID',
     consumedCapacity: '{q',
+    skipNodeOperations: '[s|set|g=v1.SkipNodeOperation',
   },
   'resource.v1.DeviceSelector': { cel: 'resource.v1.CELDeviceSelector|p|G=CEL' },
   'resource.v1.DeviceSubRequest': {
@@ -67,6 +69,7 @@ export const resourceResourceClaimTypes: TypeTable = {
     count: 'l',
     tolerations: '[resource.v1.DeviceToleration',
     capacity: 'resource.v1.CapacityRequirements|p',
+    derivedAttributes: '[resource.v1.DeviceDerivedAttribute',
   },
   'resource.v1.DeviceToleration': {
     key: 's',
@@ -83,6 +86,7 @@ export const resourceResourceClaimTypes: TypeTable = {
     adminAccess: 'b|p',
     tolerations: '[resource.v1.DeviceToleration',
     capacity: 'resource.v1.CapacityRequirements|p',
+    derivedAttributes: '[resource.v1.DeviceDerivedAttribute',
   },
   'resource.v1.NetworkDeviceData': { interfaceName: 's', ips: '[s|G=IPs', hardwareAddress: 's' },
   'resource.v1.OpaqueDeviceConfiguration': { driver: 's|R|w', parameters: 'o|R|w' },
@@ -90,7 +94,7 @@ export const resourceResourceClaimTypes: TypeTable = {
     kind: 's',
     apiVersion: 's',
     metadata: 'meta.v1.ObjectMeta|w|G=ObjectMeta',
-    spec: 'resource.v1.ResourceClaimSpec|R|w',
+    spec: 'resource.v1.ResourceClaimSpec|w',
     status: 'resource.v1.ResourceClaimStatus|w',
   },
   'resource.v1.ResourceClaimConsumerReference': {

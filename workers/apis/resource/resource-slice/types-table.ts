@@ -1,4 +1,4 @@
-// Written by scripts/gen-api-types.mjs from the facts of Kubernetes v1.36.2; the notation is explained in openapi.ts.
+// Written by scripts/gen-api-types.mjs from api-facts.json; the notation is explained in openapi.ts.
 import type { TypeTable } from '#workers/apimachinery/schema.ts'
 
 export const resourceResourceSliceTypes: TypeTable = {
@@ -23,7 +23,7 @@ export const resourceResourceSliceTypes: TypeTable = {
     bindingConditions: '[s',
     bindingFailureConditions: '[s',
     allowMultipleAllocations: 'b|p',
-    nodeAllocatableResourceMappings: '{resource.v1.NodeAllocatableResourceMapping',
+    nodeAllocatableResources: '{resource.v1.NodeAllocatableResource',
   },
   'resource.v1.DeviceAttribute': {
     int: 'l|p|G=IntValue',
@@ -36,14 +36,27 @@ export const resourceResourceSliceTypes: TypeTable = {
     versions: '[s|G=VersionValues',
   },
   'resource.v1.DeviceCapacity': { value: 'q|R|w', requestPolicy: 'resource.v1.CapacityRequestPolicy|p' },
-  'resource.v1.DeviceCounterConsumption': { counterSet: 's|R|w', counters: '{resource.v1.Counter|R' },
+  'resource.v1.DeviceCounterConsumption': {
+    counterSet: 's|R|w',
+    counters: '{resource.v1.Counter|R',
+    compatibilityGroups: '[s',
+  },
   'resource.v1.DeviceTaint': {
     key: 's|R|w',
     value: 's',
     effect: 's|e=NoExecute,NoSchedule,None|R|w|g=v1.DeviceTaintEffect',
     timeAdded: 't|p',
   },
-  'resource.v1.NodeAllocatableResourceMapping': { capacityKey: 's|p|g=v1.QualifiedName', allocationMultiplier: 'q|p' },
+  'resource.v1.NodeAllocatableMapping': {
+    capacityKey: 's|p|g=v1.QualifiedName',
+    capacityMultiplier: 'q|p',
+    deviceMultiplier: 'q|p',
+  },
+  'resource.v1.NodeAllocatableOverhead': { perPod: 'q|p', perContainer: 'q|p' },
+  'resource.v1.NodeAllocatableResource': {
+    mapping: 'resource.v1.NodeAllocatableMapping|p',
+    overhead: 'resource.v1.NodeAllocatableOverhead|p',
+  },
   'resource.v1.ResourcePool': { name: 's|R|w', generation: 'l|R|w', resourceSliceCount: 'l|R|w' },
   'resource.v1.ResourceSlice': {
     kind: 's',
@@ -60,5 +73,7 @@ export const resourceResourceSliceTypes: TypeTable = {
     devices: '[resource.v1.Device',
     perDeviceNodeSelection: 'b|p',
     sharedCounters: '[resource.v1.CounterSet',
+    partitionTypeAttribute: 's|p|g=v1.FullyQualifiedName',
+    skipNodeOperations: '[s|set|g=v1.SkipNodeOperation',
   },
 }

@@ -21,7 +21,8 @@ export const storageClassKind = defineKind<StorageClass>({
       name: 'Name',
       type: 'string',
       format: 'name',
-      cell: (object) => `${object.metadata.name}${isDefaultClass(object) ? ' (default)' : ''}`,
+      cell: (object, _, listed = []) =>
+        `${object.metadata.name}${object === effectiveDefault(listed) ? ' (default)' : ''}`,
     },
     { name: 'Provisioner', type: 'string', cell: ({ provisioner }) => provisioner },
     { name: 'ReclaimPolicy', type: 'string', cell: ({ reclaimPolicy }) => reclaimPolicy ?? 'Delete' },
@@ -30,6 +31,12 @@ export const storageClassKind = defineKind<StorageClass>({
     ageColumn,
   ],
 })
+
+/** The newest default class; of equals, the first listed. As upstream, only a list marks it. */
+function effectiveDefault(classes: readonly StorageClass[]): StorageClass | undefined {
+  const createdMs = ({ metadata }: StorageClass): number => Date.parse(metadata.creationTimestamp ?? '')
+  return classes.filter(isDefaultClass).sort((a, b) => createdMs(b) - createdMs(a))[0]
+}
 
 /** Like storageutil.IsDefaultAnnotation. */
 function isDefaultClass({ metadata: { annotations } }: StorageClass): boolean {

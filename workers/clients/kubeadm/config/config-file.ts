@@ -137,7 +137,7 @@ function checkVersion(host: Host, apiVersion: string, kind: string): void {
       `WARNING: your configuration file uses a deprecated API spec: "${apiVersion}" (kind: "${kind}").\n`,
     )
   fail(
-    /^kubeadm\.k8s\.io\/v1(alpha\d|beta[12])$/.test(apiVersion)
+    /^kubeadm\.k8s\.io\/v1(alpha\d|beta[123])$/.test(apiVersion)
       ? `your configuration file uses an old API spec: "${apiVersion}" (kind: "${kind}"). This version of kubeadm reads ${versions.join(' and ')}`
       : `no kind "${kind}" is registered for version "${apiVersion}". This version of kubeadm reads ${versions.join(' and ')}`,
   )

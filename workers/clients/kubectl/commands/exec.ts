@@ -25,7 +25,7 @@ export const exec: Command = {
     if ((args.length === 0 || dashAt === 0) && files.length === 0)
       fail('pod, type/name or --filename must be specified')
     const [target = '', ...rest] = files.length > 0 ? ['', ...args] : args
-    if (dashAt < 0 && rest.length > 0)
+    if ((dashAt < 0 || dashAt > 1) && rest.length > 0)
       fail(
         "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead\nSee 'kubectl exec -h' for help and examples",
       )

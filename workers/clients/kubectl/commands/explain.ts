@@ -15,6 +15,7 @@ export const explain: Command = {
     'TYPE [--recursive=FALSE|TRUE] [--api-version=api-version-group] [-o|--output=plaintext|plaintext-openapiv2] [options]',
   flags: {
     recursive: { type: 'bool', short: 'R', value: 'false', help: 'Print the fields of fields too' },
+    'max-depth': { type: 'int', value: '0', help: 'How many levels --recursive prints; 0: all' },
     'api-version': { type: 'string', value: '', help: 'Use this API version of the kind' },
     output: { type: 'string', short: 'o', value: 'plaintext', help: 'plaintext' },
   },
@@ -25,6 +26,9 @@ export const explain: Command = {
         'error: You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
       )
     if (args.length > 1) fail('We accept only this format: explain RESOURCE')
+    const depth = flags.int('max-depth')
+    if (depth > 0 && !flags.bool('recursive')) fail('--max-depth requires --recursive')
+    if (depth < 0) fail('--max-depth must be non-negative')
     const output = flags.string('output')
     if (output === 'plaintext-openapiv2')
       fail(notSupported('plaintext-openapiv2, the layout of older releases,', 'leave out --output'))
@@ -35,7 +39,12 @@ export const explain: Command = {
     const explained = await Document.fetch(context, resource)
     const { group, version, kind } = resource
     context.out(`${group === '' ? '' : `GROUP:      ${group}\n`}KIND:       ${kind}\nVERSION:    ${version}\n\n`)
-    const text = explained.output(explained.schemaOf(resource), path, flags.bool('recursive'), new Set())
+    const text = explained.output(
+      explained.schemaOf(resource),
+      path,
+      flags.bool('recursive') ? depth || maxDepth : 0,
+      new Set(),
+    )
     if (text === undefined) {
       throw new CommandError(`error: field "${path.at(-1) ?? ''}" does not exist`)
     }
@@ -97,7 +106,8 @@ class Document {
   output(
     schema: JsonObject,
     path: readonly string[],
-    recursive: boolean,
+    /** The levels of a recursive listing, or 0 for one level with descriptions. */
+    levels: number,
     seen: ReadonlySet<string>,
   ): string | undefined {
     const reference = stringAt(schema, '$ref')
@@ -106,18 +116,18 @@ class Document {
     const resolved = this.#resolve(schema)
     const [field, ...rest] = path
     if (field === undefined) {
-      const fields = this.#fields(resolved, 1, recursive, new Set())
+      const fields = this.#fields(resolved, 1, levels, new Set())
       const description = indent(wrap(this.#description(resolved, 0), 76), 4)
       return `DESCRIPTION:\n${description}\n${fields === '' ? '' : `FIELDS:\n${fields}`}`
     }
     const own = at(resolved, 'properties', field)
     if (isObject(own)) {
-      const inner = this.output(own, rest, recursive, new Set())
+      const inner = this.output(own, rest, levels, new Set())
       if (inner === undefined || rest.length > 0) return inner
       return `FIELD: ${field} <${this.#typeOf(own)}>\n${longEnum(own)}\n\n${inner}`
     }
     for (const part of partsOf(resolved)) {
-      const found = this.output(part, path, recursive, below)
+      const found = this.output(part, path, levels, below)
       if (found !== undefined) return found
     }
     return undefined
@@ -141,9 +151,9 @@ class Document {
     return text === '' && depth === 0 ? '<empty>' : text
   }
 
-  #fields(schema: JsonObject, level: number, recursive: boolean, seen: ReadonlySet<string>): string {
+  #fields(schema: JsonObject, level: number, levels: number, seen: ReadonlySet<string>): string {
     const reference = stringAt(schema, '$ref')
-    if ((reference !== '' && seen.has(reference)) || level > maxDepth) return ''
+    if (reference !== '' && seen.has(reference)) return ''
     const below = reference === '' ? seen : new Set([...seen, reference])
     const resolved = this.#resolve(schema)
     const properties = at(resolved, 'properties')
@@ -152,13 +162,13 @@ class Document {
     for (const name of isObject(properties) ? Object.keys(properties).sort() : []) {
       const field = at(properties, name)
       if (!isObject(field)) continue
-      text += this.#field(name, field, required.has(name), level, recursive)
-      if (recursive) text += this.#fields(field, level + 1, true, below)
+      text += this.#field(name, field, required.has(name), level, levels > 0)
+      if (level < levels) text += this.#fields(field, level + 1, levels, below)
     }
     return (
       text +
       partsOf(resolved)
-        .map((part) => this.#fields(part, level, recursive, below))
+        .map((part) => this.#fields(part, level, levels, below))
         .join('')
     )
   }

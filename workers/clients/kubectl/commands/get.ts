@@ -74,6 +74,8 @@ export const get: Command = {
     const output = outputOf(context)
     if (flags.bool('show-labels') && output !== '' && output !== 'wide')
       fail(`--show-labels option cannot be used with ${output} printer`)
+    if (flags.all('label-columns').length > 0 && output.startsWith('custom-columns'))
+      fail(`--label-columns option cannot be used with ${output} printer`)
     if (flags.bool('output-watch-events') && !watches)
       fail('--output-watch-events option can only be used with --watch or --watch-only')
     if (args.length === 0 && flags.all('filename').length === 0) failNothingToGet()

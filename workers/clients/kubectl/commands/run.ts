@@ -7,10 +7,10 @@ import { recordFlags } from '../change-cause.ts'
 import type { Command, Context } from '../command.ts'
 import { create, inNamespace, meta, parseLabels, withSavedConfig } from '../creation.ts'
 import { sendDelete } from '../deletion.ts'
-import { CommandError, fail, failUsage } from '../errors.ts'
+import { CommandError, fail } from '../errors.ts'
 import { dryRunFlags, managerFlags, outputFlags } from '../flag-sets.ts'
 import { overrideFlags, withOverrides } from '../overrides.ts'
-import { DonePrinter, dryRunOf, splitOutput } from '../printers/printer.ts'
+import { DonePrinter, dryRunOf } from '../printers/printer.ts'
 import type { Named } from '../resource/discovery.ts'
 import { podKind, serviceKind } from '../resource/kinds.ts'
 import { attachOrShowLogs, showLogs } from '../streams/attaching.ts'
@@ -33,7 +33,12 @@ export const run: Command = {
     labels: { type: 'string', short: 'l', value: '', help: 'Comma separated labels to apply to the pod' },
     env: { type: 'array', help: 'Environment variables to set in the container' },
     port: { type: 'string', value: '', help: 'The port that this container exposes' },
-    filename: { type: 'list', short: 'f', value: '', help: 'Accepted as by kubectl delete, for --rm' },
+    filename: {
+      type: 'list',
+      short: 'f',
+      value: '',
+      deprecated: 'it is ignored by kubectl run and will be removed in a future release',
+    },
     kustomize: { type: 'string', short: 'k', value: '', help: 'Accepted as by kubectl delete, for --rm' },
     recursive: { type: 'bool', short: 'R', value: 'false', help: 'Accepted as by kubectl delete, for --rm' },
     cascade: {
@@ -64,8 +69,6 @@ export const run: Command = {
   async run(context) {
     const { flags } = context
     const dryRun = dryRunOf(context)
-    const count = context.dashAt >= 0 ? context.dashAt : context.args.length
-    if (count === 0) failUsage(context.path, 'NAME is required for run')
     const [name = ''] = context.args
     const args = context.args.slice(1)
     const attaches = flags.has('attach') ? flags.bool('attach') : flags.bool('stdin')
@@ -82,30 +85,28 @@ export const run: Command = {
     if (flags.bool('expose')) {
       const service = inNamespace(context, serviceKind, serviceObject(context, name, pod))
       exposed = await create(context, serviceKind, service, dryRun)
-      if (!attaches) printer.done(serviceKind, name, 'created', exposed)
-      if (splitOutput(flags.string('output')).format === 'yaml') context.out('---\n')
     }
-    if (!attaches) return printer.done(podKind, name, 'created', created)
-    await runAttached(context, created, exposed)
+    if (attaches) return runAttached(context, created, exposed)
+    printer.done(podKind, name, 'created', created)
+    if (exposed) printer.done(serviceKind, name, 'created', exposed)
   },
 }
 
-function check({ flags, path }: Context, attaches: boolean, dry: boolean): void {
-  const [image, restart] = [flags.string('image'), flags.string('restart')]
+function check({ flags, args, dashAt }: Context, attaches: boolean, dry: boolean): void {
+  const [image, restart, policy] = [flags.string('image'), flags.string('restart'), flags.string('image-pull-policy')]
+  if (!['Always', 'OnFailure', 'Never'].includes(restart))
+    fail(`invalid restart policy: ${restart}, valid values are: Always, OnFailure, Never`)
+  if (!['', 'Always', 'Never', 'IfNotPresent'].includes(policy))
+    fail(`invalid image pull policy: ${policy}, valid values are: Always, IfNotPresent, Never`)
+  if (args.length === 0 || dashAt === 0) fail('NAME is required for run')
   if (image === '') fail('--image is required')
-  if (!parseImageReference(image)) fail(`Invalid image name "${image}": invalid reference format`)
-  if (flags.bool('tty') && !flags.bool('stdin'))
-    failUsage(path, '-i/--stdin is required for containers with -t/--tty=true')
-  if (flags.bool('expose') && flags.string('port') === '') failUsage(path, '--port must be set when exposing a service')
-  if (!['Always', 'OnFailure', 'Never'].includes(restart)) failUsage(path, `invalid restart policy: ${restart}`)
+  if (!parseImageReference(image)) fail(`invalid image name "${image}": invalid reference format`)
+  if (flags.bool('tty') && !flags.bool('stdin')) fail('-i/--stdin is required for containers with -t/--tty=true')
+  if (flags.bool('expose') && flags.string('port') === '') fail('--port must be set when exposing a service')
+  if (!/^([-+]?\d+)?$/.test(flags.string('port'))) fail('--port must be a number')
+  if (flags.bool('rm') && !attaches) fail('--rm should only be used for attached containers')
   if (attaches && dry)
-    failUsage(
-      path,
-      "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
-    )
-  if (flags.bool('rm') && !attaches) failUsage(path, '--rm should only be used for attached containers')
-  const policy = flags.string('image-pull-policy')
-  if (!['', 'Always', 'Never', 'IfNotPresent'].includes(policy)) failUsage(path, `invalid image pull policy: ${policy}`)
+    fail("--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)")
 }
 
 function podObject({ flags }: Context, name: string, args: readonly string[]): JsonObject {
@@ -118,7 +119,6 @@ function podObject({ flags }: Context, name: string, args: readonly string[]): J
     return { name: text.slice(0, equals), ...(value === '' ? {} : { value }) }
   })
   const port = flags.string('port')
-  if (port !== '' && !/^\d+$/.test(port)) fail(`strconv.Atoi: parsing ${JSON.stringify(port)}: invalid syntax`)
   const policy = flags.string('image-pull-policy')
   const container = {
     name,

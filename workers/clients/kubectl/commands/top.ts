@@ -103,9 +103,10 @@ async function topPods(context: Context): Promise<void> {
   check(context)
   const client = context.client()
   const everywhere = flags.bool('all-namespaces')
-  const items = await metrics(context, 'pods', everywhere ? '' : client.namespace)
+  const scope = everywhere ? '' : client.namespace
+  const items = await withFields(context, scope, await metrics(context, 'pods', scope))
   if (items.length === 0) {
-    await checkMissing(context, everywhere ? '' : client.namespace)
+    await checkMissing(context, scope)
     context.err(everywhere ? 'No resources found\n' : `No resources found in ${client.namespace} namespace.\n`)
     return
   }
@@ -144,7 +145,7 @@ async function topPods(context: Context): Promise<void> {
 
 /** New pods have no metrics yet; missing metrics for older pods are a different error. Like verifyEmptyMetrics. */
 async function checkMissing(context: Context, namespace: string): Promise<void> {
-  const [pod] = await context.client().list<Pod>(pods, namespace, selectorOf(context))
+  const [pod] = await context.client().list<Pod>(pods, namespace, podSelectorsOf(context))
   if (!pod) return
   const { name, creationTimestamp = '' } = pod.metadata
   const ageMs = context.host.clock.unixMs() - Date.parse(creationTimestamp)
@@ -164,6 +165,24 @@ function selectorOf({ flags }: Context): { readonly labelSelector?: string } {
   return flags.string('selector') === '' ? {} : { labelSelector: flags.string('selector') }
 }
 
+function podSelectorsOf(context: Context): { readonly labelSelector?: string; readonly fieldSelector?: string } {
+  const fieldSelector = context.flags.string('field-selector')
+  return { ...selectorOf(context), ...(fieldSelector !== '' && { fieldSelector }) }
+}
+
+/** The metrics API knows few of a pod's fields, so the pods that match are listed separately. */
+async function withFields(
+  context: Context,
+  namespace: string,
+  items: readonly JsonObject[],
+): Promise<readonly JsonObject[]> {
+  if (items.length === 0 || context.flags.string('field-selector') === '') return items
+  const idOf = (one: unknown): string =>
+    `${stringAt(one, 'metadata', 'namespace')}/${stringAt(one, 'metadata', 'name')}`
+  const selected = new Set((await context.client().list<Pod>(pods, namespace, podSelectorsOf(context))).map(idOf))
+  return items.filter((item) => selected.has(idOf(item)))
+}
+
 /** Checks for the API group first, which exists only with a metrics server. */
 async function metrics(context: Context, plural: 'nodes' | 'pods', namespace: string): Promise<readonly JsonObject[]> {
   const client = context.client()
@@ -175,10 +194,9 @@ async function metrics(context: Context, plural: 'nodes' | 'pods', namespace: st
   const folder = namespace === '' ? '' : `/namespaces/${namespace}`
   const [name] = context.args
   const path = `/apis/metrics.k8s.io/v1beta1${folder}/${plural}${name === undefined ? '' : `/${name}`}`
-  const fields = context.flags.string('field-selector')
   try {
     const body = await client.request<JsonObject>('GET', path, {
-      query: name === undefined ? { ...selectorOf(context), fieldSelector: fields || undefined } : {},
+      query: name === undefined ? selectorOf(context) : {},
     })
     return name === undefined ? listAt(body, 'items').filter(isObject) : [body]
   } catch (error) {

@@ -110,7 +110,7 @@ function writeProbe(writer: DescribeWriter, title: string, probe: Probe | undefi
   if (probe) writer.line(2, `${title}:\t${describeProbe(probe)}`)
 }
 
-/** `http-get http://:8080/ready delay=0s timeout=1s period=2s #success=1 #failure=3`. */
+/** `http-get http://:8080/ready delay=0s timeout=1s period=2s successThreshold=1 failureThreshold=3`. */
 export function describeProbe(probe: Probe): string {
   const {
     initialDelaySeconds = 0,
@@ -119,7 +119,7 @@ export function describeProbe(probe: Probe): string {
     successThreshold = 0,
     failureThreshold = 0,
   } = probe
-  const times = `delay=${initialDelaySeconds}s timeout=${timeoutSeconds}s period=${periodSeconds}s #success=${successThreshold} #failure=${failureThreshold}`
+  const times = `delay=${initialDelaySeconds}s timeout=${timeoutSeconds}s period=${periodSeconds}s successThreshold=${successThreshold} failureThreshold=${failureThreshold}`
   if (probe.exec) return `exec [${(probe.exec.command ?? []).join(' ')}] ${times}`
   if (probe.httpGet) {
     const { scheme = 'HTTP', host = '', port, path = '' } = probe.httpGet

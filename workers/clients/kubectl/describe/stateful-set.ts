@@ -18,12 +18,20 @@ export async function describeStatefulSet(context: DescribeContext, set: Statefu
   writer.line(0, `Selector:\t${selector}`)
   writer.labels('Labels', metadata.labels)
   writer.annotations('Annotations', metadata.annotations)
+  if (spec?.serviceName) writer.line(0, `Service Name:\t${spec.serviceName}`)
+  if (spec?.podManagementPolicy) writer.line(0, `Pod Management Policy:\t${spec.podManagementPolicy}`)
   writer.line(0, `Replicas:\t${spec?.replicas ?? 0} desired | ${status?.replicas ?? 0} total`)
   writer.line(0, `Update Strategy:\t${spec?.updateStrategy?.type ?? ''}`)
   const rolling = spec?.updateStrategy?.rollingUpdate
   if (rolling?.partition !== undefined) {
     writer.line(1, `Partition:\t${rolling.partition}`)
     if (rolling.maxUnavailable !== undefined) writer.line(1, `MaxUnavailable:\t${rolling.maxUnavailable}`)
+  }
+  const retention = spec?.persistentVolumeClaimRetentionPolicy
+  if (retention) {
+    writer.line(0, 'Persistent Volume Claim Retention Policy:')
+    writer.line(1, `WhenDeleted:\t${retention.whenDeleted ?? ''}`)
+    writer.line(1, `WhenScaled:\t${retention.whenScaled ?? ''}`)
   }
   writer.line(0, `Pods Status:\t${podsStatus}`)
   if (spec?.template) writePodTemplate(writer, spec.template)

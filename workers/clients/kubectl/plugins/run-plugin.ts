@@ -16,7 +16,8 @@ export async function runPlugin(host: Host, words: readonly string[], minWords: 
     const path = findInPath(host.fs, `kubectl-${parts.slice(0, count).join('-')}`, host.env['PATH'])
     if (path === undefined) continue
     try {
-      return await host.processes.replace([path, ...words.slice(count)])
+      const KUBECTL_PATH = findInPath(host.fs, 'kubectl', host.env['PATH']) ?? '/usr/bin/kubectl'
+      return await host.processes.replace([path, ...words.slice(count)], { env: { ...host.env, KUBECTL_PATH } })
     } catch (error) {
       throw error instanceof ErrnoError ? new CommandError(`Error: ${error.message.toLowerCase()}`) : error
     }

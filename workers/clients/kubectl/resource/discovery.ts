@@ -7,6 +7,7 @@ import { ApiError } from '#workers/client-go/rest-client.ts'
 import type { Host } from '#workers/simulation/host.ts'
 import { CommandError, ConnectionError, fail, plainMessage } from '../errors.ts'
 import { logError } from '../klog.ts'
+import { rejectUnsupportedKind } from './unsupported-kinds.ts'
 
 export type ApiResource = Resource & {
   readonly kind: string
@@ -68,13 +69,14 @@ export class Discovery {
   async find(argument: string): Promise<ApiResource> {
     const found = await this.#tryTwice((resources) => matchResource(resources, argument))
     if (found) this.#warnOfOthers(found, argument)
-    return found ?? fail(`the server doesn't have a resource type "${argument.split('.')[0]}"`)
+    return found ?? fail(unknownType(argument))
   }
 
   /** As `find`, for commands that report an unknown type without the word `error`. */
   async findOrExit(argument: string): Promise<ApiResource> {
     const found = await this.findOptional(argument)
     if (found) return found
+    rejectUnsupportedKind(argument, '')
     throw new CommandError(`the server doesn't have a resource type "${argument}"`)
   }
 
@@ -269,6 +271,13 @@ export function shownName(resource: Named, name: string): string {
 
 export function apiVersionOf({ group, version }: Resource): string {
   return group === '' ? version : `${group}/${version}`
+}
+
+function unknownType(argument: string): string {
+  const [name = '', ...rest] = argument.split('.')
+  const group = rest.join('.')
+  rejectUnsupportedKind(name, group.replace(/^v1\./, ''))
+  return `the server doesn't have a resource type "${name}"${group && ` in group "${group}"`}`
 }
 
 /** Like cmdutil: a kind that the server does not serve. */

@@ -15,6 +15,7 @@ import { type ApiResource, noMatch } from './discovery.ts'
 import { loadManifests } from './manifest-files.ts'
 import type { ManifestDocument } from './manifest-reader.ts'
 import { listNamespace, objectNamespace } from './scope.ts'
+import { rejectUnsupportedKind } from './unsupported-kinds.ts'
 
 /** One object that a command operates on. */
 export type Info = {
@@ -277,6 +278,7 @@ export async function infoFromManifest(
   const name = stringAt(object, 'metadata', 'name')
   const own = stringAt(object, 'metadata', 'namespace')
   const resource = await client.discovery.ofKind(apiVersion, kind)
+  if (!resource && apiVersion.endsWith('/v1')) rejectUnsupportedKind(kind, apiVersion.slice(0, -'/v1'.length))
   if (!resource) throw noMatch(name, own, source, apiVersion, kind)
   const base = { resource, name, source, ...(document ? { document } : {}) }
   // Like FilterNamespace.

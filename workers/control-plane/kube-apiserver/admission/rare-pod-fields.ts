@@ -1,7 +1,7 @@
 // Not an upstream plugin: lazily loads the validation rules of rarely used pod fields before a pod or template with
-// such a field is validated, and applies their defaults.
+// such a field is validated or gets its defaults.
 import { hasRareFields, openRareFieldRules } from '#workers/apis/core/pod/rare-fields.ts'
-import type { Pod, PodSpec } from '#workers/apis/core/types.ts'
+import type { PodSpec } from '#workers/apis/core/types.ts'
 import type { AdmissionPlugin } from './admission.ts'
 import { podMakers, templates } from './concerns.ts'
 
@@ -14,8 +14,7 @@ export const rarePodFields: AdmissionPlugin = {
     const path = templates[`${kind.group}/${kind.plural}`]
     const template = path?.reduce<Part | undefined>((part, field) => part?.[field], object as unknown as Part)
     const spec = template?.['spec'] as PodSpec | undefined
-    if (!spec || !hasRareFields(spec)) return object
-    const rules = lookup.lazy(openRareFieldRules)
-    return kind.plural === 'pods' ? rules.withPodRequests(object as Pod) : object
+    if (spec && hasRareFields(spec)) lookup.lazy(openRareFieldRules)
+    return object
   },
 }

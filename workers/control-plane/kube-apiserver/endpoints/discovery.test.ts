@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { simulatedRelease } from '#common/recording/kubernetes-version.ts'
 import type { RestClient } from '#workers/client-go/rest-client.ts'
 import { ApiWorld } from '../testing/api-world.ts'
 
@@ -161,7 +162,7 @@ describe('health', () => {
       const without = String(await get(client, '/livez?verbose&exclude=ping&exclude=nope'))
       expect(without.split('\n')[0]).toBe('[+]ping excluded: ok')
       expect(without).toContain('\nwarn: some health checks cannot be excluded: no matches for "nope"\n')
-      expect(await get(client, '/version')).toMatchObject({ gitVersion: 'v1.36.2' })
+      expect(await get(client, '/version')).toMatchObject({ gitVersion: simulatedRelease })
     })
   })
 

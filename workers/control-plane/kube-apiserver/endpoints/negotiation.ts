@@ -93,9 +93,9 @@ function metadataOnly(kind: ShownKind, version: string): Representation {
 function table(kind: ShownKind, version: string, include: IncludeObject, nowMs: () => number): Representation {
   const head = { kind: 'Table', apiVersion: `meta.k8s.io/${version}` }
   const columnDefinitions = kind.columns.filter(({ name }) => name !== '').map(definitionOf)
-  const rowOf = (object: KubeObject) => {
+  const rowOf = (object: KubeObject, listed?: readonly KubeObject[]) => {
     const found = kind.rowConditions?.(object)
-    const cells = kind.columns.map((column) => column.cell(object, nowMs()))
+    const cells = kind.columns.map((column) => column.cell(object, nowMs(), listed))
     const row = found === undefined ? { cells } : { cells, conditions: found }
     if (include === 'None') return { ...row, object: null }
     const metadata = kind.innerMetadata?.(object.metadata) ?? object.metadata
@@ -115,7 +115,7 @@ function table(kind: ShownKind, version: string, include: IncludeObject, nowMs: 
     object: (object) => one(object, true),
     list: ({ metadata, items }) => {
       const sorted = kind.rowOrder ? items.toSorted(kind.rowOrder) : items
-      return { ...head, metadata, columnDefinitions, rows: sorted.map(rowOf) }
+      return { ...head, metadata, columnDefinitions, rows: sorted.map((item) => rowOf(item, items)) }
     },
     watched: one,
     isPlain: false,

@@ -1,5 +1,6 @@
 // Validates a configuration with upstream's messages. Like pkg/scheduler/apis/config/validation. Also rejects settings that are
 // not simulated.
+
 import {
   duplicate,
   type FieldError,
@@ -10,6 +11,7 @@ import {
   required,
 } from '#workers/apimachinery/field-error.ts'
 import { qualifiedNameErrors } from '#workers/apimachinery/name-validation.ts'
+import { notSupported as unsupportedFeature } from '#workers/apimachinery/not-supported.ts'
 import type { TopologySpreadConstraint } from '#workers/apis/core/types.ts'
 import type { PluginArgs, PluginConfig, ProfileConfiguration, SchedulerConfiguration, ShapePoint } from './types.ts'
 
@@ -108,13 +110,7 @@ function validateArgs(config: PluginConfig, path: string): FieldError[] {
       if (seconds < 0)
         errors.push(invalid(field, seconds, 'invalid BindTimeoutSeconds, should not be a negative value'))
       if (shape !== undefined)
-        errors.push(
-          invalid(
-            `${path}.shape`,
-            shape,
-            'unexpected field `shape`, remove it or turn on the feature gate StorageCapacityScoring',
-          ),
-        )
+        errors.push(invalid(`${path}.shape`, shape, unsupportedFeature('scoring by storage capacity')))
       return errors
     }
     case 'NodeAffinity':

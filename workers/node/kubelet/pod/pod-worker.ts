@@ -401,11 +401,11 @@ export class PodWorker {
     const { statuses, host } = this.#tools
     const status = statuses.get(this.uid)
     if (!status || this.#currentStage() !== 'syncing') return
-    const conditions = (status.conditions ?? []).map((one) =>
-      one.type === 'PodReadyToStartContainers' && one.status !== 'True'
-        ? { ...one, status: 'True', lastTransitionTime: host.clock.timestamp() }
-        : one,
-    )
+    const conditions = (status.conditions ?? []).map((one) => {
+      if (one.type !== 'PodReadyToStartContainers' || one.status === 'True') return one
+      const { reason: _reason, message: _message, ...rest } = one
+      return { ...rest, status: 'True', lastTransitionTime: host.clock.timestamp() }
+    })
     statuses.set(this.uid, { ...status, conditions })
   }
 

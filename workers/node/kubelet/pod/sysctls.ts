@@ -4,7 +4,7 @@ import type { Pod } from '#workers/apis/core/types.ts'
 import type { Rejection } from './admission.ts'
 
 const safe =
-  /^(kernel\.shm_rmid_forced|net\.ipv4\.(ip_local_(port_range|reserved_ports)|ip_unprivileged_port_start|ping_group_range|tcp_(syncookies|fin_timeout|[rw]mem|keepalive_(time|intvl|probes))))$/
+  /^(kernel\.shm_rmid_forced|net\.ipv4\.(ip_local_(port_range|reserved_ports)|ip_unprivileged_port_start|ping_group_range|tcp_(syncookies|fin_timeout|notsent_lowat|slow_start_after_idle|[rw]mem|keepalive_(time|intvl|probes))))$/
 
 /** `allowed` has names, or prefix patterns such as `kernel.msg*`. */
 export function sysctlRejection({ spec }: Pod, allowed: readonly string[]): Rejection | undefined {

@@ -194,7 +194,7 @@ function conditionsOf(
   const next: Draft[] = [
     ...before.filter(({ reason }) => reason === 'TerminationByKubelet'),
     ...resizing,
-    { type: 'PodReadyToStartContainers', status: readySandbox(runtime) ? 'True' : 'False' },
+    sandboxReadyOf(runtime),
     initializedOf(pod, phase, init, main),
     readyOf(pod, containersReady, foreign),
     containersReady,
@@ -223,6 +223,13 @@ function stamp(
     ...(draft.reason === undefined ? {} : { reason: draft.reason }),
     ...(draft.message === undefined ? {} : { message: draft.message }),
   }
+}
+
+function sandboxReadyOf(runtime: PodStatusInput['runtime']): Draft {
+  const type = 'PodReadyToStartContainers'
+  if (readySandbox(runtime)) return { type, status: 'True' }
+  const message = runtime.sandboxes.length > 0 ? 'pod sandbox is not ready' : 'no pod sandbox exists'
+  return { type, status: 'False', reason: 'PodSandboxNotReady', message }
 }
 
 function initializedOf(

@@ -139,7 +139,7 @@ export class CsiVolumes {
       namespace,
       name,
       'merge',
-      { status: { capacity, conditions: null } },
+      { status: { capacity, conditions: status.conditions.filter(({ type }) => type !== 'FileSystemResizePending') } },
       'status',
     )
     for (const pod of pods.values())

@@ -237,6 +237,7 @@ const safeSysctls: readonly (readonly [since: number, names: string])[] = [
     'net.ipv4.tcp_keepalive_time net.ipv4.tcp_fin_timeout net.ipv4.tcp_keepalive_intvl net.ipv4.tcp_keepalive_probes',
   ],
   [32, 'net.ipv4.tcp_rmem net.ipv4.tcp_wmem'],
+  [37, 'net.ipv4.tcp_slow_start_after_idle net.ipv4.tcp_notsent_lowat'],
 ]
 
 const sysctls: Check = {

@@ -78,7 +78,12 @@ describe('claims and volumes', () => {
       'pv.kubernetes.io/bound-by-controller': 'yes',
     })
     expect(bound?.spec.volumeName).toBe('tl-pv')
-    expect(bound?.status).toEqual({ phase: 'Bound', accessModes: ['ReadWriteOnce'], capacity: { storage: '2Gi' } })
+    expect(bound?.status).toEqual({
+      phase: 'Bound',
+      conditions: [expect.objectContaining({ type: 'Unused', status: 'True', reason: 'NoPodsUsingPVC' })],
+      accessModes: ['ReadWriteOnce'],
+      capacity: { storage: '2Gi' },
+    })
     const owned = await world.get<PersistentVolume>(persistentVolumes, 'tl-pv', '')
     expect(owned?.spec.claimRef).toMatchObject({
       kind: 'PersistentVolumeClaim',

@@ -1,7 +1,8 @@
 // Blocks deletion of claims while pods use them, of volumes while they are bound, and of VolumeAttributesClasses while either
-// references them. Like pkg/controller/volume/pvcprotection, pvprotection and vacprotection.
+// references them. Also keeps the Unused condition of claims. Like pkg/controller/volume/pvcprotection, pvprotection and vacprotection.
 import { isControlledBy, type KubeObject, keyOf } from '#workers/apimachinery/object.ts'
 import type { Resource } from '#workers/apimachinery/resource.ts'
+import { isPodTerminal } from '#workers/apis/core/pod/conditions.ts'
 import { ephemeralClaimsOf } from '#workers/apis/core/pod/ephemeral-volumes.ts'
 import { claimsOf } from '#workers/apis/core/pod/volume-claims.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '#workers/apis/core/types.ts'
@@ -23,15 +24,16 @@ export function startClaimProtection(context: ControllerContext): void {
   const claims = informers.informer<PersistentVolumeClaim>(persistentVolumeClaims)
   const pods = podInformer(informers)
   const look = (claim: PersistentVolumeClaim) => {
-    if (isHeld(claim, claimFinalizer)) queue.add(keyOf(claim))
+    if (isHeld(claim, claimFinalizer) || claim.status?.phase === 'Bound') queue.add(keyOf(claim))
   }
   claims.addHandler({ onAdd: look, onUpdate: (_, claim) => look(claim) })
   const lookAtClaimsOf = (pod: Pod) => {
     for (const name of claimsOf(pod)) queue.add(`${pod.metadata.namespace}/${name}`)
   }
   pods.addHandler({
+    onAdd: lookAtClaimsOf,
     onUpdate: (_, pod) => {
-      if (isShutDown(pod)) lookAtClaimsOf(pod)
+      if (isShutDown(pod) || isPodTerminal(pod)) lookAtClaimsOf(pod)
     },
     onDelete: lookAtClaimsOf,
   })
@@ -41,13 +43,35 @@ export function startClaimProtection(context: ControllerContext): void {
     workers: 1,
     reconcile: async (key) => {
       const claim = claims.get(key)
-      if (claim === undefined || !isHeld(claim, claimFinalizer)) return
-      const { namespace = '' } = claim.metadata
+      if (claim === undefined) return
+      const { namespace = '', deletionTimestamp } = claim.metadata
+      if (deletionTimestamp === undefined && claim.status?.phase === 'Bound') {
+        const isUsed = pods.byIndex('namespace', namespace).some((pod) => !isPodTerminal(pod) && holds(pod, claim))
+        return reportUse(client, claim, isUsed, host.clock.timestamp())
+      }
+      if (!isHeld(claim, claimFinalizer)) return
       // An unscheduled pod will never start with a terminating claim.
       const users = pods.byIndex('namespace', namespace).filter((pod) => pod.spec.nodeName && holds(pod, claim))
       if (users.length === 0) await letGo(client, persistentVolumeClaims, claim, claimFinalizer)
     },
   })
+}
+
+/** Like updateUnusedCondition. */
+async function reportUse(
+  client: RestClient,
+  claim: PersistentVolumeClaim,
+  isUsed: boolean,
+  now: string,
+): Promise<void> {
+  const [status, reason, message] = isUsed
+    ? ['False', 'PodUsingPVC', 'A pod is currently referencing this PVC']
+    : ['True', 'NoPodsUsingPVC', 'No pods are currently referencing this PVC']
+  const known = claim.status?.conditions ?? []
+  if (known.some((one) => one.type === 'Unused' && one.status === status)) return
+  const unused = { type: 'Unused', status, lastTransitionTime: now, reason, message }
+  const conditions = [...known.filter(({ type }) => type !== 'Unused'), unused]
+  await client.updateStatus(persistentVolumeClaims, { ...claim, status: { ...claim.status, conditions } })
 }
 
 /** A pod that is deleted in the foreground waits for its own claims, so these cannot wait for it. Like podUsesPVC. */

@@ -153,16 +153,31 @@ describe('a StatefulSet', () => {
     ])
   })
 
-  it('replaces one pod at a time regardless of maxUnavailable, which is not enabled in 1.36', async () => {
-    const world = await new ManagerWorld().boot()
-    const updateStrategy = { rollingUpdate: { maxUnavailable: 3 } }
-    const set = await world.create(statefulSets, database({ podManagementPolicy: 'Parallel', updateStrategy }))
-    expect((set as StatefulSet).spec.updateStrategy).toEqual({ type: 'RollingUpdate', rollingUpdate: { partition: 0 } })
-    await world.pass(3000)
-    const fromMs = world.nowMs
+  it.each([
+    ['Parallel', undefined, ['db-2']],
+    ['Parallel', 3, ['db-0', 'db-1', 'db-2']],
+    // A percentage is rounded down, but to no fewer than one pod.
+    ['OrderedReady', '70%', ['db-1', 'db-2']],
+    ['OrderedReady', '1%', ['db-2']],
+  ] as const)('replaces %s pods within maxUnavailable %s', async (podManagementPolicy, maxUnavailable, first) => {
+    const world = await new ManagerWorld({ startMs: 1000 }).boot()
+    const updateStrategy = { rollingUpdate: { maxUnavailable } }
+    await world.create(statefulSets, database({ podManagementPolicy, updateStrategy }))
+    await world.pass(6000)
+    const old = await world.list<Pod>(pods)
     await world.patch(statefulSets, 'db', image('pg:2'))
-    await world.pass(5000)
-    expect(podStory(world, fromMs).slice(0, 3)).toEqual(['deleted db-2', 'created db-2', 'deleted db-1'])
+    await world.pass(500)
+    const kept = (await world.list<Pod>(pods)).flatMap(({ metadata }) =>
+      metadata.deletionTimestamp ? [] : [metadata.uid],
+    )
+    expect(old.filter(({ metadata }) => !kept.includes(metadata.uid)).map(({ metadata }) => metadata.name)).toEqual(
+      first,
+    )
+    await world.pass(15_000)
+    expect((await world.get<StatefulSet>(statefulSets, 'db'))?.status).toMatchObject({
+      updatedReplicas: 3,
+      readyReplicas: 3,
+    })
   })
 
   it('scales down from the highest ordinal, and replaces a pod under its old name', async () => {

@@ -10,6 +10,7 @@ import type { EventRecorder } from '#workers/client-go/event-recorder.ts'
 import { isApiError, type RestClient } from '#workers/client-go/rest-client.ts'
 import type { Host } from '#workers/simulation/host.ts'
 import { traceRef } from '../../controller-context.ts'
+import { scaledValue } from '../../int-or-percent.ts'
 import { isRejection } from '../../pod-control.ts'
 import { isPodAvailable } from '../../pod-state.ts'
 import { ClaimError, type StatefulClaims } from './stateful-claims.ts'
@@ -90,7 +91,7 @@ export class StatefulSync {
     const { current: currentRevision, update, collisionCount } = this.#revisions
     const wanted = this.#set.spec.replicas ?? 1
     // All pods exist and are updated, so the update revision becomes the current one.
-    const isComplete = !this.#isOnDelete && updated === wanted && ready === wanted && replicas === wanted
+    const isComplete = updated === wanted && ready === wanted && replicas === wanted
     const kept = isComplete ? updated : current
     return {
       observedGeneration: this.#set.metadata.generation,
@@ -172,19 +173,23 @@ export class StatefulSync {
     return !isTerminating(pod) && isRunningAndReady(pod) && isPodAvailable(pod, minReadySeconds, clock.unixMs())
   }
 
-  /** Deletes the outdated pod with the highest ordinal, down to the partition, once all higher ones are available. */
+  /** Deletes outdated pods from the highest ordinal down to the partition, while fewer than `maxUnavailable` are unavailable. */
   async #rollOut(): Promise<void> {
-    const partition = this.#set.spec.updateStrategy?.rollingUpdate?.partition ?? 0
-    const name = this.#revisions.update.metadata.name
-    for (let i = this.#replicas.length - 1; i >= partition; i--) {
-      const pod = this.#replicas[i]
-      if (pod === undefined) return
-      if (pod.metadata.labels?.[revisionLabel] !== name && !isTerminating(pod)) {
-        await this.#delete(pod)
-        this.#counts.current = Math.max(0, this.#counts.current - 1)
-        return
-      }
-      if (!this.#isAvailable(pod)) return
+    const { partition = 0, maxUnavailable = 1 } = this.#set.spec.updateStrategy?.rollingUpdate ?? {}
+    const { name } = this.#revisions.update.metadata
+    const replicas = this.#replicas
+    const limit = Math.max(1, scaledValue(maxUnavailable, replicas.length, 'down'))
+    const budget = limit - replicas.filter((pod) => !pod || !this.#isAvailable(pod)).length
+    const outdated = replicas
+      .slice(partition)
+      .flatMap((pod) => (pod && !isTerminating(pod) && pod.metadata.labels?.[revisionLabel] !== name ? [pod] : []))
+      .reverse()
+    // Replacing an unavailable pod costs no availability. Only a Parallel set gets here with one.
+    const unavailable = outdated.filter((pod) => !this.#isAvailable(pod))
+    const available = outdated.filter((pod) => this.#isAvailable(pod))
+    for (const pod of [...unavailable, ...available.slice(0, Math.max(0, budget))]) {
+      await this.#delete(pod)
+      this.#counts.current = Math.max(0, this.#counts.current - 1)
     }
   }
 
