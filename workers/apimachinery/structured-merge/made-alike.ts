@@ -8,13 +8,10 @@ export function isMadeAlike(one: unknown, other: unknown): boolean {
   if (one === other) return true
   // The elements of some lists are also fields, and the zero value of an unset field may be serialized too.
   if (!isObject(one) || !isObject(other)) return isFilled(one) ? isFilled(other) : sameJson(one, other)
-  let more = 0
-  for (const key in one) {
-    if (!Object.hasOwn(other, key) || !isMadeAlike(one[key], other[key])) return false
-    more++
-  }
-  for (const _key in other) more--
-  return more === 0
+  // Not `for...in`: see deep-equal.ts.
+  const keys = Object.keys(one)
+  for (const key of keys) if (!Object.hasOwn(other, key) || !isMadeAlike(one[key], other[key])) return false
+  return keys.length === Object.keys(other).length
 }
 
 function isFilled(value: unknown): boolean {
