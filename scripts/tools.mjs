@@ -51,7 +51,7 @@ function executable(tool) {
   return join(directory, JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8')).bin[tool])
 }
 
-/** The commands that type-check the project, reusing the results of the previous check. */
-export const typeChecks = ['workers', 'guest', 'src', 'cli', 'e2e'].map((name) =>
+/** The commands that type-check the project, reusing the results of the previous check. `e2e` includes `cli`. */
+export const typeChecks = ['workers', 'guest', 'src', 'e2e'].map((name) =>
   `tsc -p ${name} --incremental --tsBuildInfoFile node_modules/.${name}.tsbuildinfo`.split(' '),
 )
