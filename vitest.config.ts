@@ -14,9 +14,14 @@ const executablePath = findChromium()
 /** Every directory with source. `scripts/collected-tests.test.ts` fails if a test file is in no project. */
 const source = '{build,cli,common,e2e,embed,scripts,src,workers}'
 
+/** Coverage and watch mode see only the modules that Vite loads. */
+const needsVite = !process.argv.includes('run') || process.argv.includes('--coverage')
+
 const transformed = {
   environment: 'node',
   testTimeout: 180_000,
+  hookTimeout: 180_000,
+  setupFiles: needsVite ? [] : ['scripts/compile-cache.mjs'],
   // Test files share modules: importing the engine and warming the JIT costs seconds per file otherwise.
   isolate: false,
   unstubGlobals: true,
@@ -40,14 +45,12 @@ function sourcesIn(directory: string): RegExp {
  */
 const native = { ...transformed, server: { deps: { external: ['workers/', 'common/'].map(sourcesIn) } } }
 
-/** Coverage and watch mode see only the modules that Vite loads. */
-const needsVite = !process.argv.includes('run') || process.argv.includes('--coverage')
 /** In a Node.js that cannot strip types itself, a loader in each worker costs about as much as it saves. */
 const inNode = Reflect.get(process.features, 'typescript') && !needsVite ? native : transformed
 
 /** Without timings from an earlier run, Vitest starts small files last. These are small for how long they run. */
 const longestFiles =
-  /(cli\/lessons\/.*\.(full|soak)|released\/.*\.full|\.property|scenarios|(seeds|memory)\.soak|(conformance|compatibility)\.full)\.test\.ts$/
+  /(cli\/lessons\/.*\.(full|soak)|released\/.*\.full|actions\.full|\.property|scenarios|(seeds|memory)\.soak|(conformance|compatibility)\.full)\.test\.ts$/
 
 /** Each change of project starts a new worker, which must import the engine and warm the JIT again. So projects are not mixed. */
 function rankOf({ moduleId, project }: TestSpecification): number {

@@ -1,4 +1,4 @@
-// The steps of scripts/test.mjs, in the order in which they start.
+// The steps of scripts/test.mjs, in the order in which they start within their lane.
 
 import { execFileSync } from 'node:child_process'
 import { playwrightResults, vitestResults } from './test-reports.mjs'
@@ -9,7 +9,8 @@ import { root, runAsync, typeChecks } from './tools.mjs'
  * @property {(report: string) => Promise<boolean>} start
  * @property {(report: object) => import('./test-reports.mjs').Results} [read]
  * @property {string} [needs] a step that must have passed
- * @property {'checks' | 'node'} [lane] The two lanes run side by side. The other steps follow, each with the machine to itself.
+ * @property {'checks' | 'node'} [lane] The two lanes run side by side. `node` has the steps that keep every core busy, and `checks`
+ * those that would leave cores idle. The other steps follow, each with the machine to itself.
  */
 
 /** The simulation allocates many short-lived objects, and spends less time collecting them in a larger young generation. */
@@ -25,11 +26,15 @@ const commands = (...list) => ({
 })
 
 /** @returns {Step} */
-const vitest = (project, flags, { include = [], exclude = [], node = undefined, env = {} } = {}) => ({
+const vitest = (
+  project,
+  flags,
+  { include = [], exclude = [], node = undefined, env = {}, reporter = 'default' } = {},
+) => ({
   start: (report) =>
     runAsync(
       [
-        ...`vitest run --project ${project} --reporter default --reporter json --outputFile`.split(' '),
+        ...`vitest run --project ${project} --reporter ${reporter} --reporter json --outputFile`.split(' '),
         report,
         ...flags,
       ],
@@ -70,6 +75,9 @@ const sandboxTests = ['cli/conformance/sandboxed-kubectl.test.ts']
 /** For the steps that `TEST_NODE` does not move to another Node.js. The sandbox holds only the system's libraries. */
 const ownNode = { node: process.execPath }
 
+/** For Vitest in the lane `checks`: on a terminal, its live summary and that of the other lane would overwrite each other. */
+const noLiveSummary = { reporter: process.stdout.isTTY ? 'minimal' : 'default' }
+
 /** An old Node.js loads the engine in other ways. These try each: in a unit test, behind a server, and in a page flow. */
 const smokeTests = [
   'workers/cluster/scenarios/scenarios.test.ts',
@@ -105,15 +113,17 @@ export const steps = {
   types: { lane: 'checks', ...commands(...typeChecks) },
   lint: { lane: 'checks', ...commands(['biome', 'ci', '.'], ['oxlint', '--type-aware']) },
   knip: { lane: 'checks', ...commands(['knip']) },
+  package: { lane: 'checks', needs: 'build', ...vitest('package', [allCores], { ...ownNode, ...noLiveSummary }) },
+  // Page flows often wait in real time, and each further worker would have to warm up the engine and the converters.
+  'unit-reload': { lane: 'checks', ...vitest('reload', ['--maxWorkers=50%'], noLiveSummary) },
+  sandbox: { lane: 'checks', ...vitest('node', sandboxTests, { ...ownNode, ...noLiveSummary }) },
   build: { lane: 'node', start: () => runAsync(['node', 'scripts/build.mjs'], {}, process.execPath) },
   // No retry: a property test that fails once has found a bug.
   unit: { lane: 'node', ...vitest('node', [allCores], { exclude: outsideUnit }) },
+  smoke: { lane: 'node', ...vitest('node', ['--project', 'reload', allCores, ...smokeTests], ownNode) },
+  'unit-full': { lane: 'node', ...vitest('node', [allCores], { include: longTests }) },
   e2e: playwright(['--grep', '@core']),
   browser: vitest('browser', ['--retry', '1']),
-  'unit-full': vitest('node', ['--project', 'reload', allCores], { include: longTests }),
-  sandbox: vitest('node', sandboxTests, ownNode),
-  package: { needs: 'build', ...vitest('package', [allCores], ownNode) },
-  smoke: vitest('node', ['--project', 'reload', allCores, ...smokeTests], ownNode),
   'e2e-full': playwright(['--grep', always, '--grep-invert', '@core|@soak']),
   'e2e-rest': playwright(['--grep-invert', `@core|@soak|${always}`]),
   soak: rotated((env) => vitest('soak', ['--project', 'soak-reload', allCores], { env })),
@@ -122,5 +132,5 @@ export const steps = {
 
 export const groups = new Map([
   ['default', ['lockfile', 'types', 'lint', 'knip', 'build', 'unit', 'e2e']],
-  ['full', ['browser', 'unit-full', 'sandbox', 'package', 'e2e-full']],
+  ['full', ['browser', 'unit-full', 'unit-reload', 'sandbox', 'package', 'e2e-full']],
 ])

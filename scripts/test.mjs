@@ -23,9 +23,12 @@ if (selected.has('build') && isSiteCurrent()) selected.delete('build')
 const total = { passed: 0, flaky: [], failed: [] }
 const timings = []
 const files = []
+/** By step: resolves when it has ended. */
+const endings = new Map()
 
 mkdirSync(reports, { recursive: true })
-await Promise.all([runLane('checks'), runLane('node')])
+// `node` starts first, because a step of `checks` waits for its `build`.
+await Promise.all([runLane('node'), runLane('checks')])
 await runLane(undefined)
 if (process.env.CI && files.length > 0) console.log(`\nSlowest files:\n${slowestFiles(files, 20)}`)
 console.log(`\n${timings.join('\n')}\n\n${summary(total)}`)
@@ -34,15 +37,22 @@ process.exitCode = total.failed.length === 0 ? 0 : 1
 /** @param {import('./test-steps.mjs').Step['lane']} lane */
 async function runLane(lane) {
   for (const [name, step] of Object.entries(steps)) {
-    if (step.lane !== lane || !selected.has(name) || total.failed.includes(step.needs)) continue
-    const startMs = Date.now()
-    console.log(`\n— ${name}`)
-    const { passed = 0, flaky = [], failed = [] } = await runStep(name, step)
-    total.passed += passed
-    total.flaky.push(...flaky)
-    total.failed.push(...failed)
-    timings.push(`${failed.length === 0 ? '✓' : '✗'} ${name} (${((Date.now() - startMs) / 1000).toFixed(1)} s)`)
+    if (step.lane !== lane || !selected.has(name)) continue
+    endings.set(name, runAndCount(name, step))
+    await endings.get(name)
   }
+}
+
+async function runAndCount(name, step) {
+  await endings.get(step.needs)
+  if (total.failed.includes(step.needs)) return
+  const startMs = Date.now()
+  console.log(`\n— ${name}`)
+  const { passed = 0, flaky = [], failed = [] } = await runStep(name, step)
+  total.passed += passed
+  total.flaky.push(...flaky)
+  total.failed.push(...failed)
+  timings.push(`${failed.length === 0 ? '✓' : '✗'} ${name} (${((Date.now() - startMs) / 1000).toFixed(1)} s)`)
 }
 
 /** @returns {Promise<Partial<import('./test-reports.mjs').Results>>} */

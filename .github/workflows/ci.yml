@@ -20,7 +20,7 @@ jobs:
           - {name: node-20, node: 20.19.0, setup: --browser, steps: smoke package}
           - {name: node-22, node: 22, setup: --browser, steps: unit smoke package}
           - {name: node-24, node: 24, setup: --browser, steps: unit smoke package}
-          - {name: unit-full, setup: --full, steps: browser unit-full package}
+          - {name: unit-full, setup: --full, steps: browser unit-full unit-reload package}
           - {name: e2e-full, setup: --full, steps: e2e-full}
           - {name: e2e-rest, setup: --full, steps: e2e-rest}
     runs-on: ubuntu-latest
