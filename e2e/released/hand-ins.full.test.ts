@@ -8,6 +8,7 @@ import { readHandIn } from '../../common/lesson/homework/read-hand-in.ts'
 import { claimsOf } from '../../common/lesson/homework/verdict.ts'
 import { lessonRecording } from '../../common/lesson/lesson-topology.ts'
 import { readLesson } from '../../common/lesson/read-lesson.ts'
+import { unrecordedVersion } from '../../common/recording/kubernetes-version.ts'
 import { currentRelease } from '../../common/recording/releases.ts'
 import type { RecordedInput, Recording } from '../../workers/contract/recording.ts'
 import { verifyRuns } from '../../workers/lessons/homework/verify-runs.ts'
@@ -58,7 +59,7 @@ it('verifies work that an earlier release began, with the behavior of each step 
   const readyAtMs = link.untilMs + 5000
   const recording: Recording = {
     ...link,
-    topology: lessonRecording(lesson).topology,
+    topology: { ...lessonRecording(lesson).topology, kubernetesVersion: unrecordedVersion },
     inputs: [...begun, { type: 'exec', line, atMs: readyAtMs }, check(1, readyAtMs + 60_000)],
     untilMs: readyAtMs + 65_000,
     releases: [
@@ -70,5 +71,10 @@ it('verifies work that an earlier release began, with the behavior of each step 
     { from: 0, to: 0, readyAtMs: 0 },
     { from: begun.length, to: begun.length, readyAtMs },
   ]
-  expect((await verifyRuns(nodePlatform, lesson, packRuns([{ recording, setUps }]), [1, 1])).scores).toEqual([1, 1])
+  const restarted: Recording = { ...lessonRecording(lesson), releases: [[0, currentRelease]] }
+  const runs = packRuns([
+    { recording, setUps },
+    { recording: restarted, setUps: setUps.slice(0, 1) },
+  ])
+  expect((await verifyRuns(nodePlatform, lesson, runs, [1, 1])).scores).toEqual([1, 1])
 })

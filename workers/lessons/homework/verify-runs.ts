@@ -9,7 +9,7 @@
 import { pickEdition } from '#common/lesson/editions/pick-edition.ts'
 import { isChange } from '#common/lesson/engine/learner-inputs.ts'
 import { hasSkippedCheck, skippedCheck } from '#common/lesson/engine/skip.ts'
-import { unpackRuns } from '#common/lesson/homework/packed-runs.ts'
+import { packRuns, unpackRuns } from '#common/lesson/homework/packed-runs.ts'
 import { reaches } from '#common/lesson/homework/verdict.ts'
 import { lessonRecording } from '#common/lesson/lesson-topology.ts'
 import { earlierInputCount, isFrozen } from '#common/recording/earlier-work.ts'
@@ -66,8 +66,12 @@ export async function verifyRuns(
     return { scores: lesson.pages.map(() => 0), doubt: 'damaged' }
   }
   const recordings = runs.map(({ recording }) => recording)
-  const convert = async (): Promise<ReplayFindings> =>
-    (await loadConverter()).verifyRuns(timeOf(platform), lesson, packedRuns, claims)
+  const convert = async (): Promise<ReplayFindings> => {
+    // A run that began in this release can have a version of Kubernetes that the converter rejects.
+    const begunEarlier = runs.filter(({ recording }) => earlierInputCount(recording) > 0)
+    const packed = begunEarlier.length < runs.length ? packRuns(begunEarlier) : packedRuns
+    return (await loadConverter()).verifyRuns(timeOf(platform), lesson, packed, claims)
+  }
   if (recordings.every((one) => earlierInputCount(one) === 0)) return verifyEdition(platform, lesson, runs, claims)
   if (recordings.every((one) => earlierInputCount(one) === one.inputs.length)) return convert()
   const current = await verifyEdition(platform, lesson, runs, claims)
