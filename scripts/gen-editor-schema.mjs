@@ -12,6 +12,7 @@ import { shortName as short } from './api-descriptions.mjs'
 import { imageDescriptionSchema } from './image-description-schema.mjs'
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)))
+const disabledFields = JSON.parse(readFileSync(join(root, 'workers/apis/disabled-fields.json'), 'utf8'))
 const outFile = resolve(process.argv[2] ?? join(root, 'public/k8s/schema.json'))
 const factsFile = join(root, 'scripts/api-facts.json')
 const snippetsFile = join(root, 'scripts/editor-snippets.yaml')
@@ -90,7 +91,7 @@ const otherVersions = { HorizontalPodAutoscaler: 'autoscaling/v1', Event: 'event
 const stamp = createHash('sha256')
   .update(readFileSync(fileURLToPath(import.meta.url)))
   .update(readFileSync(join(root, 'workers/apis/descriptions.js')))
-  .update(JSON.stringify([imageDescriptionSchema, clusterDescriptionSchema]))
+  .update(JSON.stringify([imageDescriptionSchema, clusterDescriptionSchema, disabledFields]))
   .update(readFileSync(factsFile))
   .update(readFileSync(snippetsFile))
   .digest('hex')
@@ -192,7 +193,9 @@ function define(name) {
   for (const [field, type] of Object.entries(fact.properties ?? {})) {
     const schema = typeOf(type)
     const typeName = schema.$ref?.replace('#/definitions/', '')
-    const description = describe(name, field) || (typeName && describe(typeName))
+    const description = disabledFields[name]?.includes(field)
+      ? 'The API server drops this field, because its feature gate is off.'
+      : describe(name, field) || (typeName && describe(typeName))
     properties[field] = { ...(description ? { description } : {}), ...schema }
   }
   definitions[name] = {

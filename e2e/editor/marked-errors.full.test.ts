@@ -87,10 +87,13 @@ it.each([
   [pod('env: [{name: A, value: yes}]'), /^8 .*cannot unmarshal bool/],
   [pod('ports: [{containerPort: 70000}]'), /^8 .*must be between 1 and 65535/],
   [`${pod('args: [a')}---\n${pod()}`, /^\d Flow sequence/],
-  [object('v1', 'Deployment'), /^1 This kind requires apiVersion apps\/v1.$/],
+  [object('v1', 'Deployment', 'spec: {selector: {}, template: {}}'), /^1 This kind requires apiVersion apps\/v1.$/],
   [object('rbac.k8s.io/v1', 'Role'), /^1 This kind requires apiVersion rbac.authorization.k8s.io\/v1.$/],
   [object('networking.k8s.io/v1beta1', 'Ingress'), /^1 This kind requires apiVersion networking.k8s.io\/v1.$/],
-  [object('extensions/v1beta1', 'Deployment'), /^1 This kind requires apiVersion apps\/v1.$/],
+  [
+    object('extensions/v1beta1', 'Deployment', 'spec: {selector: {}, template: {}}'),
+    /^1 This kind requires apiVersion apps\/v1.$/,
+  ],
   [object('v1', 'Servce'), /^2 Unknown kind/],
 ])('marks the mistake in %j', async (text, expected) => {
   expect((await judge(text)).marked.map(({ line, message }) => `${line} ${message}`).join('\n')).toMatch(expected)
