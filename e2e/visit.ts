@@ -6,24 +6,6 @@ import { expect, test } from './fixtures/test.ts'
 
 export { expect, test }
 
-declare global {
-  interface Window {
-    /** The scripting API from src/bridge/scripting.ts. */
-    wheelhouse: {
-      chaos(fault: { readonly type: string; readonly [field: string]: unknown }): Promise<void>
-      exec(line: string, terminal?: number): Promise<number>
-      now(): number
-      pause(): Promise<void>
-      play(): Promise<void>
-      /** Seeks to a time in virtual ms. */
-      seek(atMs: number): Promise<number>
-      setSpeed(speed: number | 'story'): Promise<void>
-      show(view: string): Promise<void>
-      step(): Promise<boolean>
-    }
-  }
-}
-
 export type Visit = {
   readonly seed?: number
   readonly language?: 'en' | 'ko'

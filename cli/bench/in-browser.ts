@@ -7,21 +7,6 @@ import type { Measure } from './measure.ts'
 
 const defaultPort = 4197
 /** Where `inBrowser` serves the build. */
-declare global {
-  interface Window {
-    /** The page's scripting API; see src/bridge/scripting.ts. */
-    wheelhouse?: {
-      exec(line: string, terminal?: number): Promise<number>
-      setSpeed(speed: number | 'story'): Promise<void>
-      now(): number
-      show(view: string): Promise<void>
-      seek(atMs: number): Promise<unknown>
-      play(): Promise<void>
-      pause(): Promise<void>
-    }
-  }
-}
-
 export const address = `http://127.0.0.1:${defaultPort}/`
 export const viewport = { width: 1440, height: 900 }
 

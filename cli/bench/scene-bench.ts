@@ -11,8 +11,6 @@ import { launchOptions, rendererCpuMs, serveBuild } from './in-browser.ts'
 import type { Measure } from './measure.ts'
 import { percentile } from './measure.ts'
 
-type Scripting = Record<'chaos' | 'show', (argument: unknown) => Promise<unknown>>
-
 const views = ['workload:shop', 'service:shop', 'node:worker-1', 'app']
 const shop = (replicas: number): string => `kubectl create deployment shop --image=example/shop:1 --replicas=${replicas}
 kubectl expose deployment shop --port=80 --target-port=8080 && kubectl rollout status deployment/shop`
@@ -89,7 +87,7 @@ async function visit(browser: Browser, address: string): Promise<Visit> {
   await page.evaluate(async (script) => {
     await window.wheelhouse?.setSpeed(20)
     await window.wheelhouse?.exec(script)
-    await (window.wheelhouse as unknown as Scripting).chaos({
+    await window.wheelhouse.chaos({
       type: 'traffic',
       target: 'service/default/shop',
       perSecond: 10,
@@ -110,7 +108,7 @@ async function visit(browser: Browser, address: string): Promise<Visit> {
 function timeToOpen(page: Page, view: string): Promise<number> {
   return page.evaluate(async (name) => {
     const show = async (shown: string, isDrawn: boolean): Promise<void> => {
-      await (window.wheelhouse as unknown as Scripting).show(shown)
+      await window.wheelhouse.show(shown)
       while (Boolean(document.querySelector('.view-stage [data-target]')) !== isDrawn)
         await new Promise(requestAnimationFrame)
     }
