@@ -227,7 +227,8 @@ const loadedWithoutApp = anyOf('(embed|src)', [
   'explain/(glossary-text|step-caption)',
   'features/views/\\w+/\\w+-view',
   'features/diagram/(calls/call-layer|description/cluster-description|viewport/flow-surface)',
-  'features/(chaos/chaos-panel|timeline/seeker|why/why-panel)',
+  'bridge/seeker',
+  'features/(chaos/chaos-panel|why/why-panel)',
 ])
 
 const viewsDirectory = fileURLToPath(new URL('../src/features/views', import.meta.url))
@@ -261,7 +262,7 @@ export const pageGroups = [
   oneFile('josa', anyOf('wording/ko', ['josa'])),
   oneFile('scene-parts', /\/workload-view\.tsx$/, /\/service-view\.tsx$/),
   // A player needs the seeker without the time bar.
-  oneFile('seeker', anyOf('timeline', ['seeker'])),
+  oneFile('seeker', anyOf('bridge', ['seeker'])),
   oneFile('time-bar', anyOf('timeline', ['time-bar', 'undo-buttons'])),
   oneFile('run-link', anyOf('src/features', ['share/run-link', 'sessions/storage/read-branches'])),
   // A link to a lesson requests these before the engine.

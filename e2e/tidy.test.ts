@@ -112,6 +112,8 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     'common/recording',
   ],
   'workers/sdk': [
+    'common/states',
+    'common/wording',
     'workers/playground',
     'workers/clients/kubectl/resource/manifest-reader.ts',
     'workers/cluster',

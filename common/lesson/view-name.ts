@@ -18,6 +18,7 @@ const subjects: Readonly<Record<ViewType, string>> = {
   apply: 'KIND/NAME',
   image: 'REPOSITORY',
   ships: '',
+  charts: 'NAME',
 }
 
 const objectName = /^([a-z0-9][a-z0-9.-]{0,62}\/)?[a-z0-9][a-z0-9.:-]{0,252}$/

@@ -75,7 +75,7 @@ it('slows nginx at its limit, and never a stand-in under plain traffic', async (
   await deploy('web', 'nginx:1.29', { limit: '10m', port: 80 })
   await deploy('api', 'myorg/api:1', { limit: '10m', env: { WEB_URL: 'http://web' } })
   expect((await send('api', { perSecond: 100 }, '10s')).failed).toBe(0)
-  expect((await send('web', { perSecond: 100 }, '10s')).causes.overloaded).toBeGreaterThan(500)
+  expect((await send('web', { perSecond: 100 }, '10s')).causes['overloaded']).toBeGreaterThan(500)
 })
 
 it('keeps the assumed cost when the limit changes, and the probes of an overloaded stand-in pass', async () => {
@@ -117,6 +117,10 @@ it('scales a stand-in for a spike', async () => {
   const { output, succeeded, failed } = await send('spiky', { perSecond: 40, shape: 'spike' }, '2m', replicas)
   // 40 requests of 5 ms are 200m, which is four pods at half of 100m. The ceiling of a little more is five.
   expect(['4', '5']).toContain(output)
+  const { values, results } = await cluster.series('spiky')
+  expect(Math.max(...(values['wanted'] as number[]))).toBe(Number(output))
+  expect(results.at(-1)).toMatchObject({ fewestServing: 1, mostExisting: Number(output) })
+  await expect(cluster.series('spikey')).rejects.toThrow('name must be NAME or NAMESPACE/NAME')
   expect((succeeded + failed) / (20 * 4 + 100 * 40)).toBeCloseTo(1, 1)
 })
 

@@ -5,7 +5,7 @@ import { openTerminal } from './open-terminal.ts'
 import { runNotice } from './page-state.ts'
 
 const shown = async () => (await import('../../src/state/cluster/cluster-store.ts')).currentCluster()
-const seekTo = async (atMs: number) => (await import('../../src/features/timeline/seeker.ts')).seekTo(atMs)
+const seekTo = async (atMs: number) => (await import('../../src/bridge/seeker.ts')).seekTo(atMs)
 const names = async (kind: string) =>
   [...(await shown()).objects.values()].flatMap((one) => (one.kind === kind ? one.name : [])).sort()
 
@@ -71,5 +71,5 @@ it('keeps the present, and its text once, if a replay gives other results', asyn
   const { usePageProblems } = await import('../../src/state/storage/page-problems.ts')
   await eventually(() => expect(usePageProblems.getState().warning).toMatch(/replay gave other results/))
   expect(await page.exec('kubectl get configmap early-work && ! kubectl get configmap other')).toBe(0)
-  expect((await import('../../src/features/timeline/seeker.ts')).hasEarlierPast()).toBe(false)
+  expect((await import('../../src/bridge/seeker.ts')).hasEarlierPast()).toBe(false)
 })

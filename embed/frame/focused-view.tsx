@@ -32,6 +32,7 @@ const hasActionBar: Readonly<Record<ViewType, boolean>> = {
   apply: false,
   image: false,
   ships: false,
+  charts: true,
 }
 
 type Props = { readonly name: string; readonly hasActions: boolean | undefined }

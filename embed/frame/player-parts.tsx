@@ -3,7 +3,7 @@
 import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { pause } from '../../src/bridge/commands.ts'
-import { seekTo } from '../../src/features/timeline/seeker.ts'
+import { seekTo } from '../../src/bridge/seeker.ts'
 import { playerText } from '../../src/i18n/core/player.ts'
 import { embedText } from '../../src/i18n/poster/embed.ts'
 import { useText } from '../../src/i18n/text.ts'

@@ -23,6 +23,6 @@ export function focusOf({ focus = '' }: Fence['attributes']): string[] {
   return focus.match(/[^\s,]+/g) ?? []
 }
 
-export function viewProps({ content, atMs, traffic, problems, report }: ViewResult): ViewProps<ViewType> {
-  return { model: content?.model, atMs, traffic, problems, report }
+export function viewProps({ content, atMs, traffic, chart, problems, report }: ViewResult): ViewProps<ViewType> {
+  return { model: content?.model, atMs, traffic, chart, problems, report }
 }

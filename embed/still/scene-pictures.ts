@@ -1,6 +1,7 @@
 import { apiServerPicture } from '#src/features/views/apiserver/apiserver-picture.ts'
 import { appPicture } from '#src/features/views/app/app-picture.ts'
 import { applyPicture } from '#src/features/views/apply/apply-picture.ts'
+import { chartPicture } from '#src/features/views/chart/chart-picture.ts'
 import { etcdPicture } from '#src/features/views/etcd/etcd-picture.ts'
 import { imagePicture } from '#src/features/views/image/image-picture.ts'
 import type { ScenePicture } from '#src/features/views/kit/scene-picture.ts'
@@ -31,6 +32,7 @@ const scenePictures: { readonly [Type in ViewType]: ScenePicture<Type> | undefin
   etcd: etcdPicture,
   scheduler: schedulerPicture,
   apply: applyPicture,
+  charts: chartPicture,
 }
 
 export function scenePictureOf(type: ViewType): ScenePicture<ViewType> | undefined {

@@ -32,7 +32,6 @@ export type DialogName =
   | 'import'
   | 'offline'
   | 'compare'
-  | 'traffic'
   | 'failures'
   | 'preferences'
 

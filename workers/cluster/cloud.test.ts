@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { RequestLog } from '../playground/effects/request-log.ts'
+import { SeriesLog } from '../playground/series/series-log.ts'
 import { TrafficGenerator } from '../playground/traffic/traffic-generator.ts'
 import type { Cluster } from './cluster.ts'
 import { watchedCluster } from './testing/watched-cluster.ts'
@@ -14,7 +15,7 @@ async function balancedCluster(policy = 'Cluster') {
 }
 
 function startTraffic(cluster: Cluster): void {
-  const generator = new TrafficGenerator(cluster, new RequestLog(cluster.simulation))
+  const generator = new TrafficGenerator(cluster, new RequestLog(cluster.simulation), new SeriesLog(cluster.simulation))
   generator.set({ type: 'traffic', target: 'service/default/web', perSecond: 4 })
 }
 

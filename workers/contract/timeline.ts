@@ -23,7 +23,7 @@ export type TimelineView = {
   readonly landmarks: readonly Landmark[]
   /** The inputs that changed something, without the contents of their files. */
   readonly changes: readonly RecordedInput[]
-  /** The finished requests to all targets, by the interval in which they were sent. */
+  /** The requests a second to all targets, by the interval in which they ended. */
   readonly requests: readonly { readonly succeeded: number; readonly failed: number }[]
 }
 

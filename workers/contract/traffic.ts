@@ -32,6 +32,8 @@ export type RequestFailure = {
   readonly machine: string
   /** What the client saw: an error message or an HTTP status line. */
   readonly error: string
+  /** The unreachable node is the one that the client entered through. */
+  readonly isAtEntry?: true
   /** `namespace/name` of the NetworkPolicies that denied it. */
   readonly policy?: string
   /** Set if the cause is `dependency`. */
@@ -70,17 +72,6 @@ export type TrafficTotals = {
   readonly causes: Readonly<Partial<Record<FailureCause, number>>>
 }
 
-/** The requests that were sent in one second. */
-export type TrafficSecond = {
-  readonly atMs: number
-  readonly succeeded: number
-  readonly failed: number
-  readonly pending: number
-  /** Of the successful requests; 0 if there is none. */
-  readonly medianLatencyMs: number
-  readonly firstFailure?: TrafficRequest
-}
-
 /** What fails at the time shown. */
 export type TrafficImpact = {
   /** The paths of the failing routes, with their hosts if those differ. Empty if the traffic has only one route. */
@@ -111,12 +102,6 @@ export type TrafficModel = TrafficTotals & {
   /** 0 once it has been stopped. */
   readonly perSecond: number
   readonly settings: TrafficSettings
-  /** The length of the strip: a minute, or up to two that reach back to where compared branches parted. */
-  readonly spanMs: number
-  /** That span, oldest first. A second without requests is left out. */
-  readonly seconds: readonly TrafficSecond[]
-  /** The user's commands and faults in that span. */
-  readonly actions: readonly { readonly atMs: number; readonly text: string }[]
   /** The latest requests, for animation. */
   readonly recent: readonly TrafficRequest[]
   readonly lastFailure?: TrafficRequest

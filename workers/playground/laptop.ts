@@ -4,6 +4,7 @@
 // Every input passes through the laptop, so no user's pod can precede the checks.
 import './projection/install-wording.ts'
 import { installLocalTools } from '../cluster/local-cluster/install-local-tools.ts'
+import { SeriesLog } from './series/series-log.ts'
 import { trafficOfVisits } from './traffic/legacy-visits.ts'
 import '../apis/core/pod/install-spec-checks.ts'
 import { isUnusedSave } from '../../common/recording/unread-drafts.ts'
@@ -43,6 +44,7 @@ export class Laptop {
   readonly outside: OutsideClient
   readonly effects: EffectLog
   readonly openFiles: OpenFiles
+  readonly series: SeriesLog
   /** Undefined until traffic is first sent. */
   traffic: TrafficGenerator | undefined
   /** Called for each input that has been performed. */
@@ -62,6 +64,7 @@ export class Laptop {
   ) {
     this.effects = new EffectLog(cluster.simulation, rootOf)
     this.openFiles = new OpenFiles(cluster.simulation)
+    this.series = new SeriesLog(cluster.simulation)
     cluster.installClients(clients)
     installVagrant(cluster)
     installLocalTools(cluster)
@@ -113,7 +116,7 @@ export class Laptop {
     return this.#cluster.simulation.agenda
       .load(() => import('./traffic/traffic-generator.ts'))
       .then(({ TrafficGenerator }) =>
-        (this.traffic ??= new TrafficGenerator(this.#cluster, this.effects.requests)).set(fault, earlier),
+        (this.traffic ??= new TrafficGenerator(this.#cluster, this.effects.requests, this.series)).set(fault, earlier),
       )
   }
 

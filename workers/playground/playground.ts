@@ -121,9 +121,8 @@ export class Playground implements ClusterApi {
         return cluster
       },
       createLaptop: async (cluster, shells) => {
-        const { reportMachines } = await reporter
-        reportMachines(cluster)
-        return new (await laptop).Laptop(
+        const [{ reportMachines }, { Laptop }] = await Promise.all([reporter, laptop])
+        const created = new Laptop(
           cluster,
           namesIn(this.#running().projector),
           (output) => {
@@ -134,6 +133,8 @@ export class Playground implements ClusterApi {
           shells,
           (record) => this.#running().projector.rootOf(record),
         )
+        reportMachines(cluster)
+        return created
       },
       runTo: (untilMs, isDone) => time.runTo(untilMs, isDone),
       showOutput: (output) => time.print(output),
@@ -219,7 +220,7 @@ export class Playground implements ClusterApi {
       ...range,
       landmarks: projector.landmarks.between(fromMs, toMs, parts).map((one) => withMaskedLine(one, mask)),
       changes: changesIn(range, recorder.inputs, laptop.effects.changes.indexes, mask),
-      requests: requestsIn(range, this.trafficFlows, parts),
+      requests: requestsIn(range, laptop.series.store, parts),
     }
   }
 
@@ -446,7 +447,9 @@ export class Playground implements ClusterApi {
         simulation: cluster.simulation,
         projector,
         atMs: time.shownMs,
+        headMs: time.headMs,
         isTrailing: time.isTrailing,
+        series: this.#run?.laptop.series.store,
         flows: this.trafficFlows,
         effects: this.#run?.laptop.effects,
       }

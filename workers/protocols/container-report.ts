@@ -8,6 +8,8 @@ export type ContainerEvent =
       readonly hasPassed: boolean
       readonly streak: number
       readonly output: string
+      /** The streak has reached the threshold. */
+      readonly isDecisive?: boolean
     }
   /** `message` is that of the Killing event. */
   | { readonly type: 'stop'; readonly message: string; readonly graceSeconds: number }

@@ -100,6 +100,14 @@ export type Cluster = {
    */
   sendTraffic(target: string, options?: TrafficOptions): Promise<Traffic>
   /**
+   * What was measured of a workload, a Service, a pod or a node over the whole run, with the traffic that it gets.
+   *
+   * @example
+   * const { values, results } = await cluster.series('shop')
+   * expect(results.at(-1)).toMatchObject({ failed: 0, fewestServing: 3 })
+   */
+  series(name: string): Promise<Series>
+  /**
    * What is wrong in the cluster: root causes, each with its effects. A pod that is still starting is not a problem.
    *
    * @example
@@ -323,6 +331,27 @@ export type Traffic = {
   totals(): Promise<TrafficTotals>
   /** Stops sending, and lets virtual time pass until the requests in flight have finished. */
   stop(): Promise<TrafficTotals>
+}
+
+export type Series = {
+  /** A longer run has longer steps. */
+  stepMs: number
+  /** Columns of equal length, as in the page's CSV file. `timeMs` has the start of each step, and null is a gap. */
+  values: { timeMs: number[] } & Record<string, (number | null)[]>
+  /** What followed the last ten actions that changed its pods or failed a request, oldest first. */
+  results: {
+    atMs: number
+    /** Until the pods had settled and no request failed. */
+    tookMs: number
+    isOver: boolean
+    requests: number
+    failed: number
+    failingMs: number
+    /** The fewest pods that could answer. Absent without traffic. */
+    fewestServing?: number
+    mostExisting?: number
+    text: string
+  }[]
 }
 
 export type TrafficTotals = {

@@ -41,6 +41,7 @@ import type {
   Rehearsal,
   RehearseOptions,
   Report,
+  Series,
   Source,
   Traffic,
   TrafficOptions,
@@ -202,6 +203,10 @@ export class Session implements Cluster {
       }
       return { totals: () => this.#enqueue(async () => totals()), stop: () => this.#enqueue(stop) }
     })
+  }
+
+  series(name: string): Promise<Series> {
+    return this.#enqueue(async () => (await import('./series.ts')).seriesOf(this.#playground, name))
   }
 
   problems(options: ProblemsOptions = {}): Promise<Problem[]> {

@@ -1,2 +1,3 @@
 /** What the OS, containerd and the kubelet use on every node. */
 export const systemCpuMillis = 38
+export const systemBytes = 310 * 2 ** 20

@@ -4,6 +4,7 @@ import { bottomOf, centerOf, type Placed } from '../scene/layout.ts'
 import type { Group, Image, People, Rule } from '../scene/scene.ts'
 import { BarShape } from './bar-shape.tsx'
 import { Badge, CardShape, DiskTag, ObjectTag, PodTag } from './card-shape.tsx'
+import { ChartShape } from './chart-shape.tsx'
 import { CheckShape } from './check-shape.tsx'
 import { ComponentShape } from './component-shape.tsx'
 import { ContainerDetailShape } from './container-detail-shape.tsx'
@@ -49,6 +50,8 @@ export function Shape({ element, box }: Placed): ReactNode {
       )
     case 'timeline':
       return <TimelineShape element={element} box={box} />
+    case 'chart':
+      return <ChartShape element={element} box={box} />
     case 'text':
       return <TextBlockShape element={element} box={box} />
     case 'check':

@@ -174,6 +174,26 @@ export type Timeline = Common & {
   })[]
 }
 
+/** What a part of a chart stands for. `own` has the subject's color, and `bound` is a request, a target or a rollout's bound. */
+export type ChartStyle =
+  | ('succeeded' | 'failed' | 'own' | 'earlier' | 'waiting' | 'impaired')
+  | ('line' | 'own-line' | 'thin-line' | 'bound' | 'limit')
+  | ('axis' | 'grid' | 'guide' | 'action' | 'decision' | 'cross' | 'bracket')
+/** Quantities over time. Its paths and words are relative to the box. */
+export type Chart = Common & {
+  readonly type: 'chart'
+  readonly hue: number | undefined
+  readonly paths: readonly { readonly style: ChartStyle; readonly d: string }[]
+  readonly words: readonly (Point & {
+    readonly text: string
+    readonly anchor?: 'start' | 'middle' | 'end'
+    readonly font?: 'note' | 'word' | 'name'
+    readonly isOnArea?: boolean
+    readonly health?: Health | undefined
+    readonly maxWidth?: number
+  })[]
+}
+
 /** One line of a text block: `strong` in bold, then `text`, and `aside` at the right edge. */
 export type TextRow = {
   readonly strong?: string | undefined
@@ -221,6 +241,7 @@ export type SceneElement =
   | Group
   | Note
   | Timeline
+  | Chart
   | TextBlock
   | Check
   | Bar

@@ -2,6 +2,7 @@ import { defaultRequestsPerSecond } from '#src/bridge/traffic-rate.ts'
 import type { ActionText } from '#src/i18n/explain/actions.ts'
 import type { ReadonlyMirror } from '#src/state/cluster/cluster-store.ts'
 import { openInBrowser } from '#src/state/input/browser-request.ts'
+import { showLoad } from '#src/state/views/chart-choices.ts'
 import { targetLabel } from '#src/state/views/target-label.ts'
 import { openOverlay } from '#src/state/workspace.ts'
 import type { TrafficSettings } from '#workers/contract/fault.ts'
@@ -120,7 +121,7 @@ export function clientActions(cluster: ReadonlyMirror, text: ActionText): Action
       name: 'edit-traffic',
       label: text.editTraffic,
       isMain: true,
-      open: () => openOverlay('traffic'),
+      open: showLoad,
     },
     ...idle.map((target, index) => ({
       ...traffic(target, true, text),

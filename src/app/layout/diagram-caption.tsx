@@ -76,10 +76,13 @@ export function DiagramCaption(): ReactNode {
   const hasHistory = useStory(({ view }) => view.lists.length > 0)
   const hasTraffic = useCluster(({ entry }) => Boolean(entry))
   const isIdle = useIsIdle(isPast && !isPicture)
+  const isQuiet = useIsIdle(isPast && !isPicture, true)
   const caption =
     hasSuggestions && (hasHistory || hasTraffic) ? (
       <LazyBoundary fallback={result}>
-        <ImpactCaption isWanted={isIdle}>{result}</ImpactCaption>
+        <ImpactCaption isWanted={isIdle} showsResult={isQuiet}>
+          {result}
+        </ImpactCaption>
       </LazyBoundary>
     ) : (
       result
@@ -118,10 +121,12 @@ function useOutcome(isPast: boolean): 'none' | 'problems' | 'always' {
 }
 
 /** No step, message or node outage needs the caption. */
-function useIsIdle(isPast: boolean): boolean {
+function useIsIdle(isPast: boolean, ignoresOutages = false): boolean {
   const isPlaying = usePlayback(({ playing }) => playing)
   const isByMessage = useStepKind(({ kind }) => kind !== 'story') && !isPlaying
-  const isTold = useStory(({ view }) => view.current?.isActive || view.isStarting || view.outages.length > 0)
+  const isTold = useStory(
+    ({ view }) => view.current?.isActive || view.isStarting || (!ignoresOutages && view.outages.length > 0),
+  )
   return !isTold && !isByMessage && !isPast
 }
 

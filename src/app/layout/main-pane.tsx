@@ -14,6 +14,7 @@ import { useCan, usePageLayout } from '../../state/mode/use-can.ts'
 import { setAudienceActing } from '../../state/narration/audience.ts'
 import { useStory } from '../../state/narration/story.ts'
 import { usePlayback } from '../../state/time/playback.ts'
+import { hideLoad, useChartChoices } from '../../state/views/chart-choices.ts'
 import { homeView, useShownView } from '../../state/views/shown-view.ts'
 import { useWelcome } from '../../state/welcome.ts'
 import { LazyBoundary } from '../../ui/lazy-boundary.tsx'
@@ -54,6 +55,7 @@ export function MainPane(props: Props): ReactNode {
   const hasTraffic = usePlayback((playback) => playback.hasTraffic)
   const hasClients = useCluster(({ machines }) => machines.get('visitors')?.role === 'visitors')
   const omitsStrip = useCan('omitTrafficStrip') && hasClients
+  const showsLoad = useChartChoices(({ loadRequests }) => loadRequests > 0)
   const hasStory = useStory(({ view }) => view.current !== undefined)
   const shortensStories = useCan('shortenStories')
   useEffect(() => setAudienceActing(shortensStories), [shortensStories])
@@ -76,7 +78,11 @@ export function MainPane(props: Props): ReactNode {
       }
       footer={
         <>
-          <LazyBoundary>{name === homeView && hasTraffic && !omitsStrip && <DiagramTraffic />}</LazyBoundary>
+          <LazyBoundary>
+            {name === homeView && (omitsStrip ? showsLoad : hasTraffic) && (
+              <DiagramTraffic onClose={omitsStrip ? hideLoad : undefined} />
+            )}
+          </LazyBoundary>
           <LazyBoundary>
             {name !== wanted && <AwaitSubject name={wanted} onFound={() => setMissing('')} />}
           </LazyBoundary>

@@ -35,9 +35,6 @@ const overlays: Readonly<Record<DialogName, ComponentType<OverlayProps>>> = {
   }),
   import: lazy(async () => ({ default: (await import('./import-overlay.tsx')).ImportOverlay })),
   offline: lazy(async () => ({ default: (await import('./offline-overlay.tsx')).OfflineOverlay })),
-  traffic: lazy(async () => ({
-    default: (await import('../../features/views/traffic/client-dialogs.tsx')).TrafficDialog,
-  })),
   failures: lazy(async () => ({
     default: (await import('../../features/views/traffic/client-dialogs.tsx')).FailuresDialog,
   })),

@@ -4,7 +4,7 @@ import { buffers } from '../../state/files/buffers.ts'
 import { shopFile, shopTimes, showInvitation } from '../../state/welcome.ts'
 import { changeWorkspace } from '../../state/workspace.ts'
 
-/** So that the traffic strip has some history in the first frame. */
+/** So that the timeline has some history in the first frame. */
 const warmUpMs = 12_000
 
 /** The first screen's run. Without the shop's manifest, as when the network fails, it is the empty one. */
@@ -24,8 +24,6 @@ export function welcomeToShop(text: string): void {
   if (!buffers.store.getState().files.some(({ kept }) => kept)) buffers.openExample(shopFile, text)
   changeWorkspace({ right: 'editor' })
   showInvitation()
-  // Loaded while the cluster boots, so that the strip appears with the shop.
-  import('../../features/views/traffic/diagram-traffic.tsx').catch(() => undefined)
 }
 
 /** Adds the shop and its customers to an empty run. */

@@ -42,7 +42,7 @@ export function drawTrack(
   for (const { atMs, isFault } of trackMarks(view)) drawMark(context, x(atMs), isFault)
 }
 
-/** A bar shows the share that failed. It is then also taller, so that color is not the only sign. */
+/** A bar's height is the rate, against the highest. Failures stand above a gap, so that color is not the only sign. */
 function drawRequests(
   context: CanvasRenderingContext2D,
   requests: TimelineView['requests'],
@@ -51,17 +51,18 @@ function drawRequests(
   palette: TrackPalette,
 ): void {
   const step = width / requests.length
-  const [top, bottom] = [height - 13, height - 2]
+  const bottom = height - 2
+  const perRequest = 12 / Math.max(...requests.map(({ succeeded, failed }) => succeeded + failed))
   for (const [index, { succeeded, failed }] of requests.entries()) {
     if (succeeded + failed === 0) continue
     const left = Math.round(index * step)
-    const split = top + ((bottom - top) * failed) / (succeeded + failed)
+    const split = bottom - (succeeded > 0 ? Math.max(1.5, succeeded * perRequest) : 0)
     context.globalAlpha = 0.5
     context.fillStyle = palette.success
     context.fillRect(left, split, step - 2, bottom - split)
     context.globalAlpha = 1
     context.fillStyle = palette.failure
-    if (failed > 0) context.fillRect(left, top - 3, step - 2, split - top + 3)
+    if (failed > 0) context.fillRect(left, split - 1, step - 2, -Math.max(3, failed * perRequest))
   }
 }
 

@@ -1,11 +1,11 @@
 import { type KeyboardEvent, useRef } from 'react'
 import type { Landmark, TimelineView } from '#workers/contract/timeline.ts'
+import { seekTo } from '../../bridge/seeker.ts'
 import { landmarkText } from '../../explain/landmark-text.ts'
 import { timeBarText } from '../../i18n/core/time-bar.ts'
 import { useText } from '../../i18n/text.ts'
 import { useCluster } from '../../state/cluster/cluster-store.ts'
 import { timeText } from '../../state/time/time-text.ts'
-import { seekTo } from './seeker.ts'
 import { useTimeline } from './use-timeline.ts'
 import { useWidth } from './use-width.ts'
 

@@ -19,4 +19,5 @@ export const catalog: { readonly [Type in FocusedType]: () => Promise<ViewDefini
   etcd: async () => (await import('./etcd/etcd-view.tsx')).etcdView,
   scheduler: async () => (await import('./scheduler/scheduler-view.tsx')).schedulerView,
   apply: async () => (await import('./apply/apply-view.tsx')).applyView,
+  charts: async () => (await import('./chart/charts-view.tsx')).chartsView,
 }

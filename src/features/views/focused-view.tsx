@@ -1,4 +1,4 @@
-// The frame of every focused view: a header with the way back, the picture, and the traffic strip.
+// The frame of every focused view: a header with the way back, the picture, and its chart.
 
 import { ChevronLeft } from 'lucide-react'
 import { lazy, type MouseEvent, type ReactNode, Suspense, use, useEffect, useLayoutEffect, useRef } from 'react'

@@ -7,6 +7,7 @@ import { useConnection } from '../../state/cluster/connection.ts'
 import { useLesson } from '../../state/lessons/lesson.ts'
 import { useCan } from '../../state/mode/use-can.ts'
 import { useSpotlight } from '../../state/narration/spotlight.ts'
+import { chartSpansMs, useChartChoices } from '../../state/views/chart-choices.ts'
 import { playedFromMs } from '../../state/views/played-from.ts'
 import { useShownView } from '../../state/views/shown-view.ts'
 import { whenState } from '../../state/when-state.ts'
@@ -19,16 +20,22 @@ const replayLagMs = 1000
 /** A view's model at the time shown, asked for again after frames, at most ten times a second. */
 export function useViewResult({ type, subject }: ViewName, totalsSinceMs?: number): ViewResult | undefined {
   const { sinceMs, untilMs, isOfStep } = useLessonSpan(type)
+  const spanMs = useChartChoices(({ span }) => chartSpansMs[type === 'diagram' ? 'recent' : span])
+  // A talk or a figure has played further than its audience has seen.
+  const showsFuture = useCan('undo')
   const query = useCallback(async () => {
     const named = useSpotlight.getState().authored.flatMap((key) => /^object:(.*)/.exec(key)?.[1] ?? [])
     const ask = (): Promise<ViewResult> =>
-      queryView({ type, subject, named, sinceMs: playedFromMs() ?? sinceMs, untilMs }, totalsSinceMs)
+      queryView(
+        { type, subject, named, sinceMs: playedFromMs() ?? sinceMs, untilMs, chart: { spanMs, showsFuture } },
+        totalsSinceMs,
+      )
     const answer = await ask()
     // A worker that replays behind the picture answers for an earlier time, when the subject may not have existed.
     if (!isOpening() || answer.atMs >= currentCluster().nowMs - replayLagMs) return answer
     await whenState(useConnection, () => !isOpening(), new AbortController().signal)
     return ask()
-  }, [type, subject, sinceMs, untilMs, totalsSinceMs])
+  }, [type, subject, sinceMs, untilMs, totalsSinceMs, spanMs, showsFuture])
   // The diagram's model has only the traffic's counts. The other views move their requests from theirs.
   const result = useFrameQuery(query, minGapMs, type === 'diagram' ? onRefresh : onFrame)
   const seesClues = useCan('seeClues')

@@ -4,9 +4,9 @@ import { kitText } from '../../i18n/explain/views/kit.ts'
 import { useText } from '../../i18n/text.ts'
 import { usePageLayout } from '../../state/mode/use-can.ts'
 import type { FocusedType } from './catalog.ts'
+import { ChartPanel } from './chart/chart-panel.tsx'
 import { Stage } from './kit/stage.tsx'
 import type { ViewDefinition } from './kit/view-definition.ts'
-import { TrafficStrip } from './traffic/traffic-strip.tsx'
 import { useVisibleProblems } from './use-visible-problems.ts'
 
 export type ViewPictureProps = {
@@ -16,12 +16,16 @@ export type ViewPictureProps = {
   readonly label: string
 }
 
-/** One branch's picture, with its traffic below. */
-export function ViewPicture({ definition: { Body, Placeholder }, result, label }: ViewPictureProps): ReactNode {
+/** One branch's picture, with its chart below. */
+export function ViewPicture({
+  definition: { Body, Placeholder, isChart },
+  result,
+  label,
+}: ViewPictureProps): ReactNode {
   const text = useText(kitText)
   const problems = useVisibleProblems(result)
   const hasInstructions = usePageLayout('instructions') !== undefined
-  const { content, traffic, atMs } = result
+  const { content, traffic, chart, atMs } = result
   return (
     <>
       {content ? (
@@ -30,6 +34,7 @@ export function ViewPicture({ definition: { Body, Placeholder }, result, label }
             model={content.model as never}
             atMs={atMs}
             traffic={traffic}
+            chart={chart}
             problems={problems}
             report={result?.report}
           />
@@ -45,7 +50,7 @@ export function ViewPicture({ definition: { Body, Placeholder }, result, label }
           {Placeholder && <Placeholder result={result} />}
         </div>
       )}
-      {traffic && <TrafficStrip traffic={traffic} atMs={atMs} />}
+      <ChartPanel result={result} size={isChart && content ? 'whole' : 'usual'} />
     </>
   )
 }

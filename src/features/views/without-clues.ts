@@ -51,16 +51,18 @@ const redactions: { readonly [Type in ViewType]: ((model: ViewModels[Type]) => V
   etcd: ({ registry: _, ...model }) => model,
   // Either merge marks the very field that was changed.
   apply: () => ({ isLatestOutdated: false, isWithheld: true }),
+  charts: undefined,
 }
 
 /** What a view may draw during a diagnosis: the objects and their states, but nothing that singles out the fault. */
 export function withoutClues<Type extends ViewType>(type: Type, result: ViewResult<Type>): ViewResult<Type> {
-  const { content, nodes, traffic } = result
+  const { content, nodes, traffic, chart } = result
   const { culprit: _, ...impact } = traffic?.impact ?? {}
   const redact = redactions[type]
   return {
     ...result,
     ...(content && redact && { content: { ...content, model: redact(content.model) } }),
+    ...(chart && { chart: { ...chart, series: {}, events: [], results: [] } }),
     ...(nodes && { nodes: nodes.map(bareNode) }),
     ...(traffic?.impact && { traffic: { ...traffic, impact: impact as TrafficImpact } }),
   }

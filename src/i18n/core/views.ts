@@ -22,6 +22,7 @@ const en = {
     etcd: 'etcd',
     scheduler: 'Scheduler',
     apply: 'Apply',
+    charts: 'Charts',
   },
 }
 
@@ -49,6 +50,7 @@ const ko: Translated<typeof en> = {
     etcd: 'etcd',
     scheduler: '스케줄러',
     apply: '적용',
+    charts: '차트',
   },
 }
 

@@ -23,10 +23,12 @@ const kindsByView: Readonly<Record<ViewType, readonly string[]>> = {
   apply: [],
   image: [],
   ships: [],
+  charts: [],
 }
 
 /** By program. These views have no subject, so the View menu always lists them. */
 export const controlPlaneViews: Readonly<Record<string, string>> = { 'kube-apiserver': 'apiserver', etcd: 'etcd' }
+const chartedKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'Pod', 'Node']
 const nodeComponents = ['kubelet', 'containerd', 'kube-proxy']
 
 export function viewsOf(target: Target): readonly string[] {
@@ -34,8 +36,17 @@ export function viewsOf(target: Target): readonly string[] {
   if (target.type === 'component' && components.get(target.id)?.name === 'kube-scheduler') return latestSchedulerView()
   const object = target.type === 'object' ? objects.get(target.uid) : undefined
   const scheduler = object?.pod ? [viewName('scheduler', object)] : []
+  const charts = object && chartedKinds.includes(object.kind) ? [viewName('charts', object)] : []
   const apply = object?.isApplied ? [applyViewName(object)] : []
-  return [...new Set([...(object?.pod?.node === '' ? scheduler : []), ...mainViews(target), ...scheduler, ...apply])]
+  return [
+    ...new Set([
+      ...(object?.pod?.node === '' ? scheduler : []),
+      ...mainViews(target),
+      ...scheduler,
+      ...apply,
+      ...charts,
+    ]),
+  ]
 }
 
 function mainViews(target: Target): readonly string[] {

@@ -24,11 +24,6 @@ import { withHandsTied } from './dry-run.ts'
 import { boundOf, ownedBy } from './owned.ts'
 import { waitFor } from './waited-for.ts'
 
-/** maxSurge and maxUnavailable as numbers of pods. */
-export function rolloutLimits(deployment: Deployment): { readonly maxSurge: number; readonly maxUnavailable: number } {
-  return fenceposts(deployment)
-}
-
 /** `objects` is every object in the API server at `nowMs` (Unix time). */
 export async function deploymentRollout(
   deployment: Deployment,

@@ -80,6 +80,8 @@ export function reportMachines(cluster: Cluster): void {
 
   const report = (machine: Machine, parts: ReadonlySet<Part>): void => {
     const old = reports.get(machine)
+    // Whether a pod can answer is known at once, and not at the next sample.
+    machine.sockets.onChange ??= ({ queue }) => queue && mark(machine.name, 'containers')
     const containers: ContainerProcess[] = []
     for (const process of machine.processes) {
       const view = sample(process, samples, agenda.nowMs)

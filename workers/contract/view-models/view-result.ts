@@ -1,4 +1,5 @@
 // The query behind the focused views: one subject at the time shown.
+import type { ChartModel, ChartRequest, ChartsModel } from '../chart.ts'
 import type { DataLoss } from '../data-loss.ts'
 import type { Problem } from '../problems.ts'
 import type { Report } from '../report.ts'
@@ -36,6 +37,7 @@ export type ViewModels = {
   readonly scheduler: SchedulerModel
   readonly path: PathModel
   readonly apply: ApplyModel
+  readonly charts: ChartsModel
 }
 
 export type ViewType = keyof ViewModels
@@ -49,6 +51,7 @@ export type ViewName = {
   /** The end of a figure's setup, or the start of a lesson's step. A drawing then shows everything from there to `untilMs`. */
   readonly sinceMs?: number | undefined
   readonly untilMs?: number | undefined
+  readonly chart?: ChartRequest
 }
 
 export type ViewContent<Model> = {
@@ -68,11 +71,13 @@ export type ViewResult<Type extends ViewType = ViewType> = {
   /** Of the scheduler's view, while its pod does not exist. */
   readonly nodes?: readonly NodeFit[]
   readonly traffic?: TrafficModel
+  /** Of that traffic, and of the view's subject. */
+  readonly chart?: ChartModel
   /** Of the diagram: since the user's latest change. */
   readonly losses?: readonly DataLoss[]
   readonly problems?: readonly Problem[]
   /** Of the application's view. */
   readonly report?: Report
   /** The user's latest command or fault that changes something. */
-  readonly lastAction?: TrafficModel['actions'][number]
+  readonly lastAction?: { readonly atMs: number; readonly text: string }
 }

@@ -5,13 +5,11 @@ import type { Pod } from '../../apis/core/types.ts'
 import { type Usage as DiskUsage, sumOfUsage } from '../../os/fs/usage.ts'
 import type { ContainerStats, Container as RuntimeContainer } from '../../protocols/cri.ts'
 import type { Host } from '../../simulation/host.ts'
-import { systemCpuMillis } from '../../well-known/system-usage.ts'
+import { systemBytes, systemCpuMillis } from '../../well-known/system-usage.ts'
 import type { CriClient } from './cri-client.ts'
 import type { ServerSources } from './server-sources.ts'
 import { ephemeralUsage, fileSystem, logUsage, volumeStats, wholeOf } from './storage-usage.ts'
 
-/** System overhead: the OS, containerd and the kubelet. */
-const systemBytes = 310 * 2 ** 20
 /** Even an idle sandbox uses memory. */
 const sandboxBytes = 600 * 2 ** 10
 

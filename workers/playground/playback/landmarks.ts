@@ -12,6 +12,7 @@ const most = 4_000
 const maxReported = 500
 
 type Write = Extract<TraceRecord, { type: 'write' }>
+type Input = Extract<TraceRecord, { type: 'input' }>
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }
 /** The status fields that show the progress of a Deployment, StatefulSet or DaemonSet. */
 type Status = {
@@ -71,23 +72,9 @@ export class Landmarks {
     }
   }
 
-  #seeInput(record: Extract<TraceRecord, { type: 'input' }>): void {
-    const { input, detail } = record
-    if (input === 'chaos') {
-      const fault = detail as Fault
-      const { type, ...rest } = fault
-      const values: Record<string, string | number> = {}
-      for (const [name, value] of Object.entries(rest))
-        if (typeof value !== 'object') values[name] = typeof value === 'boolean' ? Number(value) : value
-      this.#add(record, isHarmless(fault) ? 'you' : 'fault', type, values)
-    } else if (input === 'apply') {
-      const { file = '', isEdit } = detail as { file?: string; isEdit?: true }
-      this.#add(record, 'you', 'apply', { file, ...(isEdit && { verb: 'edit' }) })
-    } else if (input === 'machine') this.#add(record, 'you', 'machine', detail as Record<string, string>)
-    else if (input === 'exec') this.#add(record, 'you', 'exec', { line: String(detail) })
-    // Of an external client's requests, only writes are notable.
-    else if (input === 'request' && !/^(GET|HEAD|OPTIONS) /.test(String(detail)))
-      this.#add(record, 'you', 'request', { path: String(detail) })
+  #seeInput(record: Input): void {
+    const mark = inputLandmark(record)
+    if (mark) this.#add(record, mark.lane, mark.what, mark.values)
   }
 
   #seeWrite(record: Write): void {
@@ -142,6 +129,27 @@ export class Landmarks {
     if (this.#marks.length > most * 1.2) this.#marks = this.#marks.slice(-most)
     return mark
   }
+}
+
+export function inputLandmark({ input, detail }: Input): Pick<Landmark, 'lane' | 'what' | 'values'> | undefined {
+  if (input === 'chaos') {
+    const fault = detail as Fault
+    const { type, ...rest } = fault
+    const values: Record<string, string | number> = {}
+    for (const [name, value] of Object.entries(rest))
+      if (typeof value !== 'object') values[name] = typeof value === 'boolean' ? Number(value) : value
+    return { lane: isHarmless(fault) ? 'you' : 'fault', what: type, values }
+  }
+  if (input === 'apply') {
+    const { file = '', isEdit } = detail as { file?: string; isEdit?: true }
+    return { lane: 'you', what: input, values: { file, ...(isEdit && { verb: 'edit' }) } }
+  }
+  if (input === 'machine') return { lane: 'you', what: input, values: detail as Record<string, string> }
+  if (input === 'exec') return { lane: 'you', what: input, values: { line: String(detail) } }
+  // Of an external client's requests, only writes are notable.
+  if (input === 'request' && !/^(GET|HEAD|OPTIONS) /.test(String(detail)))
+    return { lane: 'you', what: input, values: { path: String(detail) } }
+  return undefined
 }
 
 type Condition = { readonly type: string; readonly status: string }

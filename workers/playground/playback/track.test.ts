@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { RecordedInput } from '../../contract/recording.ts'
-import { FlowLog, noTotals } from '../traffic/flow-log.ts'
+import { SeriesStore } from '../series/series-store.ts'
 import { changesIn, requestsIn } from './track.ts'
 
 const range = { fromMs: 1000, toMs: 4000 }
@@ -15,17 +15,15 @@ it("marks the user's changes in the range, and no read or script", () => {
   expect(changesIn(range, inputs, [0, 2, 3], (text) => text)).toEqual([{ ...inputs[2], text: '' }])
 })
 
-it('counts each finished request of every target in the interval in which it was sent', () => {
-  const flows = ['a', 'b'].map((target) => new FlowLog(0, { type: 'traffic', target, perSecond: 1 }, noTotals))
-  for (const flow of flows) {
-    for (const atMs of [900, 1000]) flow.finish(flow.add(atMs), atMs + 5, undefined)
-    flow.finish(flow.add(1900), 3900, { cause: 'timeout', stage: 'pod', machine: '', error: 'timeout' })
-    flow.add(2500)
-    flow.finish(flow.add(4000), 4000, undefined)
+it('counts the requests of every target in the second in which they ended', () => {
+  const store = new SeriesStore()
+  for (const target of ['a', 'b']) {
+    for (const atMs of [905, 1005, 1500]) store.requestsTo(target).add(atMs, 5, undefined)
+    store.requestsTo(target).add(3900, 2000, 'timeout')
   }
-  expect(requestsIn(range, flows, 3)).toEqual([
-    { succeeded: 2, failed: 2 },
+  expect(requestsIn(range, store, 3)).toEqual([
+    { succeeded: 4, failed: 0 },
     { succeeded: 0, failed: 0 },
-    { succeeded: 2, failed: 0 },
+    { succeeded: 0, failed: 2 },
   ])
 })

@@ -2,7 +2,7 @@
 import { publicLine, type SecretMask } from '#common/recording/secrets.ts'
 import type { RecordedInput } from '../../contract/recording.ts'
 import type { Landmark, TimelineView } from '../../contract/timeline.ts'
-import type { FlowLog } from '../traffic/flow-log.ts'
+import type { SeriesStore } from '../series/series-store.ts'
 
 type Range = Pick<TimelineView, 'fromMs' | 'toMs'>
 
@@ -32,14 +32,15 @@ export function withMaskedLine(landmark: Landmark, mask: SecretMask): Landmark {
 
 export function requestsIn(
   { fromMs, toMs }: Range,
-  flows: readonly FlowLog[],
+  { requests }: SeriesStore,
   parts: number,
 ): TimelineView['requests'] {
-  const counts = Array.from({ length: parts }, () => ({ succeeded: 0, failed: 0 }))
-  for (const flow of flows)
-    for (const { sentAtMs, doneAtMs, failure } of flow.sentBetween(fromMs, toMs)) {
-      const count = counts[Math.min(parts - 1, Math.floor(((sentAtMs - fromMs) / (toMs - fromMs)) * parts))]
-      if (count && doneAtMs !== undefined) count[failure ? 'failed' : 'succeeded']++
-    }
-  return counts
+  const steps = { fromMs, untilMs: toMs, stepMs: (toMs - fromMs) / parts }
+  const all = [...requests.values()].map((series) => series.values(steps))
+  const rateOf = (key: 'succeeded' | 'failed', part: number): number =>
+    all.reduce((sum, values) => sum + Number(values[key][part] ?? 0), 0)
+  return Array.from({ length: parts }, (_, part) => ({
+    succeeded: rateOf('succeeded', part),
+    failed: rateOf('failed', part),
+  }))
 }

@@ -1,4 +1,5 @@
 // What a rehearsal reports. In Korean a noun follows each name, so that no particle depends on its last sound.
+import { duration, requestsSentence } from '#common/wording/results.ts'
 import type { KubeObject } from '../../apimachinery/object.ts'
 import type { DataLoss } from '../../contract/data-loss.ts'
 import type { Sentence } from '../../contract/problems.ts'
@@ -8,21 +9,6 @@ import type { TrafficCount } from './rehearsal-traffic.ts'
 type Objects = readonly Pick<KubeObject, 'metadata'>[]
 
 const maxNames = 3
-
-const causes: Partial<Record<FailureCause, Sentence>> = {
-  'no-endpoints': { en: 'their Service had no ready pod', ko: '서비스에 준비된 파드가 없었기' },
-  'node-unreachable': { en: 'they were sent to a node that was off', ko: '꺼진 노드로 요청이 향했기' },
-  'dns-unavailable': { en: 'cluster DNS did not respond', ko: '클러스터 DNS가 응답하지 않았기' },
-  'pod-terminating': { en: 'they reached a pod that had already stopped', ko: '이미 종료된 파드에 요청이 도착했기' },
-  'not-listening': {
-    en: 'they reached a pod that was not listening yet',
-    ko: '아직 포트를 열지 않은 파드에 요청이 도착했기',
-  },
-  reset: { en: 'a server exited while it handled them', ko: '요청을 처리하던 서버가 종료되었기' },
-  timeout: { en: 'a pod did not respond in time', ko: '파드가 제시간에 응답하지 않았기' },
-  overloaded: { en: 'the remaining pods were overloaded', ko: '남은 파드가 과부하 상태였기' },
-  'http-error': { en: 'a pod responded with an error', ko: '파드가 오류로 응답했기' },
-}
 
 /** These help only while another pod is ready to take the requests. */
 const addPreStop: Sentence = { en: 'A `preStop` delay prevents that.', ko: '`preStop` 대기로 막을 수 있습니다.' }
@@ -47,15 +33,6 @@ function about(
 ): (objects: Objects, node?: string) => Sentence {
   return (objects, node = '') =>
     write(names(objects), (one, many) => (objects.length === 1 ? one : many), `\`${node}\``)
-}
-
-function duration(ms: number): Sentence {
-  const all = Math.ceil(ms / 1000)
-  const [minutes, seconds] = [Math.floor(all / 60), all % 60]
-  if (minutes === 0) return { en: `${seconds} s`, ko: `${seconds}초` }
-  return seconds === 0
-    ? { en: `${minutes} min`, ko: `${minutes}분` }
-    : { en: `${minutes} min ${seconds} s`, ko: `${minutes}분 ${seconds}초` }
 }
 
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
@@ -238,12 +215,8 @@ export const sentences = {
     ko: `${name.ko} 서비스는 \`publishNotReadyAddresses\` 설정 때문에 준비되지 않은 파드에도 요청을 보냅니다.`,
   })),
   requests: ({ total, failed, mainCause }: TrafficCount, omitsRemedy: boolean): Sentence => {
-    if (failed === 0) return { en: `None of ${total} requests failed.`, ko: `요청 ${total}건이 모두 성공했습니다.` }
-    const cause = mainCause && causes[mainCause]
+    const { en, ko } = requestsSentence(total, failed, mainCause)
     const remedy = mainCause && !omitsRemedy ? remedies[mainCause] : undefined
-    return {
-      en: `${failed} of ${total} requests failed${cause ? `, mainly because ${cause.en}` : ''}.${remedy ? ` ${remedy.en}` : ''}`,
-      ko: `요청 ${total}건 중 ${failed}건이 실패했습니다.${cause ? ` 주로 ${cause.ko} 때문입니다.` : ''}${remedy ? ` ${remedy.ko}` : ''}`,
-    }
+    return remedy ? { en: `${en} ${remedy.en}`, ko: `${ko} ${remedy.ko}` } : { en, ko }
   },
 }

@@ -24,6 +24,7 @@ export async function captureRun(run: Run, giveWay: GiveWay): Promise<Capture> {
     linkFaults,
     shells: laptop.savedShells(),
     traffic: laptop.traffic?.snapshot() ?? [],
+    series: laptop.series.store.save(),
     ...(recorder.inputs.some(({ type }) => type === 'script') && { effects: [...laptop.effects.entries] }),
   }
   return { atMs: nowMs, inputCount: recorder.inputs.length, replayCost, release: currentRelease, state }

@@ -20,6 +20,7 @@ export async function restoreRun(recording: Recording, from: DecodedCheckpoint, 
   restoreMachines(cluster, state.machines)
   for (const fault of state.linkFaults) inject(cluster, fault)
   const laptop = await driver.createLaptop(cluster, state.shells)
+  laptop.series.resume(state.series ?? [], startMs + warmUpMs)
   for (const output of laptop.earlierOutput()) driver.showOutput?.(output)
   restoreNotes(cluster, state.machines)
   await driver.runTo(startMs + warmUpMs)

@@ -5,6 +5,7 @@ import type { Fault, TrafficFault } from '../../contract/fault.ts'
 import type { RecordedInput } from '../../contract/recording.ts'
 import type { TrafficTotals } from '../../contract/traffic.ts'
 import type { LoggedEffect } from '../effects/effect-log.ts'
+import type { SavedSeries } from '../series/series-store.ts'
 import type { TranscriptEntry } from '../transcript.ts'
 
 export type SavedFlow = {
@@ -35,6 +36,8 @@ export type SavedState = {
   /** One for each terminal tab. */
   readonly shells: readonly SavedShell[]
   readonly traffic?: readonly SavedFlow[]
+  /** For charts. */
+  readonly series?: readonly SavedSeries[]
   /** Only in a run with hidden scripts, because only checks read them. */
   readonly effects?: readonly LoggedEffect[]
 }

@@ -6,6 +6,7 @@ import { readFault } from '#common/recording/read-input.ts'
 import { readMachine } from '#common/recording/read-machine.ts'
 import type { EtcdDirectory } from '../../cluster/checkpoint/etcd-files.ts'
 import type { MachineState } from '../../cluster/checkpoint/machine-state.ts'
+import type { ChartEvent } from '../../contract/chart.ts'
 import type { Fault } from '../../contract/fault.ts'
 import type { Topology } from '../../contract/topology.ts'
 import type { DiskEntry } from '../../os/fs/disk-entries.ts'
@@ -13,12 +14,13 @@ import type { KeyValue } from '../../protocols/etcd.ts'
 import type { GiveWay } from '../../simulation/agenda.ts'
 import { hashText } from '../../simulation/random.ts'
 import type { LoggedEffect } from '../effects/effect-log.ts'
+import type { SavedSeries } from '../series/series-store.ts'
 import { packLines, unpackLines } from './packed-lines.ts'
 import { readShell } from './read-shell.ts'
 import { currentRevision, type SavedFlow, type SavedShell, type SavedState } from './saved-state.ts'
 
 type Line = readonly [
-  tag: 'revision' | 'value' | 'machine' | 'file' | 'etcd' | 'key' | 'fault' | 'shell' | 'traffic' | 'effect',
+  tag: 'revision' | 'value' | 'machine' | 'file' | 'etcd' | 'key' | 'fault' | 'shell' | 'traffic' | 'series' | 'effect',
   value: unknown,
 ]
 
@@ -48,6 +50,7 @@ export async function decodeState(text: string, topology: Topology, giveWay: Giv
   }
   const values: unknown[] = []
   const effects: LoggedEffect[] = []
+  const series: SavedSeries[] = []
   let [files, etcd, keys]: [DiskEntry[], EtcdDirectory[], KeyValue[]] = [[], [], []]
   const readers: Readonly<Record<Line[0], (value: unknown) => unknown>> = {
     revision: (value) => (state.revision = numberAt({ value }, 'value', 'checkpoint.revision', 0, currentRevision)),
@@ -79,6 +82,7 @@ export async function decodeState(text: string, topology: Topology, giveWay: Giv
       })
     },
     traffic: (value) => state.traffic.push(readFlow(value)),
+    series: (value) => series.push(readSeries(value)),
     effect: (value) => {
       const effect = withText<LoggedEffect>(value, 'line')
       effects.push({
@@ -94,10 +98,18 @@ export async function decodeState(text: string, topology: Topology, giveWay: Giv
   // minikube and kind delete their control plane, or replace it with one of another name.
   const permanent = topology.machines.filter((machine) => !isRemovable(machine) && !machine.tool)
   if (permanent.some(({ name }) => !names.has(name))) fail('checkpoint.machine')
-  return { ...state, ...(effects.length > 0 && { effects }) }
+  return { ...state, ...(series.length > 0 && { series }), ...(effects.length > 0 && { effects }) }
 }
 
-function* linesOf({ revision, machines, linkFaults, shells, traffic = [], effects = [] }: SavedState): Generator<Line> {
+function* linesOf({
+  revision,
+  machines,
+  linkFaults,
+  shells,
+  traffic = [],
+  series = [],
+  effects = [],
+}: SavedState): Generator<Line> {
   yield ['revision', revision]
   // The members of an etcd cluster hold the same values, which are written once.
   const values = new Map<unknown, number>()
@@ -117,6 +129,7 @@ function* linesOf({ revision, machines, linkFaults, shells, traffic = [], effect
   yield* linkFaults.map((fault): Line => ['fault', fault])
   yield* shells.map((shell): Line => ['shell', shell])
   yield* traffic.map((flow): Line => ['traffic', flow])
+  yield* series.map((one): Line => ['series', one])
   yield* effects.map((effect): Line => ['effect', effect])
 }
 
@@ -137,6 +150,20 @@ function readFlow(value: unknown): SavedFlow {
       causes: Object.fromEntries(Object.keys(causes).map((cause) => [cause, count(causes, cause)])),
     },
   }
+}
+
+function readSeries(value: unknown): SavedSeries {
+  const at = 'checkpoint.series'
+  const { target, points, key, gauges, events } = recordAt(value, at)
+  const listOf = (list: unknown): readonly unknown[] => (Array.isArray(list) ? list : fail(at))
+  if (typeof target === 'string')
+    for (const point of listOf(points))
+      for (const counts of ['latencies', 'failures']) recordAt(recordAt(point, at)[counts], at)
+  else if (typeof key === 'string') {
+    for (const gauge of Object.values(recordAt(gauges, at))) listOf(gauge).forEach(listOf)
+    for (const event of listOf(events)) withText<ChartEvent>(event, 'type')
+  } else fail(at)
+  return value as SavedSeries
 }
 
 function withText<T>(value: unknown, field: keyof T & string): T {

@@ -277,6 +277,7 @@ END`
     const traffic: Required<TrafficFault> = {
       ...{ type: 'traffic', target: 'service/default/vote', perSecond: 2, port: 8080 },
       ...{ host: 'vote.example', path: '/ballot', service: 'vote', skipsDns: true, everyRoute: true },
+      ...{ shape: 'ramp', cpuMs: 2, costs: { 'default/vote': 3 } },
     }
     await sender.api.chaos(traffic)
     await sender.advance(10_000)

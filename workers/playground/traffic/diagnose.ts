@@ -38,7 +38,7 @@ export function diagnose(
       if (status === 503) return found(lacksBackend ? 'no-backend' : 'no-endpoints', 'service')
       return found(status === 404 && hasProxy ? 'no-route' : 'http-error', 'service')
     case 'lost':
-      return found('node-unreachable', pod ? 'network' : 'service')
+      return pod ? found('node-unreachable', 'network') : { ...found('node-unreachable', 'service'), isAtEntry: true }
     case 'reset':
       return found('reset', 'pod')
     case 'policy-deny':

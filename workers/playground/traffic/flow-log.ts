@@ -1,12 +1,6 @@
 // The requests sent to one target. Entries are only appended and completed, so any past moment can be read back.
 import type { TrafficFault } from '../../contract/fault.ts'
-import type {
-  FailureCause,
-  TrafficModel,
-  TrafficRequest,
-  TrafficSecond,
-  TrafficTotals,
-} from '../../contract/traffic.ts'
+import type { FailureCause, TrafficModel, TrafficRequest, TrafficTotals } from '../../contract/traffic.ts'
 
 export type LoggedRequest = { -readonly [K in keyof TrafficRequest]: TrafficRequest[K] }
 type Totals = { succeeded: number; failed: number; causes: Partial<Record<FailureCause, number>> }
@@ -14,10 +8,6 @@ type Totals = { succeeded: number; failed: number; causes: Partial<Record<Failur
 /** Older requests still count in the totals. */
 const maxRequests = 50_000
 const windowMs = 60_000
-/** Beyond this, a second is too thin to see. */
-const maxSpanMs = 120_000
-/** Shown before the moment at which compared branches parted. */
-const leadMs = 5000
 const maxRecent = 120
 
 export const noTotals: TrafficTotals = { succeeded: 0, failed: 0, causes: {} }
@@ -100,7 +90,7 @@ export class FlowLog {
     return { median: percentile(sorted, 0.5), p99: percentile(sorted, 0.99) }
   }
 
-  modelAt(atMs: number, actions: TrafficModel['actions'], sinceMs?: number): TrafficModel {
+  modelAt(atMs: number, sinceMs?: number): TrafficModel {
     const { type: _, target, perSecond, ...settings } = this.#settingsAt(atMs)
     const asOf = ({ id, sentAtMs, url, service, pod, ...end }: LoggedRequest): TrafficRequest => ({
       id,
@@ -110,15 +100,10 @@ export class FlowLog {
       ...(pod && { pod }),
       ...((end.doneAtMs ?? 0) <= atMs && end),
     })
-    const sincePartedMs = Math.ceil((atMs - (sinceMs ?? atMs) + leadMs) / 1000) * 1000
-    const spanMs = Math.min(maxSpanMs, Math.max(windowMs, sincePartedMs))
-    const requests = this.sentBetween(Math.floor((atMs - spanMs) / 1000) * 1000, atMs).map(asOf)
-    const bySecond = new Map<number, TrafficRequest[]>()
-    for (const request of requests) {
-      const secondMs = Math.floor(request.sentAtMs / 1000) * 1000
-      bySecond.set(secondMs, bySecond.get(secondMs) ?? [])
-      bySecond.get(secondMs)?.push(request)
-    }
+    const end = this.#requests.findLastIndex(({ sentAtMs }) => sentAtMs <= atMs) + 1
+    const recent = this.#requests
+      .slice(Math.max(0, end - maxRecent), end)
+      .filter(({ sentAtMs }) => sentAtMs > atMs - windowMs)
     const totals = sinceMs === undefined ? this.totalsAt(atMs) : this.totalsBetween(sinceMs, atMs)
     const lastFailure =
       totals.failed > 0 && this.#requests.findLast(({ failure, doneAtMs = 0 }) => failure && doneAtMs <= atMs)
@@ -127,10 +112,7 @@ export class FlowLog {
       target,
       perSecond,
       settings,
-      seconds: [...bySecond].map(([secondMs, sent]) => secondOf(secondMs, sent)),
-      spanMs,
-      actions: actions.filter((action) => action.atMs > atMs - spanMs),
-      recent: requests.slice(-maxRecent),
+      recent: recent.map(asOf),
       ...(lastFailure && { lastFailure }),
     }
   }
@@ -174,19 +156,6 @@ function count(totals: Totals, { failure }: TrafficRequest, by: 1 | -1): void {
   totals.failed += by
   totals.causes[failure.cause] = (totals.causes[failure.cause] ?? 0) + by
   if (totals.causes[failure.cause] === 0) delete totals.causes[failure.cause]
-}
-
-function secondOf(atMs: number, requests: readonly TrafficRequest[]): TrafficSecond {
-  const failed = requests.filter(({ failure }) => failure)
-  const latencies = sortedLatencies(requests)
-  return {
-    atMs,
-    succeeded: latencies.length,
-    failed: failed.length,
-    pending: requests.length - latencies.length - failed.length,
-    medianLatencyMs: percentile(latencies, 0.5),
-    ...(failed[0] && { firstFailure: failed[0] }),
-  }
 }
 
 function sortedLatencies(requests: readonly TrafficRequest[]): readonly number[] {

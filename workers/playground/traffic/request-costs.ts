@@ -1,5 +1,6 @@
 // The CPU time that a request of the user's load costs each workload.
 import { milliValue } from '../../apimachinery/quantity.ts'
+import { workloadOf } from '../../apis/core/pod/workload-of.ts'
 import type { Pod } from '../../apis/core/types.ts'
 import type { TrafficFault } from '../../contract/fault.ts'
 import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
@@ -16,15 +17,14 @@ export function isLoad({ shape, cpuMs }: TrafficFault): boolean {
 }
 
 /** With a limit of 40m, a request is assumed to cost 40 / 20 = 2 ms. */
-export function assumptionFor({ metadata, spec }: Pod): Assumption {
-  const { kind, name } = metadata.ownerReferences?.[0] ?? { kind: 'Pod', name: metadata.name }
-  const hash = kind === 'ReplicaSet' && metadata.labels?.['pod-template-hash']
+export function assumptionFor(pod: Pod): Assumption {
+  const { metadata, spec } = pod
   const servers = spec.containers.filter(({ ports }) => ports?.length)
   const limits = (servers.length > 0 ? servers : spec.containers).map(({ resources }) =>
     milliValue(resources?.limits?.['cpu']),
   )
   return {
-    workload: `${metadata.namespace}/${hash ? name.slice(0, -hash.length - 1) : name}`,
+    workload: `${metadata.namespace}/${workloadOf(pod).name}`,
     cpuMs: Math.min(usualCpuMs, ...limits.filter(Boolean).map((millis) => millis / minPerSecond)),
   }
 }

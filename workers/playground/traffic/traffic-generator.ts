@@ -14,6 +14,7 @@ import { idleProgram } from '../../simulation/idle-program.ts'
 import { Random } from '../../simulation/random.ts'
 import type { RequestLog } from '../effects/request-log.ts'
 import type { SavedFlow } from '../saved/saved-state.ts'
+import type { SeriesLog } from '../series/series-log.ts'
 import { arrivalsOf } from './arrivals.ts'
 import { type Destination, destinationsOf, type ListObjects, redirectedTo, urlOf } from './destination.ts'
 import { diagnose, type Symptom } from './diagnose.ts'
@@ -45,6 +46,7 @@ export class TrafficGenerator {
   readonly flows: FlowLog[] = []
   readonly #cluster: Cluster
   readonly #requestLog: RequestLog
+  readonly #series: SeriesLog
   readonly #random: Random
   readonly #tracker: RequestTracker
   readonly #destinations = new WeakMap<FlowLog, Destination | undefined>()
@@ -59,7 +61,8 @@ export class TrafficGenerator {
   #lastWrite = 0
   #reportedAtMs = 0
 
-  constructor(cluster: Cluster, requestLog: RequestLog) {
+  constructor(cluster: Cluster, requestLog: RequestLog, series: SeriesLog) {
+    this.#series = series
     this.#requestLog = requestLog
     const { trace, seed, network } = cluster.simulation
     network.loadCpuMs = (target, pod, knownCpuMs) => this.#costOf(target, pod, knownCpuMs)
@@ -246,6 +249,12 @@ export class TrafficGenerator {
 
   #finish({ flow, request, onEnd }: Attempt, failure: RequestFailure | undefined): void {
     flow.finish(request, this.#nowMs, failure)
+    this.#series.addRequest(
+      flow.fault.target,
+      this.#nowMs,
+      this.#nowMs - request.sentAtMs,
+      failure?.isAtEntry ? 'node-port' : failure?.cause,
+    )
     onEnd()
     if (this.#latest.push(failure?.error ?? '') > reportedRequests) this.#latest.shift()
     if (this.#nowMs - this.#reportedAtMs >= reportEveryMs) this.#report()

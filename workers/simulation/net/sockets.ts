@@ -23,6 +23,7 @@ export class Sockets<S extends Socket<unknown>> {
 
   /** Counts the sockets that were opened or closed. */
   changes = 0
+  onChange: ((socket: S) => void) | undefined
 
   list(): S[] {
     return [...this.#places.values()].flat()
@@ -44,9 +45,11 @@ export class Sockets<S extends Socket<unknown>> {
     if (isTaken) throw new NetworkError('in-use', `listen ${transport} ${shown}: bind: address already in use`)
     this.#places.set(place, others.concat(socket))
     this.changes++
+    this.onChange?.(socket)
     return {
       close: () => {
         this.changes++
+        this.onChange?.(socket)
         const rest = this.#places.get(place)?.filter((other) => other !== socket) ?? []
         if (rest.length > 0) this.#places.set(place, rest)
         else this.#places.delete(place)

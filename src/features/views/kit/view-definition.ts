@@ -1,5 +1,6 @@
 import type { ComponentType } from 'react'
 import type { ActionContext } from '#src/actions/table/actions-of.ts'
+import type { ChartModel } from '#workers/contract/chart.ts'
 import type { Problem } from '#workers/contract/problems.ts'
 import type { Report } from '#workers/contract/report.ts'
 import type { Target } from '#workers/contract/target.ts'
@@ -14,6 +15,7 @@ export type ViewProps<Type extends ViewType> = {
   /** The virtual time of the model. */
   readonly atMs: number
   readonly traffic: TrafficModel | undefined
+  readonly chart?: ChartModel | undefined
   readonly problems?: readonly Problem[] | undefined
   readonly report?: Report | undefined
 }
@@ -21,6 +23,8 @@ export type ViewProps<Type extends ViewType> = {
 export type ViewDefinition<Type extends ViewType> = {
   /** The picture. It is rendered inside a `Stage`. */
   readonly Body: ComponentType<ViewProps<Type>>
+  /** The chart takes the pane, and `Body` only a line above it. */
+  readonly isChart?: true
   /** What can be shown while the subject does not exist. */
   readonly Placeholder?: ComponentType<{ readonly result: ViewResult }>
   /** Shown in the header. */

@@ -38,6 +38,7 @@ const keysByView: { readonly [Type in ViewType]: (model: ViewModels[Type]) => re
   ],
   scheduler: ({ pod, nodes }) => [...objectKeys(pod), ...nodes.map(({ name }) => `machine:${name}`)],
   apply: () => [],
+  charts: () => [],
 }
 
 export function drawableKeys(type: ViewType, { content, nodes = [] }: ViewResult): ReadonlySet<string> {

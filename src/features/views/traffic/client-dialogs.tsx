@@ -1,4 +1,4 @@
-// The dialogs that the actions of the Clients card open.
+// The dialog that an action of the Clients card opens.
 import { History } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { seek } from '#src/bridge/commands.ts'
@@ -11,15 +11,9 @@ import { Dialog } from '#src/ui/dialog.tsx'
 import type { ViewResult } from '#workers/contract/view-models/view-result.ts'
 import { useViewResult } from '../use-view-result.ts'
 import { arrivalMs, FailureExplanation } from './failure-details.tsx'
-import { RequestDialog } from './request-dialog.tsx'
 import './traffic.css'
 
 type Props = { readonly onClose: () => void }
-
-export function TrafficDialog({ onClose }: Props): ReactNode {
-  const traffic = useFirstResult()?.traffic
-  return traffic && <RequestDialog traffic={traffic} onClose={onClose} />
-}
 
 /** The last request that had failed at the moment shown. */
 export function FailuresDialog({ onClose }: Props): ReactNode {

@@ -1,15 +1,17 @@
 import type { ReactNode } from 'react'
+import { ChartPanel } from '../chart/chart-panel.tsx'
 import { CommandContext, runViewCommand } from '../kit/command.tsx'
 import { useViewResult } from '../use-view-result.ts'
-import { TrafficStrip } from './traffic-strip.tsx'
 import '../kit/kit.css'
 
-/** The traffic strip under the ships, in one line. */
-export function DiagramTraffic({ hasActions = true }: { readonly hasActions?: boolean | undefined }): ReactNode {
-  const { traffic, atMs = 0 } = useViewResult({ type: 'diagram', subject: '' }) ?? {}
+type Props = { readonly hasActions?: boolean | undefined; readonly onClose?: (() => void) | undefined }
+
+/** The load and its requests under the ships, in one line. */
+export function DiagramTraffic({ hasActions = true, onClose }: Props): ReactNode {
+  const result = useViewResult({ type: 'diagram', subject: '' })
   return (
     <CommandContext value={hasActions ? runViewCommand : undefined}>
-      {traffic && <TrafficStrip traffic={traffic} atMs={atMs} isSlim />}
+      {result && <ChartPanel result={result} size="slim" onClose={onClose} />}
     </CommandContext>
   )
 }

@@ -28,7 +28,7 @@ export function FailureDetails({ traffic, request, onClose }: FailureDetailsProp
   // The details are about the cluster as it was before the user's next action, or a lesson's next step.
   useEffect(() => onInput(onClose), [onClose])
   useEffect(() => useLesson.subscribe((now, before) => now.stepStartMs !== before.stepStartMs && onClose()), [onClose])
-  useLayoutEffect(() => placeBelowStrip(element.current))
+  useLayoutEffect(() => placeBelowBar(element.current))
   if (!failure) return null
   return (
     <section
@@ -75,21 +75,17 @@ export function FailureExplanation({ traffic, request }: Omit<FailureDetailsProp
   )
 }
 
-/** A low pane has no room for the details. They then hang below the strip in the top layer, so that they cover no pod. */
-function placeBelowStrip(element: HTMLElement | null): void {
-  const strip = element?.parentElement?.getBoundingClientRect()
-  if (!element || !strip) return
-  if (getComputedStyle(element).getPropertyValue('--has-room') !== '') {
-    element.removeAttribute('popover')
-    element.removeAttribute('style')
-    return
-  }
+/** The details hang in the top layer, over the chart and what is below it, so that they cover no pod. */
+function placeBelowBar(element: HTMLElement | null): void {
+  const panel = element?.parentElement?.getBoundingClientRect()
+  const bar = element?.parentElement?.querySelector('.traffic-totals')?.getBoundingClientRect()
+  if (!element || !panel || !bar) return
   element.popover = 'manual'
   element.togglePopover(true)
   // A large pane zooms its view, and with it these lengths.
   const zoom = element.currentCSSZoom || 1
-  const top = Math.min(strip.bottom, innerHeight - element.getBoundingClientRect().height - 4)
-  element.style.left = `${strip.left / zoom + 8}px`
-  element.style.width = `${Math.min(760, strip.width / zoom - 16)}px`
+  const top = Math.min(bar.bottom, innerHeight - element.getBoundingClientRect().height - 4)
+  element.style.left = `${panel.left / zoom + 8}px`
+  element.style.width = `${Math.min(760, panel.width / zoom - 16)}px`
   element.style.top = `${Math.max(0, top) / zoom}px`
 }

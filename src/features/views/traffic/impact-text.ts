@@ -4,12 +4,6 @@ import type { TrafficImpact, TrafficRequest } from '#workers/contract/traffic.ts
 
 const maxRoutes = 3
 
-/** A few words for the traffic strip. */
-export function briefImpact({ routes, otherRoutes, request, culprit }: TrafficImpact, text: TrafficText): string {
-  const cause = culprit ? text.culprits[culprit.state](culprit) : text.causes[request.failure?.cause ?? 'http-error']
-  return text.failingNow(otherRoutes.length > 0 ? '' : listOf(routes, text, 1), cause).replaceAll('`', '')
-}
-
 /** What fails, then why, then what is assumed. Names stand between backticks. */
 export function impactSentence(impact: TrafficImpact, target: string, text: TrafficText): string {
   const { routes, otherRoutes, isPartial, request, culprit } = impact
@@ -33,7 +27,7 @@ export function whyFailed({ failure, pod, url }: TrafficRequest, text: TrafficTe
   return text.why[cause]({ pod: fitName(pod?.name ?? '', 130, { size: 12 }), machine, policy, service })
 }
 
-function listOf(routes: readonly string[], text: TrafficText, max = maxRoutes): string {
-  const listed = routes.slice(0, max).map((route) => `\`${route}\``)
-  return routes.length > max ? text.andMore(listed.join(', '), routes.length - max) : listed.join(', ')
+function listOf(routes: readonly string[], text: TrafficText): string {
+  const listed = routes.slice(0, maxRoutes).map((route) => `\`${route}\``)
+  return routes.length > maxRoutes ? text.andMore(listed.join(', '), routes.length - maxRoutes) : listed.join(', ')
 }

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { maxPerSecond } from '#common/recording/load.ts'
 import { defaultRequestsPerSecond } from '#src/bridge/traffic-rate.ts'
 import { trafficText } from '#src/i18n/explain/views/traffic.ts'
 import { useText } from '#src/i18n/text.ts'
@@ -20,9 +21,9 @@ export function RequestDialog({ traffic, onClose }: RequestDialogProps): ReactNo
     /^http(s?):\/\/([^:/]*)(?::(\d+))?(.*)/.exec(recent.at(-1)?.url ?? '') ?? []
   const submit = (form: FormData): void => {
     const [host, path, port] = ['host', 'path', 'port'].map((name) => form.get(name) as string)
+    const { host: _host, path: _path, port: _port, ...kept } = settings
     setTraffic(target, Number(form.get('rate')), {
-      ...(settings.everyRoute && { everyRoute: true }),
-      ...(settings.service && { service: settings.service }),
+      ...kept,
       ...(host && { host }),
       ...(path && { path }),
       ...(port && { port: Number(port) }),
@@ -67,7 +68,7 @@ export function RequestDialog({ traffic, onClose }: RequestDialogProps): ReactNo
             type="number"
             defaultValue={perSecond || defaultRequestsPerSecond}
             min={0}
-            max={100}
+            max={maxPerSecond}
             step="any"
             required
           />

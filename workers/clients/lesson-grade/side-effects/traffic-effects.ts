@@ -1,5 +1,7 @@
 // Evaluates the original and the current NetworkPolicies on the same pods, so only a change in what they allow has an effect.
+
 import { jsonEqual } from '#workers/apimachinery/json-equal.ts'
+import { workloadOf } from '#workers/apis/core/pod/workload-of.ts'
 import type { Pod } from '#workers/apis/core/types.ts'
 import { policyDecisions } from '#workers/apis/networking/network-policy/evaluate.ts'
 import type { NetworkPolicy } from '#workers/apis/networking/types.ts'
@@ -26,7 +28,8 @@ export function trafficEffects(before: Objects, after: Objects): Effect[] {
   }))
   return [...pods].flatMap(([address, pod]) =>
     directions.flatMap(({ direction, type, en, ko }): Effect | [] => {
-      const target = workloadOf(pod)
+      const { kind, name } = workloadOf(pod)
+      const target = `${kind}/${pod.metadata.namespace}/${name}`
       if (!before.has(target)) return []
       for (const peer of [...pods.keys(), publicAddress])
         for (const port of ports) {
@@ -47,12 +50,4 @@ export function trafficEffects(before: Objects, after: Objects): Effect[] {
       return []
     }),
   )
-}
-
-function workloadOf({ metadata }: Pod): string {
-  const { kind, name } = metadata.ownerReferences?.[0] ?? { kind: 'Pod', name: metadata.name }
-  const hash = metadata.labels?.['pod-template-hash']
-  return kind === 'ReplicaSet' && hash
-    ? `Deployment/${metadata.namespace}/${name.slice(0, -hash.length - 1)}`
-    : `${kind}/${metadata.namespace}/${name}`
 }

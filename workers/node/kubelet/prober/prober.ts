@@ -183,6 +183,7 @@ export class Prober {
         hasPassed,
         streak: streak.length,
         output,
+        isDecisive: streak.length === threshold,
       })
     if (streak.length >= threshold) this.#settle(watch, target, kind, hasPassed, isFirst)
     // The first readiness failure causes a status update, which triggers an immediate probe of the unready container.

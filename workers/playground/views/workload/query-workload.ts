@@ -1,11 +1,10 @@
 // The model of `workload:NAME`: how do I get the pods that I asked for?
 
-import type { Deployment } from '#workers/apis/apps/types.ts'
 import { formatMetrics } from '#workers/apis/autoscaling/horizontal-pod-autoscaler/metrics-cell.ts'
 import type { HorizontalPodAutoscaler } from '#workers/apis/autoscaling/v2-types.ts'
 import { isPodReady } from '#workers/apis/core/pod/conditions.ts'
 import type { Pod, Service } from '#workers/apis/core/types.ts'
-import { rolloutLimits } from '#workers/cluster/explain/deployment.ts'
+import { rolloutLimits } from '#workers/cluster/explain/rollout-limits.ts'
 import type { ViewContent } from '#workers/contract/view-models/view-result.ts'
 import type { WorkloadModel } from '#workers/contract/view-models/workload.ts'
 import { servicesSelecting, trafficTargetsOf } from '../traffic-targets.ts'
@@ -49,14 +48,14 @@ export function queryWorkload(
   const [service] = services
   const partition = spec.updateStrategy?.rollingUpdate?.partition ?? 0
   const { topologySpreadConstraints, affinity } = podSpecOf(workload) ?? {}
+  const limits = rolloutLimits(workload)
   const model: WorkloadModel = {
     owner,
     labels: metadata.labels ?? {},
     state: existing ? workloadState(workload, groups, activePods) : 'deleted',
     ...counts,
     containers: (podSpecOf(workload)?.containers ?? []).map(({ name, image = '' }) => ({ name, image })),
-    ...(kind === 'Deployment' &&
-      spec.strategy?.type !== 'Recreate' && { limits: rolloutLimits(workload as Deployment) }),
+    ...(limits && { limits }),
     ...(partition > 0 && { partition }),
     groups: [...groups, ...orphanGroups(context, workload)],
     actions: controllerActions(context, uids, groups),

@@ -1,12 +1,12 @@
 // A run that was restored from a checkpoint has no earlier history, until its inputs are replayed from the start.
 import type { Recording } from '#workers/contract/recording.ts'
-import { isOpening, recording, seek, startOver } from '../../bridge/commands.ts'
-import { switchBranch } from '../../bridge/fork.ts'
-import { WorkerStoppedError } from '../../bridge/guarded-link.ts'
-import { timeBarText } from '../../i18n/core/time-bar.ts'
-import { textOf } from '../../i18n/text.ts'
-import { showWarning } from '../../state/storage/page-problems.ts'
-import { setRunNotice, useSession } from '../../state/storage/session.ts'
+import { timeBarText } from '../i18n/core/time-bar.ts'
+import { textOf } from '../i18n/text.ts'
+import { showWarning } from '../state/storage/page-problems.ts'
+import { setRunNotice, useSession } from '../state/storage/session.ts'
+import { isOpening, recording, seek, startOver } from './commands.ts'
+import { switchBranch } from './fork.ts'
+import { WorkerStoppedError } from './guarded-link.ts'
 
 /** Shows `atMs`. Returns false if the replay ended in another state than the present, which then stays as it was. */
 export async function rebuildPast(atMs: number): Promise<boolean> {

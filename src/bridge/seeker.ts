@@ -1,7 +1,7 @@
 // Seeks while the pointer drags: one request at a time, always to the latest position.
 import { rebuildableBase } from '#common/recording/history-gap.ts'
-import { delayInputs, isOpening, seek, snapshot } from '../../bridge/commands.ts'
-import { currentCluster } from '../../state/cluster/cluster-store.ts'
+import { currentCluster } from '../state/cluster/cluster-store.ts'
+import { delayInputs, isOpening, seek, snapshot } from './commands.ts'
 
 let wanted: number | undefined
 /** The frame at which the pending seek was requested, or 0 if none. A replaced run never responds. */
