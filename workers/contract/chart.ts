@@ -34,6 +34,8 @@ export type ChartEvent = { readonly atMs: number } & (
   | ActionEvent
   | { readonly type: 'autoscale'; readonly from: number; readonly to: number }
   | { readonly type: 'oom-kill' | 'liveness-kill' }
+  /** A readiness probe has taken a ready pod out. Others that follow within a minute are left out. */
+  | { readonly type: 'unready' }
   /** The run was restored from a checkpoint, which interrupts its traffic for some seconds. */
   | { readonly type: 'reopened' }
   | { readonly type: 'wait'; readonly wait: Wait; readonly untilMs?: number }

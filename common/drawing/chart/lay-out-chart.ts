@@ -162,9 +162,7 @@ function plotLayers(
         top: topOf(point),
         bottom: yOf(point.low),
       }))
-      patches.push(
-        ...largestRun(boxes.filter((box) => box.bottom - box.top >= 5)).map((run) => ({ ...run, text: label })),
-      )
+      patches.push(...largestRun(boxes).map((run) => ({ ...run, text: label })))
     }
   }
   return { max, ends, patches }
@@ -191,31 +189,26 @@ function labelEnds({ content, words, xOf, width }: Frame, ends: readonly End[], 
   }
 }
 
-/** Of boxes that follow each other and overlap in height, the widest stretch, if it can be seen. */
+/** The largest rectangle within boxes that stand side by side, if a label fits into its height. */
 function largestRun(boxes: readonly Run[]): Run[] {
-  const runs: Run[] = []
-  for (const box of boxes) {
-    const last = runs.at(-1)
-    const joined = last?.to === box.from && {
-      from: last.from,
-      to: box.to,
-      top: Math.max(last.top, box.top),
-      bottom: Math.min(last.bottom, box.bottom),
+  const areaOf = ({ from, to, top, bottom }: Run): number => (to - from) * (bottom - top)
+  let best: Run | undefined
+  for (const [start, first] of boxes.entries()) {
+    let run = { ...first, to: first.from }
+    for (const { to, top, bottom } of boxes.slice(start)) {
+      run = { from: run.from, to, top: Math.max(run.top, top), bottom: Math.min(run.bottom, bottom) }
+      if (run.bottom - run.top < 9) break
+      if (!best || areaOf(run) > areaOf(best)) best = run
     }
-    if (joined && joined.bottom - joined.top >= 5) runs[runs.length - 1] = joined
-    else runs.push(box)
   }
-  return runs
-    .filter(({ from, to }) => to - from >= 8)
-    .sort((a, b) => b.to - b.from - (a.to - a.from))
-    .slice(0, 1)
+  return best ? [best] : []
 }
 
 /** A label stands in its area, or begins there and reaches beyond it. */
 function labelPatches({ content, words, xOf, left }: Frame, patches: readonly Patch[]): void {
   const row = new LabelRow(left, xOf(content.untilMs))
   for (const { from, to, top, bottom, text } of [...patches].sort((a, b) => a.to - a.from - (b.to - b.from))) {
-    const label = bottom - top >= 11 && row.place([text], note, (size) => [Math.max(from + 3, (from + to - size) / 2)])
+    const label = row.place([text], note, (size) => [(from + to - size) / 2])
     if (label && label.width <= 2.5 * (to - from))
       words.push({ x: label.x, y: (top + bottom) / 2, text, isOnArea: true })
   }

@@ -22,7 +22,11 @@ export function actionResults(
   const fromMs = actions[0]?.atMs ?? nowMs
   const disturbances: Span[] = [
     ...(subject?.gauges.get('unsettled')?.spansAboveZero(nowMs) ?? []),
-    ...(requests?.between(floorOf(fromMs), ceilOf(nowMs)).failures ?? []),
+    // A failure in the second of an action belongs to that action, and not to the one before.
+    ...(requests?.between(floorOf(fromMs), ceilOf(nowMs)).failures ?? []).map((one) => ({
+      ...one,
+      fromMs: one.fromMs + 999,
+    })),
   ].sort((a, b) => a.fromMs - b.fromMs)
   const groups: { actions: ActionEvent[]; untilMs: number }[] = []
   for (const [index, action] of actions.entries()) {

@@ -102,6 +102,7 @@ it('gives each action that users could notice a result, which a return keeps', a
   expect(others).toEqual([])
   // Version 2 listens after ten seconds, and has no readiness probe.
   expect(rollout).toMatchObject({ isOver: true, failed: afterRollout, fewestServing: 0, mostExisting: 4 })
+  expect(rollout?.actions.map(({ what }) => what)).toEqual(['exec'])
   expect(rollout?.losses[0]?.loss).toBe('not-listening')
   expect(rollout?.failingMs).toBeGreaterThanOrEqual(10_000)
   expect(rollout?.tookMs).toBeLessThan(20_000)

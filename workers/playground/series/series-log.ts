@@ -4,6 +4,7 @@ import { mayChange } from '#common/lesson/command-effect.ts'
 import { findCondition } from '../../apimachinery/find-condition.ts'
 import { controllerOf, type KubeObject, keyOf } from '../../apimachinery/object.ts'
 import type { HorizontalPodAutoscaler } from '../../apis/autoscaling/v2-types.ts'
+import { isPodReady } from '../../apis/core/pod/conditions.ts'
 import { workloadOf } from '../../apis/core/pod/workload-of.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
 import type { MachineReport } from '../../cluster/explain/report-machines.ts'
@@ -35,6 +36,8 @@ type Group = {
   autoscaler?: HorizontalPodAutoscaler | undefined
   /** One of its pods has listened on a port. */
   isServer?: boolean
+  /** Until then, a failing readiness probe is no news. */
+  unreadyUntilMs?: number
 }
 
 /** Followed by the revision's hash and images. The newest revision comes last among a subject's gauges. */
@@ -193,10 +196,15 @@ export class SeriesLog {
 
   #seeContainer({ pod: { uid = '' }, event }: ContainerReport): void {
     const [group, atMs] = [this.#groupsByPod.get(uid), this.#dueAtMs]
+    const pod = group?.pods.get(uid)
+    if (!group || !pod) return
     if (event.type === 'back-off')
-      this.#addTo(group, { type: 'wait', wait: 'back-off', atMs, untilMs: atMs + event.waitMs }, group?.pods.get(uid))
-    if (event.type === 'probe' && event.kind === 'Liveness' && !event.hasPassed && event.isDecisive)
-      this.#addTo(group, { type: 'liveness-kill', atMs }, group?.pods.get(uid))
+      this.#addTo(group, { type: 'wait', wait: 'back-off', atMs, untilMs: atMs + event.waitMs }, pod)
+    if (event.type !== 'probe' || event.hasPassed || !event.isDecisive || pod.metadata.deletionTimestamp) return
+    if (event.kind === 'Liveness') this.#addTo(group, { type: 'liveness-kill', atMs }, pod)
+    if (event.kind !== 'Readiness' || !isPodReady(pod)) return
+    if (atMs >= (group.unreadyUntilMs ?? 0)) this.#addTo(group, { type: 'unready', atMs }, pod)
+    group.unreadyUntilMs = atMs + 60_000
   }
 
   #addTo(group: Group | undefined, event: ChartEvent, pod?: Pod): void {

@@ -16,7 +16,7 @@ type Words = Reader['text']
 export function actionText(action: ActionEvent, words: Words, isWhole = false): string {
   const text = words(chartText)
   const { line, shape, perSecond } = action.values
-  if (action.what === 'exec') return isWhole ? String(line) : actionLabel(String(line))
+  if (action.what === 'exec') return isWhole ? String(line).replace(/(?<=^.{120}).+/s, '…') : actionLabel(String(line))
   if (action.what !== 'traffic') return landmarkText(action, words(timeBarText))
   return text.loadMark(shape && shape !== 'steady' ? text.shapes[shape as LoadShape] : text.load, Number(perSecond))
 }
@@ -74,7 +74,8 @@ export function controllerAnnotations(
             texts: [text.autoscale(event.from, event.to), `${event.from} → ${event.to}`, `${event.to}`],
           },
         ]
-      if (type === 'oom-kill' || type === 'liveness-kill') return [{ type: 'failure', atMs, texts: [text.kills[type]] }]
+      if (type === 'oom-kill' || type === 'liveness-kill' || type === 'unready')
+        return [{ type: 'failure', atMs, texts: [text.kills[type]] }]
       if (type !== 'wait') return []
       const [names, endMs] = [text.waits[event.wait], event.untilMs ?? untilMs]
       const length = durationText(endMs - atMs, text)

@@ -85,7 +85,7 @@ const pods: LaneOf = (chart, step, words) => {
       { style: 'bound', values: minAvailable, label: ends.minAvailable },
       { style: 'line', values: wanted, label: ends.wanted },
     ),
-    annotations: controllerAnnotations(chart, ['autoscale', 'liveness-kill', 'wait'], words),
+    annotations: controllerAnnotations(chart, ['autoscale', 'liveness-kill', 'unready', 'wait'], words),
   }
 }
 
@@ -107,7 +107,7 @@ function usageLane(resource: 'cpu' | 'memory'): LaneOf {
       const values = series[`${resource}${name}`]
       return { values, label: `${word} ${format(Number(values?.at(-1)))}` }
     }
-    const own = isCpu ? (['liveness-kill', 'wait'] as const) : (['oom-kill'] as const)
+    const own = isCpu ? (['liveness-kill', 'unready', 'wait'] as const) : (['oom-kill'] as const)
     return {
       title: isCpu && isWorkload ? text.cpuPerPod : text.lanes[resource],
       reading: used[step] === null ? noValue : format(used[step] ?? 0),

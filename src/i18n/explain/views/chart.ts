@@ -69,7 +69,7 @@ const en = {
   failed: (count: string) => `${count} failed`,
   failedFor: (count: string, duration: string) => `${count} failed in ${duration}`,
   autoscale: (from: number, to: number) => `Autoscaler ${from} → ${to}`,
-  kills: { 'oom-kill': 'OOM kill', 'liveness-kill': 'Liveness restart' },
+  kills: { 'oom-kill': 'OOM kill', 'liveness-kill': 'Liveness restart', unready: 'Readiness probe fails' },
   reopened: 'Reopened',
   waits: {
     stabilization: ['Waits before scaling down', 'Scale-down wait'],
@@ -142,7 +142,7 @@ const ko: ChartText = {
   failed: (count) => `${count}건 실패`,
   failedFor: (count, duration) => `${duration} 동안 ${count}건 실패`,
   autoscale: (from, to) => `오토스케일러 ${from} → ${to}`,
-  kills: { 'oom-kill': 'OOM 종료', 'liveness-kill': '활성 프로브 재시작' },
+  kills: { 'oom-kill': 'OOM 종료', 'liveness-kill': '활성 프로브 재시작', unready: '준비성 프로브 실패' },
   reopened: '다시 열림',
   waits: {
     stabilization: ['축소 전 대기', '축소 대기'],
