@@ -20,6 +20,8 @@ export class Configuration {
   readonly #connect: () => ClusterCache | string
   #text: string
   #servers: readonly Server[] = []
+  /** Longest first. */
+  #zones: readonly { readonly server: Server; readonly zone: string }[] = []
   #loops: readonly LoopDetector[] = []
   #reloads = false
   /** The Corefile's error, if any. */
@@ -102,10 +104,7 @@ export class Configuration {
 
   /** The server of the longest zone that the name lies in. */
   #serverFor(name: string, port: number): Server | undefined {
-    const fits = this.#servers
-      .filter(({ block }) => block.port === port)
-      .flatMap((server) => server.block.zones.filter((zone) => isInZone(name, zone)).map((zone) => ({ server, zone })))
-    return fits.sort((a, b) => b.zone.length - a.zone.length)[0]?.server
+    return this.#zones.find(({ server, zone }) => server.block.port === port && isInZone(name, zone))?.server
   }
 
   #reload(onReload: () => void): void {
@@ -134,6 +133,9 @@ export class Configuration {
         return cache
       }
       this.#servers = blocks.map((block) => new Server(this.#host, block, connect))
+      this.#zones = this.#servers
+        .flatMap((server) => server.block.zones.map((zone) => ({ server, zone })))
+        .sort((a, b) => b.zone.length - a.zone.length)
       this.#problem = undefined
       for (const name of notSimulated(blocks))
         reportNoEffect(this.#host, `plugin/${name}`, (text) => this.#host.stdio.stdout(`[WARNING] ${text}\n`))

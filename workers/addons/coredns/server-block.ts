@@ -1,4 +1,5 @@
 // The plugins of one server block, in the order in which CoreDNS runs them.
+import { memoize, memoizeText } from '../../apimachinery/memoize.ts'
 import type { Service } from '../../apis/core/types.ts'
 import type { DnsAnswer, DnsRequest, DnsResponse } from '../../protocols/dns.ts'
 import type { Host } from '../../simulation/host.ts'
@@ -37,9 +38,17 @@ export class Server {
     return this.#forwarders.find((one) => one.handles(name))
   }
 
-  all(name: string): Directive[] {
-    return this.block.directives.filter((directive) => directive.name === name)
-  }
+  readonly all: (name: string) => readonly Directive[] = memoizeText(
+    (name) => this.block.directives.filter((directive) => directive.name === name),
+    100,
+  )
+
+  /** Of a kubernetes plugin, longest first. */
+  readonly #zonesOf = memoize(({ args }: Directive): readonly string[] =>
+    (args.length === 0 ? this.block.zones.map((zone) => zone || clusterDomain) : args.map(zoneOf)).sort(
+      (a, b) => b.length - a.length,
+    ),
+  )
 
   /** `follow` resolves the target of an alias, in whichever block serves it. */
   resolve(asked: string, type: DnsRequest['type'], follow: (name: string, done: Done) => void, done: Done): void {
@@ -69,13 +78,18 @@ export class Server {
       if (!fallsThrough(hosts)) return done(failed)
     }
     for (const plugin of this.all('kubernetes')) {
-      const zones =
-        plugin.args.length === 0 ? this.block.zones.map((zone) => zone || clusterDomain) : plugin.args.map(zoneOf)
-      const [zone] = zones.filter((one) => isInZone(name, one)).sort((a, b) => b.length - a.length)
+      const zone = this.#zonesOf(plugin).find((one) => isInZone(name, one))
       if (zone === undefined || !this.#names) continue
       const names = this.#names
       let service: Service | undefined
-      const noting: ClusterNames = { ...names, service: (...key) => (service = names.service(...key)) }
+      const { hasNamespace, slices, servicesAt, slicesAt } = names
+      const noting: ClusterNames = {
+        hasNamespace,
+        slices,
+        servicesAt,
+        slicesAt,
+        service: (...key) => (service = names.service(...key)),
+      }
       const response = answerInZone(name, zone, type, noting, plugin)
       if (response.rcode === 'NXDOMAIN' && fallsThrough(plugin)) continue
       if (response.rcode === 'NXDOMAIN' && !this.#names.isSynced) return done(failed)
@@ -110,7 +124,9 @@ export class Server {
   }
 
   /** Address records in a random order, after any aliases. */
-  #shuffled({ rcode, answers }: DnsResponse): DnsResponse {
+  #shuffled(response: DnsResponse): DnsResponse {
+    const { rcode, answers } = response
+    if (answers.length < 2) return response
     const addresses = answers.filter(({ type }) => type === 'A')
     const first = addresses.length > 1 ? this.#host.random.below(addresses.length) : 0
     return {

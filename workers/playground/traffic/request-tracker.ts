@@ -17,6 +17,8 @@ export type KnownPod = {
 export type Sighting = {
   /** The pods that it was routed to, in order: a proxy, if there is one, then the backend. */
   readonly pods: KnownPod[]
+  /** The records of its request messages. */
+  readonly requests: { readonly id: number; readonly exchange: number }[]
   /** The machine that its latest connection was sent to. */
   machine: string
   /** The address that its latest connection was sent to, after translation. */
@@ -64,7 +66,7 @@ export class RequestTracker {
 
   /** Follows the connection that `open` makes, until `release`. */
   follow(hasProxy: boolean, open: () => void): Sighting {
-    const sighting: Sighting = { pods: [], machine: '', address: '', isClosed: false, stop: undefined }
+    const sighting: Sighting = { pods: [], requests: [], machine: '', address: '', isClosed: false, stop: undefined }
     this.#opening = { sighting, podIndex: 0, maxPodIndex: hasProxy ? 1 : 0 }
     open()
     this.#opening = undefined
@@ -72,8 +74,10 @@ export class RequestTracker {
   }
 
   release(sighting: Sighting): void {
-    for (const connections of [this.#byExchange, this.#byMessage])
-      for (const [key, connection] of connections) if (connection.sighting === sighting) connections.delete(key)
+    for (const { exchange, id } of sighting.requests) {
+      this.#byExchange.delete(exchange)
+      this.#byMessage.delete(id)
+    }
   }
 
   see(record: TraceRecord): void {
@@ -94,6 +98,7 @@ export class RequestTracker {
     if (record.part === 'request') {
       this.#byExchange.set(record.exchange, connection)
       this.#byMessage.set(record.id, connection)
+      sighting.requests.push(record)
       sighting.machine = record.to.machine
       sighting.stop = undefined
     } else if (record.part === 'refused') sighting.stop = failureIn(record.hops)

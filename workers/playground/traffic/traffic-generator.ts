@@ -278,8 +278,9 @@ export class TrafficGenerator {
 
   #entryOf(flow: FlowLog): EntryReport {
     const to = this.#destinations.get(flow)
-    const finished = flow.sentBetween(this.#nowMs - 2 * timeoutMs, this.#nowMs).filter(({ doneAtMs }) => doneAtMs)
-    const latest = new Map(finished.map(({ pod, failure }) => [pod?.uid, failure]))
+    const latest = new Map<string | undefined, RequestFailure | undefined>()
+    for (const request of flow.sentBetween(this.#nowMs - 2 * timeoutMs, this.#nowMs))
+      if (request.doneAtMs) latest.set(request.pod?.uid, request.failure)
     return {
       target: flow.fault.target,
       address: (to && ('addresses' in to ? to.addresses[0] : `${to.name}:${to.port}`)) ?? '',
