@@ -47,7 +47,7 @@ export async function playFigure(
     : defaultRecording(new URLSearchParams({ seed: '1', ...fence.attributes }).toString())
   const { playground, cluster: unlimited, mirror } = await startCluster(recording)
   const hash = blocksHash(fence.blocks)
-  const script = await scriptOf(`#${hash}`, (lines) => playground.needsMoreLines(lines))
+  const script = await scriptOf(`#${hash}`, (lines) => playground.needsMoreLines(lines), traffic)
   const { setup, played, controls } = script
   const cluster = withTimeLimit(unlimited, cpuLimitMs, (step) => {
     const line = [...setup, ...played].find((one) => one.text === step)?.line ?? 0

@@ -95,7 +95,7 @@ const attributeLine = /^# ?([a-z]+):(?:\s+(.*))?$/
 const captionLine = /^# ?(focus|actions|goal|aspect|chain|size|title|reveal):/
 const sectionLine = /^# ?(?:(setup|play):?|(try)(?::\s*(.*))?|control:\s*((?:switch +(?:on|off)|stepper) .*))$/i
 /** Ends a manifest even without a blank line. */
-const commandStart = /^(kubectl|k|helm|curl|sleep) /
+const commandStart = /^(kubectl|k|helm|curl|sleep|# ?load:) /
 const manifestStart = /^(---|\{\s*"|(apiVersion|kind|metadata):)/
 /** What may stand in the first column of a manifest. */
 const manifestLine = /^([\s#{}[\]-]|\.\.\.$|["']?[\w./-]+["']?:(\s|$))/
@@ -127,7 +127,7 @@ export function parseFence(source: string): ParsedFence {
 
   for (let index = 0; index < lines.length; ) {
     const line = lines[index]?.trimEnd() ?? ''
-    if (!/^\s*(#|$)/.test(line)) {
+    if (!/^\s*(#(?! ?load:)|$)/.test(line)) {
       const type = manifestStart.test(line) ? 'yaml' : 'commands'
       const end = type === 'yaml' ? manifestEnd(lines, index) : commandsEnd(lines, index)
       // A comment belongs to the step below it, as its caption.

@@ -22,10 +22,10 @@ export function parseTrafficTarget(text: string): string | undefined {
   return kind && `${kind}/${namespace}/${name}`
 }
 
-/** Where the comment lines directly above `lines[index]` begin. */
+/** Where the comment lines directly above `lines[index]` begin. A `# load:` line is a step, not a comment. */
 export function commentStart(lines: readonly string[], index: number): number {
   let start = index
-  while (/^#(?!!)/.test(lines[start - 1] ?? '')) start--
+  while (/^#(?!!| ?load:)/.test(lines[start - 1] ?? '')) start--
   return start
 }
 

@@ -68,7 +68,8 @@ it('reopens an exported lesson with its steps, and writes the same files again',
 
 it('keeps every setting of the traffic that the page sends', () => {
   const settings = { port: 443, host: 'shop.test', path: '/cart', service: 'cart', everyRoute: true }
-  const sent = { type: 'traffic', target: 'ingress/shop/front', perSecond: 10, ...settings } as const
+  const load = { shape: 'spike', cpuMs: 2, costs: { 'shop/cart': 0.5 } } as const
+  const sent = { type: 'traffic', target: 'ingress/shop/front', perSecond: 200, ...load, ...settings } as const
   const change = trafficOf({ ...sent, skipsDns: true })
   const files = writeLesson({ ...draft, actions: [{ ...commandAction('', 0), ...(change && { traffic: change }) }] })
   expect(readLesson('', files, 1).pages[0]?.traffic).toEqual([sent])

@@ -9,6 +9,7 @@ import type {
   Quiz,
   StepControl,
 } from '../../workers/contract/lesson.ts'
+import { loadShapes, maxCpuMs, maxPerSecond, minCpuMs } from '../recording/load.ts'
 import { kustomizationFile } from './editor-file.ts'
 import { isProgram } from './file-language.ts'
 import type { JsonField } from './json-field.ts'
@@ -44,7 +45,20 @@ export function readPrediction(reader: LessonReader, field: JsonField): Quiz {
 /** `service/shop`, or an object with a `target`. */
 export function readTraffic(reader: LessonReader, field: JsonField): TrafficFault {
   const isShort = typeof field.value === 'string'
-  if (!isShort) field.only('target', 'namespace', 'perSecond', 'port', 'host', 'path', 'service', 'everyRoute')
+  if (!isShort)
+    field.only(
+      'target',
+      'namespace',
+      'perSecond',
+      'shape',
+      'cpuMs',
+      'costs',
+      'port',
+      'host',
+      'path',
+      'service',
+      'everyRoute',
+    )
   const option = <T>(key: string, read: (one: JsonField) => T): T | undefined =>
     isShort ? undefined : field.get(key).optional(read)
   const matching = (pattern: RegExp, expected: string) => (one: JsonField) => {
@@ -61,10 +75,21 @@ export function readTraffic(reader: LessonReader, field: JsonField): TrafficFaul
   const path = option('path', matching(/^\/\S{0,1999}$/, 'a path that starts with /'))
   const service = option('service', matching(/^[a-z0-9-]{1,63}$/, 'the name of a Service'))
   const everyRoute = option('everyRoute', readFlag)
+  const shape = option('shape', (one) => one.choice(loadShapes))
+  const readCost = (one: JsonField): number =>
+    typeof one.value === 'number' && one.value >= minCpuMs && one.value <= maxCpuMs
+      ? one.value
+      : one.fail(`must be a number from ${minCpuMs} to ${maxCpuMs}`)
+  const cpuMs = option('cpuMs', readCost)
+  const costs = option('costs', (one) => Object.fromEntries(one.keys().map((key) => [key, readCost(one.get(key))])))
+  if (costs && !shape && !cpuMs) field.get('costs').fail('needs a shape')
   return {
     type: 'traffic',
     target: readTarget(isShort ? field : field.get('target')).replace('/', `/${namespace}/`),
-    perSecond: option('perSecond', (one) => one.integer(1, 100)) ?? 10,
+    perSecond: option('perSecond', (one) => one.integer(1, maxPerSecond)) ?? 10,
+    ...(shape && { shape }),
+    ...(cpuMs && { cpuMs }),
+    ...(costs && { costs }),
     ...(port && { port }),
     ...(host && { host }),
     ...(path && { path }),

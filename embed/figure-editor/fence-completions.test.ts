@@ -13,6 +13,8 @@ it.each([
   ['# view: ', ['sequence', 'architecture', 'app', 'workload:web', 'service:front', 'storage:data', 'node:worker-1']],
   ['# focus: worker-1 ', ['Deployment/web', 'worker-1']],
   ['# traffic: ', ['service/front']],
+  ['# load: s', ['spike ']],
+  ['# load: spike 60 ', ['service/front']],
   ['# aspect: c', ['cpu', 'labels']],
 ])('completes "%s"', (typed, some) => expect(fenceCompletions(source, typed)).toEqual(expect.arrayContaining(some)))
 

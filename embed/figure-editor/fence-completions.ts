@@ -1,5 +1,6 @@
 import { attributeNames, expectedValues, parseFence } from '../../common/figure/fence.ts'
 import { viewSyntax } from '../../common/lesson/view-name.ts'
+import { loadShapes } from '../../common/recording/load.ts'
 
 type Subject = { readonly kind: string; readonly name: string }
 
@@ -18,7 +19,7 @@ const kindsOfView: Readonly<Record<string, readonly string[]>> = {
 /** What can replace the last word of `typed`, which is a line of `source` up to the cursor. */
 export function fenceCompletions(source: string, typed: string): string[] {
   if (/^# ?[a-z]*$/.test(typed))
-    return ['setup:', 'play:', ...['try', 'control', ...attributeNames].map((name) => `${name}: `)]
+    return ['setup:', 'play:', ...['try', 'control', 'load', ...attributeNames].map((name) => `${name}: `)]
   const [, key = ''] = /^# ?([a-z]+): /.exec(typed) ?? []
   const subjects = subjectsIn(source)
   const named = (kinds: readonly string[] = []): Subject[] => subjects.filter(({ kind }) => kinds.includes(kind))
@@ -26,7 +27,8 @@ export function fenceCompletions(source: string, typed: string): string[] {
     .split(', ')
     .filter((value) => /^[a-z][a-z-]*$|^[A-Z][a-z]\w*$/.test(value))
   if (key === 'focus') return subjects.map(({ kind, name }) => (kind === 'Node' ? name : `${kind}/${name}`))
-  if (key === 'traffic')
+  if (key === 'load' && !/\d /.test(typed)) return /: [a-z]*$/.test(typed) ? loadShapes.map((shape) => `${shape} `) : []
+  if (key === 'traffic' || key === 'load')
     return named(['Service', 'Ingress', 'Gateway']).map(({ kind, name }) => `${kind.toLowerCase()}/${name}`)
   if (key !== 'view') return words
   const views = viewSyntax.flatMap((syntax) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Fence, parseFence, writeFence } from '../../common/figure/fence.ts'
+import { blocksHash, type Fence, parseFence, writeFence } from '../../common/figure/fence.ts'
 import { needsMoreLines } from '../../workers/playground/needs-more-lines.ts'
 import { scriptOf } from './script.ts'
 
@@ -128,4 +128,20 @@ test.each([
   )
   const { played } = await scriptOf(`#${hash.join('&')}`, needsMoreLines)
   expect(played.map(({ caption }) => caption)).toEqual(captions)
+})
+
+test('a load is a step wherever a command can stand, but not in a here-document', async () => {
+  const source =
+    '# load: 5\nkind: Pod\n# The rush.\n# load: spike 60\ncat <<EOF\n# load: 1\nEOF\n# load: 0\n# try: More\n# load: 90'
+  const { blocks, mistakes } = parseFence(source)
+  const { played, actions } = await scriptOf(`#${blocksHash(blocks)}`, needsMoreLines)
+  expect(mistakes).toEqual([])
+  expect([...played, ...(actions[0]?.steps ?? [])].map(({ line, type, caption }) => [line, type, caption])).toEqual([
+    [1, 'load', undefined],
+    [2, 'yaml', undefined],
+    [4, 'load', 'The rush.'],
+    [5, 'command', undefined],
+    [8, 'load', undefined],
+    [10, 'load', undefined],
+  ])
 })

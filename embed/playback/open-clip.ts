@@ -67,7 +67,7 @@ async function openClip(
   { connected, isRequested, show }: Stage,
 ): Promise<void> {
   const text = textOf(playerText)
-  const script = await scriptOf(address.hash, (lines) => connected.api().needsMoreLines(lines))
+  const script = await scriptOf(address.hash, (lines) => connected.api().needsMoreLines(lines), options.traffic)
   const { setup, played, actions, controls } = structuredClone(script)
   const problems = mistakesOf(address.hash, text)
   problems.push(...controls.filter((block) => !controlOf(block)).map(({ label }) => text.badControl(label)))

@@ -21,7 +21,7 @@ import { replay } from './clip-playback.ts'
 import { requestValue } from './control-values.ts'
 import { type Control, stepFor } from './controls.ts'
 import { forgetReaderActions, markActed, setLiveCues, useCues } from './cue-store.ts'
-import { messageOf } from './run-script.ts'
+import { loadOf, messageOf } from './run-script.ts'
 import type { ScriptStep } from './script.ts'
 
 const file = 'manifest.yaml'
@@ -101,6 +101,7 @@ async function runStep(step: ScriptStep, isControl = false): Promise<void> {
   releaseClip()
   // From the past, acting resumes by itself. Playing first could move the present while it seeks there.
   if (!usePlayback.getState().isPast) await commands.play()
+  if (step.type === 'load') return commands.chaos(loadOf(step, textOf(playerText)))
   if (step.type === 'yaml') {
     for (const { message } of await commands.apply(step.text, file, false)) print(`${message}\n`)
     return

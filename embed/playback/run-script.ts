@@ -1,12 +1,13 @@
 // Runs an author's manifests and commands on a paused cluster. Time advances in fixed strides, so that the run does not
 // depend on the speed of the reader's machine.
 
+import { loadSyntax, parseLoad } from '../../common/figure/load-step.ts'
 import { parseTrafficTarget } from '../../common/figure/script-syntax.ts'
 import { defaultRequestsPerSecond } from '../../src/bridge/traffic-rate.ts'
 import type { PlayerText } from '../../src/i18n/core/player.ts'
 import { applyCommand, type Cue } from '../../src/state/time/cues.ts'
 import type { DocumentResult } from '../../workers/contract/documents.ts'
-import type { Fault } from '../../workers/contract/fault.ts'
+import type { Fault, TrafficFault } from '../../workers/contract/fault.ts'
 import type { TerminalOutput } from '../../workers/contract/terminal.ts'
 import type { SequenceModel } from '../../workers/contract/view-models/sequence.ts'
 import type { ViewName, ViewResult } from '../../workers/contract/view-models/view-result.ts'
@@ -83,7 +84,7 @@ export async function runScript(
     const failed = (message: string): Failure => ({ message, line: step.line })
     const running = file
       ? apply(cluster, step, file, text, print)
-      : exec(cluster, step, text, print).then((messages) => messages.map(failed))
+      : (step.type === 'load' ? setLoad : exec)(cluster, step, text, print).then((messages) => messages.map(failed))
     const failures = await running.catch((error: unknown) => [failed(messageOf(error))])
     for (const { message, line } of failures) {
       const located = line ? `${text.line(line)}: ${message}` : message
@@ -114,8 +115,7 @@ export async function awaitConclusion(
 export async function startTraffic(cluster: ScriptCluster, written: string, text: PlayerText): Promise<string[]> {
   const target = parseTrafficTarget(written)
   if (!target) return [text.badTraffic(written)]
-  // Requests that fail while the setup's pods start would be taken for a result of the played steps.
-  for (let ms = 0; ms < settleLimitMs && cluster.pods().some(awaitsProbe); ms += strideMs) await advance(cluster)
+  await awaitProbes(cluster)
   try {
     await finish(cluster, cluster.chaos({ type: 'traffic', target, perSecond: defaultRequestsPerSecond }))
   } catch (error) {
@@ -123,6 +123,25 @@ export async function startTraffic(cluster: ScriptCluster, written: string, text
   }
   await cluster.seek(cluster.headMs() + trafficLeadMs)
   return []
+}
+
+/** Throws if the step has a mistake. */
+export function loadOf({ text: line, traffic = '' }: ScriptStep, text: PlayerText): TrafficFault {
+  const load = parseLoad(line, traffic)
+  if (typeof load !== 'string') return load
+  throw new Error(load === 'invalid' ? text.badLoad(line, loadSyntax) : text.noLoadTarget(line))
+}
+
+async function setLoad(cluster: ScriptCluster, step: ScriptStep, text: PlayerText): Promise<string[]> {
+  const load = loadOf(step, text)
+  if (!step.traffic) await awaitProbes(cluster)
+  await finish(cluster, cluster.chaos(load))
+  return []
+}
+
+/** Requests that fail while the setup's pods start would be taken for a result of the played steps. */
+async function awaitProbes(cluster: ScriptCluster): Promise<void> {
+  for (let ms = 0; ms < settleLimitMs && cluster.pods().some(awaitsProbe); ms += strideMs) await advance(cluster)
 }
 
 export function messageOf(error: unknown): string {

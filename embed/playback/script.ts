@@ -1,12 +1,15 @@
 // Parses what an author writes: manifests and commands.
 
+import { loadLine } from '../../common/figure/load-step.ts'
 import { commentAbove, commentStart, prompt, withoutContinuationPrompts } from '../../common/figure/script-syntax.ts'
 import { commandEnd, noCommand } from '../../common/lesson/shell-lines.ts'
 import type { Excerpt } from '../../src/state/time/cues.ts'
 
 export type ScriptStep = {
-  readonly type: 'yaml' | 'command'
+  readonly type: 'yaml' | 'command' | 'load'
   readonly text: string
+  /** The default target of a load. */
+  readonly traffic?: string
   /** The comment directly above it. */
   readonly caption?: string
   /** Where it starts in a Markdown fence. */
@@ -37,7 +40,7 @@ type NeedsMoreLines = (text: string) => boolean | Promise<boolean>
  * The blocks in a hash of the form `#yaml=…&commands=…`, in order. `setup=`, `try=LABEL` or `control=HEADER` before a block
  * gives it that role, and `line=N` its place in a fence. A run link may come first.
  */
-export async function scriptOf(hash: string, needsMoreLines: NeedsMoreLines): Promise<Script> {
+export async function scriptOf(hash: string, needsMoreLines: NeedsMoreLines, traffic = ''): Promise<Script> {
   const script: Script = { setup: [], played: [], actions: [], controls: [] }
   let marks = new Map<string, string>()
   for (const [key, value] of new URLSearchParams(hash.slice(1))) {
@@ -45,7 +48,8 @@ export async function scriptOf(hash: string, needsMoreLines: NeedsMoreLines): Pr
       marks.set(key, value)
       continue
     }
-    const steps = await stepsOf(key, dedent(value), Number(marks.get('line')), needsMoreLines)
+    const written = await stepsOf(key, dedent(value), Number(marks.get('line')), needsMoreLines)
+    const steps = written.map((step) => (step.type === 'load' ? { ...step, traffic } : step))
     const label = marks.get('try')
     const header = marks.get('control')
     if (header !== undefined) script.controls.push({ label: header, steps })
@@ -83,6 +87,8 @@ async function stepsOf(
   const lines = isTranscript ? withoutContinuationPrompts(written) : written
   for (let start = 0, end = 0; start < lines.length; start = end) {
     end = start + 1
+    const line = lines[start]?.trim() ?? ''
+    if (loadLine.test(line)) steps.push({ type: 'load', text: line, ...at(start), ...captionOf(start) })
     if (isTranscript && !prompt.test(lines[start] ?? '')) continue
     const textUntil = (index: number): string => lines.slice(start, index).join('\n').replace(prompt, '').trimStart()
     if (noCommand.test(textUntil(end))) continue

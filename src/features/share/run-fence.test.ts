@@ -83,3 +83,10 @@ test.each<[string, Recording]>([
 ])('a run with %s has no script', (_, recording) => {
   expect(runFence(recording)).toBeUndefined()
 })
+
+test('a load becomes a step, unless the author has changed a cost', () => {
+  const fault = { type: 'traffic', target: 'service/default/web', perSecond: 60, shape: 'spike' } as const
+  const load: RecordedInput = { atMs: 200_000, type: 'chaos', fault }
+  expect(runFence(runOf([load]))?.blocks.map(({ text }) => text)).toEqual(['# load: spike 60 service/web\nsleep 100'])
+  expect(runFence(runOf([load, { ...load, fault: { ...fault, costs: { 'default/web': 1 } } }]))).toBeUndefined()
+})

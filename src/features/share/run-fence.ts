@@ -6,6 +6,7 @@ import { commandEnd } from '#common/lesson/shell-lines.ts'
 import { type NamedObject, withoutGeneratedNames } from '#common/lesson/without-generated-names.ts'
 import { defaultWorkerCount, topologyKinds, topologyOf } from '#common/recording/topologies.ts'
 import { isUnusedSave } from '#common/recording/unread-drafts.ts'
+import type { TrafficFault } from '#workers/contract/fault.ts'
 import type { RecordedInput, Recording } from '#workers/contract/recording.ts'
 import { actionShells } from '../../state/input/action-shells.ts'
 import { isStaged, ownInputs } from '../../state/welcome.ts'
@@ -25,7 +26,9 @@ export function runFence(recording: Recording, objects: readonly NamedObject[] =
   const blocks = own
     .filter((input) => input.type !== 'save' || (input.name !== '' && !/\.ya?ml$/.test(input.name)))
     .map((input, index, all) =>
-      input.type === 'chaos' ? faultBlock(input, all[index + 1]?.atMs ?? recording.untilMs) : blockOf(input, objects),
+      input.type === 'chaos'
+        ? faultBlock(input, all.slice(0, index), all[index + 1]?.atMs ?? recording.untilMs)
+        : blockOf(input, objects),
     )
   const readsSaved =
     own.some((one) => one.type === 'save' && one.text !== '' && !isUnusedSave(one)) &&
@@ -58,12 +61,29 @@ function clusterAttributes({ topology }: Recording): Record<string, string> | un
 const played = { role: 'play', label: '' } as const
 
 /** A fault's consequences take time, so the script waits as long as the author did. */
-function faultBlock(input: RecordedInput, untilMs: number): Block | undefined {
-  const command = runActions([input])[0]?.scripted
+function faultBlock(input: RecordedInput, earlier: readonly RecordedInput[], untilMs: number): Block | undefined {
+  const [traffic] = trafficIn([input])
+  const command = traffic ? loadStep(traffic, trafficIn(earlier)) : runActions([input])[0]?.scripted
   const seconds = Math.min(maxSleepSeconds, Math.round((untilMs - input.atMs) / 1000))
   return command
     ? { ...played, type: 'commands', text: seconds > 5 ? `${command}\nsleep ${seconds}` : command }
     : undefined
+}
+
+function trafficIn(inputs: readonly RecordedInput[]): TrafficFault[] {
+  return inputs.flatMap((input) => (input.type === 'chaos' && input.fault.type === 'traffic' ? input.fault : []))
+}
+
+/** A step has no route and no cost. An input that repeats the shape and the rate of the one before it sets a cost. */
+function loadStep(fault: TrafficFault, earlier: readonly TrafficFault[]): string | undefined {
+  const { type: _, costs, target, perSecond, shape, everyRoute, ...others } = fault
+  const name = target.replace('/default/', '/')
+  if (perSecond === 0) return `# load: 0 ${name}`
+  const before = earlier.findLast((one) => one.target === target)
+  const setsCost = costs && before?.shape === shape && before?.perSecond === perSecond
+  const hasRoutes = everyRoute && !target.startsWith('service/')
+  if (!shape || setsCost || hasRoutes || Object.keys(others).length > 0) return undefined
+  return `# load: ${shape} ${perSecond} ${name}`
 }
 
 function blockOf(input: RecordedInput, objects: readonly NamedObject[]): Block | undefined {

@@ -39,6 +39,9 @@ const en = {
   tooLong: 'the manifest is longer than 1,000,000 characters',
   badTime: (name: string, value: string) => `${name}="${value}" is not a time from 0 to 60:00, such as 45 or 1:30.`,
   badTraffic: (value: string) => `traffic="${value}" is not service/NAME, ingress/NAME or gateway/NAME.`,
+  badLoad: (line: string, syntax: string) => `"${line}" is not a load. Write ${syntax}`,
+  noLoadTarget: (line: string) =>
+    `"${line}" has no target. Add one, such as service/NAME, or set the traffic attribute.`,
   run: 'Run',
   startOver: 'Start over',
   back: 'Back',
@@ -86,6 +89,8 @@ const ko: PlayerText = {
   tooLong: '매니페스트가 1,000,000자를 넘습니다',
   badTime: (name, value) => `${name}="${value}": 45나 1:30처럼 0부터 60:00 사이의 시각을 입력하세요.`,
   badTraffic: (value) => `traffic="${value}": service/NAME, ingress/NAME, gateway/NAME 중 하나로 입력하세요.`,
+  badLoad: (line, syntax) => `"${line}": 올바른 부하가 아닙니다. 형식: ${syntax}`,
+  noLoadTarget: (line) => `"${line}": 대상이 없습니다. service/NAME 같은 대상을 덧붙이거나 traffic 속성을 설정하세요.`,
   run: '실행',
   startOver: '처음부터 다시',
   back: '뒤로',
