@@ -18,7 +18,11 @@ export type Effect =
 export type Prompt = {
   readonly label: string
   readonly initial: string
-  readonly lineOf: (value: string) => string
+  /** Another value, in a field of its own. */
+  readonly second?: { readonly label: string; readonly initial: string }
+  readonly lineOf: (value: string, second?: string) => string
+  /** For a number that no command sets. `lineOf` is then empty. */
+  readonly numeric?: { readonly min: number; readonly max: number; readonly faultOf: (value: number) => Fault }
   /** Ready-made values, in a menu. */
   readonly choices?: {
     readonly label: string

@@ -2,6 +2,7 @@ import { Play } from 'lucide-react'
 import { lazy, type ReactNode, useEffect } from 'react'
 import type { Target } from '../../workers/contract/target.ts'
 import { followStory, resumeCluster } from '../bridge/story.ts'
+import { autoscalingText } from '../i18n/explain/autoscaling.ts'
 import { type ExplanationText, explanationText } from '../i18n/explain/explanation.ts'
 import { type Glossary, glossaryText } from '../i18n/explain/glossary.ts'
 import { useText } from '../i18n/text.ts'
@@ -20,6 +21,7 @@ import { commandOf } from './command-to-try.ts'
 import { GlossaryText } from './glossary-text.tsx'
 import { OutageComparison } from './node-outage.tsx'
 import { peersOf } from './peers.ts'
+import { ScaleDownWait } from './scale-down-wait.tsx'
 import { componentInPod, kindEntry, type Subject, subjectOf } from './subject.ts'
 import './explanation.css'
 
@@ -40,6 +42,8 @@ export function Explanation({ target, isReadOnly = false }: Props): ReactNode {
   const cluster = useCluster((mirror) => mirror)
   const outages = new Map(useStory(({ view }) => view.outages).map((outage) => [outage.node, outage]))
   const seesClues = useCan('seeClues')
+  const seesCauses = useCan('seeCauses')
+  const { explain } = useText(autoscalingText)
   const subject = subjectOf(target, cluster)
   const peers = subject ? peersOf(subject, cluster) : []
   // The diagram draws lines to related objects. As subjects, they would unfold old revisions and system objects.
@@ -76,6 +80,8 @@ export function Explanation({ target, isReadOnly = false }: Props): ReactNode {
     )
   const outage = subject.type === 'node' && outages.get(subject.machine.name)
   const command = commandOf(subject)
+  const autoscaling = seesCauses && subject.type === 'object' ? subject.object.autoscaling : undefined
+  const activity = autoscaling ? explain(autoscaling) : activityOf(subject, cluster, outages, text.activity)
   return (
     <div className="explanation">
       {subject.type === 'node' && guide}
@@ -91,7 +97,8 @@ export function Explanation({ target, isReadOnly = false }: Props): ReactNode {
         ))}
       </div>
       <h3>{text.now}</h3>
-      {outage ? <OutageComparison outage={outage} /> : <p>{activityOf(subject, cluster, outages, text.activity)}</p>}
+      {outage ? <OutageComparison outage={outage} /> : <p>{activity}</p>}
+      <ScaleDownWait autoscaling={autoscaling} />
       <h3>{text.without}</h3>
       <p>
         <GlossaryText isEmbedded={isReadOnly}>{entry.without}</GlossaryText>

@@ -11,7 +11,7 @@ export type TrafficFault = {
 export type LoadShape = 'steady' | 'ramp' | 'spike' | 'wave'
 
 export type TrafficSettings = {
-  /** Makes the traffic a load, whose peak is `perSecond` and whose requests cost what `costs` says. Each input starts it anew. */
+  /** Makes the traffic a load, whose peak is `perSecond` and whose requests cost what `costs` says. An input starts it anew, unless it changes only a cost. */
   readonly shape?: LoadShape
   /** The CPU time of a request in every server. */
   readonly cpuMs?: number

@@ -1,5 +1,5 @@
 // Generated traffic: requests to a Service, an Ingress or a Gateway, and their results.
-import type { TrafficSettings } from './fault.ts'
+import type { TrafficFault, TrafficSettings } from './fault.ts'
 
 /** Why a request failed. docs/traffic.md explains each. */
 export type FailureCause =
@@ -38,7 +38,15 @@ export type RequestFailure = {
   readonly policy?: string
   /** Set if the cause is `dependency`. */
   readonly assumed?: FailedDependency
+  /** Set if it looks like overload, and a workload on its way is overloaded under an assumed cost. */
+  readonly assumedCost?: AssumedCost
 }
+
+/** The CPU time of a request in a workload, as `namespace/name`, whose image has no known cost. */
+export type AssumedCost = { readonly workload: string; readonly cpuMs: number }
+
+/** With the running load that is charged at this cost. */
+export type ChargedCost = AssumedCost & { readonly fault: TrafficFault }
 
 /** The last of a chain of assumed calls. */
 export type FailedDependency = {

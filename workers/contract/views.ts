@@ -1,7 +1,10 @@
 // What the diagram draws.
+
+import type { Autoscaling } from './autoscaling.ts'
 import type { GatewayView, RouteView } from './gateway.ts'
 import type { PodReason } from './pod-reason.ts'
 import type { TopologyMachine } from './topology.ts'
+import type { ChargedCost } from './traffic.ts'
 import type { ContainerSummary } from './view-models/container-summary.ts'
 
 /** A simulated machine, as opposed to its Node object. */
@@ -106,6 +109,7 @@ export type ObjectView = {
   readonly failure?: string
   /** An autoscaler that cannot get its metrics. */
   readonly lacksMetrics?: true
+  readonly autoscaling?: Autoscaling
   /** The user's last write. Each line is a change that still holds, such as `+ env: MODE=dark`. */
   readonly edit?: {
     readonly atMs: number
@@ -225,6 +229,7 @@ export type EntryView = {
   readonly proxy?: { readonly name: string; readonly backends: readonly string[] }
   /** By machine, what its kube-proxy last wrote for that Service. Empty if the clients are inside the cluster. */
   readonly rules: Readonly<Record<string, NodeRules>>
+  readonly assumedCosts?: readonly ChargedCost[]
 }
 
 /** `isStale`: the Service's endpoints have changed, and kube-proxy cannot follow. */

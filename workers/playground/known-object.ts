@@ -1,4 +1,5 @@
 import type { KubeObject } from '../apimachinery/object.ts'
+import type { Autoscaling } from '../contract/autoscaling.ts'
 
 /** The latest state of an object, with metadata from the trace. */
 export type KnownObject = {
@@ -24,6 +25,7 @@ export type KnownObject = {
     | undefined
   /** What a ConfigMap or Secret held before its latest changes, oldest first. */
   readonly earlierData?: readonly { readonly untilMs: number; readonly data: Readonly<Record<string, string>> }[]
+  readonly autoscaling?: Autoscaling | undefined
   /** While it has no controller: the one that it had, followed by that one's own, as they were when it left. */
   readonly formerOwners?: readonly KubeObject[]
 }

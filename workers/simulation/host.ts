@@ -448,7 +448,12 @@ export type Meter = {
 }
 
 /** What a request of the user's load on `target` costs in a pod (`namespace/name`). */
-export type LoadCost = (target: string, pod: string, knownCpuMs: number | undefined) => number | undefined
+export type LoadCost = (
+  target: string,
+  pod: string,
+  knownCpuMs: number | undefined,
+  waitMs: number,
+) => number | undefined
 
 export type StartOptions = {
   readonly args?: readonly string[]

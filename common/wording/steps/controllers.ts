@@ -1,5 +1,8 @@
 // What controllers do to workloads and their dependents.
+import type { Autoscaling } from '#workers/contract/autoscaling.ts'
+import { explainAutoscaling } from '../en/autoscaling.ts'
 import * as en from '../en/phrases.ts'
+import { explainAutoscaling as explainInKorean } from '../ko/autoscaling.ts'
 import { josa } from '../ko/josa.ts'
 import { kindName } from '../ko/kind-name.ts'
 import * as ko from '../ko/phrases.ts'
@@ -95,21 +98,15 @@ export const controllerSteps = {
       (v) => josa`템플릿이 리비전 ${v.revision}과 같아 디플로이먼트 컨트롤러가 ${v.name} 레플리카셋으로 롤백합니다.`,
     ],
   }),
-  autoscale: defineStep<{ to: number; from: number; isOutOfRange: boolean; kind: string; name: string }>({
+  autoscale: defineStep<Autoscaling & { kind: string; name: string }>({
     subjects: ['name'],
     en: [
       'The autoscaler decides',
-      (v) => {
-        const load = v.to > v.from ? 'a metric is above its target' : 'all metrics are below their targets'
-        return `The autoscaler scales ${en.object(v)} from ${v.from} to ${v.to}, because ${v.isOutOfRange ? `${v.from} is ${v.to > v.from ? 'below its minimum' : 'above its maximum'}` : load}.`
-      },
+      (v) => `The autoscaler scales ${en.object(v)} from ${v.from} to ${v.to}. ${explainAutoscaling(v)}`,
     ],
     ko: [
       '오토스케일러의 결정',
-      (v) => {
-        const load = v.to > v.from ? '메트릭이 목표보다 높아' : '모든 메트릭이 목표보다 낮아'
-        return josa`${v.isOutOfRange ? '레플리카 수가 범위를 벗어나' : load} 오토스케일러가 ${ko.object(v)}를 ${v.from}개에서 ${v.to}개로 조정합니다.`
-      },
+      (v) => josa`오토스케일러가 ${ko.object(v)}를 ${v.from}개에서 ${v.to}개로 조정합니다. ${explainInKorean(v)}`,
     ],
   }),
   collect: defineStep<{ ownerKind: string; isOwnerGone: boolean; kind: string; name: string }>({

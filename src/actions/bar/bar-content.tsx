@@ -103,9 +103,9 @@ function Actions({ id, target, root }: ActionsProps): ReactNode {
         key={asking.name}
         prompt={asking.prompt}
         onCancel={leave}
-        onSubmit={(line, value) => {
+        onSubmit={(effect, value) => {
           leave()
-          chooseAction(target, { name: asking.name, label: asking.label, line, value })
+          chooseAction(target, { name: asking.name, label: asking.label, value, ...effect })
         }}
       />
     )

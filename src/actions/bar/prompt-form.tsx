@@ -5,11 +5,11 @@ import { useText } from '../../i18n/text.ts'
 import { Button } from '../../ui/button.tsx'
 import { IconButton } from '../../ui/icon-button.tsx'
 import { Menu } from '../../ui/menu.tsx'
-import type { Prompt } from '../direct-action.ts'
+import type { Effect, Prompt } from '../direct-action.ts'
 
 type Props = {
   readonly prompt: Prompt
-  readonly onSubmit: (line: string, value: string) => void
+  readonly onSubmit: (effect: Effect, value: string) => void
   readonly onCancel: () => void
 }
 
@@ -17,13 +17,16 @@ type Props = {
 export function PromptForm({ prompt, onSubmit, onCancel }: Props): ReactNode {
   const text = useText(actionText)
   const [value, setValue] = useState(prompt.initial)
+  const [second, setSecond] = useState(prompt.second?.initial)
+  const { numeric } = prompt
+  const line = prompt.lineOf(value, second)
   return (
     <>
       <form
         className="bar-actions"
         onSubmit={(event) => {
           event.preventDefault()
-          onSubmit(prompt.lineOf(value), value)
+          onSubmit(numeric ? { fault: numeric.faultOf(Number(value)) } : { line }, value)
         }}
         onKeyDown={(event) => {
           if (event.key !== 'Escape') return
@@ -34,12 +37,21 @@ export function PromptForm({ prompt, onSubmit, onCancel }: Props): ReactNode {
         <input
           ref={focusAndSelect}
           required
+          {...(numeric && { type: 'number', step: 'any', min: numeric.min, max: numeric.max })}
           aria-label={prompt.label}
           spellCheck={false}
           autoCapitalize="off"
           value={value}
           onChange={(event) => setValue(event.target.value)}
         />
+        {prompt.second && (
+          <input
+            required
+            aria-label={prompt.second.label}
+            value={second}
+            onChange={(event) => setSecond(event.target.value)}
+          />
+        )}
         <Button type="submit" size="small" variant="primary">
           {text.run}
         </Button>
@@ -51,15 +63,15 @@ export function PromptForm({ prompt, onSubmit, onCancel }: Props): ReactNode {
             items={prompt.choices.items.map((one) => ({
               name: one.value,
               label: one.label,
-              onSelect: () => onSubmit(prompt.lineOf(one.value), one.value),
+              onSelect: () => onSubmit({ line: prompt.lineOf(one.value) }, one.value),
             }))}
           />
         )}
         <IconButton size="small" label={text.cancel} icon={<X />} onClick={onCancel} />
       </form>
       <p className="bar-preview is-prompt">
-        <span>{prompt.label}</span>
-        <code>$ {prompt.lineOf(value)}</code>
+        <span>{prompt.second ? `${prompt.label} · ${prompt.second.label}` : prompt.label}</span>
+        {line && <code>$ {line}</code>}
       </p>
     </>
   )

@@ -11,7 +11,14 @@ import { componentActions } from './components.ts'
 import { machineActions, nodeActions, rebootAction } from './nodes.ts'
 import { placementActions } from './placement.ts'
 import { podActions } from './pods.ts'
-import { clientActions, membershipActions, selectorActions, serviceActions, trafficActions } from './services.ts'
+import {
+  clientActions,
+  costActions,
+  membershipActions,
+  selectorActions,
+  serviceActions,
+  trafficActions,
+} from './services.ts'
 import { workloadActions } from './workloads.ts'
 
 /** What the page knows beyond the cluster's objects. */
@@ -50,6 +57,7 @@ export function actionsOf(
     ...ofMachine,
     ...(context.isOnBoard ? [...selectorActions(object, cluster), rebootAction(object, text)] : []),
     ...trafficActions(object, cluster, text, context.trafficTargets),
+    ...costActions(object, cluster, text),
   ])
   return [...own, ...applicable(objectActions(object, text, !own.some(({ isMain }) => isMain), context.labels))]
 }

@@ -1,3 +1,4 @@
+import { maxCpuMs, minCpuMs } from '#common/recording/load.ts'
 import { defaultRequestsPerSecond } from '#src/bridge/traffic-rate.ts'
 import type { ActionText } from '#src/i18n/explain/actions.ts'
 import type { ReadonlyMirror } from '#src/state/cluster/cluster-store.ts'
@@ -5,7 +6,7 @@ import { openInBrowser } from '#src/state/input/browser-request.ts'
 import { showLoad } from '#src/state/views/chart-choices.ts'
 import { targetLabel } from '#src/state/views/target-label.ts'
 import { openOverlay } from '#src/state/workspace.ts'
-import type { TrafficSettings } from '#workers/contract/fault.ts'
+import type { TrafficFault, TrafficSettings } from '#workers/contract/fault.ts'
 import type { ObjectView, ServiceView } from '#workers/contract/views.ts'
 import type { ActionRows, DirectAction } from '../direct-action.ts'
 import { commandLine, kubectl, resourceOf, selectorOf } from './command-line.ts'
@@ -54,6 +55,17 @@ export function trafficActions(
       }
     )
   })
+}
+
+/** Changes what a request of the running load is assumed to cost a workload or a bare pod. */
+export function costActions(object: ObjectView, { entry }: ReadonlyMirror, text: ActionText): ActionRows {
+  const cost = entry?.assumedCosts?.find(({ workload }) => workload === `${object.namespace}/${object.name}`)
+  if (!cost || !(object.workload ?? object.pod)) return []
+  const { workload, cpuMs, fault } = cost
+  const faultOf = (value: number): TrafficFault => ({ ...fault, costs: { ...fault.costs, [workload]: value } })
+  const numeric = { min: minCpuMs, max: maxCpuMs, faultOf }
+  const prompt = { label: text.requestCpu, initial: String(cpuMs), lineOf: () => '', numeric }
+  return [{ name: 'cost', label: text.setCost, isMain: true, prompt }]
 }
 
 /** A view lists each Service before the Ingresses and Gateways that lead to it, whose first rule may lead elsewhere. */

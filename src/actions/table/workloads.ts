@@ -5,6 +5,9 @@ import type { ObjectView } from '#workers/contract/views.ts'
 import type { ActionRows, DirectAction } from '../direct-action.ts'
 import { kubectl, resourceOf, selectorOf, variablesOf } from './command-line.ts'
 
+/** The default of Kubernetes. */
+const cpuTarget = '80%'
+
 /** `requested` is a replica count that the cluster does not show yet. */
 export function workloadActions(
   object: ObjectView,
@@ -116,7 +119,16 @@ export function workloadActions(
         prompt: {
           label: text.maxPods,
           initial: String(Math.max(5, 2 * desired)),
-          lineOf: (max) => kubectl(object, 'autoscale', resource, '--min=1', `--max=${max.trim()}`),
+          second: { label: text.cpuTarget, initial: cpuTarget },
+          lineOf: (max, target = cpuTarget) =>
+            kubectl(
+              object,
+              'autoscale',
+              resource,
+              '--min=1',
+              `--max=${max.trim()}`,
+              `--cpu=${target.trim().replace(/^\d+$/, '$&%')}`,
+            ),
         },
       },
     kind === 'Deployment' &&

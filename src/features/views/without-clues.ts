@@ -105,11 +105,12 @@ function bareWorkload({
   budget: _budget,
   quota: _quota,
   partition: _partition,
+  autoscaling,
   ...model
 }: WorkloadModel): WorkloadModel {
   return {
     ...model,
-    ...(state && !revealingStates.includes(state) && { state }),
+    ...(state && !revealingStates.includes(state) && !(autoscaling && state === 'steady') && { state }),
     actions: [],
     groups: model.groups.map(({ configMap: _configMap, ...group }) => ({
       ...group,

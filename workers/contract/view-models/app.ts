@@ -53,6 +53,8 @@ export type AppCard = {
   readonly replicas?: { readonly ready: number; readonly desired: number }
   readonly rows: readonly AppRow[]
   readonly badges: readonly AppBadge[]
+  /** What a request of the running load is assumed to cost. */
+  readonly assumedCpuMs?: number | undefined
   readonly data?: readonly AppData[]
   /** The ReplicaSets that want or have pods. */
   readonly replicaSets?: readonly ObjectName[]

@@ -1,5 +1,6 @@
 // The workload view: a workload's pods by revision, and its controllers' recent decisions.
 
+import type { Autoscaling } from '../autoscaling.ts'
 import type { NodeSummary } from '../node-summary.ts'
 import type { DeletedPod } from '../views.ts'
 import type { ContainerSummary } from './container-summary.ts'
@@ -98,6 +99,8 @@ export type WorkloadModel = {
   readonly ready: number
   /** Pods that are neither terminating nor finished. */
   readonly active: number
+  /** What a request of the running load is assumed to cost. */
+  readonly assumedCpuMs?: number | undefined
   readonly containers: readonly { readonly name: string; readonly image: string }[]
   /** Of a Deployment with rolling updates, as numbers of pods. */
   readonly limits?: { readonly maxSurge: number; readonly maxUnavailable: number }
@@ -114,6 +117,8 @@ export type WorkloadModel = {
     /** The first metric's value divided by its target. Absent while it is unknown. */
     readonly load?: number
   }
+  /** Absent until the autoscaler has seen the desired number of replicas. */
+  readonly autoscaling?: Autoscaling
   /** The first PodDisruptionBudget that selects its pods. */
   readonly budget?: ObjectName & {
     /** `minAvailable 1`. */

@@ -47,6 +47,7 @@ import { appsOf, effectsOf } from './effects.ts'
 import { explainError } from './explain-error.ts'
 import { type Finding, keyText, shorten } from './finding.ts'
 import { withGapBasis } from './gap-basis.ts'
+import { withLoadBasis } from './load-basis.ts'
 import { sourceOf } from './manifest-lines.ts'
 import { lifetimeProblems, realImageNotes } from './real-images/real-image-notes.ts'
 import { settingWarnings } from './settings/setting-warnings.ts'
@@ -131,7 +132,7 @@ export function findWarnings(context: ViewContext): readonly Problem[] {
   const all = [...findings, ...warningDetectors.flatMap((detect) => [...detect(survey)])]
   return merge(
     survey,
-    [...all, ...unexplainedWarnings(survey, all)].filter(
+    [...all, ...[...unexplainedWarnings(survey, all)].map((one) => withLoadBasis(survey, one))].filter(
       (finding) => finding.isWarning && !problemIds.has(idOf(finding)),
     ),
   )
@@ -164,7 +165,9 @@ function runDetectors(context: ViewContext): Pass {
         notes.push(finding)
         continue
       }
-      findings.push(withReportedCause(survey, withGapBasis(survey, explainError(survey, finding))))
+      findings.push(
+        withReportedCause(survey, withLoadBasis(survey, withGapBasis(survey, explainError(survey, finding)))),
+      )
       for (const pod of finding.pods ?? []) survey.explained.add(pod)
       for (const app of appsOf(survey, finding)) survey.troubled.add(app)
     }

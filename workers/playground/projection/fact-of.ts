@@ -62,11 +62,13 @@ const facts = new Map<string, Fact>(
     PersistentVolume: fields('spec.capacity.storage', 'status.phase'),
     HorizontalPodAutoscaler: (get, object) => [
       `${get('spec.minReplicas')}–${get('spec.maxReplicas')}`,
-      each(
-        object,
-        'spec.metrics[].resource',
-        (one) => `${one('name')} ${around('', one('target.averageUtilization'), '%') || one('target.averageValue')}`,
-      ),
+      each(object, 'spec.metrics[].resource', (one, metric) => {
+        const [field, unit] = one('target.averageUtilization') ? ['averageUtilization', '%'] : ['averageValue', '']
+        const seen = valuesAt(object, 'status.currentMetrics[].resource').find(
+          (each) => at(each, 'name') === at(metric, 'name'),
+        )
+        return `${one('name')} ${around('', textAt(seen, `current.${field}`), `${unit}, `)}target ${one(`target.${field}`)}${unit}`
+      }),
     ],
     PodDisruptionBudget: (get) =>
       ['minAvailable', 'maxUnavailable'].map((key) => around(`${key} `, get(`spec.${key}`))),

@@ -74,6 +74,7 @@ export function viewObject(known: KnownObject, kinds: ShownKinds, endpoints: Ser
     ...viewReplicas(object),
     ...workload(object),
     ...servedHosts(object),
+    ...(known.autoscaling && { autoscaling: known.autoscaling }),
     ...wording?.viewEdit(known),
     ...wording?.viewSelector(object),
     ...wording?.viewFailure(object),

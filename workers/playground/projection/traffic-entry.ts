@@ -13,7 +13,7 @@ const maxNodes = 24
 export function viewEntry(state: ViewState): EntryView | null {
   const { entry, endpoints, components, machines } = state
   if (!entry) return null
-  const { address, isFailing, failingPods, clientNode, backends, target } = entry
+  const { address, isFailing, failingPods, clientNode, backends, target, assumedCosts } = entry
   const [key, service] = serviceAt(state, entry) ?? []
   if (!key || !service) return { target, service: '', nodePort: 0, pods: [], isFailing, rules: {} }
   const ready = endpoints.of(service).pods
@@ -40,6 +40,7 @@ export function viewEntry(state: ViewState): EntryView | null {
     ...(failingPods.length > 0 && { failingPods }),
     ...(backends && { proxy: { name: proxyName(target), backends } }),
     rules: clientNode ? {} : rules,
+    ...(assumedCosts && { assumedCosts }),
   }
 }
 

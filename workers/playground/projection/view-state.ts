@@ -10,12 +10,13 @@ import type { SchedulingView } from '../../contract/scheduling.ts'
 import type { MachineRole, Topology, TopologyMachine } from '../../contract/topology.ts'
 import type { ContainerProcess } from '../../contract/view-models/node.ts'
 import type { ComponentView, MachineSetup, MachineView, SandboxView } from '../../contract/views.ts'
+import { type AutoscalerReport, autoscalerTopic } from '../../protocols/autoscaler-report.ts'
 import { type ImageReport, imagesTopic } from '../../protocols/image-report.ts'
 import type { ManifestReport } from '../../protocols/manifest-report.ts'
 import { type StaticPodReport, staticPodsTopic } from '../../protocols/static-pod-report.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import type { KnownObject } from '../known-object.ts'
-import { type EntryReport, entrySource } from '../traffic/entry-report.ts'
+import { type EntryReport, entrySource, type Overload } from '../traffic/entry-report.ts'
 import type { Changes } from './changes.ts'
 import { nextCrashes } from './crashes.ts'
 import { type DeletedPods, nextDeletedPods, noDeletedPods } from './deleted-pods.ts'
@@ -75,11 +76,14 @@ export class ViewState {
   /** By machine, and then by Service. They outlive the kube-proxy that wrote them, but not a reboot. */
   readonly rules: Map<string, ReadonlyMap<string, RuleSource | undefined>>
   entry: EntryReport | undefined
+  /** By `namespace/name` of a workload. They outlast their load. */
+  overloads: Readonly<Record<string, Overload>>
   deleted: DeletedPods
 
   constructor(from?: ViewState) {
     this.rules = new Map(from?.rules)
     this.entry = from?.entry
+    this.overloads = from?.overloads ?? {}
     this.deleted = from?.deleted ?? noDeletedPods
     this.machines = new Map(from?.machines)
     this.components = new Map(from?.components)
@@ -208,6 +212,7 @@ export class ViewState {
       root,
       edit,
       ...wording?.earlierDataOf(before, object, atMs),
+      ...(before?.autoscaling && { autoscaling: before.autoscaling }),
     }
     const formerOwners = formerOwnersOf(object, this.objects)
     return formerOwners ? { ...known, formerOwners } : known
@@ -357,6 +362,7 @@ export class ViewState {
       return void changes.components.add(record.source)
     }
     if (record.source === entrySource) {
+      this.overloads = record.state['overloads'] as ViewState['overloads']
       if (!deepEqual(this.entry, record.state['entry'])) this.entry = record.state['entry'] as EntryReport | undefined
       return
     }
@@ -375,10 +381,19 @@ export class ViewState {
     }
     if (record.source.endsWith(`/${staticPodsTopic}`))
       return void this.staticPods.set(record.source.split('/')[0] ?? '', record.state as StaticPodReport)
+    if (record.source.endsWith(`/${autoscalerTopic}`))
+      return this.#seeAutoscaler(record.state as AutoscalerReport, changes)
     if (record.source.endsWith('/manifest')) return this.#seeManifest(record.state as ManifestReport)
     if (record.source.endsWith('/files')) return this.#setMachine(record.source.slice(0, -6), record.state, changes)
     if (record.source.endsWith('/setup'))
       return this.#seeSetup(record.source.slice(0, -6), record.state as MachineSetup, changes)
+  }
+
+  #seeAutoscaler({ uid, autoscaling }: AutoscalerReport, changes: Changes): void {
+    const known = this.objects.get(uid)
+    if (!known || deepEqual(known.autoscaling, autoscaling)) return
+    this.objects.set(uid, { ...known, autoscaling })
+    changes.objects.add(uid)
   }
 
   #seeReport(machine: string, report: { readonly containers?: readonly ContainerProcess[] }, changes: Changes): void {

@@ -58,6 +58,10 @@ export function diagnose(
   }
 }
 
+export function mayBeOverload({ cause, assumed }: RequestFailure): boolean {
+  return cause === 'overloaded' || cause === 'timeout' || /^(status 503|i\/o timeout)$/.test(assumed?.reason ?? '')
+}
+
 /** The chains in which the iptables, IPVS and nftables modes reject a Service without endpoints. */
 function isFromKubeProxy(chain: string): boolean {
   return /^(KUBE-|IPVS$|@|reject-chain$)/.test(chain)

@@ -1,3 +1,5 @@
+import type { AssumedCost, ChargedCost } from '../../contract/traffic.ts'
+
 /** The source of the traffic generator's state records. */
 export const entrySource = 'traffic/entry'
 
@@ -14,4 +16,9 @@ export type EntryReport = {
   readonly failingPods: readonly string[]
   /** The UIDs of the pods to which a proxy has passed the latest requests. */
   readonly backends?: readonly string[]
+  /** Of the workloads that any running load reaches. */
+  readonly assumedCosts?: readonly ChargedCost[]
 }
+
+/** When requests last waited long in a workload, under an assumed cost. */
+export type Overload = AssumedCost & { readonly atMs: number }

@@ -17,11 +17,12 @@ import type { SavedFlow } from '../saved/saved-state.ts'
 import type { SeriesLog } from '../series/series-log.ts'
 import { arrivalsOf } from './arrivals.ts'
 import { type Destination, destinationsOf, type ListObjects, redirectedTo, urlOf } from './destination.ts'
-import { diagnose, type Symptom } from './diagnose.ts'
+import { diagnose, mayBeOverload, type Symptom } from './diagnose.ts'
 import { type EntryReport, entrySource } from './entry-report.ts'
 import { FlowLog, type LoggedRequest, noTotals } from './flow-log.ts'
+import { LoadCosts } from './load-costs.ts'
 import { PathSamples } from './path-samples.ts'
-import { type Assumption, assumptionFor, costUnder, isLoad, withCosts } from './request-costs.ts'
+import { changesOnlyCosts, isLoad, withCosts } from './request-costs.ts'
 import { RequestTracker, type Sighting } from './request-tracker.ts'
 
 type Attempt = {
@@ -52,8 +53,7 @@ export class TrafficGenerator {
   readonly #destinations = new WeakMap<FlowLog, Destination | undefined>()
   readonly #timers = new Map<FlowLog, Timer>()
   readonly #shapeStarts = new WeakMap<FlowLog, number>()
-  /** By `namespace/name` of a pod. */
-  readonly #assumptions = new Map<string, Assumption | undefined>()
+  readonly #costs = new LoadCosts(() => this.#list<Pod>('', 'Pod'))
   readonly #clients = new Map<string, Host>()
   /** The errors of the latest requests, '' for a success. */
   readonly #latest: string[] = []
@@ -65,14 +65,17 @@ export class TrafficGenerator {
     this.#series = series
     this.#requestLog = requestLog
     const { trace, seed, network } = cluster.simulation
-    network.loadCpuMs = (target, pod, knownCpuMs) => this.#costOf(target, pod, knownCpuMs)
+    network.loadCpuMs = (target, pod, knownCpuMs, waitMs) => {
+      const flow = this.flows.findLast(({ fault }) => fault.target === target)
+      return flow && this.#costs.charge(flow, pod, knownCpuMs, waitMs, this.#nowMs)
+    }
     this.#cluster = cluster
     this.#random = new Random(seed, 'traffic')
     this.#tracker = new RequestTracker(this.#list<Pod>('', 'Pod'))
     trace.subscribe((record) => {
       if (record.type === 'write' && record.ref.kind !== 'Lease') this.#lastWrite = record.id
       if (record.type === 'write' && record.ref.kind === 'Pod')
-        this.#assumptions.delete(`${record.ref.namespace}/${record.ref.name}`)
+        this.#costs.forget(`${record.ref.namespace}/${record.ref.name}`)
       this.#tracker.see(record)
     })
   }
@@ -83,7 +86,9 @@ export class TrafficGenerator {
     const fault = withCosts(given, this.#list<Pod>('', 'Pod'), costs)
     let flow = [...this.#timers.keys()].find((one) => one.fault.target === fault.target)
     if (flow) {
+      const goesOn = changesOnlyCosts(flow.fault, given)
       flow.change(this.#nowMs, fault)
+      if (goesOn) return this.#report()
       this.#timers.get(flow)?.cancel()
       this.#timers.delete(flow)
     } else if (fault.perSecond > 0 || earlier) {
@@ -103,16 +108,6 @@ export class TrafficGenerator {
       totals: flow.totalsAt(this.#nowMs),
       ...(flow.fault.shape && { sinceMs: this.#shapeStarts.get(flow) ?? 0 }),
     }))
-  }
-
-  #costOf(target: string, pod: string, knownCpuMs: number | undefined): number | undefined {
-    if (!this.#assumptions.has(pod)) {
-      const found = this.#list<Pod>('', 'Pod').find(({ metadata }) => `${metadata.namespace}/${metadata.name}` === pod)
-      this.#assumptions.set(pod, found && assumptionFor(found))
-    }
-    const assumed = this.#assumptions.get(pod)
-    const flow = this.flows.findLast(({ fault }) => fault.target === target)
-    return flow && assumed && costUnder(flow.fault, assumed, knownCpuMs)
   }
 
   get #nowMs(): number {
@@ -203,7 +198,9 @@ export class TrafficGenerator {
     const end = (symptom: Symptom | undefined): void => {
       const pod = sighting.pods[hasProxy ? 1 : 0]
       if (pod) request.pod = { uid: pod.uid, name: pod.name }
-      this.#finish(attempt, symptom && diagnose(symptom, sighting, hasProxy, destination.lacksBackend))
+      const failure = symptom && diagnose(symptom, sighting, hasProxy, destination.lacksBackend)
+      const assumedCost = failure && mayBeOverload(failure) && this.#costs.overloadBy(flow, this.#nowMs)
+      this.#finish(attempt, assumedCost ? { ...failure, assumedCost } : failure)
     }
     const onResponse = (response: HttpResponse): void => {
       const {
@@ -281,7 +278,9 @@ export class TrafficGenerator {
     const latest = new Map<string | undefined, RequestFailure | undefined>()
     for (const request of flow.sentBetween(this.#nowMs - 2 * timeoutMs, this.#nowMs))
       if (request.doneAtMs) latest.set(request.pod?.uid, request.failure)
+    const assumedCosts = this.#costs.assumedAt(this.#nowMs)
     return {
+      ...(assumedCosts.length > 0 && { assumedCosts }),
       target: flow.fault.target,
       address: (to && ('addresses' in to ? to.addresses[0] : `${to.name}:${to.port}`)) ?? '',
       clientNode: (to?.from === 'inside' && this.#clients.get('inside')?.machine.name) || '',
@@ -297,7 +296,7 @@ export class TrafficGenerator {
     const machine = [...machines.values()].find(({ role }) => role === 'visitors')
     const flow = this.flows.findLast((one) => this.#timers.has(one))
     this.#reportedAtMs = this.#nowMs
-    simulation.trace.state(entrySource, { entry: flow && this.#entryOf(flow) })
+    simulation.trace.state(entrySource, { entry: flow && this.#entryOf(flow), overloads: this.#costs.overloads })
     if (!machine) return
     if (!flow) return simulation.trace.state(`${machine.name}/visitors`, { perSecond: 0 })
     simulation.trace.state(`${machine.name}/visitors`, {

@@ -42,6 +42,8 @@ function wayOf({ failure, service }: TrafficRequest): string {
 }
 
 function culpritOf(context: ViewContext, { failure, service, pod }: TrafficRequest): TrafficCulprit | undefined {
+  // A call that timed out in a full queue would look like one that cannot connect.
+  if (failure?.assumedCost) return undefined
   if (failure?.assumed) {
     const { caller, services, source, reason } = failure.assumed
     const key = services.at(-1) ?? ''

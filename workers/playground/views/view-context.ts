@@ -3,7 +3,7 @@
 
 import { hasRestartedAgain } from '#common/states/has-restarted-again.ts'
 import { summarizeNode } from '#common/states/summarize-node.ts'
-import { controllerOf, type KubeObject, parseApiVersion } from '../../apimachinery/object.ts'
+import { controllerOf, type KubeObject, keyOf, parseApiVersion } from '../../apimachinery/object.ts'
 import { isPodReady } from '../../apis/core/pod/conditions.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
 import type { NodeSummary } from '../../contract/node-summary.ts'
@@ -66,6 +66,11 @@ export class ViewContext {
 
   ownedBy<T extends KubeObject = KubeObject>(kind: string, { metadata }: KubeObject): readonly T[] {
     return this.list<T>(kind).filter((one) => controllerOf(one)?.uid === metadata.uid)
+  }
+
+  /** While a load reaches the workload, and its image has no known cost. */
+  assumedCpuMs(workload: KubeObject): number | undefined {
+    return this.viewState.entry?.assumedCosts?.find((one) => one.workload === keyOf(workload))?.cpuMs
   }
 
   /** The trace records of the last `spanMs`, newest first. */

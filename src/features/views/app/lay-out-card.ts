@@ -5,12 +5,14 @@
 //   w1 w2  ⛁ on w2
 //   └────── cause ──┘
 //     selects ··· Service      an unfolded card's objects
+
 import type { Box } from '#common/drawing/drawing.ts'
 import { cardPadding, tagWidth } from '#common/drawing/kit/card-metrics.ts'
 import { bottomOf, centerOf, type Layout, type Placed, type PlacedLine, rightOf } from '#common/drawing/scene/layout.ts'
 import type { Group, Note, ObjectElement } from '#common/drawing/scene/scene.ts'
 import { textWidth, truncate } from '#common/drawing/text-width.ts'
 import { appText } from '#src/i18n/explain/views/app.ts'
+import { requestCostText } from '#src/i18n/explain/views/request-cost.ts'
 import type { SceneContext } from '../kit/scene-picture.ts'
 import { type CardObject, cardObjects, objectElement, replicaSetsOf } from './card-objects.ts'
 import { badgeOverhang, type CardForm, hasRows, rowHeight, rowIndent, tagHeight } from './card-size.ts'
@@ -39,14 +41,17 @@ export function layOutCard(input: CardInput, context: SceneContext): Parts {
   const cells = podCells(card, lowest, shortName, context)
   const rows = hasRows(card, form) ? objectRows(group, box, objects, context) : { elements: [], lines: [] }
   const second = { ...inner, y: box.y + 22 }
-  const service = form === 'tall' ? serviceTag(card, objects, second, textWidth(kind, { size: 12 })) : []
   const count = countOf(card, context)
+  const costs = costsOf(card, context)
+  const captions = costs.length > 0 ? costs : [...(count ? [`${kind} · ${count}`] : []), kind]
+  const service =
+    form === 'tall' ? serviceTag(card, objects, second, textWidth(captions.at(-1) ?? '', { size: 12 })) : []
   const plain = form !== 'compact' ? details : card.type === 'service' ? [kind] : [...details, kind]
   const elements = [
     { element: group, box },
     ...(form === 'compact'
       ? []
-      : fittedNote(`${card.id}/kind`, [...(count ? [`${kind} · ${count}`] : []), kind], {
+      : fittedNote(`${card.id}/kind`, captions, {
           ...second,
           width: second.width - (service[0]?.box.width ?? 0),
         })),
@@ -82,6 +87,7 @@ function cardElement(card: DrawnCard, status: CardStatus | undefined, context: S
     facts: [
       countOf(card, context),
       ...(folded?.map(({ name }) => name) ?? card.details),
+      costsOf(card, context)[0],
       isStandIn && context.podWords.nouns.standIn,
       card.callers > 0 && text.callers(card.callers),
       ...card.marks.map(
@@ -92,6 +98,12 @@ function cardElement(card: DrawnCard, status: CardStatus | undefined, context: S
     ...(status?.isCause && !status.object && { state: { health: status.health, word: status.words.at(-1) ?? '' } }),
     ...(object.uid ? { target: { type: 'object', uid: object.uid } } : { isAbsent: !folded && type !== 'host' }),
   }
+}
+
+/** The assumed cost of a request, in full and briefly. */
+function costsOf({ assumedCpuMs }: DrawnCard, context: SceneContext): string[] {
+  const { assumes, assumesBriefly } = context.text(requestCostText)
+  return assumedCpuMs === undefined ? [] : [assumes(assumedCpuMs), assumesBriefly(assumedCpuMs)]
 }
 
 function countOf({ object, replicas }: DrawnCard, context: SceneContext): string | undefined {

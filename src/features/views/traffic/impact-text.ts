@@ -7,7 +7,8 @@ const maxRoutes = 3
 /** What fails, then why, then what is assumed. Names stand between backticks. */
 export function impactSentence(impact: TrafficImpact, target: string, text: TrafficText): string {
   const { routes, otherRoutes, isPartial, request, culprit } = impact
-  const what = { subject: listOf(routes, text) || `\`${target}\``, isPartial, isAssumed: Boolean(culprit?.assumedFrom) }
+  const isAssumed = Boolean(culprit?.assumedFrom ?? request.failure?.assumedCost)
+  const what = { subject: listOf(routes, text) || `\`${target}\``, isPartial, isAssumed }
   return [
     text.impact(what, culprit && text.culprits[culprit.state](culprit)),
     culprit ? culprit.assumedFrom && text.assumedCall(culprit) : whyFailed(request, text),
@@ -19,12 +20,14 @@ export function impactSentence(impact: TrafficImpact, target: string, text: Traf
 
 export function whyFailed({ failure, pod, url }: TrafficRequest, text: TrafficText): string {
   if (!failure) return ''
-  const { cause, machine, policy = '', assumed } = failure
+  const { cause, machine, policy = '', assumed, assumedCost } = failure
   // The server may be healthy, and only the requested path wrong.
   if (cause === 'http-error' && url && failure.error.startsWith('HTTP 404'))
     return text.notFound(url.replace(/^\w+:\/\/[^/]*/, ''))
   const service = assumed?.services.at(-1)?.replace(/^.*\//, '') ?? ''
-  return text.why[cause]({ pod: fitName(pod?.name ?? '', 130, { size: 12 }), machine, policy, service })
+  const why = text.why[cause]({ pod: fitName(pod?.name ?? '', 130, { size: 12 }), machine, policy, service })
+  if (!assumedCost) return why
+  return `${why} ${text.assumedCost({ ...assumedCost, workload: assumedCost.workload.replace(/^.*\//, '') })}`
 }
 
 function listOf(routes: readonly string[], text: TrafficText): string {

@@ -1,5 +1,7 @@
 // The objects of the picture: what was asked for, and what scales, protects and exposes it.
+
 import type { ObjectElement, State } from '#common/drawing/scene/scene.ts'
+import { requestCostText } from '#src/i18n/explain/views/request-cost.ts'
 import { workloadText } from '#src/i18n/explain/views/workload.ts'
 import { ownLabels } from '#src/state/views/own-labels.ts'
 import type { ObjectName } from '#workers/contract/view-models/object-name.ts'
@@ -112,7 +114,7 @@ function hasRevisions({ groups }: WorkloadModel): boolean {
 
 function ownerObject(model: WorkloadModel, context: SceneContext): ObjectElement {
   const text = context.text(workloadText)
-  const { owner, state, desired, ready, active, job, schedule, groups } = model
+  const { owner, state, desired, ready, active, job, schedule, groups, assumedCpuMs } = model
   const labels = context.subjects.includes(`detail:${owner.uid}/labels`) ? ownLabels(model.labels) : []
   const object = (count: string, facts: Facts): ObjectElement =>
     objectElementOf(owner, model, context, [count, ...labels, ...facts])
@@ -136,6 +138,7 @@ function ownerObject(model: WorkloadModel, context: SceneContext): ObjectElement
   const limits = hasRevisions(model) && model.limits
   const claims = groups[0]?.claims?.length ?? 0
   const facts = [
+    assumedCpuMs !== undefined && context.text(requestCostText).assumes(assumedCpuMs),
     active > ready && active !== desired && text.notReady(active - ready),
     claims > 0 && text.claims(claims),
     limits && `maxSurge ${limits.maxSurge} · maxUnavailable ${limits.maxUnavailable}`,

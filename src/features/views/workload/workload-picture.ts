@@ -1,3 +1,4 @@
+import { autoscalingText } from '#src/i18n/explain/autoscaling.ts'
 import { workloadText } from '#src/i18n/explain/views/workload.ts'
 import type { ControllerAction } from '#workers/contract/view-models/workload.ts'
 import type { ScenePicture } from '../kit/scene-picture.ts'
@@ -6,7 +7,7 @@ import { workloadScene } from './workload-scene.ts'
 
 export const workloadPicture: ScenePicture<'workload'> = {
   layOut: (view, context, pane) => layOutWorkload(workloadScene(view, context), context, pane),
-  caption({ model: { state, actions, partition = 0, budget }, problems: [problem] = [] }, context) {
+  caption({ model: { state, actions, partition = 0, budget, autoscaling }, problems: [problem] = [] }, context) {
     const text = context.text(workloadText)
     if (problem)
       return [problem.title, problem.advice]
@@ -18,6 +19,11 @@ export const workloadPicture: ScenePicture<'workload'> = {
         .map((action) => `${text.controller(action.controller)} ${describe(action, text)}.`)
         .join(' ')
     if (state === 'steady' && budget?.protected.length) return text.refusedBy(budget.name, budget.rule)
+    const isScaling = (state === 'scaling' || state === 'scaling-down') && autoscaling?.formula
+    if (autoscaling && (state === 'steady' || isScaling))
+      return context.seesCauses
+        ? `${text.kind('HorizontalPodAutoscaler')}: ${context.text(autoscalingText).explain(autoscaling)}`
+        : ''
     return state === 'partitioned' ? text.partitioned(partition) : state ? text.states[state] : ''
   },
 }

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { centerOf, type Layout, rightOf } from '#common/drawing/scene/layout.ts'
+import { ScaleDownWait } from '#src/explain/scale-down-wait.tsx'
 import { useIsOmitted } from '#src/state/lessons/lesson.ts'
 import { useSpotlight } from '#src/state/narration/spotlight.ts'
 import type { TrafficModel } from '#workers/contract/traffic.ts'
@@ -28,8 +29,9 @@ function WorkloadBody(view: ViewProps<'workload'>): ReactNode {
   const nodeKeys = model.nodes?.flatMap(({ uid, name }) => [`object:${uid}`, `machine:${name}`])
   const subjects = context.subjects.filter((key) => authored.includes(key) || !nodeKeys?.includes(key))
   const isBad = Boolean(view.problems?.length) || model.state === 'stalled' || model.state === 'failed'
-  const lines = width < 660 && height >= 280 ? 2 : 1
-  const headlineHeight = height >= 200 || (isBad && height >= 170) ? Math.max(26, lines * 19) : 0
+  const isNarrow = width < 660 && height >= 280
+  const lines = model.autoscaler ? (isNarrow ? 4 : 2) : isNarrow ? 2 : 1
+  const headlineHeight = height >= 200 || ((isBad || model.autoscaler) && height >= 170) ? Math.max(26, lines * 19) : 0
   const layout = workloadPicture.layOut(
     { ...view, model },
     { ...context, subjects },
@@ -39,7 +41,9 @@ function WorkloadBody(view: ViewProps<'workload'>): ReactNode {
   return (
     <div className="workload">
       {headlineHeight > 0 ? (
-        <Headline tone={isBad ? 'bad' : 'neutral'} lines={lines} sentence={sentence} />
+        <Headline tone={isBad ? 'bad' : 'neutral'} lines={lines} sentence={sentence}>
+          {context.seesCauses && !isBad && <ScaleDownWait autoscaling={model.autoscaling} />}
+        </Headline>
       ) : (
         <p className="sr-only">{sentence}</p>
       )}

@@ -1,6 +1,6 @@
 import { josa } from '#common/wording/ko/josa.ts'
 import type { DataLoss } from '#workers/contract/data-loss.ts'
-import type { FailureCause, TrafficCulprit } from '#workers/contract/traffic.ts'
+import type { AssumedCost, FailureCause, TrafficCulprit } from '#workers/contract/traffic.ts'
 import type { TextPart } from '../../part.ts'
 
 /** Names, or ''. */
@@ -36,6 +36,8 @@ const en = {
   },
   assumedCall: ({ caller, assumedFrom }: TrafficCulprit) =>
     `The call from \`${caller}\` is assumed from \`${assumedFrom}\`.`,
+  assumedCost: ({ workload, cpuMs }: AssumedCost) =>
+    `This rests on an assumption: ${workload} is overloaded if a request costs it ${cpuMs} ms of CPU.`,
   alsoFailing: (routes: string) => `Those to ${routes} fail for another reason.`,
   dataLost: ({ name, place, path }: DataLoss, others: number) =>
     `Data is lost: pod \`${name}\` kept ${path ? `\`${path}\`` : 'it'} in ${place === 'emptyDir' ? 'an `emptyDir`' : 'its own file system'}.${others > 0 ? ` The data of ${others} more ${others > 1 ? 'pods' : 'pod'} is lost too.` : ''}`,
@@ -139,6 +141,8 @@ export const trafficText: TextPart<typeof en> = {
       errors: ({ service }) => `\`${service}\`의 오류 응답`,
     },
     assumedCall: ({ caller, assumedFrom }) => `\`${caller}\`의 이 호출은 \`${assumedFrom}\`에서 추정한 것입니다.`,
+    assumedCost: ({ workload, cpuMs }) =>
+      `요청 하나에 CPU ${cpuMs}ms가 든다는 가정에 따른 결과입니다. 이 가정에서 ${workload} 워크로드는 과부하 상태입니다.`,
     alsoFailing: (routes) => `${routes} 요청은 다른 이유로 실패합니다.`,
     dataLost: ({ name, place, path }, others) =>
       `\`${name}\` 파드${place === 'emptyDir' ? '의 `emptyDir`' : ' 안'}에 있던 ${path ? `\`${path}\` 파일이` : '데이터가'} 사라졌습니다.${others > 0 ? ` 다른 파드 ${others}개도 같습니다.` : ''}`,

@@ -3,6 +3,7 @@
 import type { ValuesFor } from '#common/wording/steps/table.ts'
 import { stringAt } from '#workers/apimachinery/json-value.ts'
 import { controllerOf, type KubeObject } from '#workers/apimachinery/object.ts'
+import type { Autoscaling } from '#workers/contract/autoscaling.ts'
 import type { StepKey } from '#workers/contract/story.ts'
 import { isTerminating, nameOf, numberAt, replicasOf, shortList } from '../object-facts.ts'
 import type { Story } from '../story.ts'
@@ -87,12 +88,8 @@ export function narrateAutoscaling(story: Story, context: TraceContext, change: 
   if (!before || replicasOf(before) === replicasOf(after)) return
   const decision = context.projector.archive.find(origin?.request.cause ?? 0)
   if (decision?.type !== 'decision' || decision.about?.kind !== 'HorizontalPodAutoscaler') return
-  const autoscaler = context.objects.get(decision.about.uid)
-  const [from, to] = [replicasOf(before), replicasOf(after)]
-  const isOutOfRange =
-    from < numberAt(autoscaler, 'spec', 'minReplicas') || from > numberAt(autoscaler, 'spec', 'maxReplicas')
   story.addWorkload(after)
-  story.add('autoscale', write, { ...nameOf(after), from, to, isOutOfRange }, context.focusOn(change))
+  story.add('autoscale', write, { ...nameOf(after), ...(decision.detail as Autoscaling) }, context.focusOn(change))
 }
 
 /** Garbage collection, finalizers, and objects that gain or lose their owner. */

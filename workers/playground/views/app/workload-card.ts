@@ -52,6 +52,7 @@ export function workloadCard(context: ViewContext, workload: Workload, owned: re
     ...(workload.kind !== 'CronJob' && { replicas: { ready, desired: desiredOf(workload) } }),
     rows,
     badges,
+    assumedCpuMs: context.assumedCpuMs(workload),
     data: dataOf(
       context,
       workload,

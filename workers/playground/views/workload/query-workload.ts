@@ -46,6 +46,7 @@ export function queryWorkload(
     active: activePods.length,
   }
   const [service] = services
+  const { autoscaling } = context.viewState.objects.get(autoscaler?.metadata.uid ?? '') ?? {}
   const partition = spec.updateStrategy?.rollingUpdate?.partition ?? 0
   const { topologySpreadConstraints, affinity } = podSpecOf(workload) ?? {}
   const limits = rolloutLimits(workload)
@@ -54,6 +55,7 @@ export function queryWorkload(
     labels: metadata.labels ?? {},
     state: existing ? workloadState(workload, groups, activePods) : 'deleted',
     ...counts,
+    assumedCpuMs: context.assumedCpuMs(workload),
     containers: (podSpecOf(workload)?.containers ?? []).map(({ name, image = '' }) => ({ name, image })),
     ...(limits && { limits }),
     ...(partition > 0 && { partition }),
@@ -63,6 +65,7 @@ export function queryWorkload(
     ...quotaUse(context, metadata.namespace),
     ...((topologySpreadConstraints ?? affinity?.podAntiAffinity) && { isSpread: true }),
     ...(autoscaler && { autoscaler: autoscalerOf(autoscaler) }),
+    ...(autoscaling?.to === counts.desired && { autoscaling }),
     ...(service && { service: serviceOf(context, service) }),
     ...(!service && portForwardOf(context, groups)),
     ...(kind === 'Job' && {

@@ -35,9 +35,10 @@ export class RequestMeter implements Meter {
     // The kernel accepts a bare connection by itself.
     const isFree = line === '' || (standIn && headers?.['user-agent']?.startsWith('kube-probe/'))
     if (isFree || count === 0 || this.knownCpuMs === 0) return 0
-    const loadCpuMs = load?.target && this.#network.loadCpuMs?.(load.target, this.#container.names.pod, this.knownCpuMs)
-    const cpuMs = loadCpuMs || this.knownCpuMs || usualCpuMs
     const waitMs = cpu.waitMs(nowMs)
+    const loadCpuMs =
+      load?.target && this.#network.loadCpuMs?.(load.target, this.#container.names.pod, this.knownCpuMs, waitMs)
+    const cpuMs = loadCpuMs || this.knownCpuMs || usualCpuMs
     if (!loadCpuMs && (isAssumedRequest(request) || (standIn && !this.knownCpuMs))) {
       const roomMs = ((maxUnawaitedMs - waitMs) * cpu.limitMillis) / 1000
       if (roomMs > 0) cpu.spend(Math.min(cpuMs * count, roomMs), nowMs, allCores)

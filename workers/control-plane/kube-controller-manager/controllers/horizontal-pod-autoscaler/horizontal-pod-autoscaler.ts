@@ -20,6 +20,7 @@ import type { EventRecorder } from '#workers/client-go/event-recorder.ts'
 import type { Informer } from '#workers/client-go/informer.ts'
 import { ApiError, pathOf, type RestClient } from '#workers/client-go/rest-client.ts'
 import { WorkQueue } from '#workers/client-go/work-queue.ts'
+import { type AutoscalerReport, autoscalerTopic } from '#workers/protocols/autoscaler-report.ts'
 import type { Host } from '#workers/simulation/host.ts'
 import { discoverResources } from '../../api-resources.ts'
 import { type ControllerContext, traceRef } from '../../controller-context.ts'
@@ -98,6 +99,8 @@ class AutoscalerController {
     const state = new State(this.#host, autoscaler)
     const target = await this.#targetOf(autoscaler, state)
     if (target !== undefined) await this.#scale(autoscaler, target, state)
+    const report: AutoscalerReport = { uid: autoscaler.metadata.uid ?? '', autoscaling: state.autoscaling }
+    this.#host.trace.state(report, autoscalerTopic)
     if (deepEqual(state.status, autoscaler.status)) return
     const { status } = state
     this.#written.note(await this.#client.updateStatus(horizontalPodAutoscalers, { ...autoscaler, status }))
@@ -139,11 +142,18 @@ class AutoscalerController {
     const nowMs = this.#host.clock.nowMs()
     const history = this.#historyOf(autoscaler)
     history.begin(current, nowMs)
+    const bounded = Math.min(Math.max(current, min), max)
     // Upstream resumes only a target that it scaled to zero itself, which takes an Object or External metric.
     if (current === 0) {
       const text = 'scaling is disabled since the replica count of the target is zero'
       state.set('ScalingActive', 'False', 'ScalingDisabled', text)
+      state.autoscaling = { from: 0, to: 0, hold: 'zero' }
       return state.finish(current, current)
+    }
+    state.autoscaling = {
+      from: current,
+      to: bounded,
+      hold: current > max ? 'max' : current < min ? 'min' : 'no-metrics',
     }
     if (current > max)
       return this.#rescale(autoscaler, target, max, 'Current number of replicas above Spec.MaxReplicas', state)
@@ -153,6 +163,12 @@ class AutoscalerController {
     if (proposal === undefined) return state.counts(current)
     const allowed = history.allowed(behavior, proposal.replicas, { current, min, max }, nowMs)
     state.allowed(allowed)
+    const { calculation } = proposal
+    const { hold = calculation.hold, untilMs } =
+      history.holdOf(behavior, proposal.replicas, allowed, { current, min, max }) ?? {}
+    const syncMs = this.#flags.autoscalerSyncMs
+    const scalesDownAtMs = untilMs && nowMs + Math.max(1, Math.ceil((untilMs - nowMs) / syncMs)) * syncMs
+    state.autoscaling = { ...calculation, from: current, to: allowed.replicas, hold, scalesDownAtMs }
     if (allowed.replicas === current) return state.finish(current, current)
     const reason = proposal.replicas > current ? `${proposal.metric} above target` : 'All metrics below target'
     await this.#rescale(autoscaler, target, allowed.replicas, reason, state)
@@ -222,7 +238,7 @@ class AutoscalerController {
   ): Promise<void> {
     const { metadata, spec } = autoscaler
     const { name } = spec.scaleTargetRef
-    const detail = { from: scale.spec.replicas ?? 0, to: replicas, why }
+    const detail = { ...state.autoscaling, why }
     this.#host.cause = this.#host.trace.decision('scale', traceRef(autoscaler), detail)
     const from = scale.spec.replicas ?? 0
     try {
@@ -250,6 +266,7 @@ class AutoscalerController {
 /** The status being built during one sync of an autoscaler. */
 class State {
   status: HorizontalPodAutoscalerStatus
+  autoscaling: AutoscalerReport['autoscaling']
   readonly #now: string
   readonly #old: readonly HorizontalPodAutoscalerCondition[]
   #metrics: readonly Proposal['status'][] | undefined

@@ -7,6 +7,7 @@ import type { Pod } from '#workers/apis/core/types.ts'
 import type { Informer } from '#workers/client-go/informer.ts'
 import type { InformerFactory } from '#workers/client-go/informer-factory.ts'
 import { ApiError, type RestClient } from '#workers/client-go/rest-client.ts'
+import type { Calculation } from '#workers/protocols/autoscaler-report.ts'
 import type { Host } from '#workers/simulation/host.ts'
 import { podInformer } from '../../pod-indexes.ts'
 import {
@@ -15,10 +16,16 @@ import {
   type Question,
   replicasByAverage,
   replicasByUtilization,
+  type Usage,
 } from './replica-calculator.ts'
 import { type Failure, unservedMetric } from './unserved-metrics.ts'
 
-export type Proposal = { readonly replicas: number; readonly metric: string; readonly status: MetricStatus }
+export type Proposal = {
+  readonly replicas: number
+  readonly metric: string
+  readonly status: MetricStatus
+  readonly calculation: Calculation
+}
 type Where = {
   readonly namespace: string
   readonly selector: string
@@ -112,15 +119,19 @@ export class MetricsReader {
     }
     const { averageUtilization, averageValue } = target
     const isUtilization = averageUtilization !== undefined
-    const { replicas, utilization, averageMillis } = isUtilization
+    const { replicas, terms, notes, ...usage } = isUtilization
       ? replicasByUtilization(question, averageUtilization)
       : replicasByAverage(question, Math.max(1, milliValue(averageValue)))
     const format = name === 'memory' ? 'BinarySI' : 'DecimalSI'
-    const average = { averageValue: formatQuantity(quantityOfMillis(averageMillis, format)) }
-    const current = isUtilization ? { averageUtilization: utilization ?? 0, ...average } : average
+    const average = { averageValue: formatQuantity(quantityOfMillis(usage.averageMillis, format)) }
+    const current = isUtilization ? { averageUtilization: usage.utilization ?? 0, ...average } : average
+    const goal = amountText(name, { utilization: averageUtilization, averageMillis: milliValue(averageValue) })
+    const formula = `ceil(${terms.pods} × ${amountText(name, terms.usage)} / ${goal}) = ${terms.result}`
+    const resource = container === '' ? name : `${name} (${container})`
     const kind = container === '' ? 'resource' : 'container resource'
     return {
       replicas,
+      calculation: { resource, usage: amountText(name, usage), target: goal, formula, ...notes },
       metric: `${name} ${kind}${isUtilization ? ' utilization (percentage of request)' : ''}`,
       status:
         container === ''
@@ -128,6 +139,12 @@ export class MetricsReader {
           : { type: 'ContainerResource', containerResource: { name, container, current } },
     }
   }
+}
+
+/** Usage and target have the same unit, so that a reader can divide them. */
+function amountText(resource: string, { utilization, averageMillis }: Usage): string {
+  if (utilization !== undefined) return `${utilization}%`
+  return resource === 'memory' ? `${Number((averageMillis / 1000 / 2 ** 20).toFixed(1))}Mi` : `${averageMillis}m`
 }
 
 function toleranceOf(quantity: string | undefined): number {

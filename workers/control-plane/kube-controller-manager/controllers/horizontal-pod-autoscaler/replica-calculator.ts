@@ -4,6 +4,7 @@ import { formatQuantity, milliValue } from '#workers/apimachinery/quantity.ts'
 import { podCondition } from '#workers/apis/core/pod/conditions.ts'
 import { podAmounts } from '#workers/apis/core/pod/pod-amounts.ts'
 import type { Pod } from '#workers/apis/core/types.ts'
+import type { Calculation } from '#workers/protocols/autoscaler-report.ts'
 
 /** The usage of a pod or one of its containers, in milli-units. */
 export type PodMetric = { readonly value: number; readonly timestampMs: number; readonly windowMs: number }
@@ -19,7 +20,13 @@ export type Question = {
   readonly tolerances: Tolerances
   readonly nowMs: number
 }
-export type Calculated = { readonly replicas: number; readonly utilization?: number; readonly averageMillis: number }
+export type Usage = { readonly utilization?: number | undefined; readonly averageMillis: number }
+export type Calculated = Usage & {
+  readonly replicas: number
+  /** `result` is ceil(`pods` × `usage` / target). */
+  readonly terms: { readonly pods: number; readonly usage: Usage; readonly result: number }
+  readonly notes: Pick<Calculation, 'idle' | 'busy' | 'skipped' | 'hold'>
+}
 
 /** The replica count cannot be computed. */
 export class CalculationError extends Error {}
@@ -59,7 +66,7 @@ export function replicasByAverage(question: Question, targetMillis: number): Cal
   return calculate(question, ratioOf, () => targetMillis)
 }
 
-type Ratio = { readonly ratio: number; readonly utilization?: number; readonly averageMillis: number }
+type Ratio = Usage & { readonly ratio: number }
 
 function calculate(
   question: Question,
@@ -74,20 +81,29 @@ function calculate(
   const { ratio, ...reported } = ratioOf(metrics)
   const isEnough = (one: number) => 1 - tolerances.down <= one && one <= 1 + tolerances.up
   const countsUnready = unready.length > 0 && ratio > 1
-  if (!countsUnready && missing.length === 0)
-    return { ...reported, replicas: isEnough(ratio) ? current : Math.ceil(ratio * ready) }
+  const conclude = (usage: Ratio, count: number, isUncertain = false): Calculated => {
+    const result = Math.ceil(usage.ratio * count)
+    const hold = isEnough(usage.ratio) ? 'tolerance' : isUncertain ? 'uncertain' : undefined
+    const notes: Calculated['notes'] = {
+      [ratio > 1 ? 'idle' : 'busy']: count - ready,
+      skipped: countsUnready ? 0 : unready.length,
+      hold: result === current ? undefined : hold,
+    }
+    return { ...reported, replicas: hold ? current : result, terms: { pods: count, usage, result }, notes }
+  }
+  if (!countsUnready && missing.length === 0) return conclude({ ratio, ...reported }, ready)
   const nothing = { value: 0, timestampMs: 0, windowMs: 0 }
   // Pods without metrics count as fully used when scaling down, and as idle when scaling up.
   for (const name of missing)
     if (ratio < 1) metrics.set(name, { ...nothing, value: fallback(name) })
     else if (ratio > 1) metrics.set(name, nothing)
   if (countsUnready) for (const name of unready) metrics.set(name, nothing)
-  const { ratio: changed } = ratioOf(metrics)
-  if (isEnough(changed) || (ratio < 1 && changed > 1) || (ratio > 1 && changed < 1))
-    return { ...reported, replicas: current }
+  const usage = ratioOf(metrics)
+  const changed = usage.ratio
+  const isReversed = (ratio < 1 && changed > 1) || (ratio > 1 && changed < 1)
   const replicas = Math.ceil(changed * metrics.size)
   const isBackwards = (changed < 1 && replicas > current) || (changed > 1 && replicas < current)
-  return { ...reported, replicas: isBackwards ? current : replicas }
+  return conclude(usage, metrics.size, isReversed || isBackwards)
 }
 
 /** Like groupPods; the metrics are those of pods that count as ready. */

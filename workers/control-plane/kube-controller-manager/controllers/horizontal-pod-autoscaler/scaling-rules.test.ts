@@ -69,3 +69,18 @@ describe('behavior', () => {
     expect(history.allowed(rules, 4, bounds(2), 61_000).replicas).toBe(4)
   })
 })
+
+it.each([
+  ['nothing', undefined, 12, undefined],
+  ['the rate limit', undefined, 30, { hold: 'rate' }],
+  ['the window for scaling up', { scaleUp: { stabilizationWindowSeconds: 60 } }, 12, { hold: 'window' }],
+  ['the default window', undefined, 3, { hold: 'window', untilMs: 300_000 }],
+  ['its own window', { scaleDown: { stabilizationWindowSeconds: 60 } }, 3, { hold: 'window', untilMs: 60_000 }],
+  ['the minimum', { scaleDown: { stabilizationWindowSeconds: 0 } }, 1, { hold: 'min' }],
+  ['a policy that never scales down', { scaleDown: { selectPolicy: 'Disabled' } }, 3, { hold: 'rate' }],
+])('ten replicas are held by %s', (_, behavior, recommended, expected) => {
+  const [history, limits] = [new ScalingHistory(), { current: 10, min: 2, max: 100 }]
+  history.begin(10, 0)
+  const allowed = history.allowed(behavior, recommended, limits, 15_000)
+  expect(history.holdOf(behavior, recommended, allowed, limits)).toEqual(expected)
+})

@@ -1,6 +1,7 @@
 // Limits how an autoscaler follows recommendations: stabilization windows, rates and bounds. Like normalizeDesiredReplicas and
 // related functions in pkg/controller/podautoscaler/horizontal.go. Recent recommendations and scale events are stored only here.
 import type { HorizontalPodAutoscalerBehavior, HPAScalingRules } from '#workers/apis/autoscaling/v2-types.ts'
+import type { Hold } from '#workers/protocols/autoscaler-report.ts'
 
 type Recommendation = { readonly atMs: number; readonly replicas: number }
 type ScaleEvent = { readonly atMs: number; readonly change: number }
@@ -90,6 +91,22 @@ export class ScalingHistory {
     return behavior === undefined
       ? this.#byHabit(recommended, bounds, nowMs)
       : this.#byRules(behavior, recommended, bounds, nowMs)
+  }
+
+  /** Why `allowed` differs from the recommendation, and when the last recommendation that prevents a scale-down expires. */
+  holdOf(
+    { scaleDown }: HorizontalPodAutoscalerBehavior = {},
+    recommended: number,
+    { replicas, limit }: Allowed,
+    { min, max }: Bounds,
+  ): { readonly hold: Hold; readonly untilMs?: number } | undefined {
+    if (replicas === recommended) return undefined
+    if (replicas < recommended) return { hold: replicas >= max ? 'max' : limit === tooFast ? 'rate' : 'window' }
+    if (replicas <= min) return { hold: 'min' }
+    const last = this.#recommendations.findLast((one) => one.replicas >= replicas)
+    if (!last || limit === tooFastDown || scaleDown?.selectPolicy === 'Disabled') return { hold: 'rate' }
+    const windowSeconds = scaleDown?.stabilizationWindowSeconds ?? this.#downWindowSeconds
+    return { hold: 'window', untilMs: last.atMs + windowSeconds * 1000 }
   }
 
   /** Without `behavior`: scale-down is delayed, and scale-up is limited to double or four. */
