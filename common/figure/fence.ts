@@ -103,8 +103,8 @@ const manifestLine = /^([\s#{}[\]-]|\.\.\.$|["']?[\w./-]+["']?:(\s|$))/
 export function parseFence(source: string): ParsedFence {
   const lines = source
     .replace(/^\ufeff/, '')
+    .replaceAll('\u00a0', ' ')
     .split(/\r\n?|\n/)
-    .map((line) => line.replaceAll('\u00a0', ' '))
   const attributes: Record<string, string> = {}
   const blocks: (Block & { readonly line: number })[] = []
   const mistakes: Mistake[] = []

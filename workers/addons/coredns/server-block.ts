@@ -26,6 +26,8 @@ export class Server {
   readonly #names: ClusterCache | undefined
   readonly #forwarders: readonly Forwarder[]
   readonly #cache = new Map<string, Cached>()
+  /** The latest answer that follows from a Service alone. It holds until that object or its namespace changes. */
+  #repeatable: { asked: string; type: string; response: DnsResponse; service: Service } | undefined
 
   constructor(host: Host, block: ServerBlock, connect: () => ClusterCache) {
     this.block = block
@@ -59,13 +61,26 @@ export class Server {
       report?.(decisionOf(cached.service, true))
       return balanced(cached.response)
     }
+    const last = this.#repeatable
+    if (last?.asked === asked && last.type === type && this.#isCurrent(last.service)) {
+      report?.(decisionOf(last.service, false))
+      return balanced(last.response)
+    }
     const name = rewritten(asked, this.all('rewrite'))
     this.#lookUp(name, type, follow, ({ rcode, answers }, service) => {
       const response = { rcode, answers: answers.map((one) => (one.name === name ? { ...one, name: asked } : one)) }
       this.#store(asked, type, response, service)
+      const [only] = answers
+      const isClusterIp = only?.type === 'A' && only.address === service?.spec.clusterIP
+      if (service && isClusterIp && !this.#cache.has(`${type} ${asked}`)) this.#repeatable = { asked, type, response, service }
       report?.(decisionOf(service, false))
       balanced(response)
     })
+  }
+
+  #isCurrent(service: Service): boolean {
+    const { namespace = '', name } = service.metadata
+    return this.#names?.service(namespace, name) === service && this.#names.hasNamespace(namespace)
   }
 
   #lookUp(name: string, type: DnsRequest['type'], follow: (name: string, done: Done) => void, done: Found): void {

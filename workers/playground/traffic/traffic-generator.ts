@@ -54,6 +54,8 @@ export class TrafficGenerator {
   readonly #timers = new Map<FlowLog, Timer>()
   readonly #shapeStarts = new WeakMap<FlowLog, number>()
   readonly #costs = new LoadCosts(() => this.#list<Pod>('', 'Pod'))
+  /** Of the finished requests, the one that was sent last. */
+  readonly #latestByPod = memoize((_: FlowLog) => new Map<string | undefined, LoggedRequest>())
   readonly #clients = new Map<string, Host>()
   /** The errors of the latest requests, '' for a success. */
   readonly #latest: string[] = []
@@ -252,6 +254,8 @@ export class TrafficGenerator {
       this.#nowMs - request.sentAtMs,
       failure?.isAtEntry ? 'node-port' : failure?.cause,
     )
+    const byPod = this.#latestByPod(flow)
+    if (request.id > (byPod.get(request.pod?.uid)?.id ?? 0)) byPod.set(request.pod?.uid, request)
     onEnd()
     if (this.#latest.push(failure?.error ?? '') > reportedRequests) this.#latest.shift()
     if (this.#nowMs - this.#reportedAtMs >= reportEveryMs) this.#report()
@@ -276,8 +280,10 @@ export class TrafficGenerator {
   #entryOf(flow: FlowLog): EntryReport {
     const to = this.#destinations.get(flow)
     const latest = new Map<string | undefined, RequestFailure | undefined>()
-    for (const request of flow.sentBetween(this.#nowMs - 2 * timeoutMs, this.#nowMs))
-      if (request.doneAtMs) latest.set(request.pod?.uid, request.failure)
+    const byPod = this.#latestByPod(flow)
+    for (const [uid, { sentAtMs, failure }] of byPod)
+      if (sentAtMs < this.#nowMs - 2 * timeoutMs) byPod.delete(uid)
+      else latest.set(uid, failure)
     const assumedCosts = this.#costs.assumedAt(this.#nowMs)
     return {
       ...(assumedCosts.length > 0 && { assumedCosts }),

@@ -37,6 +37,8 @@ export class Chain {
   readonly base: ChainBase | undefined
   /** Rules by their key, so that a packet meets only those that can match. Each list is in order. */
   readonly #index = new Map<string | number, Rule[]>()
+  /** All rules, if none has a key, as in most chains. */
+  #unkeyed: readonly Rule[] | undefined = none
   #count = 0
   /** How many packets its policy has decided. */
   packets = 0
@@ -59,6 +61,7 @@ export class Chain {
     this.#index.set(rule.key, list)
     list.push(rule)
     if (at !== 'end') list.sort(byOrder)
+    this.#reindex()
     return rule
   }
 
@@ -66,10 +69,16 @@ export class Chain {
     const others = this.#index.get(rule.key)?.filter((other) => other !== rule) ?? []
     if (others.length > 0) this.#index.set(rule.key, others)
     else this.#index.delete(rule.key)
+    this.#reindex()
   }
 
   flush(): void {
     this.#index.clear()
+    this.#reindex()
+  }
+
+  #reindex(): void {
+    this.#unkeyed = this.#index.size === 0 ? none : this.#index.size === 1 ? this.#index.get('') : undefined
   }
 
   /** A chain of `table` with the same rules, which can change without affecting this one. */
@@ -77,15 +86,13 @@ export class Chain {
     const copy = new Chain(this.name, table, this.base && { ...this.base })
     for (const [key, rules] of this.#index) copy.#index.set(key, [...rules])
     copy.#count = this.#count
+    copy.#reindex()
     return copy
   }
 
   #rulesFor({ ip, port }: Packet): readonly Rule[] {
     const index = this.#index
-    if (index.size === 0) return none
     const general = index.get('') ?? none
-    // Most chains have no rule for a particular address or port.
-    if (index.size === 1 && general !== none) return general
     const byIp = index.get(ip)
     const byPort = index.get(port)
     if (general === none && !(byIp && byPort)) return byIp ?? byPort ?? none
@@ -93,7 +100,7 @@ export class Chain {
   }
 
   traverse(packet: Packet, context: RuleContext, depth = 0): Verdict | undefined {
-    for (const rule of this.#rulesFor(packet)) {
+    for (const rule of this.#unkeyed ?? this.#rulesFor(packet)) {
       const target = rule.run(packet, context)
       if (target === undefined) continue
       rule.packets++
