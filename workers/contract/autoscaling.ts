@@ -6,6 +6,8 @@ export type Autoscaling = {
   /** Of the pods that are ready and measured, as `68%` or `120m`. */
   readonly usage?: string
   readonly target?: string
+  /** Usage exceeds the target by more than the tolerance. */
+  readonly isAbove?: boolean
   /** `ceil(4 × 68% / 30%) = 10`. Its numbers include the pods that count as `idle` or `busy`. */
   readonly formula?: string
   /** Pods that are unready or lack metrics count as idle when it scales up. */

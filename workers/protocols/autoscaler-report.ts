@@ -5,6 +5,7 @@ export type Hold = 'tolerance' | 'uncertain' | 'max' | 'min' | 'rate' | 'window'
 
 export type Calculation = Partial<Readonly<Record<'resource' | 'usage' | 'target' | 'formula', string>>> &
   Partial<Readonly<Record<'idle' | 'busy' | 'skipped' | 'scalesDownAtMs', number | undefined>>> & {
+    readonly isAbove?: boolean
     readonly hold?: Hold | undefined
   }
 

@@ -114,8 +114,6 @@ export type WorkloadModel = {
     readonly max: number
     /** As in `kubectl get hpa`: `cpu: 40%/50%`. */
     readonly metrics: string
-    /** The first metric's value divided by its target. Absent while it is unknown. */
-    readonly load?: number
   }
   /** Absent until the autoscaler has seen the desired number of replicas. */
   readonly autoscaling?: Autoscaling

@@ -47,8 +47,7 @@ export function workloadObjects(model: WorkloadModel, context: SceneContext): Wo
         ...autoscaler.metrics.split(', '),
         text.range(autoscaler.min, autoscaler.max),
       ]),
-      // The autoscaler tolerates a tenth.
-      state: (autoscaler.load ?? 0) > 1.1 ? { health: 'pending', word: text.aboveTarget } : undefined,
+      state: model.autoscaling?.isAbove ? { health: 'pending', word: text.aboveTarget } : undefined,
     },
     budget: budget && {
       ...objectElementOf(budget, model, context, [text.evictable(budget.allowed), budget.rule]),

@@ -10,7 +10,6 @@ import type { WorkloadModel } from '#workers/contract/view-models/workload.ts'
 import { servicesSelecting, trafficTargetsOf } from '../traffic-targets.ts'
 import { nameOf, type ViewContext } from '../view-context.ts'
 import { controllerActions } from './controller-actions.ts'
-import { decidingLoad } from './deciding-load.ts'
 import { disruptionOf } from './disruption.ts'
 import { findDeletedWorkload, orphanGroups } from './orphans.ts'
 import { isActive, podGroups } from './pod-groups.ts'
@@ -88,13 +87,11 @@ export function queryWorkload(
 function autoscalerOf(autoscaler: HorizontalPodAutoscaler): NonNullable<WorkloadModel['autoscaler']> {
   const { minReplicas = 1, maxReplicas, metrics = [] } = autoscaler.spec
   const current = autoscaler.status?.currentMetrics ?? []
-  const load = decidingLoad(autoscaler)
   return {
     ...nameOf(autoscaler),
     min: minReplicas,
     max: maxReplicas,
     metrics: formatMetrics(metrics, current),
-    ...(load !== undefined && { load }),
   }
 }
 

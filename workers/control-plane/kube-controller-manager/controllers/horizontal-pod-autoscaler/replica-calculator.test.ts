@@ -29,10 +29,10 @@ function calculate(usages: readonly (number | 'pending' | 'missing')[]) {
 }
 
 it.each([
-  [[90, 90], '2 × 90% = 4', 4, {}],
+  [[90, 90], '2 × 90% = 4', 4, { isAbove: true }],
   [[54, 54], '2 × 54% = 3', 2, { hold: 'tolerance' }],
-  [[200, 200, 'pending', 'missing'], '4 × 100% = 8', 8, { idle: 2 }],
-  [[60, 'pending', 'pending'], '3 × 20% = 2', 3, { idle: 2, hold: 'uncertain' }],
+  [[200, 200, 'pending', 'missing'], '4 × 100% = 8', 8, { idle: 2, isAbove: true }],
+  [[60, 'pending', 'pending'], '3 × 20% = 2', 3, { idle: 2, hold: 'uncertain', isAbove: true }],
   [[0, 0, 0, 'missing'], '4 × 25% = 2', 2, { busy: 1 }],
   [[10, 10, 'pending'], '2 × 10% = 1', 1, { skipped: 1 }],
 ] as const)('reports the terms that it used for %j', (usages, formula, replicas, notes) => {

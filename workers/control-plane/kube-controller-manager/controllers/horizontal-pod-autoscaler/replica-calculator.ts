@@ -25,7 +25,7 @@ export type Calculated = Usage & {
   readonly replicas: number
   /** `result` is ceil(`pods` × `usage` / target). */
   readonly terms: { readonly pods: number; readonly usage: Usage; readonly result: number }
-  readonly notes: Pick<Calculation, 'idle' | 'busy' | 'skipped' | 'hold'>
+  readonly notes: Pick<Calculation, 'idle' | 'busy' | 'skipped' | 'hold' | 'isAbove'>
 }
 
 /** The replica count cannot be computed. */
@@ -87,6 +87,7 @@ function calculate(
     const notes: Calculated['notes'] = {
       [ratio > 1 ? 'idle' : 'busy']: count - ready,
       skipped: countsUnready ? 0 : unready.length,
+      isAbove: ratio > 1 + tolerances.up,
       hold: result === current ? undefined : hold,
     }
     return { ...reported, replicas: hold ? current : result, terms: { pods: count, usage, result }, notes }
