@@ -14,7 +14,7 @@ const difficultyNames = {
   hard: { en: 'hard', ko: '어려움' },
 }
 
-/** Enough for a rollout, and for the failures to show in the traffic strip. */
+/** Enough for a rollout, and for the failures to show in the chart. */
 const defaultDelaySeconds = 12
 
 /** `faults` are in the order of injection. */
