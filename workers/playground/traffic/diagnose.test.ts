@@ -23,7 +23,7 @@ it.each<[string, KnownPod[], number | Sighting['stop'], string]>([
   ["a firewall's REJECT rule", [], hop('rule-reject', { chain: 'INPUT' }), 'dropped at service'],
 ])('diagnoses %s', (_, pods, outcome, expected) => {
   const [status, stop] = typeof outcome === 'number' ? [outcome, undefined] : [0, outcome]
-  const sighting = { pods, stop, machine: 'worker-1', address: '', isClosed: false }
+  const sighting = { pods, stop, machine: 'worker-1', address: '', requests: [], isClosed: false }
   const { cause, stage } = diagnose({ status, error: '' }, sighting, pods[0] === proxy)
   expect(`${cause} at ${stage}`).toBe(expected)
 })
@@ -32,6 +32,14 @@ it.each([
   ['192.168.1.102', { cause: 'node-unreachable', machine: 'worker-2' }],
   ['192.168.1.120', { cause: 'dropped', machine: 'worker-1' }],
 ])('diagnoses a silent gateway at %s', (gateway, expected) => {
-  const sighting = { pods: [web], stop: hop('no-host'), gateway, machine: 'worker-1', address: '', isClosed: false }
+  const sighting = {
+    pods: [web],
+    stop: hop('no-host'),
+    gateway,
+    machine: 'worker-1',
+    address: '',
+    requests: [],
+    isClosed: false,
+  }
   expect(diagnose({ status: 0, error: '' }, sighting, false)).toMatchObject(expected)
 })
