@@ -82,7 +82,7 @@ it('reads a prediction, traffic and a file', () => {
 it.each([
   [{ predict: { ...predict, answer: [0, 1] } }, 'predict.answer must be one index'],
   [{ traffic: 'shop' }, 'traffic must be service/NAME'],
-  [{ traffic: { target: 'service/a', perSecond: 101 } }, 'perSecond must be an integer from 1 to 100'],
+  [{ traffic: { target: 'service/a', perSecond: 301 } }, 'perSecond must be an integer from 1 to 300'],
   [{ editor: { file: 'b.yaml' } }, 'names b.yaml, which is missing'],
   [{ editor: { file: 'one/a.yaml', mark: 'z' } }, 'mark matches no line of one/a.yaml'],
   [{ compare: ['a', 'b'] }, 'compare needs a view'],
