@@ -37,7 +37,7 @@ const interruptLimitMs = 3000
 const settleLimitMs = 30_000
 /** Pods count as settled after this many strides without a change. */
 const quietStrides = 3
-/** Traffic runs this long before the next step, so that its strip shows the normal state first. */
+/** Traffic runs this long before the next step, so that its chart shows the normal state first. */
 const trafficLeadMs = 10_000
 const maxErrorLength = 600
 const refusal = /\(Forbidden\)|denied (the )?request|is immutable/

@@ -108,7 +108,7 @@ export function ReviewTimeline({ page, readyAtMs }: Props): ReactNode {
 /** A cause plays from its start, and a result is shown paused. */
 async function showMoment({ type, atMs }: ReviewEntry): Promise<void> {
   if (type === 'fault' || type === 'command' || type === 'save' || type === 'control') return replay(atMs)
-  // The task's view may not have the traffic strip.
+  // The task's view may not have the chart of requests.
   if (type === 'failures' || type === 'recovery') openView(homeView)
   await seek(Math.min(atMs, currentCluster().headMs - 1))
 }
