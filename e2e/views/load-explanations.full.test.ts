@@ -48,6 +48,15 @@ it('names the line of a load step with a mistake', () => {
 it('shows a cost only where it is assumed, and says which failures rest on it', async () => {
   const views = await Promise.all(['shop', 'web', 'front'].map(viewOf))
   expect(views.map(({ content }) => content?.model.assumedCpuMs)).toEqual([undefined, 5, 5])
+  const context = fileContext('en', figure.mirror, [])
+  for (const pane of [
+    { width: 860, height: 200 },
+    { width: 380, height: 180 },
+  ]) {
+    const layout = workloadPicture.layOut(viewProps(views[1] as ViewResult) as never, context, pane)
+    const rows = layout.elements.flatMap(({ element }) => (element.type === 'object' && element.rows) || [])
+    expect(rows.join('\n'), `${pane.width}`).toContain('assumes 5 ms CPU a request')
+  }
   const request = views[2]?.traffic?.impact?.request
   expect(request && whyFailed(request, trafficText.en)).toContain('web is overloaded if a request costs it 5 ms of CPU')
 })

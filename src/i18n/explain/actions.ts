@@ -73,7 +73,7 @@ const en = {
   setCost: 'Request cost…',
   requestCpu: 'Assumed CPU time of a request, in ms',
   maxPods: 'Maximum number of pods',
-  cpuTarget: 'Target CPU, as a share of the request',
+  cpuTarget: 'Target CPU use',
   runNow: 'Run now',
   suspend: 'Suspend',
   resume: 'Resume',

@@ -45,9 +45,9 @@ export function layOutWorkload(scene: WorkloadScene, context: SceneContext, pane
     scene.configMaps.size === 0 && children.size > 0 && objectCount * (children.size > 1 ? 210 : 165) <= width
   const forms = densities.flatMap((density, at) =>
     (mayFlatten && at >= (isWide ? 2 : 4) ? [false, true] : [false]).map((isFlat) => {
-      // An autoscaler, a budget and a quota are drawn for their numbers, and a narrow owner needs a second row for its own.
+      // An autoscaler, a budget, a quota and a cost are drawn for their numbers, and a narrow owner needs a second row for its own.
       const owner =
-        autoscaler || budget || quota
+        autoscaler || budget || quota || scene.hasCost
           ? Math.max(40, density.owner)
           : density.owner + (at === 0 && !isWide && scene.owner.facts?.[1] ? 16 : 0)
       const isStacked = !isWide && !isFlat && Boolean(autoscaler) && (at < 2 || Boolean(budget ?? quota))

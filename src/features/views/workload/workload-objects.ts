@@ -12,6 +12,7 @@ export type WorkloadObjects = Readonly<
   Record<'autoscaler' | 'budget' | 'quota' | 'service', ObjectElement | undefined>
 > & {
   readonly owner: ObjectElement
+  readonly hasCost: boolean
   readonly configMaps: ReadonlyMap<PodGroup, ObjectElement>
 }
 
@@ -42,6 +43,7 @@ export function workloadObjects(model: WorkloadModel, context: SceneContext): Wo
   const stale = service?.staleCount ?? 0
   return {
     owner: ownerObject(model, context),
+    hasCost: model.assumedCpuMs !== undefined,
     autoscaler: autoscaler && {
       ...objectElementOf(autoscaler, model, context, [
         ...autoscaler.metrics.split(', '),
@@ -115,8 +117,10 @@ function ownerObject(model: WorkloadModel, context: SceneContext): ObjectElement
   const text = context.text(workloadText)
   const { owner, state, desired, ready, active, job, schedule, groups, assumedCpuMs } = model
   const labels = context.subjects.includes(`detail:${owner.uid}/labels`) ? ownLabels(model.labels) : []
+  // A small card has room for one fact, and the pods show the count too.
+  const cost = assumedCpuMs !== undefined && context.text(requestCostText).assumes(assumedCpuMs)
   const object = (count: string, facts: Facts): ObjectElement =>
-    objectElementOf(owner, model, context, [count, ...labels, ...facts])
+    objectElementOf(owner, model, context, [cost, count, ...labels, ...facts])
   if (state === 'deleted')
     return { ...object('', []), target: undefined, isAbsent: true, state: { health: 'ended', word: text.deleted } }
   if (schedule !== undefined) return object(text.schedule(schedule), [groups.length === 0 && text.noJobs])
@@ -137,7 +141,6 @@ function ownerObject(model: WorkloadModel, context: SceneContext): ObjectElement
   const limits = hasRevisions(model) && model.limits
   const claims = groups[0]?.claims?.length ?? 0
   const facts = [
-    assumedCpuMs !== undefined && context.text(requestCostText).assumes(assumedCpuMs),
     active > ready && active !== desired && text.notReady(active - ready),
     claims > 0 && text.claims(claims),
     limits && `maxSurge ${limits.maxSurge} · maxUnavailable ${limits.maxUnavailable}`,
