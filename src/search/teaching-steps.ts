@@ -128,6 +128,7 @@ export const teachingSteps: Readonly<Record<Subject, Readonly<Record<string, str
     'services/call-it-by-name': 'service',
     'build-an-image/build-it': 'image',
     'cloud-and-storage/claim-a-disk': 'storage',
+    'scale-under-load/two-owners-for-one-number': 'charts',
     'declarative/a-line-less': 'apply',
     'api-server/what-kubectl-really-does': 'apiserver',
     'scheduler/ask-for-a-fast-disk': 'scheduler',
