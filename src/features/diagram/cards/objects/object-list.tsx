@@ -38,7 +38,11 @@ export function ObjectList({ card }: { readonly card: ObjectsCard }): ReactNode 
   const boxes = allRows.map(({ box }) => box)
   const overflows = isUnfolded && [...boxes, footer].some((box) => box && bottom(box) > height)
   const list = useListScroll(overflows, lastChange)
-  const below = boxes.filter(({ y }) => y + 12 > top + height).length
+  // `top` follows the list only once its scrolling rests.
+  const turnPage = (): void => {
+    const end = (list.current?.scrollTop ?? 0) + height
+    list.current?.scrollTo(0, boxes.some(({ y }) => y + 12 > end) ? end - titleHeight - 8 : 0)
+  }
   const outOfView = allRows.filter(({ box: { y } }) => y + 12 > top + height || y + 12 < top + titleHeight)
   // A story moves no row. Its subject's owner lights up instead, or the count of the rows that are out of view.
   const lit = focusedObjects([...useSpotlight(({ keys }) => keys)]).map((uid) => {
@@ -75,11 +79,7 @@ export function ObjectList({ card }: { readonly card: ObjectsCard }): ReactNode 
               className="object-more"
               aria-label={text.more(outOfView.length)}
               data-spotlit={unseen && true}
-              onClick={() =>
-                unseen
-                  ? revealRow(`object:${unseen.uid}`)
-                  : list.current?.scrollTo(0, below > 0 ? top + height - titleHeight - 8 : 0)
-              }
+              onClick={() => (unseen ? revealRow(`object:${unseen.uid}`) : turnPage())}
             >
               {isWide ? text.more(outOfView.length) : `+${outOfView.length}`}
             </button>
