@@ -33,6 +33,8 @@ const preferences = {
   'network.connectivity-service.enabled': false,
   'network.proxy.type': 0,
   'intl.accept_languages': 'en-US',
+  // Without a GPU, each frame is drawn in software.
+  'layout.frame_rate': 15,
 }
 
 export const firefox: Browser = {
@@ -63,8 +65,9 @@ export const webKit: Browser = {
     const [display] = await once(xvfb.stdout, 'data')
     const port = await freePort()
     const env = { HOME: home, DISPLAY: `:${String(display).trim()}`, GDK_BACKEND: 'x11', LANGUAGE: 'en_US' }
-    // Without a GPU, Skia's GL threads sometimes crash in Mesa's software driver.
-    track(start(found.driver, [`--port=${port}`], { ...env, WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1' }))
+    // Without a GPU, Skia's GL threads sometimes crash in Mesa's software driver, and compositing there is slow.
+    const software = { WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1', WEBKIT_DISABLE_COMPOSITING_MODE: '1' }
+    track(start(found.driver, [`--port=${port}`], { ...env, ...software }))
     const post = async (path: string, body: object): Promise<{ sessionId: string }> => {
       const response = await fetch(`http://127.0.0.1:${port}${path}`, { method: 'POST', body: JSON.stringify(body) })
       if (!response.ok) throw new Error(`WebDriver ${path}: ${await response.text()}`)

@@ -272,6 +272,7 @@ export async function replayRun({ all, equal, until }: Driver): Promise<void> {
   const saved = await (await fetch('run.json')).json()
   equal('time zone', new Date().getTimezoneOffset(), -540)
   equal('trace', await (all('wheelhouse-cluster')[0] as Widget).call('load', saved.recording ?? saved), 'same')
+  all('wheelhouse-cluster')[0]?.remove()
 }
 
 export async function goBackAndForward({ all, check, click, sh, until, drawn }: Driver): Promise<void> {

@@ -34,9 +34,21 @@ for (const browser of [firefox, webKit])
       )
     })
 
-    test('goes back from a view and a puzzle, and forward again', { tag: '@always' }, async () => {
-      expect(await runJourney(browser, '?seed=1&workers=1', goBackAndForward)).toEqual(
-        report(['work', 'view', 'back from a view', 'back from a puzzle', 'forward']),
+    test('acts by pointer, browses a site without its scripts, and goes back and forward', {
+      tag: '@always',
+    }, async () => {
+      expect(await runJourney(browser, '?seed=1', [actByPointer, browseSite, goBackAndForward])).toEqual(
+        report([
+          ...['deployment', 'pod', 'drag', 'drop', 'select', 'act', 'value', 'menu', 'undo', 'redo'],
+          ...['set-up', 'image', 'style', 'no real URL', 'notice', 'no script', 'link', 'form'],
+          ...['work', 'view', 'back from a view', 'back from a puzzle', 'forward'],
+        ]),
+      )
+    })
+
+    test('replays programs from a CDN with the trace of Node.js, and runs a fence', async () => {
+      expect(await runJourney(browser, 'post.html', [replayRun, runFence], programRun())).toEqual(
+        report(['time zone', 'trace', 'page', 'figure', 'dark', 'picture']),
       )
     })
 
@@ -57,18 +69,8 @@ for (const browser of [firefox, webKit])
       expect(await runJourney(browser, 'article.html', driveWidget)).toEqual(report(['apply', 'exec', 'replay']))
     })
 
-    test('runs a fence from a CDN that serves no HTML', async () => {
-      expect(await runJourney(browser, 'post.html', runFence)).toEqual(report(['page', 'figure', 'dark', 'picture']))
-    })
-
     test('draws a sample in the figure editor', async () => {
       expect(await runJourney(browser, 'figure.html', editFigure)).toEqual(report(['fence', 'drawing']))
-    })
-
-    test('follows links and forms in the Browser panel, and runs no script', { tag: '@always' }, async () => {
-      expect(await runJourney(browser, '?seed=1', browseSite)).toEqual(
-        report(['set-up', 'image', 'style', 'no real URL', 'notice', 'no script', 'link', 'form']),
-      )
     })
 
     test('draws every focused view @soak', async () => {
@@ -93,27 +95,13 @@ function chromium(page: Page): Browser {
   }
 }
 
-test.describe('a user drags a pod, selects, acts, enters a value, undoes and redoes', () => {
-  const expectGestures = async (browser: Browser) =>
-    expect(await runJourney(browser, '?seed=1', actByPointer)).toEqual({
-      userAgent: expect.stringMatching(browser.userAgent),
-      errors: [],
-      passed: ['deployment', 'pod', 'drag', 'drop', 'select', 'act', 'value', 'menu', 'undo', 'redo'],
-    })
-
-  for (const browser of [firefox, webKit]) test(browser.name, () => expectGestures(browser))
-  test('Chromium', ({ page }) => expectGestures(chromium(page)))
-})
-
-test.describe('programs from a CDN produce the same trace as in Node.js', () => {
+test.describe('Chromium', () => {
   test.use({ timezoneId: 'Asia/Seoul' })
-  let saved: string | undefined
-  const expectSameTrace = async (browser: Browser) =>
-    expect(await runJourney(browser, 'post.html', replayRun, (saved ??= programRun()))).toMatchObject({
+
+  test('replays programs from a CDN with the trace of Node.js', async ({ page }) => {
+    expect(await runJourney(chromium(page), 'post.html', replayRun, programRun())).toMatchObject({
       errors: [],
       passed: ['time zone', 'trace'],
     })
-
-  for (const browser of [firefox, webKit]) test(browser.name, () => expectSameTrace(browser))
-  test('Chromium', ({ page }) => expectSameTrace(chromium(page)))
+  })
 })

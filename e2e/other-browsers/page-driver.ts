@@ -23,7 +23,7 @@ export type Driver = {
 export type Journey = (driver: Driver) => Promise<void>
 
 /** Runs in the page, so it can use nothing else in this file. */
-export async function drive(journey: Journey, drawn: Drawn): Promise<void> {
+export async function drive(journeys: readonly Journey[], drawn: Drawn): Promise<void> {
   const earlier = sessionStorage.getItem('test-report')
   const report: Report = earlier ? JSON.parse(earlier) : { userAgent: navigator.userAgent, passed: [], errors: [] }
   localStorage.setItem('wheelhouse.toured', '1')
@@ -67,6 +67,10 @@ export async function drive(journey: Journey, drawn: Drawn): Promise<void> {
       return new Promise(() => {})
     },
   }
-  await journey(driver).catch((error: unknown) => report.errors.push(String(error)))
+  try {
+    for (const journey of journeys) await journey(driver)
+  } catch (error) {
+    report.errors.push(String(error))
+  }
   await fetch('/report', { method: 'POST', body: JSON.stringify(report) })
 }

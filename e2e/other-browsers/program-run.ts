@@ -21,10 +21,13 @@ const { stdout, stderr } = await cluster.exec(process.argv[2])
 if (!/RangeError.*GMT.0000/s.test(stdout)) throw new Error(stdout + stderr)
 console.log(await cluster.save())`
 
+let saved: string | undefined
+
 /** A run that Node.js saved. The output is in a file, which a replay compares with the checkpoint's. */
 export function programRun(): string {
   const loader = Reflect.get(process.features, 'typescript') ? [] : ['--import', 'tsx']
-  return execFileSync(process.execPath, [...loader, '--input-type=module', '-e', script, program, line], {
+  saved ??= execFileSync(process.execPath, [...loader, '--input-type=module', '-e', script, program, line], {
     encoding: 'utf8',
   })
+  return saved
 }

@@ -10,6 +10,7 @@ import { bind } from '../../cli/bind.ts'
 import { siteServer } from '../../cli/site.ts'
 import { drawnSelectors } from '../drawn.ts'
 import { cdnServer } from '../embed/cdn.ts'
+import { limitFrames } from '../fixtures/limit-frames.ts'
 import type { Browser } from './browsers.ts'
 import { drive, type Journey, type Report } from './page-driver.ts'
 
@@ -23,10 +24,15 @@ const post = (
 ): string => `<!doctype html><html lang="en"><title>A post</title><script src="journey.js"></script>
 <script src="${cdn}embed/wheelhouse-cluster.classic.js"></script><main></main>`
 
-/** The journey can fetch `savedRun` as run.json. */
-export async function runJourney(browser: Browser, path: string, journey: Journey, savedRun = ''): Promise<Report> {
+/** Several journeys follow each other on one page. They can fetch `savedRun` as run.json. */
+export async function runJourney(
+  browser: Browser,
+  path: string,
+  journeys: Journey | readonly Journey[],
+  savedRun = '',
+): Promise<Report> {
   const home = mkdtempSync(join(tmpdir(), 'wheelhouse-browser-'))
-  const site = siteServer(copySite(join(home, 'site'), journey), '/')
+  const site = siteServer(copySite(join(home, 'site'), [journeys].flat()), '/')
   const cdn = cdnServer(join(home, 'site'))
   const cdnUrl = `http://127.0.0.1:${(await bind(cdn, 0, '127.0.0.1')).port}/`
   const server = createServer((request, response) => {
@@ -66,14 +72,14 @@ export async function runJourney(browser: Browser, path: string, journey: Journe
   }
 }
 
-function copySite(directory: string, journey: Journey): string {
+function copySite(directory: string, journeys: readonly Journey[]): string {
   cpSync(process.env['E2E_DIST'] ?? 'dist', directory, { recursive: true })
   for (const page of ['index.html', 'figure.html'].map((name) => join(directory, name)))
     writeFileSync(page, readFileSync(page, 'utf8').replace('<script', `${script}<script`))
   writeFileSync(join(directory, 'article.html'), article)
   writeFileSync(
     join(directory, 'journey.js'),
-    `(${drive.toString()})(${journey.toString()}, (${drawnSelectors.toString()})())`,
+    `(${limitFrames.toString()})();(${drive.toString()})([${journeys.map(String).join()}], (${drawnSelectors.toString()})())`,
   )
   return directory
 }
