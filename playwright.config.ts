@@ -8,8 +8,18 @@ const executablePath = findHeadlessChromium()
 const port = Number(process.env['E2E_PORT'] ?? 4187)
 const directory = process.env['E2E_DIST'] ?? 'dist'
 const baseURL = `http://127.0.0.1:${port}/user/wheelhouse/`
-// V8 would otherwise discard code that the next page in a shared context needs again.
-const keepBytecode = '--js-flags=--no-flush-bytecode'
+// V8's defaults suit a page that lives for hours on a machine with idle cores.
+const v8Flags = [
+  // The next page in a shared context needs the same bytecode, and a streamed script would be compiled again.
+  '--no-flush-bytecode',
+  '--no-script-streaming',
+  // Optimized code ends with its page, so it pays only for the hottest functions.
+  '--invocation-count-for-maglev=2000',
+  '--invocation-count-for-turbofan=100000',
+  '--single-threaded-gc',
+  '--min-semi-space-size=32',
+  '--max-semi-space-size=64',
+]
 
 export default defineConfig({
   testDir: 'e2e',
@@ -38,7 +48,7 @@ export default defineConfig({
     launchOptions: {
       ...(executablePath ? { executablePath } : {}),
       // Makes glyph widths the same on every machine.
-      args: [...chromiumArgs, '--font-render-hinting=none', keepBytecode],
+      args: [...chromiumArgs, '--font-render-hinting=none', `--js-flags=${v8Flags.join(' ')}`],
     },
   },
   webServer: {

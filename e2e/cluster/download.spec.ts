@@ -117,7 +117,7 @@ test('a dropped course that is too large loses its pictures, and says so', async
   mkdirSync(course, { recursive: true })
   writeFileSync(`${course}/a.txt`, 'kept')
   writeFileSync(`${course}/photo.jpg`, randomBytes(limits.inputLength))
-  await visit(page)
+  await visit(page, { speed: 1 })
   const session = await page.context().newCDPSession(page)
   const data = { items: [], files: [course], dragOperationsMask: 1 }
   for (const type of ['dragEnter', 'dragOver', 'drop'] as const)

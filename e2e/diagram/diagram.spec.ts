@@ -22,6 +22,7 @@ function countDraws(page: Page) {
 }
 
 test('the diagram shows ownership and outages, and draws nothing while idle', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await visit(page, { theme: 'light' })
   await exec(page, 'kubectl create deployment web --image=nginx --replicas=3')
   await expect(diagram(page).locator(drawn.object())).toHaveText([

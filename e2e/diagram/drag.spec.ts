@@ -17,6 +17,7 @@ async function dragOver(page: Page, tile: Locator, node: string): Promise<void> 
 }
 
 test('a drop schedules a waiting pod, and a running pod is only replaced', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await visit(page)
   await exec(page, `kubectl taint node worker-2 gpu=yes:NoSchedule; ${unscheduled('mine')}; ${unscheduled('other')}`)
   const before = await ship(page, 'worker-2').boundingBox()

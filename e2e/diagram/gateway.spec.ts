@@ -23,7 +23,7 @@ test('a Gateway shows its routes on the diagram and in the Service view @soak', 
 })
 
 test('a chart directory that is dropped on the page can be rendered in the terminal', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   // Only the browser's own drag and drop has directory entries.
   const session = await page.context().newCDPSession(page)
   const data = { items: [], files: [`${process.cwd()}/e2e/fixtures/greeting`], dragOperationsMask: 1 }

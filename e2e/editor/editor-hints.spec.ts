@@ -15,6 +15,8 @@ async function add(page: Page, kind: string): Promise<void> {
   await page.getByRole('menuitem', { name: kind }).click()
 }
 
+test.use({ hasFullSurface: true })
+
 test('the editor stays, compares its text with the cluster, and adds to it', async ({ page }) => {
   await visit(page)
   await editor(page)

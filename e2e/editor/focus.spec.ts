@@ -12,7 +12,7 @@ test('a press on the room for a lens that has yet to come focuses the editor', a
         args[0]?.path?.[0] === 'drafts' ? undefined : Reflect.apply(post, port, args),
     })
   })
-  await visit(page)
+  await visit(page, { speed: 1 })
   await page.locator('.editor-code').hover()
   await expect(page.locator('.editor-preview')).toHaveCount(0)
   const room = page.locator('.editor-host .view-zones > div').first()

@@ -50,7 +50,7 @@ test('a file opens in the editor without waiting for a larger one that was chose
 })
 
 test('a file that is too large for the editor goes to the terminal', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   await openFile(page, 'crds.yaml', `# ${'x'.repeat(5_000_000)}\n${alertRuleCrd}`)
   await expect(page.locator('.editor-notice').getByText("crds.yaml exceeds the editor's limit of 1 MB")).toBeVisible()
   expect(await exec(page, 'kubectl apply -f crds.yaml && kubectl get crd | grep alertrules')).toBe(0)

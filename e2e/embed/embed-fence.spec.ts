@@ -115,6 +115,7 @@ kubectl scale deployment api --replicas=2
 kubectl label $(kubectl get pods -o name | head -1) app-`.replaceAll('<', '&lt;')
 
 test('a figure plays each command with its output and its comment, the same at every load', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await open(page, fence(`# paused\n${story}`))
   const frame = page.frameLocator('iframe')
   const [caption, log] = [frame.locator('.caption-text'), frame.getByRole('log', { name: 'Command and output' })]

@@ -17,25 +17,28 @@ async function holdWorker(page: Page) {
 const picture = (page: Page) => diagram(page).evaluate(({ innerHTML }) => innerHTML.replace(/_r_\w+_/g, ''))
 const running = (page: Page) => diagram(page).locator(drawn.running)
 
-for (const seed of [1, 2, 3, 4])
-  test(`the scene for seed ${seed} equals the live run${seed === 1 ? ' @always' : ''}`, { tag: '@isolated' }, async ({
-    page,
-    pageErrors,
-  }) => {
-    pageErrors.allow(/ERR_FAILED .*\/scene-.+\.json\)/)
-    const address = `embed/?seed=${seed}&paused=yes`
-    const release = await holdWorker(page)
-    await page.goto(address)
-    await expect(running(page).first()).toBeVisible()
-    const scene = { picture: await picture(page), clock: await page.locator('.widget-bar').innerText() }
-    release()
-
-    await page.route(/scene-.+\.json/, (route) => route.abort())
-    await page.goto(address)
-    await expect(running(page).first()).toBeVisible()
-    await expect(page.locator('.widget-bar')).toHaveText(scene.clock, { useInnerText: true })
-    await expect.poll(() => picture(page)).toBe(scene.picture)
+test('the scene for each seed equals the live run', async ({ page: live, context, pageErrors }) => {
+  pageErrors.allow(/ERR_FAILED .*\/scene-.+\.json\)/)
+  await live.route(/scene-.+\.json/, (route) => route.abort())
+  const scene = await context.newPage()
+  await scene.addInitScript(() => {
+    class SilentWorker extends EventTarget {
+      postMessage(): void {}
+    }
+    // The setter keeps the shared context from lending a real one.
+    Object.defineProperty(window, 'Worker', { get: () => SilentWorker, set: () => undefined })
   })
+  for (const seed of [1, 2, 3, 4])
+    await test.step(`seed ${seed}`, async () => {
+      for (const page of [scene, live]) {
+        await page.goto(`embed/?seed=${seed}&paused=yes`)
+        await expect(running(page).first()).toBeVisible()
+      }
+      const clock = await scene.locator('.widget-bar').innerText()
+      await expect(live.locator('.widget-bar')).toHaveText(clock, { useInnerText: true })
+      await expect.poll(() => picture(live)).toBe(await picture(scene))
+    })
+})
 
 test('the live run takes over without redrawing, and keeps a click', { tag: '@isolated' }, async ({ page }) => {
   const release = await holdWorker(page)

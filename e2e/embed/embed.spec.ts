@@ -18,6 +18,8 @@ type Cluster = HTMLElement & { call(verb: string, ...args: unknown[]): Promise<u
 let article: Server
 let written = ''
 
+test.use({ hasFullSurface: true })
+
 test.beforeAll(async () => {
   article = createServer((_, response) => response.writeHead(200, { 'content-type': 'text/html' }).end(written))
   await new Promise<void>((resolve) => article.listen(0, '127.0.0.1', resolve))

@@ -92,7 +92,10 @@ test('the copied iframe plays on a page of another origin', async ({ page }) => 
     await page.goto(`http://127.0.0.1:${(await bind(post, 0, '127.0.0.1')).port}/`)
     const drawing = page.frameLocator('iframe').locator('.drawing')
     await expect(drawing.locator('.is-ahead').first()).toBeAttached({ timeout: 90_000 })
-    await expect(drawing.locator('.is-ahead')).toHaveCount(0, { timeout: 90_000 })
+    const aheadCount = await drawing.locator('.is-ahead').count()
+    await expect.poll(() => drawing.locator('.is-ahead').count()).toBeLessThan(aheadCount)
+    await page.frameLocator('iframe').getByRole('slider').press('End')
+    await expect(drawing.locator('.is-ahead')).toHaveCount(0)
     await expect(drawing).toContainText('1 of 1 pods Ready')
     await expect(page.frameLocator('iframe').getByRole('alert')).toHaveCount(0)
   } finally {

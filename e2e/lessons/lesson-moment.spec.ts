@@ -28,6 +28,7 @@ test('a step slows down at its moment, and See it again returns to the present',
 })
 
 test('a verdict waits until the picture has shown it', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   const slow = { timeout: 90_000 }
   await page.goto('?lesson=first-pod&seed=1')
   await page.locator('.lesson-prediction button').first().click(slow)

@@ -150,22 +150,6 @@ test('vi and nano replace another file only when told to @always', async ({ page
   expect(await exec(page, 'test "$(cat a b c d | xargs)" = "a a12 3a d"')).toBe(0)
 })
 
-test('vi substitutes paths, with any delimiter', async ({ page }) => {
-  await visit(page, { speed: 1 })
-  await openTerminal(page)
-  await run(page, 'echo path: / >f')
-  await edit(page, 'vi f')
-  for (const [command, line] of [
-    ['s#/#/a/b#', 'path: /a/b'],
-    ['%s,/,//,g', 'path: //a//b'],
-    [String.raw`s/\/\//\//g`, 'path: /a/b'],
-    ['s#/[^/]*$##', 'path: /a'],
-  ] as const) {
-    await keys(page, `:${command}\n`)
-    await expect(page.locator('.terminal-editor .cm-line')).toHaveText([line])
-  }
-})
-
 test('vi applies .vimrc, copies lines and runs commands', async ({ page }) => {
   await visit(page)
   const rows = await openTerminal(page)
@@ -205,17 +189,6 @@ test('vi applies .vimrc, copies lines and runs commands', async ({ page }) => {
   await expect(rows).toContainText('last=kubelet')
 })
 
-test('nano cuts, pastes, searches, replaces and asks before it exits', async ({ page }) => {
-  await visit(page, { speed: 1 })
-  const rows = await openTerminal(page)
-  await edit(page, 'nano n')
-  await keys(page, 'one\ntwo\nsix\n{Control+/}1\n{Control+k}{Control+k}{ArrowDown}{Control+u}{Control+o}\n')
-  await expect(status(page)).toContainText('[ Wrote 3 lines ]')
-  await keys(page, '{Control+f}TWO\n+{Control+\\}o\n00\nna{Control+x}{Control+c}{Control+x}y2\n')
-  await run(page, "cat n n2 | tr '\\n' '|'")
-  await expect(rows).toContainText('six|one|two|six|00ne|+two|')
-})
-
 test('keys typed before an editor appears reach it, and then the shell', async ({ page }) => {
   let release = (): void => {}
   const released = new Promise<void>((resolve) => (release = resolve))
@@ -232,32 +205,60 @@ test('keys typed before an editor appears reach it, and then the shell', async (
   await expect(page.locator('.xterm-rows')).toContainText('zero,1,two')
 })
 
-test('a nano prompt takes the focus from the very first key', async ({ page }) => {
+test('vi and nano edit files', async ({ page }) => {
   await visit(page, { speed: 1 })
-  await openTerminal(page)
-  // Microtasks only: on a busy page, keys can arrive before any other task runs.
-  const focused = page.evaluate(async () => {
-    await new Promise((resolve) =>
-      addEventListener('focusin', ({ target }) => (target as Element).matches('.cm-content') && resolve(undefined)),
-    )
-    document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key: 'o', ctrlKey: true, bubbles: true }))
-    await Promise.resolve()
-    return document.activeElement?.closest('label')?.textContent
-  })
-  await keys(page, 'nano n\n')
-  expect(await focused).toBe('File Name to Write:')
-})
+  const rows = await openTerminal(page)
 
-test('an input over the limit is rejected with its reason', async ({ page }) => {
-  await visit(page, { speed: 1 })
-  await openTerminal(page)
-  await edit(page, 'nano big')
-  await buffer(page).evaluate((element) => {
-    const clipboardData = new DataTransfer()
-    clipboardData.setData('text/plain', `${'x'.repeat(99)}\n`.repeat(121_000))
-    element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+  await test.step('a nano prompt takes the focus from the very first key', async () => {
+    // Microtasks only: on a busy page, keys can arrive before any other task runs.
+    const focused = page.evaluate(async () => {
+      await new Promise((resolve) =>
+        addEventListener('focusin', ({ target }) => (target as Element).matches('.cm-content') && resolve(undefined)),
+      )
+      document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key: 'o', ctrlKey: true, bubbles: true }))
+      await Promise.resolve()
+      return document.activeElement?.closest('label')?.textContent
+    })
+    await keys(page, 'nano n\n')
+    expect(await focused).toBe('File Name to Write:')
+    await keys(page, '{Control+c}{Control+x}')
+    await expect(buffer(page)).toHaveCount(0)
   })
-  await keys(page, '{Control+x}y\n')
-  await expect(status(page)).toContainText(/Error writing big: .*12,?000,?000/)
-  await expect(buffer(page)).toContainText('xxx')
+
+  await test.step('nano cuts, pastes, searches, replaces and asks before it exits', async () => {
+    await edit(page, 'nano n')
+    await keys(page, 'one\ntwo\nsix\n{Control+/}1\n{Control+k}{Control+k}{ArrowDown}{Control+u}{Control+o}\n')
+    await expect(status(page)).toContainText('[ Wrote 3 lines ]')
+    await keys(page, '{Control+f}TWO\n+{Control+\\}o\n00\nna{Control+x}{Control+c}{Control+x}y2\n')
+    await run(page, "cat n n2 | tr '\\n' '|'")
+    await expect(rows).toContainText('six|one|two|six|00ne|+two|')
+  })
+
+  await test.step('vi substitutes paths, with any delimiter', async () => {
+    await run(page, 'echo path: / >f')
+    await edit(page, 'vi f')
+    for (const [command, line] of [
+      ['s#/#/a/b#', 'path: /a/b'],
+      ['%s,/,//,g', 'path: //a//b'],
+      [String.raw`s/\/\//\//g`, 'path: /a/b'],
+      ['s#/[^/]*$##', 'path: /a'],
+    ] as const) {
+      await keys(page, `:${command}\n`)
+      await expect(page.locator('.terminal-editor .cm-line')).toHaveText([line])
+    }
+    await keys(page, ':q!\n')
+    await expect(buffer(page)).toHaveCount(0)
+  })
+
+  await test.step('an input over the limit is rejected with its reason', async () => {
+    await edit(page, 'nano big')
+    await buffer(page).evaluate((element) => {
+      const clipboardData = new DataTransfer()
+      clipboardData.setData('text/plain', `${'x'.repeat(99)}\n`.repeat(121_000))
+      element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+    })
+    await keys(page, '{Control+x}y\n')
+    await expect(status(page)).toContainText(/Error writing big: .*12,?000,?000/)
+    await expect(buffer(page)).toContainText('xxx')
+  })
 })

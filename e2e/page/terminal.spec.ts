@@ -3,6 +3,7 @@ import { expect, openTerminal, pods, run, test, visit } from '../visit.ts'
 test.use({ viewport: { width: 1900, height: 1000 } })
 
 test('the cursor blinks by its opacity, which needs no work of the main thread', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await visit(page, { speed: 1 })
   const rows = await openTerminal(page)
   const animatedProperties = (): Promise<string[]> =>

@@ -28,17 +28,22 @@ test('the buttons of widget.html of 0.3.0 work', async ({ page, baseURL }) => {
 
 test('the fences of 0.4.0 run', async ({ page, baseURL }) => {
   const { read } = savedFiles('7d506bd')
-  test.slow()
   const body = read('fence.html').replaceAll('https://example.org/wheelhouse/', baseURL ?? '')
   await page.route('**/blog.html', (route) => route.fulfill({ contentType: 'text/html', body }))
   await page.goto('blog.html')
+  // At Auto speed, each would take about as long to play as to read.
+  const skipToEnd = async (id: string): Promise<void> => {
+    await page.locator(`#${id} iframe`).scrollIntoViewIfNeeded()
+    await page.frameLocator(`#${id} iframe`).locator('.widget-bar').getByRole('slider').press('End', slow)
+  }
+  await skipToEnd('try')
   await page.frameLocator('#try iframe').getByRole('button', { name: 'Roll out version 2' }).click(slow)
   for (const [id, selector, text] of [
     ['try', 'body', 'image updated'],
     ['prompt', 'body', '2 of 2 ready'],
     ['manifest', drawn.app.card, 'ferry'],
   ] as const) {
-    await page.locator(`#${id} iframe`).scrollIntoViewIfNeeded()
+    if (id !== 'try') await skipToEnd(id)
     await expect(page.frameLocator(`#${id} iframe`).locator(selector).first()).toContainText(text, slow)
   }
 })

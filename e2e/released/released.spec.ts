@@ -129,7 +129,7 @@ test('canceling returns to the previous run, and a checkpoint says where history
 })
 
 test('window.wheelhouse keeps its methods', async ({ page }) => {
-  await visit(page)
+  await visit(page, { speed: 1 })
   const methods = await page.evaluate(() => Object.keys(window.wheelhouse))
   expect(methods).toEqual(expect.arrayContaining(['chaos', 'exec', 'pause', 'play', 'seek', 'setSpeed', 'step']))
   expect(await page.evaluate(() => window.wheelhouse.step())).toBe(true)

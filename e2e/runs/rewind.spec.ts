@@ -70,7 +70,7 @@ test('the standby moves to a worker of its own once a program has run', { tag: '
 
 test('an object that takes the place of an undone one does not inherit its selection', async ({ page }) => {
   const bar = page.getByRole('region', { name: 'Selection' })
-  await visit(page)
+  await visit(page, { speed: 1 })
   await exec(page, 'kubectl create deployment aaa --image=nginx')
   await diagram(page)
     .getByRole('button', { name: /^Deployment aaa/ })

@@ -1,6 +1,7 @@
 import { apply, expect, openExample, pods, test, visit } from '../visit.ts'
 
 test('time and drawing stop while paused, and a step delivers one message', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await visit(page)
   const clock = page.getByRole('banner').locator('time')
   const time = page.getByRole('region', { name: 'Time' })

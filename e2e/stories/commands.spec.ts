@@ -8,6 +8,7 @@ const arrows = (page: Page) => diagram(page).locator('[data-call]')
 const outlinedPods = (page: Page) => diagram(page).locator(`${drawn.pod()}[data-spotlit]`)
 
 test('a read has its call, its outlines and its caption until the next command', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await visit(page, { query: '&workers=2' })
   await exec(page, 'kubectl create deployment web --image=nginx --replicas=2; kubectl expose deploy web --port=80')
   await exec(page, 'kubectl run solo --image=busybox -- sleep 1d; sleep 30')

@@ -87,7 +87,7 @@ test('the cards of an earlier release become a talk, whose link has no notes and
   page,
 }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true })
-  await visit(page)
+  await visit(page, { speed: 1 })
   await page.evaluate(() =>
     localStorage.setItem('wheelhouse.notes', 'Count the nodes.\n$ kubectl get nodes\n---\nThe end.'),
   )

@@ -62,6 +62,7 @@ test('Apply of twelve services opens a readable map, without waiting for Next @s
 })
 
 test('the map shows calls, keeps its layout, marks a problem and opens a card', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await visit(page)
   await exec(page, `${applyBookstore}\nkubectl wait deployment --all --for=condition=Available --timeout=5m; sleep 3`)
   const view = await showView(page, 'app')
