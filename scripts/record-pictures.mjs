@@ -62,7 +62,7 @@ async function recordProblems() {
   await save(page.locator('.view-pane'), 'problems')
 }
 
-/** A rollout without a readiness probe, with one of its failed requests selected. */
+/** A rollout without a readiness probe, and its chart. */
 async function recordTraffic() {
   const { page, call, run } = await open('?seed=1')
   await run(`${applying(shopWithoutProbe)}\nkubectl rollout status deployment/shop; sleep 3`)
@@ -71,8 +71,7 @@ async function recordTraffic() {
   await run('kubectl set image deployment/shop shop=example/shop:2; sleep 25')
   await call('show', 'workload:shop')
   await page.locator('.view-stage').waitFor()
-  await page.locator('.traffic-failed').click()
-  await page.locator('.traffic-details-error').waitFor()
+  await page.locator('.traffic-failed').waitFor()
   await page.waitForTimeout(1200)
   await save(page, 'traffic')
 }
