@@ -1,6 +1,7 @@
 // Everything that the page can call: a playground, and the methods whose code loads on first use.
 
 import type { AuthoringApi } from './contract/authoring.ts'
+import type { ExperimentApi } from './contract/experiment.ts'
 import type { HomeworkApi } from './contract/homework.ts'
 import type { LessonApi } from './contract/lesson.ts'
 import type { MomentApi } from './contract/moment.ts'
@@ -60,10 +61,30 @@ export function createApi(surroundings: Surroundings): Playground {
     rehearse: async (...args) => (await import('./playground/rehearsal/rehearse.ts')).rehearse(surroundings, ...args),
   }
 
+  const experiments: ExperimentApi = {
+    planExperiment: async (query) =>
+      (await import('./playground/experiment/plan-experiment.ts')).planExperiment(playground, query),
+    readValue: async (...args) =>
+      (await import('./playground/experiment/read-value.ts')).readValue(playground, ...args),
+    runTrial: async (request) => (await import('./playground/experiment/run-trial.ts')).runTrial(surroundings, request),
+  }
+
   const sharing: SharingApi = {
     stagePresent: async (...args) =>
       (await import('./playground/share/stage-present.ts')).stagePresent(surroundings, ...args),
   }
 
-  return Object.assign(playground, lessons, moments, review, authoring, talks, homework, standby, rehearsal, sharing)
+  return Object.assign(
+    playground,
+    lessons,
+    moments,
+    review,
+    authoring,
+    talks,
+    homework,
+    standby,
+    rehearsal,
+    experiments,
+    sharing,
+  )
 }

@@ -3,7 +3,7 @@
 import type { BrowserPurpose } from '../../workers/contract/browser.ts'
 import type { DownloadFailure } from '../../workers/contract/download.ts'
 import type { Fault, TrafficSettings } from '../../workers/contract/fault.ts'
-import type { OutsideRequest, RecordedInput } from '../../workers/contract/recording.ts'
+import type { OutsideRequest, RecordedInput, Substitution } from '../../workers/contract/recording.ts'
 import type { MachineChange } from '../../workers/contract/topology.ts'
 import { address, base64At, fail, flagAt, numberAt, own, recordAt, textAt } from './fields.ts'
 import { limits } from './limits.ts'
@@ -34,8 +34,26 @@ function readLoad(fault: Record<string, unknown>, at: string): TrafficSettings {
   const entries = Object.keys(byWorkload).map((key) => [key, costAt(byWorkload, key, `${at}.costs`)])
   return {
     ...(shape !== undefined && { shape: loadShapes.find((one) => one === shape) ?? fail(`${at}.shape`) }),
+    ...(own(fault, 'elapsedMs') !== undefined && { elapsedMs: numberAt(fault, 'elapsedMs', at, 0, limits.untilMs) }),
     ...(cpuMs !== undefined && { cpuMs: costAt(fault, 'cpuMs', at) }),
     ...(costs !== undefined && { costs: Object.fromEntries(entries) }),
+  }
+}
+
+function readSubstitution(value: unknown, at: string): Substitution {
+  const rule = recordAt(value, at)
+  const [path, from, to] = ['path', 'from', 'to'].map((key) => own(rule, key))
+  const isStep = (step: unknown): boolean => typeof step === 'string' || Number.isInteger(step)
+  if (!Array.isArray(path) || path.length > limits.depth || !path.every(isStep)) return fail(`${at}.path`)
+  if (!isShallow([from, to], limits.depth)) fail(`${at}.to`)
+  return {
+    kind: textAt(rule, 'kind', at, 63),
+    namespace: textAt(rule, 'namespace', at, 63),
+    name: textAt(rule, 'name', at, 253),
+    path,
+    ...(from !== undefined && { from }),
+    ...(to !== undefined && { to }),
+    ...(own(rule, 'untilMs') !== undefined && { untilMs: numberAt(rule, 'untilMs', at, 0, limits.untilMs) }),
   }
 }
 
@@ -131,6 +149,8 @@ function readAction(value: unknown, at: string, machines: MachineNames): Recorde
       const entries = Object.keys(labels).map((key) => [key, textAt(labels, key, `${at}.labels`, limits.inputLength)])
       return { atMs, type, name: textAt(input, 'name', at, 1024), labels: Object.fromEntries(entries) }
     }
+    case 'substitute':
+      return { atMs, type, rule: readSubstitution(input['rule'], `${at}.rule`) }
     case 'chaos':
       return { atMs, type, fault: readFault(input['fault'], `${at}.fault`, machines) }
     case 'machine': {

@@ -17,7 +17,10 @@ const reasons: Partial<Record<Loss, Sentence>> = {
   },
   reset: { en: 'a server exited while it handled them', ko: '요청을 처리하던 서버가 종료되었기' },
   timeout: { en: 'a pod did not respond in time', ko: '파드가 제시간에 응답하지 않았기' },
-  overloaded: { en: 'the pods were overloaded', ko: '파드가 과부하 상태였기' },
+  overloaded: {
+    en: 'the pods were overloaded at the assumed cost of a request',
+    ko: '가정한 요청 비용에서 파드가 과부하 상태였기',
+  },
   'http-error': { en: 'a pod responded with an error', ko: '파드가 오류로 응답했기' },
   policy: { en: 'a NetworkPolicy denied them', ko: '네트워크 정책이 차단했기' },
   dependency: {
@@ -41,9 +44,11 @@ export function requestsSentence(total: number, failed: number, mainLoss: Loss |
   if (failed === 0)
     return { en: `None of ${count(total)} requests failed.`, ko: `요청 ${count(total)}건이 모두 성공했습니다.` }
   const [reason, span] = [mainLoss && reasons[mainLoss], failingMs > 0 && duration(failingMs)]
+  // The total belongs to a longer time than the failures, so the two are never given together.
+  const requests = failed === 1 ? 'request' : 'requests'
   return {
-    en: `${count(failed)} of ${count(total)} requests failed${span ? ` in ${span.en}` : ''}${reason ? `, mainly because ${reason.en}` : ''}.`,
-    ko: `${span ? `${span.ko} 동안 ` : ''}요청 ${count(total)}건 중 ${count(failed)}건이 실패했습니다.${reason ? ` 주로 ${reason.ko} 때문입니다.` : ''}`,
+    en: `${count(failed)} ${span ? `${requests} failed in ${span.en}` : `of ${count(total)} requests failed`}${reason ? `, mainly because ${reason.en}` : ''}.`,
+    ko: `${span ? `${span.ko} 동안 요청` : `요청 ${count(total)}건 중`} ${count(failed)}건이 실패했습니다.${reason ? ` 주로 ${reason.ko} 때문입니다.` : ''}`,
   }
 }
 

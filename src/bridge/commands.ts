@@ -6,6 +6,7 @@ import type { AuthoringApi } from '../../workers/contract/authoring.ts'
 import type { CauseStep, Why } from '../../workers/contract/causes.ts'
 import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
 import type { DocumentResult, ObjectEdit } from '../../workers/contract/documents.ts'
+import type { ExperimentApi } from '../../workers/contract/experiment.ts'
 import type { Fault } from '../../workers/contract/fault.ts'
 import type { FilesApi } from '../../workers/contract/files.ts'
 import type { Inspection } from '../../workers/contract/inspection.ts'
@@ -196,6 +197,10 @@ export const apply = (
     return results
   })
 const describedWorkloads: ClusterApi['describedWorkloads'] = (text) => api().describedWorkloads(text)
+export const readValue: ExperimentApi['readValue'] = (...args) =>
+  (api() as ClusterApi & ExperimentApi).readValue(...args)
+export const planExperiment: ExperimentApi['planExperiment'] = (query) =>
+  (api() as ClusterApi & ExperimentApi).planExperiment(query)
 export const drafts: ClusterApi['drafts'] = (query) => api().drafts(query)
 export const writeManifest: ClusterApi['writeManifest'] = (request) => api().writeManifest(request)
 export const appliedText = (file: string): Promise<string | undefined> => api().appliedText(file)

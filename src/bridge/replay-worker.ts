@@ -1,6 +1,7 @@
-// A second worker that replays a run without touching or delaying the cluster on screen. A lesson's review, Compare, rehearsals,
+// A second worker that replays a run without touching or delaying the cluster on screen. A lesson's review, Compare, trials,
 // Present, Share and Class results open theirs here, and so does a standby that cannot share the live worker.
 import type { ClusterApi } from '../../workers/contract/cluster-api.ts'
+import type { ExperimentApi } from '../../workers/contract/experiment.ts'
 import type { HomeworkApi } from '../../workers/contract/homework.ts'
 import type { LessonApi } from '../../workers/contract/lesson.ts'
 import type { RehearsalApi } from '../../workers/contract/rehearsal.ts'
@@ -17,7 +18,15 @@ import { guardLink } from './guarded-link.ts'
 
 /** After `terminate`, pending and later calls reject with a WorkerStoppedError; after a crash, with its message. */
 export type ReplayWorker = ClusterLink & {
-  readonly api: ClusterApi & HomeworkApi & LessonApi & RehearsalApi & ReviewApi & RunTalkApi & SharingApi & StandbyApi
+  readonly api: ClusterApi &
+    ExperimentApi &
+    HomeworkApi &
+    LessonApi &
+    RehearsalApi &
+    ReviewApi &
+    RunTalkApi &
+    SharingApi &
+    StandbyApi
 }
 
 /** A replay doubles the memory that the cluster takes. One that the user asked for may take more than a guess may. */

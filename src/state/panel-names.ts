@@ -32,6 +32,7 @@ export type DialogName =
   | 'import'
   | 'offline'
   | 'compare'
+  | 'experiment'
   | 'failures'
   | 'preferences'
 

@@ -4,6 +4,7 @@ import { useEffect } from 'react'
 import { create } from 'zustand'
 import type { TopologyKind } from '#common/recording/topologies.ts'
 import type { AddableKind } from '#workers/contract/drafts.ts'
+import type { Variable } from '#workers/contract/experiment.ts'
 import type { Route } from './route/route.ts'
 
 export type CommandRequest = {
@@ -22,6 +23,7 @@ export type CommandRequest = {
 export type EditorRequest =
   | { readonly type: 'edit'; readonly uid: string }
   | { readonly type: 'keep' }
+  | { readonly type: 'set'; readonly variable: Variable; readonly value: unknown }
   | { readonly type: 'add'; readonly kind: AddableKind; readonly uid: string | undefined }
 
 export type ViewRequest =

@@ -40,7 +40,7 @@ export type ChartEvent = { readonly atMs: number } & (
   | { readonly type: 'reopened' }
   | { readonly type: 'wait'; readonly wait: Wait; readonly untilMs?: number }
 )
-export type Wait = 'stabilization' | 'not-ready' | 'toleration' | 'back-off'
+export type Wait = 'no-metrics' | 'stabilization' | 'not-ready' | 'toleration' | 'back-off'
 
 /** Where requests were lost. `node-port` is `node-unreachable` at the node that a client entered through. */
 export type Loss = FailureCause | 'node-port'

@@ -1,5 +1,6 @@
 // What the editor asks about the manifests that are being written.
 import type { ObjectEdit } from './documents.ts'
+import type { StoredField, Variable } from './experiment.ts'
 
 export type AddableKind =
   | 'Pod'
@@ -45,9 +46,13 @@ export type DraftFacts = {
   readonly completions: readonly DraftCompletion[]
   /** The names of the fields that were changed in the cluster, and that applying the shown file would reset. */
   readonly reverts?: readonly string[]
+  /** On one line, the innermost field comes first. */
+  readonly variables?: readonly VariableLine[]
   /** The name of the workload that Add would fit each kind to. */
   readonly addTargets?: Readonly<Partial<Record<AddableKind, string>>>
 }
+
+export type VariableLine = StoredField & { readonly line: number }
 
 export type DraftPlace = { readonly file: string; readonly line: number }
 
@@ -123,6 +128,8 @@ export type ManifestRequest = OpenDrafts &
     | { readonly type: 'edit'; readonly uid: string }
     /** Copies the values that Apply would reset into the shown file. */
     | { readonly type: 'keep' }
+    /** Writes a value into the open file that has the object, or else into a new one. */
+    | { readonly type: 'set'; readonly variable: Variable; readonly value: unknown }
     | { readonly type: 'add'; readonly kind: AddableKind; readonly uid: string | undefined; readonly comment: string }
   )
 
@@ -135,7 +142,7 @@ export type WrittenManifest = {
   readonly original?: string | undefined
   /** For `keep`: the fields that could not be copied. */
   readonly skipped?: readonly string[]
-  /** Where the new document starts. */
+  /** Where the new document starts, or the field that was set. */
   readonly line: number
   /** The workload whose document was edited to use the new object. */
   readonly editedWorkload?: string | undefined

@@ -13,6 +13,8 @@ export type LoadShape = 'steady' | 'ramp' | 'spike' | 'wave'
 export type TrafficSettings = {
   /** Makes the traffic a load, whose peak is `perSecond` and whose requests cost what `costs` says. An input starts it anew, unless it changes only a cost. */
   readonly shape?: LoadShape
+  /** A shared cluster goes on with its shape from here. */
+  readonly elapsedMs?: number
   /** The CPU time of a request in every server. */
   readonly cpuMs?: number
   /** The assumed CPU time of a request, by `namespace/name` of a workload whose image has no known cost. */

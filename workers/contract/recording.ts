@@ -95,6 +95,8 @@ export type RecordedInput = {
     }
   /** The SDK's `registerImage`. The labels define the image's stand-in. */
   | { readonly type: 'image'; readonly name: string; readonly labels: Readonly<Record<string, string>> }
+  /** Makes the run a trial of an experiment. */
+  | { readonly type: 'substitute'; readonly rule: Substitution }
   | { readonly type: 'chaos'; readonly fault: Fault }
   | { readonly type: 'machine'; readonly change: MachineChange }
   /** A request from an external client, through `npm run serve`. It is sent from the simulated laptop. */
@@ -108,6 +110,17 @@ export type RecordedInput = {
   | { readonly type: 'upload'; readonly id: number; readonly channel: string; readonly text: string }
   | { readonly type: 'hang-up'; readonly id: number }
 )
+export type FieldAddress = {
+  readonly kind: string
+  readonly namespace: string
+  readonly name: string
+  /** In the storage version. */
+  readonly path: readonly (string | number)[]
+}
+
+/** Until `untilMs`, wherever a user writes the field as `from`, `to` is stored. Undefined stands for an absent field. */
+export type Substitution = FieldAddress & { readonly from?: unknown; readonly to?: unknown; readonly untilMs?: number }
+
 /**
  * Marks a text that the user has not written in this run: an untouched example, or a draft that 1.0 brought along from another
  * run. Its `save` gets a `result` when something reads the file.

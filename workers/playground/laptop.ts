@@ -35,6 +35,7 @@ import { runScript } from './run-script.ts'
 import type { SavedFlow, SavedShell } from './saved/saved-state.ts'
 import { type MarkInput, Terminal } from './terminal.ts'
 import type { TrafficGenerator } from './traffic/traffic-generator.ts'
+import { FieldSubstitutions } from './trial/substitutions.ts'
 import { maskFrame } from './views/secret-mask.ts'
 
 /** The outcome of an input that completes immediately. */
@@ -160,6 +161,12 @@ export class Laptop {
         return runScript(this.#cluster, input)
       case 'image':
         return registerImage(this.#cluster, input)
+      case 'substitute': {
+        const { agenda, choices } = this.#cluster.simulation
+        choices.substitutions ??= new FieldSubstitutions(agenda)
+        choices.substitutions.add(input.rule)
+        return atOnce
+      }
       case 'chaos': {
         const fault = input.fault.type === 'visits' ? trafficOfVisits(input.fault) : input.fault
         if (input.fault.type === 'visits')

@@ -213,7 +213,7 @@ export class Playground implements ClusterApi {
   async timeline(fromMs: number, toMs: number, parts: number): Promise<TimelineView> {
     await this.#begun.outcome.result
     const { projector } = this.#running()
-    const { recorder, laptop } = this.#opened()
+    const { recorder, laptop } = this.run
     const range = { fromMs, toMs }
     const mask = laptop.effects.requests.secrets.mask(projector.live)
     return {
@@ -258,7 +258,7 @@ export class Playground implements ClusterApi {
   async syncFiles(open: readonly OpenFile[]): Promise<readonly FileReport[]> {
     const { time } = this.#running()
     const syncing = time.inTurn(async () => {
-      const run = this.#opened()
+      const run = this.run
       const inputCount = this.inputs.length
       const reports = run.laptop.openFiles.sync(open, this.inputs, (input) => run.submit(input))
       if (this.inputs.length > inputCount) await this.#finishInstant()
@@ -295,12 +295,12 @@ export class Playground implements ClusterApi {
 
   async sharedContents(recording: Recording): ReturnType<ClusterApi['sharedContents']> {
     const { sharedContents } = await import('./files/shared-contents.ts')
-    return sharedContents(recording, this.#opened(), () => this.#time?.giveWay())
+    return sharedContents(recording, this.run, () => this.#time?.giveWay())
   }
 
   async present(files: readonly string[]): ReturnType<ClusterApi['present']> {
     const { collectPresent } = await import('./share/collect-present.ts')
-    return this.#running().time.inTurn(() => collectPresent(this.#opened(), this.#running().projector, files))
+    return this.#running().time.inTurn(() => collectPresent(this.run, this.#running().projector, files))
   }
 
   async figureRun(...[recording, released]: Parameters<ClusterApi['figureRun']>): ReturnType<ClusterApi['figureRun']> {
@@ -314,7 +314,7 @@ export class Playground implements ClusterApi {
   }
 
   async secrets(): Promise<SecretList> {
-    return this.#opened().laptop.effects.requests.secrets.list(this.#running().projector.live)
+    return this.run.laptop.effects.requests.secrets.list(this.#running().projector.live)
   }
 
   async describedWorkloads(text: string): ReturnType<ClusterApi['describedWorkloads']> {
@@ -382,7 +382,7 @@ export class Playground implements ClusterApi {
   async input(typed: string, terminal?: TerminalId): Promise<void> {
     // In turn, because the lines that are still queued decide whether this one is the password.
     const { result } = await this.#running().time.inTurn(() => {
-      const text = this.#opened().laptop.concealPassword(typed, terminal)
+      const text = this.run.laptop.concealPassword(typed, terminal)
       return this.#submitInTurn({ type: 'stdin', text, ...(terminal ? { terminal } : {}) })
     })
     await result
@@ -534,7 +534,7 @@ export class Playground implements ClusterApi {
     await this.#begun.outcome.result
     const { time } = this.#running()
     const saving = await time.inTurn(async () => {
-      const run = this.#opened()
+      const run = this.run
       if (untilMs !== undefined && untilMs < time.headMs) return { result: Promise.resolve(run.recording(untilMs)) }
       if (checkpoint === 'none') return { result: Promise.resolve(run.recording()) }
       // The first command does not wait for an autosave's checkpoint: the next autosave takes it.
@@ -648,7 +648,7 @@ export class Playground implements ClusterApi {
       const player = this.#speed === 'story' ? await this.#loadPlayer().catch(() => undefined) : this.#player
       player?.beforeAction(input, this.#audience, shownMs)
     }
-    const handle = this.#opened().submit(input, handlers)
+    const handle = this.run.submit(input, handlers)
     this.#awaited.add(input, handle, time.headMs)
     await this.#finishInstant()
     time.sendFrame()
@@ -657,7 +657,7 @@ export class Playground implements ClusterApi {
 
   /** Finishes everything that is due in this instant, as a replay does. */
   async #finishInstant(): Promise<void> {
-    const { simulation } = this.#opened().cluster
+    const { simulation } = this.run.cluster
     try {
       await simulation.agenda.settle()
       await simulation.run(this.#running().time.headMs)
@@ -668,7 +668,7 @@ export class Playground implements ClusterApi {
     }
   }
 
-  #opened(): Run {
+  get run(): Run {
     if (!this.#run) throw new Error('the run could not be opened')
     return this.#run
   }

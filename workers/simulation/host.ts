@@ -53,7 +53,7 @@ export type Host = {
   readonly disk: HostDisk
   readonly random: Random
   /** For decisions that a user may see and refer to later: a saved run keeps them. */
-  readonly choices: Pick<Choices, 'choose' | 'chooseId' | 'random'>
+  readonly choices: Pick<Choices, 'choose' | 'chooseId' | 'random' | 'substitutions'>
   readonly programGate: ProgramGate
   readonly kernel: Kernel
   readonly processes: Processes

@@ -35,6 +35,10 @@ export type Lane = {
   readonly unit?: number
   /** In painting order. */
   readonly layers: readonly Layer[]
+  /** The values by which runs are compared. */
+  readonly main: Values
+  /** Those of other runs. They may go on after this one. */
+  readonly others?: readonly { readonly label: string; readonly values: Values }[]
   readonly annotations: readonly Annotation[]
 }
 

@@ -96,6 +96,7 @@ function layOutLane(frame: Frame, lane: Lane, y: number, height: number): void {
     words.push({ x: 12, y: firstY + 17, text: reading, font: 'name', health: hasRemark ? undefined : health, maxWidth })
     if (hasRemark) words.push({ x: 12, y: firstY + 34, text: remark, font: 'word', health, maxWidth: left - 30 })
   }
+  plotOthers(frame, lane, scaleLinear([0, max], [bottom, top]))
   labelEnds(frame, ends, top, bottom)
   labelPatches(frame, patches)
   annotate(frame, lane.annotations, top - 2 - rowHeight / 2)
@@ -166,6 +167,39 @@ function plotLayers(
     }
   }
   return { max, ends, patches }
+}
+
+/** Each is labeled where it is farthest from every other curve, and not at all if it never leaves them. */
+function plotOthers(
+  { content, paths, words, xOf }: Frame,
+  { main, others = [] }: Lane,
+  yOf: (value: number) => number,
+): void {
+  const xAt = (step: number): number => xOf(content.fromMs + step * content.stepMs)
+  for (const { label, values } of others) {
+    const shape = line<{ step: number; edge: number }>(
+      ({ edge }) => xAt(edge),
+      ({ step }) => yOf(values[step] ?? 0),
+    )
+    const d = shape
+      .defined(({ step }) => values[step] !== null)
+      .curve(curveStepAfter)
+      .digits(1)(cornersOf(values, undefined))
+    if (d) paths.push({ style: 'other-run', d })
+    const rest = [main, ...others.map((one) => one.values).filter((one) => one !== values)]
+    const gaps = values.map((value, step) =>
+      value === null
+        ? 0
+        : Math.min(
+            ...rest.map((one) => Math.abs(yOf(value) - yOf(one[step] ?? one.findLast((last) => last !== null) ?? 0))),
+          ),
+    )
+    const widest = Math.max(...gaps)
+    const steps = [...gaps.keys()].filter((step) => gaps[step] === widest)
+    const step = steps[Math.floor(steps.length / 2)] ?? 0
+    const place = { x: xAt(step + 0.5), y: yOf(values[step] ?? 0) - 7 }
+    if (widest >= 6) words.push({ ...place, text: label, anchor: 'middle', isOnArea: true })
+  }
 }
 
 /** The steps at which a curve changes, and the right edge of each step before a gap or the end. */

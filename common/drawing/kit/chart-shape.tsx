@@ -22,6 +22,7 @@ function paintsFor(own: Color): Readonly<Record<ChartStyle, Paint>> {
     line: solid(undefined, 'ink', 1.5),
     'own-line': solid(undefined, own, 2),
     'thin-line': solid(undefined, 'ink-3', 1),
+    'other-run': { ...solid(undefined, 'ink-2', 1.3), strokeOpacity: 0.7 },
     bound: dotted,
     limit: { ...dotted, stroke: color('danger') },
     axis: solid(undefined, 'line-strong', 1),

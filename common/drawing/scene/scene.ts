@@ -177,7 +177,7 @@ export type Timeline = Common & {
 /** What a part of a chart stands for. `own` has the subject's color, and `bound` is a request, a target or a rollout's bound. */
 export type ChartStyle =
   | ('succeeded' | 'failed' | 'own' | 'earlier' | 'waiting' | 'impaired')
-  | ('line' | 'own-line' | 'thin-line' | 'bound' | 'limit')
+  | ('line' | 'own-line' | 'thin-line' | 'other-run' | 'bound' | 'limit')
   | ('axis' | 'grid' | 'guide' | 'action' | 'decision' | 'cross' | 'bracket')
 /** Quantities over time. Its paths and words are relative to the box. */
 export type Chart = Common & {

@@ -41,6 +41,9 @@ const overlays: Readonly<Record<DialogName, ComponentType<OverlayProps>>> = {
   compare: lazy(async () => ({
     default: (await import('../../features/timeline/compare-dialog.tsx')).CompareDialog,
   })),
+  experiment: lazy(async () => ({
+    default: (await import('../../features/experiment/experiment-dialog.tsx')).ExperimentDialog,
+  })),
   preferences: lazy(async () => ({
     default: (await import('../../features/preferences/preferences-dialog.tsx')).PreferencesDialog,
   })),

@@ -1,4 +1,4 @@
-// Carries out Add, Edit YAML and Keep.
+// Carries out Add, Edit YAML, Keep and an experiment's Use.
 import { writeManifest } from '../../bridge/commands.ts'
 import { addText } from '../../i18n/panels/add.ts'
 import { textOf } from '../../i18n/text.ts'
@@ -34,7 +34,7 @@ async function serve(request: EditorRequest): Promise<Served> {
   const written = await writeManifest(
     request.type === 'add'
       ? { ...request, files, comment: text.comments[request.kind] }
-      : { ...request, files: request.type === 'keep' ? files : [] },
+      : { ...request, files: request.type === 'edit' ? [] : files },
   )
   if (!written) return { notice: text.gone }
   const notice = written.editedWorkload ? text.editedWorkload(written.editedWorkload) : ''

@@ -23,7 +23,7 @@ export function BranchNotice() {
   const kept = others.at(-1)
   const isLive = useConnection(({ connection }) => connection.phase === 'live')
   useEffect(() => {
-    if (!notice || !isLive) return undefined
+    if (!notice || !isLive || notice.type === 'trial') return undefined
     const timer = setInterval(
       () => document.querySelector('.branch-notice:is(:hover, :focus-within)') || dismissNotice(),
       shownMs,
@@ -36,6 +36,7 @@ export function BranchNotice() {
     forked: `${text.forked(timeText(notice.atMs))} ${text.kept(kept.name)}`,
     recovered: text.recovered(kept.name),
     returned: text.returned(current),
+    trial: 'change' in notice && text.watchingTrial(notice.change, kept.name),
   }[notice.type]
   return (
     <BarNotice className="branch-notice">

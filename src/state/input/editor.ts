@@ -2,6 +2,7 @@
 import { create } from 'zustand'
 import type { DocumentResult } from '#workers/contract/documents.ts'
 import type { AddableKind, DraftFile } from '#workers/contract/drafts.ts'
+import type { Variable } from '#workers/contract/experiment.ts'
 import { type EditorRequest, enqueueRequest } from '../requests.ts'
 import { changeWorkspace, showPanel, showStageOnly } from '../workspace.ts'
 
@@ -86,6 +87,11 @@ export function addManifest(kind: AddableKind, selectedUid?: string): void {
 /** Copies the changes that Apply would reset into the shown file. */
 export function keepClusterChanges(): void {
   request({ type: 'keep' })
+}
+
+/** Writes a value into the object's manifest. The user applies it. */
+export function setField(variable: Variable, value: unknown): void {
+  request({ type: 'set', variable, value })
 }
 
 export function finishEditorRequest(): void {

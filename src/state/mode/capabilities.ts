@@ -52,6 +52,8 @@ const allowedIn = {
   extendCluster: ['playground', 'platform', 'stage'],
   /** Switch between Cluster and Application in the bar. Applying an application then opens its view. */
   switchPictures: ['playground', 'platform', 'stage'],
+  /** Repeat the run with another value. */
+  experiment: ['playground', 'lesson', 'platform', 'package', 'stage'],
   /** Open the editor, the Inspector, the Browser or a terminal tab for an action. */
   openPanels: [...working, ...questions],
   undo: [...working, ...questions, 'concealed', 'picture'],

@@ -46,6 +46,8 @@ export type Branches = {
   /** The notice about the latest branch switch or displaced Redo, until it is dismissed. */
   readonly notice:
     | { readonly type: 'forked' | 'returned' | 'recovered'; readonly atMs: number }
+    /** `change` is the field and the value that the watched copy has. */
+    | { readonly type: 'trial'; readonly atMs: number; readonly change: string }
     | { readonly type: 'displaced' }
     | undefined
 }

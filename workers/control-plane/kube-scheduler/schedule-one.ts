@@ -83,11 +83,12 @@ export function schedulePod(scheduler: Scheduler, pod: PodInfo): Outcome {
   const totals = new Array<number>(feasible.length).fill(0)
   for (const { weight, normalized } of scores)
     for (let i = 0; i < totals.length; i++) totals[i] = (totals[i] as number) + weight * (normalized[i] as number)
-  const best = feasible[pickHighest(totals, scheduler.random)] as NodeInfo
-  return chosen(feasible, scores, totals, recordedNode(scheduler, pod, feasible, best), diagnosis)
+  const best = pickHighest(totals, scheduler.random)
+  const usable = scheduler.choices?.substitutions ? feasible.filter((_, i) => totals[i] === totals[best]) : feasible
+  return chosen(feasible, scores, totals, recordedNode(scheduler, pod, usable, feasible[best] as NodeInfo), diagnosis)
 }
 
-/** A replay keeps the pod on the node that it had, provided that the node passes the filters. */
+/** A replay keeps the pod on the node that it had, provided that the node passes the filters. In a trial it must also have the best score. */
 function recordedNode(
   { choices }: Scheduler,
   { pod }: PodInfo,

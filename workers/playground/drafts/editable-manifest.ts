@@ -70,3 +70,7 @@ function withoutDefaults(kind: Kind, manifest: JsonObject): JsonObject {
   }
   return complete ? { ...manifest, spec: prune(manifest['spec'], (spec) => ({ ...manifest, spec })) } : manifest
 }
+
+export function fileName(name: string, kind = ''): string {
+  return `${name.replaceAll(/[^\w.-]/g, '-').slice(0, 48)}-${kind.toLowerCase()}.yaml`
+}

@@ -18,6 +18,7 @@ import { placementFacts } from './placement-facts.ts'
 import { referenceFacts } from './reference-facts.ts'
 import { revertsOf } from './reverts.ts'
 import { hasContent, linesOf, manifestsOf } from './sections.ts'
+import { variableLines } from './variable-fields.ts'
 import { addTargets } from './write-manifest.ts'
 
 const none: DraftFacts = { documents: [], fields: [], places: {}, completions: [] }
@@ -74,7 +75,13 @@ export async function queryDrafts(query: DraftQuery, now: () => ClusterNow): Pro
     .flatMap((draft) =>
       draft.stored ? [[draft.stored.metadata.uid, { file: draft.file, line: firstLineOf(draft) }]] : [],
     )
-  return { ...none, documents, fields, places: Object.fromEntries(places) }
+  return {
+    ...none,
+    documents,
+    fields,
+    places: Object.fromEntries(places),
+    variables: context.shownDrafts.flatMap(variableLines),
+  }
 }
 
 function replicaFacts(context: DraftContext, draft: Draft): FieldFacts[] {

@@ -11,10 +11,11 @@ import type { Simulation } from '../../simulation/simulation.ts'
 import { kindOf, podLabelsOf, referencesOf } from '../references/references-of.ts'
 import { templatePaths } from '../references/table.ts'
 import { type ClusterNow, type Draft, type DraftContext, openDrafts } from './draft-context.ts'
-import { editableManifest } from './editable-manifest.ts'
+import { editableManifest, fileName } from './editable-manifest.ts'
 import { insertField } from './insert-field.ts'
 import { replaceField } from './replace-field.ts'
 import { revertsOf } from './reverts.ts'
+import { setField } from './set-field.ts'
 import { type Fit, freeName, templates } from './templates.ts'
 
 type AddRequest = Extract<ManifestRequest, { type: 'add' }>
@@ -29,6 +30,7 @@ export async function writeManifest(
 ): Promise<WrittenManifest | undefined> {
   if (request.type === 'add') return add(await openDrafts(request, now), request, now().simulation)
   if (request.type === 'keep') return keepChanges(await openDrafts(request, now))
+  if (request.type === 'set') return setField(await openDrafts(request, now), request)
   const object = now().objects.get(request.uid)?.object
   if (!object) return undefined
   const text = printManifest(await editableManifest(object))
@@ -197,8 +199,4 @@ function listeningPort(simulation: Simulation, pods: readonly Pod[]): number | u
 /** Not JSON, to which no YAML can be appended, nor the item of a List. */
 function isBlockDocument({ section, manifest }: Draft): boolean {
   return /^["'\w]/.test(section.lines[manifest.line - 1] ?? '')
-}
-
-function fileName(name: string, kind = ''): string {
-  return `${name.replaceAll(/[^\w.-]/g, '-').slice(0, 48)}-${kind.toLowerCase()}.yaml`
 }

@@ -1,114 +1,47 @@
-// A copy of the user's run in which a scenario acts, through recorded inputs only, and observes what follows.
-import { maxReplayCost } from '#common/recording/history-gap.ts'
-import { parseImageReference } from '../../apimachinery/image-reference.ts'
+// A trial in which a scenario acts on the user's application, and observes what follows.
 import type { Pod } from '../../apis/core/types.ts'
 import type { Problem, Sentence } from '../../contract/problems.ts'
 import type { Recording } from '../../contract/recording.ts'
-import { registeredImagePath } from '../../protocols/registry.ts'
-import type { Simulation } from '../../simulation/simulation.ts'
-import type { Surroundings } from '../playback/timekeeper.ts'
-import { Playground } from '../playground.ts'
 import { isPinned, pinnedByVolume } from '../problems/detectors/scheduling.ts'
+import { type Command, Trial } from '../trial/trial.ts'
 import { Application, desiredPods, type Workload } from './application.ts'
 import { OutageLog } from './outage-log.ts'
 import { sentences } from './sentences.ts'
-import { type LiveRun, waitForPods } from './settle.ts'
+import { waitForPods } from './settle.ts'
 import { diskHeldElsewhere, volumesOf } from './volumes.ts'
-
-export type RehearsalPlatform = Pick<Surroundings, 'settle' | 'nowMs' | 'pause'> & {
-  readonly isCanceled?: () => boolean
-}
-
-/** `exitCode` is set when it ends. */
-export type Command = { exitCode?: number; stderr: string }
 
 /** Several rounds of the controllers' and kubectl's retries. */
 const quietMs = 30_000
 const maxReasons = 3
 
-export class RehearsalSession implements LiveRun {
-  readonly playground: Playground
-  readonly isCanceled: () => boolean
-  /** By pod UID: the names of its containers that run stand-ins. */
-  readonly #standIns = new Map<string, Set<string>>()
-  simulation!: Simulation
+export class RehearsalSession extends Trial {
   application!: Application
   outages!: OutageLog
   /** The workloads that had all their pods ready at the start. Only these are expected to recover. */
   healthy: readonly Workload[] = []
   unhealthy: readonly Workload[] = []
-  /** When the simulation last slowed down programs that were over its CPU limit. */
-  overloadedAtMs = Number.NEGATIVE_INFINITY
-  #earlierProblems: ReadonlySet<string> = new Set()
   /** Waits poll every second, mostly while no pod changes. */
   #podsByWorkload: ReturnType<Application['podsByWorkload']> | undefined
-  #terminal = 0
-  #command: Command | undefined
-
-  constructor({ isCanceled = () => false, ...platform }: RehearsalPlatform) {
-    this.isCanceled = isCanceled
-    this.playground = new Playground({
-      ...platform,
-      // A paused playground fails only inside a call, which then rejects too.
-      fail: () => undefined,
-      onCluster: ({ simulation }) => {
-        this.simulation = simulation
-        simulation.programs.onOverload = () => {
-          this.overloadedAtMs = this.nowMs
-        }
-        simulation.trace.subscribe((record) => {
-          if (record.type === 'write' && (record.ref.kind === 'Pod' || record.ref.kind === 'ReplicaSet'))
-            this.#podsByWorkload = undefined
-          if (record.type !== 'runtime' || !(record.detail as { isStandIn?: boolean } | undefined)?.isStandIn) return
-          this.#standIns.set(
-            record.pod.uid,
-            (this.#standIns.get(record.pod.uid) ?? new Set<string>()).add(record.container),
-          )
-        })
-      },
-    })
-  }
-
-  get nowMs(): number {
-    return this.simulation.agenda.nowMs
-  }
 
   /** Replays `run`, and lets pods that are still starting finish. */
   async open(run: Recording, namespace: string | undefined, extraUids: readonly string[]): Promise<void> {
-    // This release made the recording, so a short replay need not be compared with its checkpoint.
-    const { checkpoint, ...replayed } = run
-    const isLong = checkpoint !== undefined && checkpoint.replayCost > maxReplayCost
-    await this.playground.start(isLong ? run : replayed)
-    this.playground.onOutput = ({ terminal = 0, stream, text }) => {
-      if (this.#command && terminal === this.#terminal && stream === 'stderr') this.#command.stderr += text
-    }
-    this.simulation.network.marksRequests = false
-    this.#terminal = idleTerminal(this.playground.inputs)
+    await this.openEnd(run)
+    this.playground.watchTrace((record) => {
+      if (record.type === 'write' && (record.ref.kind === 'Pod' || record.ref.kind === 'ReplicaSet'))
+        this.#podsByWorkload = undefined
+    })
     this.application = new Application(this.simulation, namespace, extraUids)
     this.outages = new OutageLog(this.application)
     await this.waitUntil(() => this.notReady(this.application.workloads()).length === 0)
     const workloads = this.application.workloads().filter((one) => desiredPods(one) > 0)
     this.unhealthy = this.notReady(workloads)
     this.healthy = workloads.filter((one) => !this.unhealthy.includes(one))
-    this.#earlierProblems = new Set((await this.playground.problems()).map(({ id }) => id))
+    await this.acceptProblems()
     this.outages = new OutageLog(this.application)
     this.playground.watchTrace((record) => {
       if (record.type === 'write' && record.ref.kind === 'Pod')
         this.outages.seePod(record.object as Pod, record.verb === 'deleted', record.atMs)
     })
-  }
-
-  /** Types a command into a terminal, without waiting for it. */
-  async type(line: string): Promise<Command> {
-    const command: Command = { stderr: '' }
-    this.#command = command
-    const { result } = await this.playground.submit({
-      type: 'exec',
-      line,
-      ...(this.#terminal > 0 && { terminal: this.#terminal }),
-    })
-    void result.then((code) => Object.assign(command, { exitCode: code }))
-    return command
   }
 
   /** Types a command that ends by itself, and waits for it. */
@@ -159,18 +92,17 @@ export class RehearsalSession implements LiveRun {
       .flatMap((pod) => (pod.spec.nodeName ? [] : volumesOf(this.simulation, pod)))
       .some(({ spec }) => spec.storageClassName === 'local-path')
     return [
-      ...(await this.#newProblems()),
+      ...(await this.#problemSentences()),
       ...(claim ? [sentences.multiAttach(claim)] : []),
       ...(isOnLocalPath ? [sentences.localPath] : []),
     ]
   }
 
   /** The causes that the problems query finds now in the application, and did not at the start. */
-  async #newProblems(): Promise<readonly Sentence[]> {
+  async #problemSentences(): Promise<readonly Sentence[]> {
     const namespaces = new Set([...this.healthy, ...this.application.pods()].map(({ metadata }) => metadata.namespace))
-    const problems = (await this.playground.problems()).filter(
-      ({ id, cause, object, effects }) =>
-        !this.#earlierProblems.has(id) &&
+    const problems = (await this.newProblems()).filter(
+      ({ cause, object, effects }) =>
         // The scenario itself has stopped the node. A cordon is reported only for a pod that can run nowhere else.
         (object.kind !== 'Node' || cause === 'cordoned') &&
         [{ object }, ...effects].some(({ object: { namespace } }) => namespaces.has(namespace)),
@@ -195,22 +127,8 @@ export class RehearsalSession implements LiveRun {
     return [isPinned(condition.message) ? pinnedByVolume(app.metadata) : sentences.schedulerSaid(condition.message)]
   }
 
-  /** Without those that have a description. */
   standInImages(): readonly string[] {
-    const images = this.application
-      .pods()
-      .flatMap(({ metadata, spec }) =>
-        spec.containers
-          .filter(({ name }) => this.#standIns.get(metadata.uid ?? '')?.has(name))
-          .flatMap(({ image }) => image ?? []),
-      )
-    return [...new Set(images)].filter((image) => !this.#isDescribed(image)).sort()
-  }
-
-  #isDescribed(image: string): boolean {
-    const { repository = '', tag = '' } = parseImageReference(image) ?? {}
-    const disk = this.simulation.machine('registry')?.disk
-    return [tag, ''].some((one) => disk?.has(registeredImagePath(repository, one)))
+    return this.standInImagesOf(this.application.pods())
   }
 }
 
@@ -218,14 +136,4 @@ export class RehearsalSession implements LiveRun {
 function reasonOf({ cause, title, advice, evidence }: Problem): readonly Sentence[] {
   if (cause !== 'cordoned' && cause !== 'unschedulable') return [title]
   return [advice ?? sentences.schedulerSaid(evidence)]
-}
-
-/** The first tab in which no command, such as `ssh` or a watch, is running. */
-function idleTerminal(inputs: Recording['inputs']): number {
-  const busy = new Set(
-    inputs.flatMap((input) => (input.type === 'exec' && input.result === undefined ? [input.terminal ?? 0] : [])),
-  )
-  let terminal = 0
-  while (busy.has(terminal)) terminal++
-  return terminal
 }

@@ -7,13 +7,14 @@ import type { Sentence } from '../../contract/problems.ts'
 import type { Recording } from '../../contract/recording.ts'
 import type { RehearsalRun, RehearsalScenario } from '../../contract/rehearsal.ts'
 import { selects } from '../problems/survey.ts'
+import type { TrialPlatform } from '../trial/trial.ts'
 import { clipOf, type Span } from './clip.ts'
 import { drain } from './drain.ts'
 import { watchHostData } from './host-data.ts'
 import { judge } from './judge.ts'
 import { nodeFailure } from './node-failure.ts'
 import { type Outage, outageMs } from './outage-log.ts'
-import { type RehearsalPlatform, RehearsalSession } from './rehearsal-session.ts'
+import { RehearsalSession } from './rehearsal-session.ts'
 import { RehearsalTraffic } from './rehearsal-traffic.ts'
 import { rollout } from './rollout.ts'
 import { type Scenario, type ScenarioReport, workloadView } from './scenario.ts'
@@ -37,7 +38,7 @@ const notJudged = {
 } as const
 
 export async function rehearse(
-  platform: RehearsalPlatform,
+  platform: TrialPlatform,
   run: Recording,
   name: RehearsalScenario,
   namespace: string | undefined,

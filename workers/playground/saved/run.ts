@@ -28,6 +28,8 @@ export class Run {
   readonly cluster: Cluster
   readonly laptop: Laptop
   recorder: Recorder
+  /** By the index of an input: when it ended. */
+  readonly endsMs = new Map<number, number>()
   /** Which releases made the inputs that the run was opened with. Any later input is this release's. */
   #origin: Origin
   #base: Checkpoint | undefined
@@ -114,7 +116,10 @@ export class Run {
     }
     const outcome = this.laptop.effects.changes.track(input, index, () => this.laptop.perform(input, ownHandlers, mark))
     const recordResult = recorder.add({ ...input, atMs: this.nowMs, ...marks })
-    void outcome.result.then(recordResult)
+    void outcome.result.then((result) => {
+      recordResult(result)
+      if (input.type === 'exec' || input.type === 'apply' || input.type === 'script') this.endsMs.set(index, this.nowMs)
+    })
     this.laptop.onPerformed?.(index, input, outcome)
     if (input.type === 'stdin') this.#promptResults.expect(input.text, recordResult)
     return outcome
@@ -197,6 +202,7 @@ export class Run {
     this.#base = { ...checkpoint, inputCount: 0 }
     this.#origin = { releases: [[0, currentRelease]] }
     this.recorder = new Recorder(this.cluster.machines, [])
+    this.endsMs.clear()
     this.laptop.effects.changes.reset([])
     this.#needed = new NeededChoices([])
   }

@@ -1,6 +1,7 @@
 // A checkpoint's state as lines of `[tag, value]`. docs/contributing/recording-format.md describes them.
 
 import { fail, flagAt, numberAt, recordAt } from '#common/recording/fields.ts'
+import { limits } from '#common/recording/limits.ts'
 import { isRemovable } from '#common/recording/machine-rules.ts'
 import { readFault } from '#common/recording/read-input.ts'
 import { readMachine } from '#common/recording/read-machine.ts'
@@ -143,7 +144,9 @@ function readFlow(value: unknown): SavedFlow {
   if (fault.type !== 'traffic') return fail(at)
   return {
     fault,
-    ...(flow['sinceMs'] !== undefined && { sinceMs: count(flow, 'sinceMs') }),
+    ...(flow['sinceMs'] !== undefined && {
+      sinceMs: numberAt(flow, 'sinceMs', 'checkpoint.sinceMs', -limits.untilMs, limits.untilMs),
+    }),
     totals: {
       succeeded: count(totals, 'succeeded'),
       failed: count(totals, 'failed'),

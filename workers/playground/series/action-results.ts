@@ -19,15 +19,7 @@ export function actionResults(
   requests: RequestSeries | undefined,
   nowMs: number,
 ): ActionResult[] {
-  const fromMs = actions[0]?.atMs ?? nowMs
-  const disturbances: Span[] = [
-    ...(subject?.gauges.get('unsettled')?.spansAboveZero(nowMs) ?? []),
-    // A failure in the second of an action belongs to that action, and not to the one before.
-    ...(requests?.between(floorOf(fromMs), ceilOf(nowMs)).failures ?? []).map((one) => ({
-      ...one,
-      fromMs: one.fromMs + 999,
-    })),
-  ].sort((a, b) => a.fromMs - b.fromMs)
+  const disturbances = disturbancesSince(actions[0]?.atMs ?? nowMs, subject, requests, nowMs)
   const groups: { actions: ActionEvent[]; untilMs: number }[] = []
   for (const [index, action] of actions.entries()) {
     const nextMs = actions[index + 1]?.atMs ?? Number.POSITIVE_INFINITY
@@ -41,17 +33,46 @@ export function actionResults(
     group.actions.push(action)
     if (group !== open && group.untilMs > action.atMs) groups.push(group)
   }
-  return groups.slice(-maxResults).map((group) => resultOf(group.actions, group.untilMs, subject, requests, nowMs))
+  return groups.slice(-maxResults).map((group) => ({
+    actions: group.actions,
+    ...resultOf(group.actions[0]?.atMs ?? 0, group.untilMs, subject, requests, nowMs),
+  }))
+}
+
+/** Of everything that was unsettled from `atMs` on. */
+export function resultSince(
+  atMs: number,
+  subject: SubjectSeries | undefined,
+  requests: RequestSeries | undefined,
+  nowMs: number,
+): Omit<ActionResult, 'actions'> {
+  const ends = disturbancesSince(atMs, subject, requests, nowMs).map(({ untilMs }) => Math.min(nowMs, untilMs))
+  return resultOf(atMs, Math.max(atMs + 1, ...ends), subject, requests, nowMs)
+}
+
+function disturbancesSince(
+  fromMs: number,
+  subject: SubjectSeries | undefined,
+  requests: RequestSeries | undefined,
+  nowMs: number,
+): Span[] {
+  return [
+    ...(subject?.gauges.get('unsettled')?.spansAboveZero(nowMs) ?? []),
+    // A failure in the second of an action belongs to that action, and not to the one before.
+    ...(requests?.between(floorOf(fromMs), ceilOf(nowMs)).failures ?? []).map((one) => ({
+      ...one,
+      fromMs: one.fromMs + 999,
+    })),
+  ].sort((a, b) => a.fromMs - b.fromMs)
 }
 
 function resultOf(
-  actions: readonly ActionEvent[],
+  atMs: number,
   untilMs: number,
   subject: SubjectSeries | undefined,
   requests: RequestSeries | undefined,
   nowMs: number,
-): ActionResult {
-  const atMs = actions[0]?.atMs ?? 0
+): Omit<ActionResult, 'actions'> {
   const {
     succeeded = 0,
     failed = 0,
@@ -63,7 +84,6 @@ function resultOf(
     subject?.gauges.get('existing')?.between(atMs, untilMs, 'highest'),
   ]
   return {
-    actions,
     atMs,
     tookMs: untilMs - atMs,
     isOver: nowMs - untilMs >= quietMs,

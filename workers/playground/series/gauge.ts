@@ -18,6 +18,10 @@ export class Gauge {
     return this.#points[0]?.[0] ?? Number.POSITIVE_INFINITY
   }
 
+  get points(): GaugePoint[] {
+    return [...this.#points]
+  }
+
   /** A second value for one instant replaces the first. */
   set(atMs: number, value: number | undefined): void {
     const points = this.#points

@@ -4,12 +4,16 @@
 export const maxPoints = 900
 const minCellMs = 2000
 
-/** At most two thirds of `limit` remain. `merge` gets the points of one cell, and the time of the point after them. */
+/**
+ * At most two thirds of `limit` remain, and one more point for each of the `edges`, across which nothing is merged. `merge` gets the
+ * points of one cell, and the time of the point after them.
+ */
 export function mergeOld<Point>(
   points: readonly Point[],
   timeOf: (point: Point) => number,
   merge: (cell: readonly Point[], untilMs: number) => Point,
   limit: number = maxPoints,
+  edges: readonly number[] = [],
 ): Point[] {
   const kept = Math.floor(limit / 3)
   const oldCount = points.length - kept
@@ -19,7 +23,8 @@ export function mergeOld<Point>(
   while ((timeAt(oldCount) - timeAt(0)) / cellMs >= kept) cellMs *= 2
   const merged: Point[] = []
   for (let start = 0, end = 1; start < oldCount; end++) {
-    if (end < oldCount && Math.floor(timeAt(end) / cellMs) === Math.floor(timeAt(start) / cellMs)) continue
+    const isSameCell = Math.floor(timeAt(end) / cellMs) === Math.floor(timeAt(start) / cellMs)
+    if (end < oldCount && isSameCell && !edges.some((atMs) => timeAt(start) < atMs && atMs <= timeAt(end))) continue
     merged.push(merge(points.slice(start, end), timeAt(end)))
     start = end
   }

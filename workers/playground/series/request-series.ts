@@ -17,6 +17,7 @@ export type RequestPoint = {
 const binsPerDoubling = 16
 /** Failures that are closer than this belong to one period. */
 const maxGapMs = 10_000
+const maxExactPeriods = 40
 
 export class RequestSeries {
   #points: RequestPoint[]
@@ -29,10 +30,11 @@ export class RequestSeries {
     return this.#points[0]?.atMs ?? Number.POSITIVE_INFINITY
   }
 
-  add(doneAtMs: number, latencyMs: number, cause: Loss | undefined): void {
+  /** Merging keeps the counts exact between `edges`, and in the latest periods of failures, so that a result does not drift. */
+  add(doneAtMs: number, latencyMs: number, cause: Loss | undefined, edges: readonly number[] = []): void {
     let point = this.#points.at(-1)
     if (!point || doneAtMs >= point.untilMs) {
-      if (this.#points.length >= maxPoints) this.#points = this.merged()
+      if (this.#points.length >= maxPoints) this.#points = this.#merged(edges)
       const atMs = Math.floor(doneAtMs / 1000) * 1000
       point = { atMs, untilMs: atMs + 1000, latencies: {}, failures: {} }
       this.#points.push(point)
@@ -42,13 +44,20 @@ export class RequestSeries {
   }
 
   /** Copies, since the last point still changes. */
-  merged(limit?: number): RequestPoint[] {
+  get points(): RequestPoint[] {
+    return this.#points.map((point) => sumOf([point]))
+  }
+
+  #merged(edges: readonly number[]): RequestPoint[] {
+    const periods = periodsOf(this.#points).slice(-maxExactPeriods)
+    const all = [...edges, ...periods.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs])]
     return mergeOld(
       this.#points,
       ({ atMs }) => atMs,
       (cell) => sumOf(cell),
-      limit,
-    ).map((point) => sumOf([point]))
+      maxPoints,
+      all,
+    )
   }
 
   /** Of a merged point that reaches beyond the span, its share counts. */

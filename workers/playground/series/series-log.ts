@@ -9,11 +9,13 @@ import { workloadOf } from '../../apis/core/pod/workload-of.ts'
 import type { Node, Pod } from '../../apis/core/types.ts'
 import type { MachineReport } from '../../cluster/explain/report-machines.ts'
 import type { ChartEvent, Loss, Wait } from '../../contract/chart.ts'
+import type { TrafficFault } from '../../contract/fault.ts'
 import type { ContainerReport } from '../../protocols/container-report.ts'
 import type { Simulation } from '../../simulation/simulation.ts'
 import type { TraceRecord } from '../../simulation/trace.ts'
 import { isInfrastructureNamespace } from '../infrastructure-namespaces.ts'
 import { inputLandmark } from '../playback/landmarks.ts'
+import { changesOnlyCosts } from '../traffic/request-costs.ts'
 import type { Workload } from '../views/workload/workload.ts'
 import { Gauge } from './gauge.ts'
 import {
@@ -36,6 +38,7 @@ type Group = {
   autoscaler?: HorizontalPodAutoscaler | undefined
   /** One of its pods has listened on a port. */
   isServer?: boolean
+  isSettled?: boolean
   /** Until then, a failing readiness probe is no news. */
   unreadyUntilMs?: number
 }
@@ -44,6 +47,7 @@ type Group = {
 export const revisionPrefix = 'serving '
 const maxRevisions = 10
 const maxLineLength = 500
+const maxEdges = 100
 const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'ReplicationController']
 
 export class SeriesLog {
@@ -57,6 +61,9 @@ export class SeriesLog {
   readonly #machinesByPod = new Map<string, string>()
   readonly #dueGroups = new Set<Group>()
   readonly #dueMachines = new Set<string>()
+  /** The seconds at which the latest results may begin or end. */
+  readonly #edges: number[] = []
+  #lastTraffic: TrafficFault | undefined
   #dueAtMs = 0
   /** What a restored cluster shows before this time is the restart of its programs. */
   #resumesAtMs = 0
@@ -82,7 +89,7 @@ export class SeriesLog {
   }
 
   addRequest(target: string, doneAtMs: number, latencyMs: number, loss: Loss | undefined): void {
-    this.#store.requestsTo(target).add(doneAtMs, latencyMs, loss)
+    this.#store.requestsTo(target).add(doneAtMs, latencyMs, loss, this.#edges)
   }
 
   resume(saved: readonly SavedSeries[], atMs: number): void {
@@ -128,7 +135,13 @@ export class SeriesLog {
     if (line !== undefined && !mayChange(String(line))) return
     // Cutting a line in the middle could leave a part of a secret that no mask finds.
     const values = String(line).length > maxLineLength ? { line: String(line).split(/\s/, 2).join(' ') } : action.values
-    this.#store.of(actionsKey).add({ type: 'action', atMs, ...action, values })
+    const traffic = action.what === 'traffic' && (record.detail as TrafficFault)
+    const isCost = traffic && this.#lastTraffic && changesOnlyCosts(this.#lastTraffic, traffic)
+    this.#lastTraffic = traffic || this.#lastTraffic
+    this.#store
+      .of(actionsKey)
+      .add({ type: 'action', atMs, ...action, values: { ...values, ...(isCost && { isCost: 1 }) } })
+    this.#addEdge(Math.floor(atMs / 1000))
     if (action.what !== 'power' && action.what !== 'partition') return
     const isLost = on === 0 || cut === 1
     this.#store.of(`node:${machine}`).setWaiting('not-ready', isLost, atMs)
@@ -136,6 +149,10 @@ export class SeriesLog {
       this.#dueGroups.add(group)
       this.#setWaiting(group, 'not-ready', isLost)
     }
+  }
+
+  #addEdge(second: number): void {
+    if (!this.#edges.includes(1000 * second) && this.#edges.push(1000 * second) > maxEdges) this.#edges.shift()
   }
 
   #seeObject(kind: string, object: KubeObject, isGone: boolean): void {
@@ -149,7 +166,9 @@ export class SeriesLog {
       const autoscaler = object as HorizontalPodAutoscaler
       const group = this.#group(`${namespace}/${autoscaler.spec.scaleTargetRef.name}`)
       group.autoscaler = isGone ? undefined : autoscaler
-      this.#setWaiting(group, 'stabilization', !isGone && isStabilizing(autoscaler))
+      const lacksMetrics = /^FailedGet/.test(findCondition(autoscaler.status, 'ScalingActive')?.reason ?? '')
+      this.#setWaiting(group, 'no-metrics', !isGone && lacksMetrics)
+      this.#setWaiting(group, 'stabilization', !isGone && !lacksMetrics && isStabilizing(autoscaler))
     } else if (controllerOf(object)?.kind !== 'Deployment')
       this.#group(keyOf(object)).workload = isGone ? undefined : (object as Workload)
   }
@@ -282,6 +301,8 @@ export class SeriesLog {
     const { existing, ready, serving, wanted = existing, maxExisting } = measures
     group.isServer ||= Boolean(serving)
     const isSettled = existing === wanted && (group.isServer ? serving : ready) === wanted && maxExisting === undefined
+    if (isSettled && group.isSettled === false) this.#addEdge(Math.ceil(atMs / 1000))
+    group.isSettled = isSettled
     subject.set(atMs, { ...measures, ...byRevision, unsettled: Number(!isSettled) })
   }
 }

@@ -14,7 +14,7 @@ export const actionsKey = 'actions'
 const maxEvents = 300
 const maxRetired = 200
 const maxTargets = 20
-/** A checkpoint is written often. */
+/** A checkpoint is written often, so it merges the usage of CPU and memory further. No result rests on that. */
 const savedPoints = 300
 const maxSavedSubjects = 100
 
@@ -89,10 +89,15 @@ export class SeriesStore {
       .filter(([key]) => !this.#retired.has(key))
       .sort(([a], [b]) => isPod(a) - isPod(b))
     return [
-      ...[...this.requests].map(([target, series]) => ({ target, points: series.merged(savedPoints) })),
+      ...[...this.requests].map(([target, series]) => ({ target, points: series.points })),
       ...subjects.slice(0, maxSavedSubjects).map(([key, { gauges, events }]) => ({
         key,
-        gauges: Object.fromEntries([...gauges].map(([name, gauge]) => [name, gauge.merged(savedPoints)])),
+        gauges: Object.fromEntries(
+          [...gauges].map(([name, gauge]) => [
+            name,
+            /^(cpu|memory|throttled)/.test(name) ? gauge.merged(savedPoints) : gauge.points,
+          ]),
+        ),
         events: [...events],
       })),
     ]
@@ -106,7 +111,11 @@ export class SeriesStore {
       }
       const subject = this.of(one.key)
       subject.events = [...one.events]
-      for (const [name, points] of Object.entries(one.gauges)) subject.gauges.set(name, new Gauge(points))
+      // Their order tells which revision is the newest.
+      for (const [name, points] of Object.entries(one.gauges)) {
+        subject.gauges.delete(name)
+        subject.gauges.set(name, new Gauge(points))
+      }
     }
   }
 }

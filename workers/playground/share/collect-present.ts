@@ -29,7 +29,11 @@ export async function collectPresent(run: Run, projector: Projector, names: read
   const objects = [...projector.live.values()].map(({ object }) => object).filter(({ kind }) => kind !== 'Event')
   const context = new ViewContext(projector, nowMs, projector.history.at(nowMs))
   const files = names.flatMap((name) => fileOf(simulation, name))
-  const traffic = laptop.traffic?.flows.map(({ fault }) => fault).filter(({ perSecond }) => perSecond > 0) ?? []
+  const traffic = (laptop.traffic?.snapshot() ?? [])
+    .filter(({ fault }) => fault.perSecond > 0)
+    .map(({ fault, sinceMs }) =>
+      sinceMs === undefined ? fault : { ...fault, elapsedMs: Math.round(run.nowMs - sinceMs) },
+    )
   const description = readYamlDocuments(context.viewState.clusterDescription?.text ?? '').documents.findLast(
     ({ value }) => isObject(value) && isClusterDescription(value),
   )

@@ -274,7 +274,7 @@ END`
       'kubectl annotate service vote wheelhouse/calls=cache; sleep 30',
     )
     // A new setting is a type error here until it is listed.
-    const traffic: Required<TrafficFault> = {
+    const traffic: Required<Omit<TrafficFault, 'elapsedMs'>> = {
       ...{ type: 'traffic', target: 'service/default/vote', perSecond: 2, port: 8080 },
       ...{ host: 'vote.example', path: '/ballot', service: 'vote', skipsDns: true, everyRoute: true },
       ...{ shape: 'ramp', cpuMs: 2, costs: { 'default/vote': 3 } },
@@ -285,6 +285,8 @@ END`
     expect(shared.differences).toEqual([])
     const receiver = await receive(shared)
     expect(receiver.api.trafficFlows.map(({ fault }) => fault)).toEqual([traffic])
+    // The ramp goes on where it was.
+    expect(receiver.api.inputs.findLast(({ type }) => type === 'chaos')).toMatchObject({ fault: { elapsedMs: 10_000 } })
     expect(await receiver.sh('kubectl get service vote -o yaml')).toContain('wheelhouse/calls: cache')
     const request =
       "kubectl run c -qi --rm --restart=Never --image=curlimages/curl -- curl -so /dev/null -w '%{http_code}' vote:8080"

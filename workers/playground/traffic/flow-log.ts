@@ -31,7 +31,7 @@ export class FlowLog {
 
   /** The settings now. */
   get fault(): TrafficFault {
-    return this.#settingsAt(Number.POSITIVE_INFINITY)
+    return this.settingsAt(Number.POSITIVE_INFINITY)
   }
 
   get succeeded(): number {
@@ -47,7 +47,7 @@ export class FlowLog {
   }
 
   isRunningAt(atMs: number): boolean {
-    return this.#settingsAt(atMs).perSecond > 0
+    return this.settingsAt(atMs).perSecond > 0
   }
 
   isInsideAt(atMs: number): boolean {
@@ -91,7 +91,7 @@ export class FlowLog {
   }
 
   modelAt(atMs: number, sinceMs?: number): TrafficModel {
-    const { type: _, target, perSecond, ...settings } = this.#settingsAt(atMs)
+    const { type: _, target, perSecond, ...settings } = this.settingsAt(atMs)
     const asOf = ({ id, sentAtMs, url, service, pod, ...end }: LoggedRequest): TrafficRequest => ({
       id,
       sentAtMs,
@@ -138,7 +138,7 @@ export class FlowLog {
     )
   }
 
-  #settingsAt(atMs: number): TrafficFault {
+  settingsAt(atMs: number): TrafficFault {
     return (this.#settings.findLast((one) => one.atMs <= atMs) ?? this.#settings[0])?.fault as TrafficFault
   }
 

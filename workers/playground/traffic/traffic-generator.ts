@@ -83,7 +83,7 @@ export class TrafficGenerator {
   }
 
   /** Starts, changes or, at a rate of 0, stops the traffic to a target. */
-  set(given: TrafficFault, earlier?: SavedFlow): void {
+  set({ elapsedMs = 0, ...given }: TrafficFault, earlier?: SavedFlow): void {
     const costs = this.flows.findLast((one) => one.fault.costs)?.fault.costs
     const fault = withCosts(given, this.#list<Pod>('', 'Pod'), costs)
     let flow = [...this.#timers.keys()].find((one) => one.fault.target === fault.target)
@@ -97,7 +97,7 @@ export class TrafficGenerator {
       flow = new FlowLog(this.#nowMs, fault, earlier?.totals ?? noTotals)
       this.flows.push(flow)
     }
-    if (flow && fault.perSecond > 0) this.#run(flow, earlier?.sinceMs ?? this.#nowMs)
+    if (flow && fault.perSecond > 0) this.#run(flow, earlier?.sinceMs ?? this.#nowMs - elapsedMs)
     const stopped = this.flows.filter((one) => !this.#timers.has(one))
     if (stopped[0] && stopped.length > maxStoppedFlows) this.flows.splice(this.flows.indexOf(stopped[0]), 1)
     this.#report()

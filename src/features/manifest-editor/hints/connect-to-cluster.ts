@@ -17,6 +17,7 @@ import { FactSource, noFacts } from './fact-source.ts'
 import { onClusterJump } from './on-cluster-jump.ts'
 import { registerProviders } from './providers.ts'
 import { maskStaleLenses } from './stale-lenses.ts'
+import { addWhatIfButton } from './what-if-button.ts'
 import { wordStatus } from './word-facts.ts'
 import './hints.css'
 
@@ -39,6 +40,7 @@ export function connectToCluster(editor: monaco.editor.IStandaloneCodeEditor, fi
   const redraw = (): void => void setTimeout(() => changes.fire(undefined as never))
   const lenses = maskStaleLenses(editor.getContainerDomNode())
   const errors = markErrors(editor)
+  const whatIf = addWhatIfButton(editor)
   const showStatuses = (documents: readonly DocumentFacts[] | undefined): void => {
     lenses.setCurrent(documents?.map(({ status }) => wordStatus(status, textOf(draftHintsText)).title) ?? [])
     errors.setVerdicts(documents)
@@ -46,6 +48,7 @@ export function connectToCluster(editor: monaco.editor.IStandaloneCodeEditor, fi
   const invalidate = (delayMs?: number): void => {
     source.textChanged(delayMs)
     showStatuses(undefined)
+    whatIf.show(undefined)
   }
   const source = new FactSource(ask, (facts) => {
     // During a replay, the cluster that answers is not the one that Apply will act on.
@@ -56,6 +59,7 @@ export function connectToCluster(editor: monaco.editor.IStandaloneCodeEditor, fi
     redraw()
     // A story keeps the spotlight until the cursor moves.
     if (!useSpotlight.getState().isDimmed) void highlight()
+    void offerWhatIf()
   })
   const highlight = async (): Promise<void> => {
     // The cursor is painted first, and then the diagram follows it.
@@ -65,6 +69,10 @@ export function connectToCluster(editor: monaco.editor.IStandaloneCodeEditor, fi
     const cursor = editor.getPosition()?.lineNumber ?? 0
     const around = [...documents, ...fields].findLast(({ line, endLine }) => line <= cursor && cursor <= endLine)
     setSpotlight('editor', (usePreferences.getState().hasEditorHints && around?.targets) || [])
+  }
+  const offerWhatIf = async (): Promise<void> => {
+    const { variables } = await source.current()
+    whatIf.show(variables?.find(({ line }) => line === editor.getPosition()?.lineNumber))
   }
   const revealed = editor.createDecorationsCollection()
   let revealedTop = 0
@@ -103,6 +111,7 @@ export function connectToCluster(editor: monaco.editor.IStandaloneCodeEditor, fi
     changes,
     lenses,
     errors,
+    whatIf,
     source,
     ...registerProviders(editor, {
       onChange: changes.event,
@@ -119,7 +128,7 @@ export function connectToCluster(editor: monaco.editor.IStandaloneCodeEditor, fi
     editor.onDidChangeModelContent(() => invalidate()),
     editor.onDidChangeModel(() => invalidate(0)),
     editor.onDidChangeModelLanguage(() => invalidate(0)),
-    editor.onDidChangeCursorPosition(() => void highlight()),
+    editor.onDidChangeCursorPosition(() => void Promise.all([highlight(), offerWhatIf()])),
     editor.onDidFocusEditorText(() => {
       revealed.clear()
       void highlight()

@@ -15,9 +15,10 @@ type Words = Reader['text']
 /** A command has only its first words, unless it is `isWhole`. */
 export function actionText(action: ActionEvent, words: Words, isWhole = false): string {
   const text = words(chartText)
-  const { line, shape, perSecond } = action.values
+  const { line, shape, perSecond, isCost } = action.values
   if (action.what === 'exec') return isWhole ? String(line).replace(/(?<=^.{120}).+/s, '…') : actionLabel(String(line))
   if (action.what !== 'traffic') return landmarkText(action, words(timeBarText))
+  if (isCost) return text.costMark
   return text.loadMark(shape && shape !== 'steady' ? text.shapes[shape as LoadShape] : text.load, Number(perSecond))
 }
 

@@ -14,6 +14,7 @@ import type { ChartModel } from '#workers/contract/chart.ts'
 import { useSize } from '../kit/use-size.ts'
 import type { LaneName } from './chart-lanes.ts'
 import { chartLayout } from './chart-picture.ts'
+import type { OtherRun } from './compared-lanes.ts'
 import './chart.css'
 
 type Props = {
@@ -21,14 +22,16 @@ type Props = {
   readonly lanes: readonly LaneName[]
   readonly atMs: number
   readonly hue?: number | undefined
+  /** With these, the chart is of copies of the run, and has no cursor. */
+  readonly others?: readonly OtherRun[]
 }
 
-export function ChartCanvas({ chart, lanes, atMs, hue }: Props): ReactNode {
+export function ChartCanvas({ chart, lanes, atMs, hue, others }: Props): ReactNode {
   const text = useText(chartText)
   const language = useLanguage()
   const frame = useRef<HTMLDivElement>(null)
   const size = useSize(frame)
-  const canSeek = useCan('seeAdvancedControls')
+  const canSeek = useCan('seeAdvancedControls') && !others
   const { fromMs, untilMs, toMs, stepMs, events } = chart
   const cursorMs = Math.min(atMs, toMs)
   // A model arrives ten times a second, and differs once a second.
@@ -44,11 +47,12 @@ export function ChartCanvas({ chart, lanes, atMs, hue }: Props): ReactNode {
     chart.requests?.target,
     chart.requests?.totals.succeeded,
     Math.floor(cursorMs / stepMs),
+    others?.map(({ label }) => label),
   ].join()
   // biome-ignore lint/correctness/useExhaustiveDependencies: `content` stands for the others.
   const drawn = useMemo(() => {
     if (!size || size.width === 0) return undefined
-    const layout = chartLayout(chart, { text: textOf, language, hue, atMs, lanes }, size)
+    const layout = chartLayout(chart, { text: textOf, language, hue, atMs, lanes, others }, size)
     const placed = layout.elements[0] as Placed<Chart>
     const picture = (
       <svg
@@ -109,10 +113,7 @@ export function ChartCanvas({ chart, lanes, atMs, hue }: Props): ReactNode {
           aria-valuemin={Math.floor(fromMs / 1000)}
           aria-valuemax={Math.floor(Math.max(untilMs, cursorMs) / 1000)}
           aria-valuenow={Math.floor(cursorMs / 1000)}
-          aria-valuetext={[
-            timeText(cursorMs, 0),
-            ...(drawn.elements[0]?.element.facts?.slice(0, lanes.length) ?? []),
-          ].join(', ')}
+          aria-valuetext={`${timeText(cursorMs, 0)}, ${drawn.reading}`}
           onKeyDown={onKeyDown}
           onPointerDown={(event) => {
             event.currentTarget.setPointerCapture(event.pointerId)

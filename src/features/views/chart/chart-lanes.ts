@@ -33,6 +33,7 @@ const requests: LaneOf = (chart, step, words) => {
     ...(failed[step] && { remark: text.failing(format(failed[step])), health: 'failed' }),
     format,
     minTop: 1,
+    main: succeeded,
     layers: [
       { style: 'succeeded', values: succeeded, base: 0, label: text.ends.succeeded },
       { style: 'failed', values: all, base: succeeded, label: failed.at(-1) ? text.ends.failed : undefined },
@@ -51,6 +52,7 @@ const latency: LaneOf = ({ requests: sent }, step, words) => {
     remark: p95 ? `95%: ${latencyText(p95)}` : undefined,
     format: latencyText,
     minTop: 50,
+    main: sent.p95Ms,
     layers: [
       { style: 'thin-line', values: sent.p95Ms, label: text.ends.p95 },
       { style: 'line', values: sent.medianMs, label: text.ends.median },
@@ -75,6 +77,7 @@ const pods: LaneOf = (chart, step, words) => {
     ...(impaired > 0 ? { remark: text.cannotAnswer(impaired), health: 'pending' } : { remark: text.ready }),
     format: text.podCount,
     minTop: 4,
+    main: working,
     layers: layers(
       { style: 'bound', values: maxReplicas, label: ends.maxReplicas, isOptional: true },
       { style: 'bound', values: maxExisting, label: ends.maxExisting },
@@ -115,6 +118,7 @@ function usageLane(resource: 'cpu' | 'memory'): LaneOf {
       ...(!isCpu && isWorkload && { remark: text.fullestPod }),
       format,
       minTop: isCpu ? 10 : 10 * mebibyte,
+      main: used,
       unit: isCpu ? 1 : peakOf(series.memoryCapacity ?? series.memoryLimit) >= 2 ** 31 ? 2 ** 30 : mebibyte,
       layers: layers(
         { style: 'earlier', values: used, base: 0 },
@@ -142,6 +146,10 @@ export const lanesByName: Readonly<Record<LaneName, LaneOf>> = {
   cpu: usageLane('cpu'),
   memory: usageLane('memory'),
   pods,
+}
+
+export function hasLane({ requests, series }: ChartModel, name: LaneName): boolean {
+  return Boolean(name === 'requests' || name === 'latency' ? requests : series[name === 'pods' ? 'existing' : name])
 }
 
 /** Those that have something to say, the most important first. */

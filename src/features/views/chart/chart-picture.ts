@@ -8,7 +8,8 @@ import { timeText } from '#src/state/time/time-text.ts'
 import type { ChartModel } from '#workers/contract/chart.ts'
 import type { Reader, ScenePicture } from '../kit/scene-picture.ts'
 import { actionAnnotations, actionText } from './annotations.ts'
-import { type LaneName, laneNames, lanesByName, peakOf, tellingLanes } from './chart-lanes.ts'
+import { hasLane, type LaneName, laneNames, lanesByName, peakOf, tellingLanes } from './chart-lanes.ts'
+import { endOfAll, type OtherRun, withOthers } from './compared-lanes.ts'
 
 /** What the user has added or hidden. */
 export type LaneChoices = Readonly<Partial<Record<LaneName, boolean>>>
@@ -19,6 +20,8 @@ export type ChartOptions = Pick<Reader, 'text' | 'language'> & {
   readonly atMs: number
   /** The most important first. Those that do not fit are left out. */
   readonly lanes: readonly LaneName[]
+  /** With these, the axis ends where the data does. */
+  readonly others?: readonly OtherRun[] | undefined
 }
 
 /** A whole pane also has room for lanes that only show that all is well. */
@@ -28,28 +31,31 @@ export function wantedLanes(chart: ChartModel, isWholePane: boolean, choices: La
   return [...new Set(all)].filter((name) => choices[name] !== false && hasLane(chart, name))
 }
 
-export function hasLane({ requests, series }: ChartModel, name: LaneName): boolean {
-  return Boolean(name === 'requests' || name === 'latency' ? requests : series[name === 'pods' ? 'existing' : name])
-}
-
 export function chartLayout(
   chart: ChartModel,
-  { text, language, hue, atMs, lanes: wanted }: ChartOptions,
+  { text, language, hue, atMs, lanes: wanted, others }: ChartOptions,
   pane: Size,
-): ChartLayout {
-  const { fromMs, untilMs, toMs, stepMs } = chart
+): ChartLayout & { readonly reading: string } {
+  const { fromMs, untilMs, stepMs } = chart
+  const toMs = others ? endOfAll(chart, others) : chart.toMs
   const least = chartHeights(pane.width)
   const shown = wanted.slice(0, Math.max(1, Math.floor((pane.height - least.frame) / least.lane)))
   const step = Math.max(0, Math.floor((Math.min(atMs, untilMs - 1) - fromMs) / stepMs))
-  const lanes = laneNames.flatMap((name) => (shown.includes(name) && lanesByName[name](chart, step, text)) || [])
+  const lanes = laneNames.flatMap((name) => {
+    const lane = shown.includes(name) && lanesByName[name](chart, step, text)
+    return !lane ? [] : others ? withOthers(lane, name, chart, others, text) : lane
+  })
   const actions = actionAnnotations(chart, text)
   const clock = (ms: number): string => timeText(ms, 0)
   const happenings = [...actions, ...lanes.flatMap(({ annotations }) => annotations)]
     .sort((a, b) => a.atMs - b.atMs)
-    .map((one) => text(chartText).at(clock(one.atMs), one.texts[0] ?? ''))
-  const facts = [...lanes.map(readingOf), ...happenings]
+    .map((one) => ({ atMs: one.atMs, fact: text(chartText).at(clock(one.atMs), one.texts[0] ?? '') }))
+  const facts = [...lanes.map(readingOf), ...happenings.map(({ fact }) => fact)]
+  const reached = happenings.filter((one) => one.atMs <= atMs).slice(-1)
+  const reading = [...lanes.map(readingOf), ...reached.map(({ fact }) => fact)].join(', ')
   const name = chartSummary(chart, { text, language })
-  return layOutChart({ name, facts, hue, fromMs, untilMs, toMs, stepMs, lanes, actions, timeText: clock }, pane)
+  const content = { name, facts, hue, fromMs, untilMs, toMs, stepMs, lanes, actions, timeText: clock }
+  return { ...layOutChart(content, pane), reading }
 }
 
 function readingOf({ title, reading, remark = '' }: Lane): string {

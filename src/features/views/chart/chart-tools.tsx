@@ -3,6 +3,7 @@ import { type ReactNode, use, useState } from 'react'
 import { chartCsv } from '#common/states/chart-columns.ts'
 import { chartText } from '#src/i18n/explain/views/chart.ts'
 import { useText } from '#src/i18n/text.ts'
+import { useCan } from '#src/state/mode/use-can.ts'
 import {
   type ChartSpan,
   chartSpansMs,
@@ -11,6 +12,7 @@ import {
   chooseSpan,
   useChartChoices,
 } from '#src/state/views/chart-choices.ts'
+import { openExperiment } from '#src/state/views/experiment-query.ts'
 import { openView } from '#src/state/views/shown-view.ts'
 import { Button } from '#src/ui/button.tsx'
 import { IconButton } from '#src/ui/icon-button.tsx'
@@ -18,8 +20,7 @@ import { Menu } from '#src/ui/menu.tsx'
 import { saveText } from '#src/ui/save-file.ts'
 import type { ChartModel } from '#workers/contract/chart.ts'
 import { NavigationContext } from '../kit/navigation.ts'
-import { type LaneName, laneNames } from './chart-lanes.ts'
-import { hasLane } from './chart-picture.ts'
+import { hasLane, type LaneName, laneNames } from './chart-lanes.ts'
 import { ResultsDialog } from './results-dialog.tsx'
 
 export type ChartSize = 'slim' | 'usual' | 'whole'
@@ -38,6 +39,8 @@ export function ChartTools({ chart, lanes, size, onClose }: Props): ReactNode {
   const hasNavigation = use(NavigationContext)
   const view = chartsViewOf(chart)
   const hasResults = chart.results.length > 0
+  const workload = useCan('experiment') && chart.subject?.type === 'workload' && chart.subject.name
+  const hasNoticedResult = chart.results.some(({ requests }) => requests > 0)
   const laneItems = laneNames
     .filter((name) => hasLane(chart, name))
     .map((name) => ({
@@ -64,6 +67,11 @@ export function ChartTools({ chart, lanes, size, onClose }: Props): ReactNode {
   ]
   return (
     <div className="traffic-tools">
+      {workload && (size === 'whole' ? hasResults : hasNoticedResult) && (
+        <Button size="small" variant="quiet" onClick={() => openExperiment({ workload })}>
+          {text.whatIf}
+        </Button>
+      )}
       {size === 'whole' && hasResults && (
         <Button size="small" variant="quiet" onClick={() => setShowsResults(true)}>
           {text.results}

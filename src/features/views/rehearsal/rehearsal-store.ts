@@ -5,7 +5,7 @@ import { isChange } from '#common/lesson/engine/learner-inputs.ts'
 import { recording, snapshot } from '#src/bridge/commands.ts'
 import { openAsBranch, replaceBranch, returnTo } from '#src/bridge/fork.ts'
 import { WorkerStoppedError } from '#src/bridge/guarded-link.ts'
-import { maxCopies, openReplayWorker, type ReplayWorker } from '#src/bridge/replay-worker.ts'
+import { runTrials, type TrialJob } from '#src/bridge/run-trials.ts'
 import { currentCluster, onFrame } from '#src/state/cluster/cluster-store.ts'
 import { useSession } from '#src/state/storage/session.ts'
 import { dropBranch, setWatchedRehearsal, useBranches } from '#src/state/time/branches.ts'
@@ -38,8 +38,7 @@ export const noRehearsals: Rehearsals = {
 
 export const useRehearsals = create<Rehearsals>(() => noRehearsals)
 
-const workers: ReplayWorker[] = []
-let attempts = 0
+let running = new AbortController()
 
 restoreResults()
 useBranches.subscribe(({ rehearsal }, before) => rehearsal !== before.rehearsal && restoreResults())
@@ -70,43 +69,37 @@ function storeResults(ownBranch: string): void {
 export async function startRehearsal(namespace: string | undefined): Promise<void> {
   cancelRehearsal()
   setWatchedRehearsal(undefined)
-  const attempt = attempts
+  running = new AbortController()
+  const { signal } = running
   useRehearsals.setState({ ...noRehearsals, namespace, isRunning: true })
   try {
     const { nowMs } = currentCluster()
     const base = await recording(usePlayback.getState().isPast ? nowMs : undefined)
-    if (attempt !== attempts) return
+    if (signal.aborted) return
     useRehearsals.setState({ base })
-    for (const result of rehearseAll(base, namespace)) {
-      const run = await result
-      if (attempt !== attempts) return
-      useRehearsals.setState(({ runs }) => ({ runs: [...runs, run] }))
-      const { rehearsal } = useBranches.getState()
-      if (rehearsal) storeResults(rehearsal.ownBranch)
-    }
+    const arrived: (RehearsalRun | undefined)[] = scenarios.map(() => undefined)
+    const jobs = scenarios.map(
+      (scenario, at): TrialJob =>
+        async (api) => {
+          arrived[at] = await api.rehearse(base, scenario, namespace)
+          if (signal.aborted) return
+          // They are shown in the order of the scenarios.
+          const runs = arrived.filter((_, index) => arrived.slice(0, index + 1).every(Boolean)) as RehearsalRun[]
+          useRehearsals.setState({ runs })
+          const { rehearsal } = useBranches.getState()
+          if (rehearsal) storeResults(rehearsal.ownBranch)
+        },
+    )
+    await runTrials(() => jobs.shift(), signal)
   } catch (error) {
-    if (attempt === attempts) useRehearsals.setState({ error: (error as Error).message })
+    if (!signal.aborted) useRehearsals.setState({ error: (error as Error).message })
   }
-  if (attempt === attempts) cancelRehearsal()
-}
-
-/** The scenarios run side by side. If there are fewer workers, a scenario waits for the one before it in its worker. */
-function rehearseAll(base: Recording, namespace: string | undefined): readonly Promise<RehearsalRun>[] {
-  const count = maxCopies()
-  const results: Promise<RehearsalRun>[] = []
-  for (const [at, scenario] of scenarios.entries()) {
-    const { api } = (workers[at % count] ??= openReplayWorker())
-    results.push(Promise.resolve(results[at - count]).then(() => api.rehearse(base, scenario, namespace)))
-  }
-  // After the first failure, nothing waits for the others.
-  void Promise.allSettled(results)
-  return results
+  if (!signal.aborted) cancelRehearsal()
 }
 
 /** Keeps the results that have arrived. */
 export function cancelRehearsal(): void {
-  attempts++
-  for (const worker of workers.splice(0)) worker.terminate()
+  running.abort()
   useRehearsals.setState({ isRunning: false })
 }
 

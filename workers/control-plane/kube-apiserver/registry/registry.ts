@@ -156,7 +156,23 @@ export class Registry {
   ): Attributes & { readonly object: KubeObject } {
     const { name, generateName = '' } = object.metadata
     const asked = this.#attributes(write, 'CREATE', object, undefined, isGenerated ? generateName : name, isGenerated)
-    return this.#attributes(write, 'CREATE', this.#admission.admit(asked, object), undefined, name)
+    return this.#attributes(
+      write,
+      'CREATE',
+      this.#admission.admit(asked, this.#substituted(write, object)),
+      undefined,
+      name,
+    )
+  }
+
+  /** Only in a trial. A controller that arrives at the same value, such as an autoscaler, keeps it. */
+  #substituted({ context }: WriteRequest, object: KubeObject, old?: KubeObject): KubeObject {
+    const { substitutions } = this.#host.choices
+    if (!substitutions || context.user.name.startsWith('system:')) return object
+    const conversion = conversionOf(this.kind)
+    const [sent = object, stored] = [object, old].map((one) => one && (conversion?.toStorage(one) ?? one))
+    const changed = substitutions.admit(sent, stored, (one) => this.storage.kind.defaults(one))
+    return changed === sent ? object : (conversion?.fromStorage(changed) ?? changed)
   }
 
   /** The managedFields after the write. The manager owns what the client sent, and not what admission added. */
@@ -255,7 +271,8 @@ export class Registry {
     this.#checkVersion(write, strategy, old, sent)
     // A patched object shares its unchanged subtrees, and most patches do not touch the metadata.
     const isUntouched = sent.metadata === old.metadata
-    const object = isUntouched ? sent : { ...sent, metadata: this.#keptMeta(old.metadata, sent.metadata) }
+    const kept = isUntouched ? sent : { ...sent, metadata: this.#keptMeta(old.metadata, sent.metadata) }
+    const object = this.#substituted(write, kept, old)
     const admitted = this.#admission.admit(this.#attributes(write, 'UPDATE', object, old), object)
     return this.#attributes(write, 'UPDATE', admitted, old)
   }

@@ -229,7 +229,9 @@ export class DeploymentSync {
 
   #draftReplicaSet(revision: bigint): ReplicaSet {
     const { metadata, spec, status } = this.#deployment
-    const hash = podTemplateHash(spec.template, status?.collisionCount)
+    const named =
+      this.#tools.host.choices.substitutions?.original({ ...this.#deployment, kind: 'Deployment' }) ?? this.#deployment
+    const hash = podTemplateHash(named.spec.template, status?.collisionCount)
     const labels = { ...spec.template.metadata?.labels, [podTemplateHashLabel]: hash }
     const replicas = newReplicaSetSize(this.#deployment, this.#old, 0)
     const maxReplicas = replicasOf(this.#deployment) + fenceposts(this.#deployment).maxSurge

@@ -22,20 +22,42 @@ const phaseOrder: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, R
  */
 export function podsToDelete(pods: readonly Pod[], related: readonly Pod[], count: number, nowMs: number): Pod[] {
   if (count >= pods.length) return [...pods]
-  const onNode = new Map<string, number>()
-  for (const pod of related)
-    if (isPodActive(pod)) onNode.set(pod.spec.nodeName ?? '', (onNode.get(pod.spec.nodeName ?? '') ?? 0) + 1)
-  const ranked = pods.map((pod) => standingOf(pod, onNode.get(pod.spec.nodeName ?? '') ?? 0))
+  const ranked = standingsOf(pods, related)
   ranked.sort((a, b) => compare(a, b, nowMs))
   return ranked.slice(0, count).map(({ pod }) => pod)
 }
 
-/** The ranking depends on timing, so a replay deletes the pods that were deleted in the original run. */
-export function recordedVictims({ choices }: Host, owner: string, pods: readonly Pod[], ranked: readonly Pod[]): Pod[] {
+function standingsOf(pods: readonly Pod[], related: readonly Pod[]): Standing[] {
+  const onNode = new Map<string, number>()
+  for (const pod of related)
+    if (isPodActive(pod)) onNode.set(pod.spec.nodeName ?? '', (onNode.get(pod.spec.nodeName ?? '') ?? 0) + 1)
+  return pods.map((pod) => standingOf(pod, onNode.get(pod.spec.nodeName ?? '') ?? 0))
+}
+
+/**
+ * The ranking depends on timing, so a replay deletes the pods that were deleted in the original run. A trial does so only where
+ * nothing but their ages would decide.
+ */
+export function recordedVictims(
+  { choices }: Host,
+  owner: string,
+  pods: readonly Pod[],
+  related: readonly Pod[],
+  ranked: readonly Pod[],
+): Pod[] {
   const remaining = new Map([...ranked, ...pods].map((pod) => [pod.metadata.name, pod]))
+  const isTie = (...names: string[]): boolean => {
+    const [a, b] = standingsOf(
+      names.flatMap((name) => remaining.get(name) ?? []),
+      related,
+    )
+    return a !== undefined && b !== undefined && compareStates(a, b) === 0
+  }
   return ranked.map((fallback) => {
     const [next = ''] = remaining.keys()
-    const name = choices.choose('scale-down', owner, next, (recorded) => remaining.has(recorded))
+    const name = choices.choose('scale-down', owner, next, (recorded) =>
+      choices.substitutions ? isTie(recorded, next) : remaining.has(recorded),
+    )
     const victim = remaining.get(name) ?? fallback
     remaining.delete(name)
     return victim
@@ -60,14 +82,20 @@ function standingOf(pod: Pod, neighbours: number) {
   }
 }
 
-/** Negative when `a` is to be deleted before `b`. */
-function compare(a: Standing, b: Standing, nowMs: number): number {
+function compareStates(a: Standing, b: Standing): number {
   return (
     Number(a.isScheduled) - Number(b.isScheduled) ||
     a.phase - b.phase ||
     Number(a.isReady) - Number(b.isReady) ||
     a.cost - b.cost ||
-    b.neighbours - a.neighbours ||
+    b.neighbours - a.neighbours
+  )
+}
+
+/** Negative when `a` is to be deleted before `b`. */
+function compare(a: Standing, b: Standing, nowMs: number): number {
+  return (
+    compareStates(a, b) ||
     compareAges(a.readySinceMs, b.readySinceMs, a, b, nowMs) ||
     b.restarts.regular - a.restarts.regular ||
     b.restarts.sidecar - a.restarts.sidecar ||

@@ -165,8 +165,9 @@ class ReplicaSetController {
     count: number,
   ): Promise<Error | undefined> {
     const { podsToDelete, recordedVictims } = await this.#host.load(() => import('./deletion-ranking.ts'))
-    const ranked = podsToDelete(active, this.#relatedPods(replicaSet), count, this.#host.clock.unixMs())
-    const doomed = recordedVictims(this.#host, key, active, ranked)
+    const related = this.#relatedPods(replicaSet)
+    const ranked = podsToDelete(active, related, count, this.#host.clock.unixMs())
+    const doomed = recordedVictims(this.#host, key, active, related, ranked)
     this.#expectations.expectDeletions(
       key,
       doomed.map((pod) => pod.metadata.uid ?? ''),
