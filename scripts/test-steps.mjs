@@ -104,8 +104,8 @@ const rotated = (stepWith) => ({
 
 const outsideUnit = [...longTests.map((pattern) => `*/${pattern}`), ...sandboxTests]
 
-/** The browser tests of safety, stored data and accessibility, of the first load and of the main tools: by tag, or by file. */
-const always = String.raw`@always|(?<![\w-])(released\S*|data-loss|recovery|reload|sessions|storage|share-link|sitting|accessibility|screen-reader|first-load|terminal|view-app)\.spec\.ts`
+/** The browser tests of the diagram, the widget and the editor, of safety, stored data and accessibility, and of the first load. */
+const always = String.raw`@always|(diagram|embed|editor|accessibility|other-browsers)[\\/]|(?<![\w-])(released\S*|data-loss|recovery|reload|sessions|storage|share-link|sitting|first-load|terminal|view-app)\.spec\.ts`
 
 /** @type {Record<string, Step>} */
 export const steps = {
