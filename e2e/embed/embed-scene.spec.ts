@@ -26,7 +26,7 @@ test('the scene for each seed equals the live run', async ({ page: live, context
       postMessage(): void {}
     }
     // The setter keeps the shared context from lending a real one.
-    Object.defineProperty(window, 'Worker', { get: () => SilentWorker, set: () => undefined })
+    Object.defineProperty(window, 'Worker', { get: () => SilentWorker, set() {} })
   })
   for (const seed of [1, 2, 3, 4])
     await test.step(`seed ${seed}`, async () => {
