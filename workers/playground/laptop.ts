@@ -48,6 +48,8 @@ export class Laptop {
   readonly series: SeriesLog
   /** Undefined until traffic is first sent. */
   traffic: TrafficGenerator | undefined
+  /** Only in a trial. */
+  substitutions: FieldSubstitutions | undefined
   /** Called for each input that has been performed. */
   onPerformed: ((index: number, input: Input, outcome: Outcome<unknown>) => void) | undefined
   readonly #cluster: Cluster
@@ -163,8 +165,8 @@ export class Laptop {
         return registerImage(this.#cluster, input)
       case 'substitute': {
         const { agenda, choices } = this.#cluster.simulation
-        choices.substitutions ??= new FieldSubstitutions(agenda)
-        choices.substitutions.add(input.rule)
+        choices.substitutions = this.substitutions ??= new FieldSubstitutions(agenda)
+        this.substitutions.add(input.rule)
         return atOnce
       }
       case 'chaos': {

@@ -1,7 +1,5 @@
 // The arbitrary decisions of a run that a user's later input may depend on, such as a generated pod name. They are stored
 // with the run and reused by a replay, so that it does not matter how another release would have decided.
-import type { KubeObject } from '../apimachinery/object.ts'
-import type { Substitution } from '../contract/recording.ts'
 import type { Agenda } from './agenda.ts'
 import { Random } from './random.ts'
 
@@ -23,15 +21,17 @@ type Purpose =
 /** `key` is `purpose subject`; `atMs` is rounded down. */
 export type Choice = readonly [atMs: number, key: string, value: string]
 
+export type Named = {
+  readonly kind?: string
+  readonly metadata: { readonly name: string; readonly namespace?: string | undefined }
+}
+
 /** What a trial does differently from the run that it repeats. */
 export type Substitutions = {
-  /** Whether the latest rule has changed anything. */
-  readonly isUsed: boolean
-  add(rule: Substitution): void
   /** Both objects have the storage version. `complete` fills in defaults. */
-  admit(sent: KubeObject, old: KubeObject | undefined, complete: (object: KubeObject) => KubeObject): KubeObject
+  admit<T extends Named>(sent: T, old: T | undefined, complete: (object: T) => T): T
   /** The object as the original run had it. Pods are named after that, because later commands spell out their names. */
-  original<T extends KubeObject>(stored: T): T
+  original<T extends Named>(stored: T): T
 }
 
 /** A run with more choices is too large to replay, and opens from its checkpoint. */

@@ -42,7 +42,7 @@ const overlays: Readonly<Record<DialogName, ComponentType<OverlayProps>>> = {
     default: (await import('../../features/timeline/compare-dialog.tsx')).CompareDialog,
   })),
   experiment: lazy(async () => ({
-    default: (await import('../../features/experiment/experiment-dialog.tsx')).ExperimentDialog,
+    default: (await import('../../features/views/experiment/experiment-dialog.tsx')).ExperimentDialog,
   })),
   preferences: lazy(async () => ({
     default: (await import('../../features/preferences/preferences-dialog.tsx')).PreferencesDialog,

@@ -107,6 +107,10 @@ export function displaceRedo(): void {
   if (undone) setUndone(undefined, { redo: undone })
 }
 
+export function noticeTrial(atMs: number, change: string): void {
+  useBranches.setState({ notice: { type: 'trial', atMs, change } })
+}
+
 export function dismissNotice(): void {
   useBranches.setState({ notice: undefined })
 }

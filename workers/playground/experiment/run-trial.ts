@@ -73,7 +73,7 @@ class ExperimentTrial extends Trial {
     }
     const stop = await this.#reach(episode.untilMs, false)
     if (stop) return stop
-    const isUsed = 'newObject' in variable || this.simulation.choices.substitutions?.isUsed
+    const isUsed = 'newObject' in variable || this.playground.run.laptop.substitutions?.isUsed
     if (!isUsed && JSON.stringify(from) !== JSON.stringify(value)) return { type: 'unused' }
     const hasSettled = episode.isCutOff || (await this.#settle())
     // A command that the user gave up, or that never ended, is a result too.

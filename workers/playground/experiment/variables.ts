@@ -34,9 +34,10 @@ export function variableOf(
 }
 
 function neighborsOf(value: unknown): readonly unknown[] {
+  if (typeof value === 'object') return [undefined]
   const [, digits, unit = ''] = /^(\d+(?:\.\d+)?)([a-zA-Z]{0,2}|%)$/.exec(String(value)) ?? []
   if (typeof value === 'boolean') return [!value]
-  if (typeof value === 'object' || digits === undefined) return [undefined]
+  if (digits === undefined) return [undefined]
   const amount = Number(digits)
   if (typeof value === 'number') return amount > 1 ? [Math.floor(amount / 2), 2 * amount] : [amount + 1, amount + 4]
   return [amount / 2, 2 * amount].map((one) => `${unit === '%' || unit === 'm' ? Math.ceil(one) : one}${unit}`)

@@ -2,11 +2,10 @@
 // a rollout, and the next apply would reset it.
 import { jsonEqual } from '../../apimachinery/json-equal.ts'
 import { at } from '../../apimachinery/json-value.ts'
-import type { KubeObject } from '../../apimachinery/object.ts'
 import { withAt } from '../../apimachinery/with-at.ts'
 import type { FieldAddress, Substitution } from '../../contract/recording.ts'
 import type { Agenda } from '../../simulation/agenda.ts'
-import type { Substitutions } from '../../simulation/choices.ts'
+import type { Named, Substitutions } from '../../simulation/choices.ts'
 
 /** The outermost field that a substitution has changed, as the user wrote it and as it was stored. */
 type Change = { readonly path: FieldAddress['path']; readonly written: unknown; readonly stored: unknown }
@@ -20,6 +19,7 @@ export class FieldSubstitutions implements Substitutions {
     this.#agenda = agenda
   }
 
+  /** Whether the latest rule has changed anything. */
   get isUsed(): boolean {
     return this.#changes.has(this.#rules.at(-1) as Substitution)
   }
@@ -28,12 +28,12 @@ export class FieldSubstitutions implements Substitutions {
     this.#rules.push(rule)
   }
 
-  admit(sent: KubeObject, old: KubeObject | undefined, complete: (object: KubeObject) => KubeObject): KubeObject {
+  admit<T extends Named>(sent: T, old: T | undefined, complete: (object: T) => T): T {
     return this.#rulesFor(sent).reduce((object, rule) => {
       const { path, from, to } = rule
       const isWritten = jsonEqual(at(object, ...path), from) && !(old && jsonEqual(at(old, ...path), from))
       if (!isWritten) return object
-      const changed = complete(withAt(object, path, to) as KubeObject)
+      const changed = complete(withAt(object, path, to) as T)
       const depth = path.findIndex((_, index) => at(object, ...path.slice(0, index + 1)) === undefined)
       const outer = depth < 0 ? path : path.slice(0, depth + 1)
       this.#changes.set(rule, { path: outer, written: at(object, ...outer), stored: at(changed, ...outer) })
@@ -41,7 +41,7 @@ export class FieldSubstitutions implements Substitutions {
     }, sent)
   }
 
-  original<T extends KubeObject>(stored: T): T {
+  original<T extends Named>(stored: T): T {
     return this.#rulesFor(stored).reduceRight((object, rule) => {
       const change = this.#changes.get(rule)
       return change && jsonEqual(at(object, ...change.path), change.stored)
@@ -50,7 +50,7 @@ export class FieldSubstitutions implements Substitutions {
     }, stored)
   }
 
-  #rulesFor({ kind, metadata }: KubeObject): readonly Substitution[] {
+  #rulesFor({ kind, metadata }: Named): readonly Substitution[] {
     return this.#rules.filter(
       (rule) =>
         rule.kind === kind &&

@@ -8,9 +8,9 @@ import { useExperimentQuery } from '#src/state/views/experiment-query.ts'
 import { Button } from '#src/ui/button.tsx'
 import { Dialog } from '#src/ui/dialog.tsx'
 import type { Episode, ExperimentPlan, Variable } from '#workers/contract/experiment.ts'
-import { actionText } from '../views/chart/annotations.ts'
-import { ChartCanvas } from '../views/chart/chart-canvas.tsx'
-import { comparedLanes } from '../views/chart/compared-lanes.ts'
+import { actionText } from '../chart/annotations.ts'
+import { ChartCanvas } from '../chart/chart-canvas.tsx'
+import { comparedLanes } from '../chart/compared-lanes.ts'
 import { valueLabels } from './compare-values.ts'
 import {
   addValue,

@@ -3,7 +3,7 @@ import { duration } from '#common/wording/results.ts'
 import { type ExperimentText, experimentText } from '#src/i18n/panels/experiment.ts'
 import { useLanguage, useText } from '#src/i18n/text.ts'
 import type { Episode, TrialOutcome } from '#workers/contract/experiment.ts'
-import { countText, latencyText } from '../views/chart/units.ts'
+import { countText, latencyText } from '../chart/units.ts'
 import { type Measure, type Range, rangesOf, verdictOf } from './compare-values.ts'
 import { type Row, seedCount } from './trial-rows.ts'
 

@@ -6,10 +6,10 @@ import { WorkerStoppedError } from '#src/bridge/guarded-link.ts'
 import { runTrials, type TrialJob } from '#src/bridge/run-trials.ts'
 import { setField } from '#src/state/input/editor.ts'
 import { useSession } from '#src/state/storage/session.ts'
-import { useBranches } from '#src/state/time/branches.ts'
+import { noticeTrial, useBranches } from '#src/state/time/branches.ts'
 import { chartsViewOf } from '#src/state/views/chart-choices.ts'
 import type { Episode, ExperimentPlan, ExperimentQuery, TrialResult, Variable } from '#workers/contract/experiment.ts'
-import { playClip } from '../views/rehearsal/play-clip.ts'
+import { playClip } from '../rehearsal/play-clip.ts'
 import { missingSeeds, type Row } from './trial-rows.ts'
 
 type Experiment = {
@@ -121,7 +121,7 @@ export async function watchTrial(
   useExperiment.setState({
     watched: { branch: useBranches.getState().current, ownBranch, inputCount: snapshot().inputs.length },
   })
-  useBranches.setState({ notice: { type: 'trial', atMs, change } })
+  noticeTrial(atMs, change)
   const speed = Math.max(1, Math.min(30, Math.round((recording.untilMs - atMs) / 30_000)))
   const view = chartsViewOf(chart)?.replace('charts:', 'workload:') ?? 'app'
   await playClip({ fromMs: atMs - 2000, untilMs: recording.untilMs - 1, view, speed }, isWatching)
