@@ -34,7 +34,7 @@ const en = {
   kept: (name: string) => `Later history is saved as branch ${name}.`,
   returned: (name: string) => `Switched to branch ${name}.`,
   watchingTrial: (change: string, name: string) =>
-    `This copy has “${change}”, which your file does not. Your cluster is branch ${name}.`,
+    `A copy with “${change}”. Your files and branch ${name} are unchanged.`,
   compare: 'Compare',
   goBack: 'Switch back',
   close: 'Close',
@@ -113,7 +113,7 @@ const ko: Translated<typeof en> = {
   forked: (time) => `${time}에서 새 브랜치를 시작했습니다.`,
   kept: (name) => josa`이후 기록은 브랜치 ${name}로 저장했습니다.`,
   returned: (name) => josa`브랜치 ${name}로 전환했습니다.`,
-  watchingTrial: (change, name) => `파일과 달리 이 복사본은 “${change}”입니다. 내 클러스터는 브랜치 ${name}입니다.`,
+  watchingTrial: (change, name) => `“${change}”인 복사본입니다. 내 파일과 브랜치 ${name}의 내용은 그대로입니다.`,
   compare: '비교',
   goBack: '돌아가기',
   close: '닫기',

@@ -12,7 +12,7 @@ const guided: Capability[] = [
   'followStoryViews',
   'omitTrafficStrip',
 ]
-const answers: Capability[] = ['placePods', 'seeCauses', 'seeCommands', 'seeEditorHints']
+const answers: Capability[] = ['experiment', 'placePods', 'seeCauses', 'seeCommands', 'seeEditorHints']
 
 it.each<[Mode[], Capability[]]>([
   [[], []],
@@ -57,6 +57,7 @@ it.each<[Mode[], Capability[]]>([
     [
       'omitTrafficStrip',
       'redirectTyping',
+      'experiment',
       'act',
       'placePods',
       'extendCluster',
@@ -70,6 +71,7 @@ it.each<[Mode[], Capability[]]>([
   [
     ['playground', 'figure'],
     [
+      'experiment',
       'omitTrafficStrip',
       'extendCluster',
       'switchPictures',
@@ -85,10 +87,10 @@ it.each<[Mode[], Capability[]]>([
     ],
   ],
   [['lesson'], guided],
-  [['puzzle'], [...guided, 'redirectTyping', 'seeCommands']],
+  [['puzzle'], [...guided, 'experiment', 'redirectTyping', 'seeCommands']],
   [
     ['lesson', 'basic'],
-    [...guided, 'seeAdvancedControls'],
+    [...guided, 'experiment', 'seeAdvancedControls'],
   ],
   [
     ['lesson', 'platform'],
@@ -98,6 +100,7 @@ it.each<[Mode[], Capability[]]>([
     ['lesson', 'talk'],
     [
       ...guided,
+      'experiment',
       'act',
       'placePods',
       'openPanels',
@@ -110,7 +113,7 @@ it.each<[Mode[], Capability[]]>([
   ],
   [
     ['lesson', 'informed-prediction'],
-    [...guided, 'seeRules', 'seeCommands', 'seeEditorHints'],
+    [...guided, 'experiment', 'seeRules', 'seeCommands', 'seeEditorHints'],
   ],
   [
     ['lesson', 'prediction'],

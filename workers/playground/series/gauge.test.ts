@@ -39,7 +39,7 @@ test('after hours, requests keep their totals and percentiles', () => {
   for (let index = 0; index < count; index++)
     series.add(index * 250, 1 + (index % 100), index % 1001 === 0 ? 'timeout' : undefined)
   const untilMs = count * 250
-  expect(series.merged(Number.MAX_SAFE_INTEGER).length).toBeLessThanOrEqual(maxPoints)
+  expect(series.points.length).toBeLessThanOrEqual(maxPoints)
   expect(series.between(0, untilMs)).toMatchObject({ succeeded: count - 50, failed: 50 })
   const { medianMs, p95Ms } = series.values({ fromMs: 0, untilMs, stepMs: untilMs })
   expect(Math.abs(Number(medianMs[0]) / 50.5 - 1)).toBeLessThan(0.03)
