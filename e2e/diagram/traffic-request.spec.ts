@@ -11,7 +11,7 @@ test('the path of generated traffic can be changed, and survives a rate change',
   await actionBar(page).getByRole('button', { name: 'Send traffic', exact: true }).click()
   await expect(view).toContainText(/[1-9]\d* succeeded.*0 failed/)
   const choose = async (item: string): Promise<void> => {
-    await view.locator('button.traffic-title').click()
+    await view.locator('button.traffic-title').first().click()
     await page.getByRole('menu').getByText(item, { exact: true }).click()
   }
   const path = page.getByRole('dialog').getByLabel('Path')
@@ -21,7 +21,7 @@ test('the path of generated traffic can be changed, and survives a rate change',
   await view.locator('.traffic-failed').click()
   await expect(view).toContainText('http://shop:8080/missing: HTTP 404')
 
-  await choose('20 a second')
+  await view.getByRole('slider', { name: 'Load' }).fill('7')
   await expect(view).toContainText('20/s')
   await choose('Change host and path…')
   await expect(path).toHaveValue('/missing')

@@ -18,12 +18,11 @@ test('external visitors reach a Service, and notice when its backends are gone',
   await diagram(page).getByRole('button', { name: 'Why requests failed' }).click()
   await expect(page.getByRole('dialog')).toContainText('The client saw')
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click()
-  for (const isChanged of [false, true]) {
-    await diagram(page).getByRole('button', { name: 'Edit requests' }).click()
-    const rate = page.getByRole('spinbutton', { name: 'Per second' })
-    await (isChanged ? expect(rate).toHaveValue('7') : rate.fill('7'))
-    await rate.press('Enter')
-  }
+  await diagram(page).getByRole('button', { name: 'Change the load' }).click()
+  const load = page.getByRole('slider', { name: 'Load' })
+  await expect(load).toBeFocused()
+  await load.fill('7')
+  await expect(page.locator('.traffic-load')).toContainText('20/s')
   await expect(visitors).not.toContainText('In-cluster')
   await exec(page, `kubectl patch service web -p '{"spec":{"type":"ClusterIP"}}'`)
   await expect(visitors).toContainText('In-cluster')

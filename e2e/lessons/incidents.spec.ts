@@ -23,7 +23,9 @@ test('a shared incident shows its traffic without the cause, survives a reload, 
   await expect(diagram(page)).toHaveCount(0)
   await expect(page.locator('.traffic-totals')).toContainText(/[1-9]\d* failed/)
   await expect(page.locator('.traffic').getByRole('button')).toHaveCount(0)
-  await expect(page.locator('.traffic-action')).toHaveCount(0)
+  await expect(page.locator('.traffic .chart').getByRole('img')).toHaveAccessibleName(
+    /^(?!.*because).*failed in [\d mins]+$/,
+  )
 
   await button('Check').click()
   await expect(page.locator('.lesson-status')).toContainText('Not yet')

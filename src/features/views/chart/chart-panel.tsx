@@ -21,7 +21,8 @@ type Props = {
 /** What the users of an application see, and what its pods do, over time. It appears when there is traffic or a lane has something to say. */
 export function ChartPanel({ result, size, onClose }: Props): ReactNode {
   const { traffic, atMs, content } = result
-  const chart = useCan('seeCauses') ? result.chart : withoutCauses(result.chart)
+  const marked = useCan('seeClues') ? result.chart : result.chart && { ...result.chart, events: [], results: [] }
+  const chart = useCan('seeCauses') ? marked : withoutCauses(marked)
   const hue = useSceneContext().hueOf(content?.subject)
   const choices = useChartChoices(({ lanes }) => lanes)
   const isAboveTerminal = !useCan('seeCluster')
