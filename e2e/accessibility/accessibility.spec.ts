@@ -124,7 +124,11 @@ for (const [theme, language] of [
     await page.locator('[data-item="objects"]').click()
     await page.getByRole('button', { name: /^deployments/ }).click()
     await page.getByRole('button', { name: 'web', exact: true }).click()
-    await page.locator('.inspector-views button').last().click()
+    await page
+      .locator('.inspector-views button')
+      .filter({ hasNotText: /Chart|차트/ })
+      .last()
+      .click()
     await expect(page.locator(drawn.apply.field)).not.toHaveCount(0)
     await check(page, 'apply view')
   })

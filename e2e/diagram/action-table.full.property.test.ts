@@ -28,7 +28,7 @@ type Step = {
   readonly shows: string
 }
 /** Steps that build on each other, and leave the machines as they found them. */
-type Scenario = { readonly setUp?: string; readonly steps: readonly Step[] }
+type Scenario = { readonly setUp?: string; readonly load?: string; readonly steps: readonly Step[] }
 type Values = { readonly kind: string; readonly word: string; readonly text: string; readonly number: number }
 
 const get = (what: string, path: string): string => `kubectl get ${what} -o jsonpath='<{${path}}>'`
@@ -106,6 +106,14 @@ function scenariosOf({ kind, word, text, number }: Values): Scenario[] {
         step('Pod/solo', 'previous-logs', 'GET /'),
         step('Pod/solo', 'label', 'pod/solo', `kubectl get pods -o name -l a=${word},b=2`, `a=${word} b=2`),
         step('Pod/solo', 'duplicate', '<kept kept>', get('pods -l run=solo', '.items[*].metadata.annotations.note')),
+      ],
+    },
+    {
+      setUp: 'kubectl run busy --image=myorg/busy:1 --port=8080 --expose',
+      load: 'service/default/busy',
+      steps: [
+        step('Pod/busy', 'cost', '"default/busy":7', ({ api }) => JSON.stringify(api.trafficFlows.at(-1)?.fault), '7'),
+        step('Service/busy', 'traffic', 'false', traffic),
       ],
     },
     {
@@ -195,6 +203,8 @@ class Session extends TestRun {
   async perform(action: DirectAction, value = ''): Promise<string> {
     if ('open' in action) throw new Error(`${action.name} is not an input`)
     if ('fault' in action) return this.api.submit({ type: 'chaos', fault: action.fault }).then(() => '')
+    const fault = 'prompt' in action && action.prompt.numeric?.faultOf?.(Number(value))
+    if (fault) return this.api.submit({ type: 'chaos', fault }).then(() => '')
     const line = 'prompt' in action ? action.prompt.lineOf(value) : action.line
     const isInteractive = 'opensTab' in action
     let code: unknown
@@ -294,8 +304,10 @@ it('runs every action, with its effect, and undoes and redoes it', async () => {
       inputs: [],
       untilMs: 0,
     })
-    for (const { setUp = '', steps } of indexes.flatMap((index) => scenariosOf(chosen)[index] ?? [])) {
+    for (const { setUp = '', load, steps } of indexes.flatMap((index) => scenariosOf(chosen)[index] ?? [])) {
       await session.sh(`${setUp}\nsleep 30`)
+      if (load) await session.api.chaos({ type: 'traffic', target: load, perSecond: 2, shape: 'steady' })
+      if (load) await session.wait(5)
       for (const one of steps) await checkStep(session, one)
       if (setUp) await session.sh('kubectl delete deployments,cronjobs,pods --all')
     }
