@@ -1,10 +1,10 @@
 import { violationsOf } from '../axe.ts'
 import { showView } from '../views/views.ts'
-import { exec, expect, setSpeed, test, visit } from '../visit.ts'
+import { exec, expect, test, visit } from '../visit.ts'
 
 test('a rollout ends in a result, which What if repeats with a probe', async ({ page }) => {
   await visit(page)
-  await setSpeed(page, 30)
+  await page.evaluate(() => window.wheelhouse.setSpeed(30))
   await exec(
     page,
     'kubectl create deployment shop --image=example/shop:1 --replicas=2; kubectl expose deployment shop --port=8080; sleep 10',

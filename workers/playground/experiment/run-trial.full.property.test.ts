@@ -36,8 +36,9 @@ describe('a rollout', () => {
   const seconds = 5 + new Random(1).below(10)
   const rollOut = async (minReadySeconds: number) => {
     const run = await shop(minReadySeconds)
-    await run.sh('kubectl set image deployment/shop shop=example/shop:2; kubectl rollout status deployment/shop')
-    await run.advance(30_000)
+    await run.sh(
+      'kubectl set image deployment/shop shop=example/shop:2; kubectl rollout status deployment/shop; sleep 40',
+    )
     return experimentOn(run)
   }
   let own: Awaited<ReturnType<typeof rollOut>>

@@ -16,6 +16,8 @@ const patiencesMs: Readonly<Record<Topic, number>> = { rollout: 150_000, load: 1
 const waitLimitMs = 900_000
 const quietMs = 10_000
 const leadInMs = 5000
+/** The exit code after Ctrl-C. */
+const interrupted = 130
 
 export async function runTrial(platform: TrialPlatform, request: TrialRequest): Promise<TrialResult> {
   const trial = new ExperimentTrial(platform, request)
@@ -75,17 +77,15 @@ class ExperimentTrial extends Trial {
     if (stop) return stop
     const isUsed = 'newObject' in variable || this.playground.run.laptop.substitutions?.isUsed
     if (!isUsed && JSON.stringify(from) !== JSON.stringify(value)) return { type: 'unused' }
-    const hasSettled = episode.isCutOff || (await this.#settle())
-    // A command that the user gave up, or that never ended, is a result too.
-    const blocked = this.#repeated.find(
-      ({ input, command }) =>
-        input.type === 'exec' &&
-        isChange(input) &&
-        input.atMs >= episode.result.atMs &&
-        [undefined, 130].includes(command.exitCode),
+    if (episode.isCutOff) return { type: 'done', numbers: this.#numbers() }
+    const commands = this.#repeated.filter(
+      ({ input }) => input.type === 'exec' && isChange(input) && input.atMs >= episode.result.atMs,
     )
-    if (blocked && !episode.isCutOff) return { type: 'blocked', input: this.#describe(blocked.input) }
-    return hasSettled ? { type: 'done', numbers: this.#numbers() } : { type: 'unsettled' }
+    await this.#wait(() => commands.every(({ command }) => command.exitCode !== undefined))
+    // A command that the user gave up, or that never ended, is a result too.
+    const blocked = commands.find(({ command }) => [undefined, interrupted].includes(command.exitCode))
+    if (blocked) return { type: 'blocked', input: this.#describe(blocked.input) }
+    return (await this.#settle()) ? { type: 'done', numbers: this.#numbers() } : { type: 'unsettled' }
   }
 
   /** Runs to a time of the original, and waits for what had ended by then. Otherwise a slow value would be measured too early. */
