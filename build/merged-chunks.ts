@@ -39,6 +39,7 @@ export const mergedWorkerChunks: MergedChunks = {
     'download/(skipped-files|url-policy)',
     'lib/read-zip',
     'playground/(files/user-files|playback/moments|rehearsal/application|run-outcome|saved/standby|unpack-directory)',
+    'playground/(check-directory|described-workloads|explain/causes/failing-calls)',
     'protocols/git-snapshot',
   ],
   'shared-values': ['playground/share/(figure-run|values/replace-values)'],
@@ -54,6 +55,7 @@ export const mergedWorkerChunks: MergedChunks = {
     'os/(admin/pattern|net/nfs-tree|systemd/enablement)',
     'os/tools/(encoding/digests|line-reader|process/child)',
   ],
+  trials: ['playground/(experiment/(plan-experiment|read-value|run-trial)|rehearsal/rehearse|trial/trial)'],
   'view-helpers': ['cluster/explain/(leaves|merge)', 'playground/views/(apply/apply-request|newest-pod)'],
 }
 
@@ -78,14 +80,20 @@ export const mergedPageChunks: MergedChunks = {
   'editor-parts': [
     'manifest-editor/(apply/add-on-offer|command-bar|code/plain-file-editor|program/deploy-bar|run-file)',
   ],
+  'editor-requests': ['manifest-editor/(apply/apply-batch|examples-dialog|file-notice|moved-line|serve-request)'],
+  'figure-parts': ['embed/(frame/open-in-application|playback/misspelled-focus)'],
   'lesson-bars': ['lessons/(exam/exam-notice|player/concealed-bar|player/status-bar)'],
   legend: ['diagram/controls/legend(-signs)?'],
   menus: ['app/layout/view-menu-popup', 'explain/add/add-popup', 'timeline/time-menu'],
-  notices: ['app/notices/(no-effect|runaway)-notice', 'bridge/restart-notice'],
-  'other-captions': ['explain/(moment-caption|past-caption|record-caption)'],
+  notices: ['app/notices/(no-effect|runaway)-notice', 'bridge/restart-notice', 'share/exercise-notice'],
+  'other-captions': ['explain/(moment-caption|past-caption|record-caption|result-caption)'],
   'panel-texts': ['i18n/panels/(add|files|time-actions|trace)'],
   'picture-parts': ['picture/(clip-range|faces|paint-svg|settle-picture)', 'i18n/panels/picture-errors'],
-  'run-parts': ['app/runs/(open-dropped|recover-files)', 'sessions/size-notices'],
+  'run-parts': [
+    'app/runs/(open-dropped|recover-files)',
+    'bridge/rebuild-past',
+    'sessions/(read-session-file|size-notices|storage/migrate-set-aside)',
+  ],
   'script-helpers': [
     'lesson/(command-limit|step-timing|talk/note-cards|user-objects|without-generated-names)',
     'lessons/talk/run-trial',
@@ -94,10 +102,13 @@ export const mergedPageChunks: MergedChunks = {
   'state-helpers': [
     'bridge/files/share-run',
     'recording/(credentials|credential-fields)',
-    'state/(downloads|files/with-drafts)',
+    'i18n/panels/file-lists',
+    'state/(downloads|files/with-drafts|input/describe-images)',
+    'views/rehearsal/play-clip',
     'ui/(diff-text|record-row|size-text)',
   ],
   students: ['lessons/student/student-(button|choice|dialog)'],
-  'traffic-parts': ['views/traffic/(client-dialogs|concealed-traffic)'],
+  'traffic-parts': ['views/traffic/(client-dialogs|concealed-traffic|request-dialog)'],
   'view-kit': ['drawing/flow/flow', 'views/kit/grow-from-selection'],
+  waits: ['explain/(node-outage|scale-down-wait|wait-button)'],
 }
