@@ -72,7 +72,8 @@ export class Server {
       this.#store(asked, type, response, service)
       const [only] = answers
       const isClusterIp = only?.type === 'A' && only.address === service?.spec.clusterIP
-      if (service && isClusterIp && !this.#cache.has(`${type} ${asked}`)) this.#repeatable = { asked, type, response, service }
+      if (service && isClusterIp && !this.#cache.has(`${type} ${asked}`))
+        this.#repeatable = { asked, type, response, service }
       report?.(decisionOf(service, false))
       balanced(response)
     })

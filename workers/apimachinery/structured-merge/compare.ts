@@ -79,7 +79,8 @@ function compareKeys(type: MapType, left: Plain, right: Plain): Difference {
     const before = Object.hasOwn(left, key) ? left[key] : undefined
     if (before !== right[key]) add(key, compareField(type, key, before, right[key]))
   }
-  for (const key of Object.keys(left)) if (!Object.hasOwn(right, key)) add(key, compareField(type, key, left[key], undefined))
+  for (const key of Object.keys(left))
+    if (!Object.hasOwn(right, key)) add(key, compareField(type, key, left[key], undefined))
   return differenceOf(changed, removed)
 }
 

@@ -66,7 +66,7 @@ export function ChartCanvas({ chart, lanes, atMs, hue, others }: Props): ReactNo
       </svg>
     )
     return { ...layout, picture }
-  }, [content, size])
+  }, [content, size]) // oxlint-disable-line react/exhaustive-deps
   const { left = 0, right = 0 } = drawn?.plot ?? {}
   const go = (toAtMs: number): void => seekTo(Math.max(fromMs, Math.min(currentCluster().headMs, toAtMs)))
   const drag = ({ buttons, clientX, currentTarget, pointerId }: PointerEvent<HTMLElement>): void => {
