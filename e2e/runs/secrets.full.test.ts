@@ -1,8 +1,10 @@
 // Plants a value in each way that a credential can enter a run, and looks for it in every output.
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest'
+import { chartCsv } from '#common/states/chart-columns.ts'
 import { playFigure } from '../../cli/render/play-figure.ts'
 import { invoke, temporaryDirectory } from '../../cli/testing/invoke.ts'
 import { parseFence, writeFence } from '../../common/figure/fence.ts'
@@ -122,6 +124,15 @@ const outputs: Readonly<Record<string, Output>> = {
       )),
     ],
     shows: /hooks\/••••/,
+  },
+  'a chart and its CSV file': {
+    kind: 'masked',
+    sources: ['src/features/views/chart/'],
+    make: async () => {
+      const { chart } = await run.api.view({ type: 'charts', subject: 'api' })
+      return chart && [chart, chartCsv(chart)]
+    },
+    shows: /••••.*timeMs,/,
   },
   'a GIF and a video': {
     kind: 'masked',
