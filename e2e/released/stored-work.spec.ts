@@ -38,7 +38,7 @@ test('a link of 0.3.0 has its traffic, but not the consent given in its run', as
     'curl -fs https://files.example.org/app/banner.yaml | grep banner',
   ])
   await page.evaluate(() => window.wheelhouse.show('service:shop'))
-  await expect(button(page, /^Request rate/)).toContainText('4/s')
+  await expect(page.locator('.traffic-load')).toContainText('4/s')
   exec(page, 'curl https://files.example.org/other').catch(() => undefined)
   await expect(page.getByRole('dialog', { name: 'Download a real file?' })).toBeVisible()
 })
