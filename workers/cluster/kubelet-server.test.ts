@@ -33,9 +33,9 @@ it.each([
   ],
   [
     'kubectl get --raw /api/v1/nodes/worker-1/proxy/metrics',
-    /^kubelet_running_pods [1-9].*name="SidecarContainers",stage=""} 1$/ms,
+    /^kubelet_running_pods [1-9].*name="InPlacePodVerticalScaling",stage=""} 1$/ms,
   ],
-  ['kubectl get --raw /metrics', 'kubernetes_feature_enabled{name="MemoryQoS",stage="ALPHA"} 0'],
+  ['kubectl get --raw /metrics', 'kubernetes_feature_enabled{name="CPUManagerPolicyAlphaOptions",stage="ALPHA"} 0'],
 ])('responds to %s', async (line, output) => {
   expect(await run.sh(line)).toMatch(output)
 })
