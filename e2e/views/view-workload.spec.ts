@@ -49,8 +49,8 @@ test('a rollout without a probe drops requests, and Compare shows one with a pro
     `kubectl patch deployment shop -p '${JSON.stringify({ spec: { template: { spec: { containers: [container] } } } })}'`,
   )
   await advance(page, 15)
-  await expect(before).toContainText(/set image.*\d{2,} failed/s)
-  await expect(now).toContainText(/patch deployment.*succeeded\d failed/s)
+  await expect(before).toContainText(/\d{2,} failed.*set image/s)
+  await expect(now).toContainText(/succeeded\d failed.*patch deployment/s)
 })
 
 test('views open from the diagram, close with Escape, and reject an unknown name', async ({ page }) => {
