@@ -22,7 +22,7 @@ type Purpose =
 export type Choice = readonly [atMs: number, key: string, value: string]
 
 export type Named = {
-  readonly kind?: string
+  readonly kind?: string | undefined
   readonly metadata: { readonly name: string; readonly namespace?: string | undefined }
 }
 
